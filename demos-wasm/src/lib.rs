@@ -23,3 +23,8 @@ pub mod settings;
 pub mod shell;
 pub mod sim;
 pub mod view;
+
+/// Simulations spend much of their time in the system's allocator.
+#[cfg(test)]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -11,6 +11,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright-core';
+import { CHROMIUM } from '../chromium.mjs';
 
 const ZOOMS = { '200 %': { width: 640, height: 450 }, '400 %': { width: 320, height: 225 } };
 
@@ -52,10 +53,7 @@ const say = (what) => {
   problems += 1;
   console.log(what);
 };
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-  args: ['--no-sandbox', '--disable-gpu'],
-});
+const browser = await chromium.launch(CHROMIUM);
 const at = (page) => pathToFileURL(join(dist, page)).href;
 
 // Runs in the page: whether it scrolls sideways, and which texts are cut off at its edge.

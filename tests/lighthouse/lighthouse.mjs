@@ -22,6 +22,7 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { launch } from 'chrome-launcher';
 import lighthouse from 'lighthouse';
 import puppeteer from 'puppeteer-core';
+import { CHROMIUM } from '../chromium.mjs';
 
 const WHOLE = ['accessibility', 'best-practices', 'seo'];
 const TYPES = {
@@ -99,8 +100,8 @@ const server = options.http1 ? createServer(answer) : createSecureServer(await c
 await new Promise((done) => { server.listen(0, '127.0.0.1', done); });
 
 const chrome = await launch({
-  chromePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
-  chromeFlags: ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-quic', '--ignore-certificate-errors'],
+  chromePath: CHROMIUM.executablePath,
+  chromeFlags: ['--headless=new', ...CHROMIUM.args, '--ignore-certificate-errors'],
 });
 
 // Milliseconds from the first request for a demo's code, which is made when it comes near, until it is alive; null without a demo.

@@ -57,9 +57,9 @@ STAGES = [
     ("demos", ["sim::"]),
     ("demos", ["raft::", "--skip", "torment", "--skip", "mutations", "--skip", "timed"]),
     ("demos", ["torment", "timed"]),
-    ("history", []),
-    ("command", []),
-    ("every_demo", []),
+    ("outside", ["history::"]),
+    ("outside", ["command::"]),
+    ("outside", ["every_demo::"]),
     ("demos", ["raft::tests::mutations"]),
     ("demos", ["explore::", "shell::", "check::", "view::"]),
 ]

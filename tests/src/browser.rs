@@ -28,18 +28,7 @@ const FIREFOX: &str = "/usr/bin/firefox-esr";
 const WEBKIT_DRIVER: &str = "/usr/bin/WebKitWebDriver";
 const DISPLAY_SERVER: &str = "/usr/bin/Xvfb";
 
-/// No sandbox, because CI is root; the rest keeps the browser from asking the network for anything.
-const FLAGS: [&str; 9] = [
-    "--headless",
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-quic",
-    "--no-first-run",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    "--window-size=1280,900",
-];
+const FLAGS: &str = include_str!("../chromium.flags");
 
 /// How long a page may take to become what a test waits for; generous, because the machine is shared.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -148,7 +137,7 @@ pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Brows
     });
 }
 
-/// At most as many browsers at a time as there are cores: more only slow each other down to where waiting gives up.
+/// At most one browser more than there are cores: more only slow each other down to where waiting gives up.
 struct Turns {
     taken: Mutex<usize>,
     given_back: Condvar,
@@ -161,7 +150,7 @@ impl Turns {
     fn take(&self) -> Turn<'_> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
-        let free = self.given_back.wait_while(taken, |taken| *taken >= cores);
+        let free = self.given_back.wait_while(taken, |taken| *taken > cores);
         *free.unwrap_or_else(PoisonError::into_inner) += 1;
         Turn(self)
     }
@@ -203,6 +192,10 @@ impl Driver {
                 command.arg(format!("--port={port}")).stdout(Stdio::null());
                 // It would write its caches and settings into the home folder.
                 command.env("HOME", profile.path()).env("XDG_RUNTIME_DIR", profile.path());
+                // Without a graphics card, it would emulate one.
+                command
+                    .env("WEBKIT_DISABLE_COMPOSITING_MODE", "1")
+                    .env("WEBKIT_DISABLE_DMABUF_RENDERER", "1");
                 command.env("DISPLAY", display.as_ref().map_or("", |display| &display.name))
             }
         };
@@ -239,7 +232,8 @@ impl Driver {
         let capabilities = match self.engine {
             Engine::Blink => {
                 let profile = format!("--user-data-dir={profile}");
-                let flags: Vec<&str> = FLAGS.into_iter().chain([profile.as_str()]).collect();
+                let mut flags = vec!["--headless", "--window-size=1280,900", &profile];
+                flags.extend(FLAGS.lines().filter(|line| line.starts_with("--")));
                 json!({
                     "goog:chromeOptions": { "binary": self.browser, "args": flags },
                     "goog:loggingPrefs": { "browser": "ALL" },

@@ -1,8 +1,6 @@
 //! The book as a text: its index, glossary and sources agree with its modules, its demos are there and announced, its
 //! programs run and print what they are said to print.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
 use std::ops::Range;

@@ -1,7 +1,5 @@
 //! `clocks` in the page: drawn by mouse, by finger and by keyboard, shared, asked about, and fed with logs.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use std::fs;
 use std::time::Duration;
 

@@ -1,7 +1,5 @@
 //! A demo played in every engine: it lives, steps, plays, keeps its properties, and runs as it does natively.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use demos::figure::find_run;
 use demos::shell;
 use site_gen::serve::Mount;

@@ -1,7 +1,5 @@
 //! Where things stand: what lies over what, what a phone shows at once, what the contents mark, and what is cut.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use std::collections::BTreeSet;
 
 use demos::figure::REGISTRY;

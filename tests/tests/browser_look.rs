@@ -1,8 +1,6 @@
 //! How demos look and handle: at any width nothing touches or is cut off, controls stay where they are, and all of a guided
 //! run can be had by keyboard, by ear, without motion, in the reader's own colours.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;

@@ -1,7 +1,5 @@
 //! The page's side of the demos, `page/src/patch.js`: what stays in the document keeps its focus, its text and its peace.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use std::collections::BTreeMap;
 
 use demos::figure::{REGISTRY, Settings};

@@ -1,7 +1,5 @@
 //! Carts and CRDTs in a page: guided runs, messages as cards, and what breaks without a rule; by mouse, finger and keyboard.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};

@@ -1,7 +1,5 @@
 //! Search in the page: by keys alone, from a sub-path and from disk, and never before it is asked for.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use fantoccini::key::Key;
 use site_gen::serve::Mount;
 use tempfile::TempDir;

@@ -1,7 +1,5 @@
 //! What every demo's shell offers beyond playing: splitting by drag, side by side, branches, text, and pages of others.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use site_gen::Output;
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};

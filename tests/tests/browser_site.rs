@@ -1,7 +1,5 @@
 //! The book in a browser, from a host's sub-path and from disk.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use site_gen::Output;
 use site_gen::serve::Mount;
 use tempfile::TempDir;
@@ -13,7 +11,7 @@ fn pages(output: &Output) -> impl Iterator<Item = &str> {
     output.files.keys().map(String::as_str).filter(|name| name.ends_with(".html") && *name != "404.html")
 }
 
-/// Opens every page below an address, brings its demos to life, and expects the console to stay empty.
+/// Opens every page below an address, brings its demos to life, and expects an empty console and no request to another host.
 async fn open_every_page(browser: &Browser, root: &str) {
     for page in pages(book()) {
         browser.open(&format!("{root}{page}")).await;
@@ -25,10 +23,19 @@ async fn open_every_page(browser: &Browser, root: &str) {
             let figure = format!("document.querySelectorAll('figure[data-demo]')[{index}]");
             // Some are in folds.
             let open = "for (let it = demo; (it = it.parentElement.closest('details')); ) it.open = true";
-            browser.script(&format!("const demo = {figure}; {open}; demo.scrollIntoView()")).await;
+            browser
+                .script(&format!(
+                    "const demo = {figure}; {open}; demo.scrollIntoView({{ behavior: 'instant' }})"
+                ))
+                .await;
             browser.until(&format!("{figure}.dataset.live === 'true'")).await;
         }
         browser.expect_no_complaint(page).await;
+        let asked = "return performance.getEntriesByType('resource').map((entry) => entry.name)";
+        for url in browser.script(asked).await.as_array().unwrap() {
+            let url = url.as_str().unwrap();
+            assert!(url.starts_with(root) || url.starts_with("data:"), "{page} asks for {url}");
+        }
         let styled =
             "return getComputedStyle(document.body).fontFamily !== '' && document.styleSheets.length > 0";
         assert_eq!(browser.script(styled).await, true, "{page} has no style");
@@ -52,21 +59,6 @@ fn every_page_opens_from_disk_and_its_demos_come_to_life() {
         book().write(&out).unwrap();
         let root = url::Url::from_directory_path(&out).unwrap();
         open_every_page(&browser, root.as_str()).await;
-    });
-}
-
-#[test]
-fn nothing_is_asked_of_another_host() {
-    in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
-        for page in pages(book()) {
-            browser.open(&format!("{}{page}", server.url())).await;
-            let asked = "return performance.getEntriesByType('resource').map((entry) => entry.name)";
-            for url in browser.script(asked).await.as_array().unwrap() {
-                let url = url.as_str().unwrap();
-                assert!(url.starts_with(&server.url()) || url.starts_with("data:"), "{page} asks for {url}");
-            }
-        }
     });
 }
 

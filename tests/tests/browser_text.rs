@@ -1,7 +1,5 @@
 //! Several text boxes on one document, in a real browser: what is typed, pasted, taken back or composed in one is in the others.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use fantoccini::key::Key;
 use serde_json::{Value, json};
 use site_gen::serve::{Mount, Server};

@@ -1,7 +1,5 @@
 //! What a reader's first visit of a page costs, counted in the bytes that a host sends.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be read fails its test")]
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 

@@ -4,8 +4,6 @@
 //! stands under a title of its own, because the first title is no part of a body and what stands above it may be front
 //! matter. [`DEVIATIONS`] names every example that still comes out differently; one that no longer does fails too.
 
-#![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
-
 use std::collections::BTreeMap;
 use std::fs;
 

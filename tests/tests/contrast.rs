@@ -1,7 +1,5 @@
 //! The colours of `static/style.css`, measured as WCAG 2.2 does (§1.4.3 and §1.4.11), in both schemes.
 
-#![allow(clippy::unwrap_used, reason = "a style sheet that cannot be read fails its test")]
-
 use std::collections::BTreeMap;
 use std::fs;
 

@@ -1,7 +1,5 @@
 //! Projects that were written for other tools, unedited: what is shown, and what is told.
 
-#![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
-
 use std::fs;
 
 use site_gen::{BuildOptions, DemoMode, Diagnostic, Generated, Silent, generate};

@@ -1,7 +1,5 @@
 //! The site as a whole: order, generated indexes, links between pages, and tracks that aren't ours.
 
-#![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
-
 use std::fs;
 
 use site_gen::{BuildOptions, DemoMode, Generated, Silent, generate};

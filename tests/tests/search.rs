@@ -1,7 +1,5 @@
 //! Search without a browser: what it finds, what it weighs, and that two builds make the same of it.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use std::fs;
 use std::io::Write as _;
 use std::path::Path;

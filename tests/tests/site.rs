@@ -1,7 +1,5 @@
 //! The book as files: every link leads somewhere, nothing is inline, two builds are the same.
 
-#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
-
 use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use whole_site_tests::links::{dead, pages, values};
 use whole_site_tests::{book, repository};

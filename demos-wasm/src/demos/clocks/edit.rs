@@ -291,7 +291,7 @@ impl Document {
         for &edit in &self.edits[..self.done] {
             // It was accepted in just this state before.
             let accepted = self.diagram.apply(edit);
-            debug_assert!(accepted.is_ok());
+            assert!(accepted.is_ok());
         }
         Some(self.edits[self.done])
     }

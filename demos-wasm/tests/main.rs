@@ -1,0 +1,25 @@
+//! All files here are one program: what they share is compiled once, and no core waits for the last test of a file.
+//! `cargo test NAME::` runs one of them.
+
+#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
+
+mod command;
+mod coordination;
+mod counterexamples;
+mod every_demo;
+mod every_editor;
+mod history;
+mod judgements;
+mod late;
+mod layers;
+mod linearizability;
+mod missions;
+mod pace;
+mod shiviz;
+mod side_by_side;
+mod stateright;
+mod versions;
+
+/// Simulations spend much of their time in the system's allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
