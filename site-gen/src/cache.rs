@@ -47,8 +47,7 @@ impl Cache {
 
     /// The result of `make`, which depends on what `key` is a hash of, and on nothing else. Two threads may both make it.
     pub(crate) fn result<T: Serialize + DeserializeOwned>(&self, key: Key, make: impl FnOnce() -> T) -> T {
-        let known = self.pack.as_ref().and_then(|pack| pack.get(&key)).or_else(|| self.unpacked.get(&key));
-        if let Some(result) = known.and_then(|bytes| postcard::from_bytes(&bytes).ok()) {
+        if let Some(result) = self.known(key) {
             return result;
         }
         let result = make();
@@ -58,6 +57,12 @@ impl Cache {
             self.unpacked.insert(key, bytes);
         }
         result
+    }
+
+    /// A result, if it was made before.
+    pub(crate) fn known<T: DeserializeOwned>(&self, key: Key) -> Option<T> {
+        let bytes = self.pack.as_ref().and_then(|pack| pack.get(&key)).or_else(|| self.unpacked.get(&key))?;
+        postcard::from_bytes(&bytes).ok()
     }
 
     /// The document of a page.

@@ -2,52 +2,72 @@
 //!
 //! Three steps: [`sections`] takes the text of every section from the documents, [`weigh`] says how much each term
 //! ([`tokens`]) means in each section, [`mod@write`] makes the files, of which a page loads few.
+//! Pages go through them in segments, as in Lucene, so that an edit costs one segment and the merge of their terms.
 //!
 //! What never happens: two builds of one site with different bytes, a request to another host, a request before the
 //! reader opens search, and a term of a page that can't be found.
 
 pub mod sections;
+mod terms;
 pub mod tokens;
 pub mod weigh;
 pub mod write;
 
 use rayon::prelude::*;
 
-use crate::cache::{Cache, Parts};
+use crate::cache::{Cache, Key, Parts};
 use crate::model::{Page, Site};
 use crate::output::Destination;
 use weigh::Counts;
-use write::Excerpts;
+use write::{Excerpts, Segment};
+use terms::Terms;
 
 /// The file that names all others. Every page names it, and every edit changes it: with a hash in its name, an edit would change
 /// every page.
 pub const INDEX: &str = "assets/search/index.js";
 
-/// So many pages have their texts in memory at once.
-const PAGES_AT_ONCE: usize = 64;
+/// The pages of a segment, at most.
+const SEGMENT_MAX: usize = 64;
 
 /// Makes the files of a site's search. `language` decides which endings of words count as the same word.
 pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn Destination) {
-    let mut writer = write::Writer::new(site, destination);
-    let mut counts = Vec::new();
-    for pages in site.pages.chunks(PAGES_AT_ONCE) {
-        let (excerpts, counted): (Vec<_>, Vec<_>) =
-            pages.par_iter().map(|page| read(site, page, cache)).unzip();
-        writer.pages(pages, excerpts);
-        counts.extend(counted);
+    let pages = site.pages.len();
+    // About equally long, because a section's length is measured against those of its segment.
+    let count = pages.div_ceil(SEGMENT_MAX);
+    let of = |number: usize| &site.pages[number * pages / count..(number + 1) * pages / count];
+    let segments = (0..count).into_par_iter().with_max_len(1).map(|number| segment(site, of(number), cache, destination));
+    write::finish(&segments.collect::<Vec<_>>(), pages, language, destination);
+}
+
+/// Writes the files of a segment, or takes them from the last build.
+fn segment(site: &Site, pages: &[Page], cache: &Cache, destination: &dyn Destination) -> Segment {
+    let names: Vec<_> = pages.iter().map(|page| write::names(site, page)).collect();
+    let mut parts = Parts::default();
+    for (page, [title, url, above]) in pages.iter().zip(&names) {
+        parts.add(key(site, page)).add(title).add(url).add(above);
     }
-    writer.finish(&weigh::postings(counts), language);
+    let write = || {
+        let (excerpts, counts): (Vec<_>, Vec<_>) = pages.iter().map(|page| read(site, page, cache)).unzip();
+        Segment::write(&names, excerpts, Terms::of(&weigh::postings(&counts)), destination)
+    };
+    match cache.known::<Segment>(parts.key()) {
+        Some(known) if known.files.iter().all(|(url, key)| destination.reuse(url, *key)) => known,
+        Some(_) => write(),
+        None => cache.result(parts.key(), write),
+    }
 }
 
 /// What a page says, by section, and how often.
 fn read(site: &Site, page: &Page, cache: &Cache) -> (Excerpts, Counts) {
-    let make = || {
+    cache.result(key(site, page), || {
         let sections = sections::sections(site, page);
         (Excerpts::of(&sections), weigh::counts(&sections))
-    };
-    let Some(document) = &page.document else { return make() };
+    })
+}
+
+/// A hash of all that a page's sections are made from.
+fn key(site: &Site, page: &Page) -> Key {
     let mut parts = Parts::default();
-    parts.add("search").add(document.key).add(&page.title);
-    parts.add([page.is_borrowed, sections::is_beside_lessons(site, page)].map(u8::from));
-    cache.result(parts.key(), make)
+    parts.add("search").add(page.document.as_ref().map_or([0; 32], |document| document.key)).add(&page.title);
+    parts.add([page.is_borrowed, sections::is_beside_lessons(site, page)].map(u8::from)).key()
 }

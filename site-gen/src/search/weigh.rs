@@ -6,7 +6,6 @@
 //! rarity of a term comes from how many sections the postings name.
 
 use ahash::HashMap;
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::sections::Section;
@@ -15,28 +14,14 @@ use super::tokens::{Role, Tokens};
 /// Where a term stands.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Postings {
-    /// A section's number and, in the lowest four bits, the weight: a large site has millions.
-    packed: Vec<u32>,
+    /// Sections that hold the term, in order, each with its weight of 1 to [`WEIGHT_MAX`].
+    pub sections: Vec<(usize, u8)>,
     /// Whether it is a word somewhere; else it only comes from joining words.
     pub is_word: bool,
 }
 
-impl Postings {
-    /// Sections that hold the term, in order, each with its weight of 1 to [`WEIGHT_MAX`].
-    pub fn sections(&self) -> impl ExactSizeIterator<Item = (u32, u8)> {
-        self.packed.iter().map(|posting| (posting >> 4, (posting & 0xf) as u8))
-    }
-
-    fn push(&mut self, section: u32, weight: u8) {
-        self.packed.push(section << 4 | u32::from(weight));
-    }
-}
-
 /// What stands for a saturated frequency of 1; finer steps cost bytes and changed no ranking.
 pub const WEIGHT_MAX: u8 = 15;
-
-/// So many threads make postings, at most: each of them reads all counts.
-const SHARES_MAX: usize = 4;
 
 const K1: f64 = 1.2;
 
@@ -93,53 +78,31 @@ struct SectionCounts {
     authority: f64,
 }
 
-/// Postings of every term, in alphabetical order. Sections are numbered through all pages.
+/// Postings of every term of some pages, in alphabetical order. Sections are numbered through these pages, and measured against them.
 #[must_use]
-pub fn postings(pages: Vec<Counts>) -> Vec<(String, Postings)> {
-    let sections: Vec<&SectionCounts> = pages.iter().flat_map(|page| &page.sections).collect();
-    let averages = averages(&sections);
-    let weights: Vec<Vec<u8>> = sections.par_iter().map(|section| section.weights(&averages)).collect();
-    // Each thread takes the terms of some lengths, so that none has to be put together afterwards.
-    let shares = rayon::current_num_threads().min(SHARES_MAX);
-    let share = |own| inverted(&pages, &weights, |term| term.len() % shares == own);
-    let shares: Vec<_> = (0..shares).into_par_iter().map(share).collect();
-    drop((pages, weights));
-    let mut postings = Vec::with_capacity(shares.iter().map(Vec::len).sum());
-    postings.extend(shares.into_iter().flatten());
-    postings.par_sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
-    postings
-}
-
-/// The postings of some terms, in no order. `weights` has those of each section's terms.
-fn inverted(
-    pages: &[Counts],
-    weights: &[Vec<u8>],
-    is_wanted: impl Fn(&str) -> bool,
-) -> Vec<(String, Postings)> {
+pub fn postings(pages: &[Counts]) -> Vec<(&str, Postings)> {
+    let averages = averages(&pages.iter().flat_map(|page| &page.sections).collect::<Vec<_>>());
     // Looked up once a page and not once a section.
     let mut places: HashMap<&str, usize> = HashMap::default();
-    let mut postings: Vec<(String, Postings)> = Vec::new();
-    let mut numbered = (0..).zip(weights);
+    let mut postings: Vec<(&str, Postings)> = Vec::new();
+    let mut numbers = 0..;
     for page in pages {
         let terms = page.terms.split([' ']).zip(&page.are_words).map(|(term, is_word)| {
-            is_wanted(term).then(|| {
-                let place = *places.entry(term).or_insert_with(|| {
-                    postings.push((term.to_owned(), Postings::default()));
-                    postings.len() - 1
-                });
-                postings[place].1.is_word |= is_word;
-                place
-            })
+            let place = *places.entry(term).or_insert_with(|| {
+                postings.push((term, Postings::default()));
+                postings.len() - 1
+            });
+            postings[place].1.is_word |= is_word;
+            place
         });
-        let terms: Vec<Option<usize>> = terms.collect();
-        for (section, (number, weights)) in page.sections.iter().zip(numbered.by_ref()) {
-            for (term, weight) in section.terms.iter().zip(weights) {
-                if let Some(place) = terms[*term as usize] {
-                    postings[place].1.push(number, *weight);
-                }
+        let terms: Vec<usize> = terms.collect();
+        for (section, number) in page.sections.iter().zip(numbers.by_ref()) {
+            for (term, weight) in section.terms.iter().zip(section.weights(&averages)) {
+                postings[terms[*term as usize]].1.sections.push((number, weight));
             }
         }
     }
+    postings.sort_unstable_by_key(|(term, _)| *term);
     postings
 }
 
@@ -236,14 +199,14 @@ impl SectionCounts {
     }
 }
 
-/// Average length of each field where there is one.
+/// Average length of each field where there is one, to seven bits: so an edit seldom changes a weight on another page.
 fn averages(counts: &[&SectionCounts]) -> [f64; FIELD_COUNT] {
     let mut averages = [1.0; FIELD_COUNT];
     for (field, average) in averages.iter_mut().enumerate() {
         let lengths = counts.iter().map(|counts| counts.lengths[field]).filter(|length| *length > 0.0);
         let (sum, number) = lengths.fold((0.0, 0.0), |(sum, number), length| (sum + length, number + 1.0));
         if number > 0.0 {
-            *average = sum / number;
+            *average = f64::from_bits(f64::to_bits(sum / number) & u64::MAX << (f64::MANTISSA_DIGITS - 7));
         }
     }
     averages
@@ -285,7 +248,7 @@ mod tests {
     }
 
     fn of(page: &[Section]) -> BTreeMap<String, Postings> {
-        postings(vec![counts(page)]).into_iter().collect()
+        postings(&[counts(page)]).into_iter().map(|(term, postings)| (term.to_owned(), postings)).collect()
     }
 
     #[test]
@@ -297,7 +260,7 @@ mod tests {
             section("two", 2, "other words here", "quorum code here"),
             section("three", 2, "other words here", "some code here"),
         ]);
-        let of: Vec<_> = postings["quorum"].sections().collect();
+        let of = &postings["quorum"].sections;
         assert_eq!(of.iter().map(|(section, _)| *section).collect::<Vec<_>>(), [1, 2, 3]);
         assert!(of[0].1 > of[1].1 && of[1].1 > of[2].1, "{of:?}");
     }
@@ -309,7 +272,7 @@ mod tests {
             Section { repeats: true, ..section("one", 2, "quorum words here", "") },
             section("one", 2, "quorum words here", ""),
         ]);
-        let of: Vec<_> = postings["quorum"].sections().collect();
+        let of = &postings["quorum"].sections;
         assert!(of[0].1 < of[1].1, "{of:?}");
     }
 
@@ -321,7 +284,7 @@ mod tests {
             section("Timeouts", 3, "", ""),
             section("Logs", 2, "", ""),
         ]);
-        let sections = |term: &str| postings[term].sections().map(|(section, _)| section).collect::<Vec<_>>();
+        let sections = |term: &str| postings[term].sections.iter().map(|(section, _)| *section).collect::<Vec<_>>();
         assert_eq!(sections("raft"), [0, 1, 2, 3]);
         assert_eq!(sections("elections"), [1, 2]);
     }

@@ -20,7 +20,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::sections::Section;
-use super::weigh::Postings;
+use super::terms::{Term, Terms, merged};
+use crate::cache::Key;
 use crate::model::{Page, Site, relative_url};
 use crate::output::Destination;
 use crate::render::assets::hashed_name;
@@ -59,133 +60,130 @@ impl Excerpts {
     }
 }
 
-/// Writes the files: places and texts as pages come, the others at the end.
-pub(super) struct Writer<'a> {
-    site: &'a Site,
-    destination: &'a dyn Destination,
-    /// First section and name of each places file so far.
-    places: Vec<Value>,
-    open: Places,
+/// What a result says of its page: title, address, and the title of the page above it.
+pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
+    let above = site.ancestors(page).last().map_or("", |index| site.pages[*index].title.as_str());
+    // As an address: a name can hold what would be read as something else in one.
+    [page.title.clone(), relative_url("index.html", &page.url), above.to_owned()]
 }
 
-impl<'a> Writer<'a> {
-    pub(super) fn new(site: &'a Site, destination: &'a dyn Destination) -> Self {
-        Self { site, destination, places: Vec::new(), open: Places::default() }
-    }
+/// Some neighbouring pages, whose places and texts are written. Nothing in it depends on another page.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Segment {
+    sections: usize,
+    /// First section, counted within the segment, and name of each places file.
+    places: Vec<(usize, String)>,
+    /// Those, and the texts files.
+    pub(super) files: Vec<File>,
+    terms: Terms,
+}
 
-    /// Takes the site's next pages.
-    pub(super) fn pages(&mut self, pages: &[Page], excerpts: Vec<Excerpts>) {
-        let mut full = Vec::new();
-        for (page, excerpts) in pages.iter().zip(excerpts) {
-            if self.open.bytes > PLACES_BYTES {
-                let next = Places { first: self.open.end(), ..Places::default() };
-                full.push(std::mem::replace(&mut self.open, next));
+/// A file's URL, and the hash of its bytes.
+type File = (String, Key);
+
+impl Segment {
+    /// Writes the places and texts of pages with these [`names`].
+    pub(super) fn write(names: &[[String; 3]], excerpts: Vec<Excerpts>, terms: Terms, destination: &dyn Destination) -> Self {
+        let mut segment = Self { sections: 0, places: Vec::new(), files: Vec::new(), terms };
+        let mut pages = names.iter().zip(excerpts).peekable();
+        while pages.peek().is_some() {
+            let (mut rows, mut texts, mut bytes) = (Vec::new(), Vec::new(), 0);
+            while let Some(([title, url, above], page)) = pages.next_if(|_| bytes <= PLACES_BYTES) {
+                bytes += title.len() + url.len() + above.len() + page.headings.len();
+                rows.push(json!([title, url, above, page.headings]));
+                texts.extend(page.texts);
             }
-            self.open.page(self.site, page, excerpts);
+            let file = add(destination, "places", json!({ "pages": rows, "texts": segment.texts(&texts, destination) }));
+            segment.places.push((segment.sections, name(&file).to_owned()));
+            segment.files.push(file);
+            segment.sections += texts.len();
         }
-        self.places.par_extend(full.par_iter().map(|places| places.write(self.destination)));
+        segment
     }
 
-    /// Writes terms, words and the index.
-    pub(super) fn finish(mut self, postings: &[(String, Postings)], language: &str) {
-        self.places.push(self.open.write(self.destination));
-        let words = [true, false].map(|frequent| {
-            let words = postings.iter().filter(|(term, postings)| {
-                let is_word = postings.is_word && term.chars().all(char::is_alphabetic);
-                is_word && (postings.sections().len() >= FREQUENT) == frequent
+    /// Writes texts files; returns first section and name of each.
+    fn texts(&mut self, texts: &[String], destination: &dyn Destination) -> Vec<Value> {
+        let mut names = Vec::new();
+        let mut start = 0;
+        while start < texts.len() {
+            let mut bytes = 0;
+            let more = texts[start..].iter().take_while(|text| {
+                bytes += text.len();
+                bytes <= TEXTS_BYTES
             });
-            add(self.destination, "words", json!(front_coded(words.map(|(term, _)| term.as_str()))))
-        });
-        let index = json!({
-            "language": language,
-            "pages": self.site.pages.len(),
-            "sections": self.open.end(),
-            "terms": terms(self.destination, postings),
-            "places": self.places,
-            "words": words,
-        });
-        self.destination.add(super::INDEX, script(index).into());
+            let end = start + more.count().max(1);
+            let file = add(destination, "texts", format_args!("[{}]", texts[start..end].join(",")));
+            names.push(json!([start, name(&file)]));
+            self.files.push(file);
+            start = end;
+        }
+        names
     }
+}
+
+/// Writes terms, words and the index.
+pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destination: &dyn Destination) {
+    let (mut sections, mut places, mut terms) = (0, Vec::new(), Vec::new());
+    for segment in segments {
+        places.extend(segment.places.iter().map(|(first, name)| json!([sections + first, name])));
+        terms.push((sections, &segment.terms));
+        sections += segment.sections;
+    }
+    // The frequent ones, and the rare ones.
+    let mut words = [Vec::new(), Vec::new()];
+    let terms = merged(terms).inspect(|term| {
+        if term.is_word && term.text.chars().all(char::is_alphabetic) {
+            words[usize::from(term.weights.len() < FREQUENT)].push(term.text);
+        }
+    });
+    let write = |(first, shard): (String, Vec<Term<'_>>)| (first, name(&add(destination, "terms", shard_value(&shard))).to_owned());
+    let mut terms: Vec<_> = shards(terms).par_bridge().map(write).collect();
+    terms.sort();
+    let words = words.map(|words| add(destination, "words", json!(front_coded(words.into_iter()))));
+    let index = json!({
+        "language": language,
+        "pages": pages,
+        "sections": sections,
+        "terms": terms,
+        "places": places,
+        "words": words.each_ref().map(name),
+    });
+    destination.add(super::INDEX, script(index).into());
 }
 
 fn script(data: impl Display) -> String {
     format!("bookSearch({data});\n")
 }
 
-/// Adds a script; returns its name beside the index.
-fn add(destination: &dyn Destination, name: &str, data: impl Display) -> String {
+/// Adds a script.
+fn add(destination: &dyn Destination, kind: &str, data: impl Display) -> File {
     let script = script(data);
-    let url = hashed_name(&format!("search/{name}.js"), script.as_bytes());
-    destination.add(&url, script.into());
-    url.rsplit('/').next().unwrap_or(&url).to_owned()
+    let url = hashed_name(&format!("search/{kind}.js"), script.as_bytes());
+    let key = blake3::hash(script.as_bytes()).into();
+    if !destination.reuse(&url, key) {
+        destination.put(&url, key, script.into());
+    }
+    (url, key)
 }
 
-/// Writes the terms files; returns the first term (shortened) and the name of each.
-fn terms(destination: &dyn Destination, postings: &[(String, Postings)]) -> Vec<Value> {
-    let mut shards = Vec::new();
-    let mut shard: Vec<(&str, &Postings)> = Vec::new();
-    let mut bytes = 0;
-    let mut first = String::new();
-    for (term, postings) in postings {
-        if bytes > TERMS_BYTES {
-            let next = distinguishing(shard.last().map_or("", |(term, _)| term), term);
-            shards.push((first, shard));
-            (first, shard, bytes) = (next, Vec::new(), 0);
+/// A file's name beside the index.
+fn name((url, _): &File) -> &str {
+    url.rsplit('/').next().unwrap_or(url)
+}
+
+/// The terms of each terms file, of which there is one at least, behind as much of the first one as tells the files apart.
+fn shards<'a>(terms: impl Iterator<Item = Term<'a>>) -> impl Iterator<Item = (String, Vec<Term<'a>>)> {
+    let mut terms = terms.peekable();
+    let mut next = Some(String::new());
+    std::iter::from_fn(move || {
+        let (first, mut shard, mut bytes) = (next.take()?, Vec::new(), 0);
+        while let Some(term) = terms.next_if(|_| bytes <= TERMS_BYTES) {
+            bytes += term.text.len() + 2 * term.weights.len();
+            shard.push(term);
         }
-        bytes += term.len() + 2 * postings.sections().len();
-        shard.push((term, postings));
-    }
-    shards.push((first, shard));
-    shards
-        .par_iter()
-        .map(|(first, shard)| json!([first, add(destination, "terms", shard_value(shard))]))
-        .collect()
-}
-
-/// Whole pages of one places file.
-#[derive(Default)]
-struct Places {
-    /// The first section's number in the book.
-    first: usize,
-    /// Its pages.
-    pages: Vec<Value>,
-    /// Its sections' texts.
-    texts: Vec<String>,
-    bytes: usize,
-}
-
-impl Places {
-    /// The number of the section behind its last one.
-    fn end(&self) -> usize {
-        self.first + self.texts.len()
-    }
-
-    fn page(&mut self, site: &Site, page: &Page, Excerpts { headings, texts }: Excerpts) {
-        let above = site.ancestors(page).last().map_or("", |index| site.pages[*index].title.as_str());
-        // As an address: a name can hold what would be read as something else in one.
-        let url = relative_url("index.html", &page.url);
-        self.bytes += page.title.len() + url.len() + above.len() + headings.len();
-        self.pages.push(json!([page.title, url, above, headings]));
-        self.texts.extend(texts);
-    }
-
-    /// Writes texts and places; returns first section and name.
-    fn write(&self, destination: &dyn Destination) -> Value {
-        let mut names = Vec::new();
-        let mut start = 0;
-        while start < self.texts.len() {
-            let mut bytes = 0;
-            let more = self.texts[start..].iter().take_while(|text| {
-                bytes += text.len();
-                bytes <= TEXTS_BYTES
-            });
-            let end = start + more.count().max(1);
-            let texts = format!("[{}]", self.texts[start..end].join(","));
-            names.push(json!([start, add(destination, "texts", texts)]));
-            start = end;
-        }
-        json!([self.first, add(destination, "places", json!({ "pages": self.pages, "texts": names }))])
-    }
+        next = shard.last().zip(terms.peek()).map(|(last, next)| distinguishing(last.text, next.text));
+        Some((first, shard))
+    })
 }
 
 /// Lines of a section; a tab marks code.
@@ -204,18 +202,14 @@ fn plain_slug(heading: &str) -> String {
 
 /// Terms, how many sections each has, the distances between their numbers, and their weights: four texts, because
 /// like next to like compresses best.
-fn shard_value(shard: &[(&str, &Postings)]) -> Value {
+fn shard_value(shard: &[Term<'_>]) -> Value {
     let (mut counts, mut distances, mut weights) = (String::new(), String::new(), String::new());
-    for (_, postings) in shard {
-        number(postings.sections().len(), &mut counts);
-        let mut last = 0;
-        for (section, weight) in postings.sections() {
-            number((section - last) as usize, &mut distances);
-            number(usize::from(weight), &mut weights);
-            last = section;
-        }
+    for term in shard {
+        number(term.weights.len(), &mut counts);
+        distances.push_str(&term.distances);
+        weights.push_str(&term.weights);
     }
-    json!([front_coded(shard.iter().map(|(term, _)| *term)), counts, distances, weights])
+    json!([front_coded(shard.iter().map(|term| term.text)), counts, distances, weights])
 }
 
 fn front_coded<'a>(terms: impl Iterator<Item = &'a str>) -> String {
@@ -244,7 +238,7 @@ const LAST_LETTERS: usize = 64;
 
 /// Writes a number: in one letter below 64, else first a letter of the other 29 with the remainder by 29, then the rest
 /// of it in the same way.
-fn number(mut value: usize, into: &mut String) {
+pub(super) fn number(mut value: usize, into: &mut String) {
     let more = LETTERS.len() - LAST_LETTERS;
     while value >= LAST_LETTERS {
         into.push(char::from(LETTERS[LAST_LETTERS + value % more]));

@@ -1,0 +1,130 @@
+//! The postings of a segment, spelled as the files have them, so that joining segments is little more than copying.
+
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+use std::collections::binary_heap::PeekMut;
+
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
+
+use super::weigh::Postings;
+use super::write::number;
+
+/// One encoded [`Entry`] behind the other, in alphabetical order.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Terms(Bytes);
+
+/// A term in one segment.
+#[derive(Default, Serialize, Deserialize)]
+struct Entry<'a> {
+    term: &'a str,
+    is_word: bool,
+    /// The first and the last section that have it, counted within the segment.
+    ends: (usize, usize),
+    /// From each section to the next.
+    distances: &'a str,
+    weights: &'a str,
+}
+
+/// A term in the whole site.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Term<'a> {
+    pub(super) text: &'a str,
+    pub(super) is_word: bool,
+    /// To each section that has it from the one before, or from 0.
+    pub(super) distances: String,
+    /// A letter for each of these sections.
+    pub(super) weights: String,
+}
+
+impl Terms {
+    pub(super) fn of(postings: &[(&str, Postings)]) -> Self {
+        let mut bytes = Vec::new();
+        for (term, Postings { sections, is_word }) in postings {
+            let Some((first, last)) = sections.first().zip(sections.last()) else { continue };
+            let (mut distances, mut weights) = (String::new(), String::new());
+            sections.windows(2).for_each(|pair| number(pair[1].0 - pair[0].0, &mut distances));
+            sections.iter().for_each(|(_, weight)| number(usize::from(*weight), &mut weights));
+            let entry = Entry { term, is_word: *is_word, ends: (first.0, last.0), distances: &distances, weights: &weights };
+            bytes = postcard::to_extend(&entry, bytes).expect("an entry is plain data");
+        }
+        // A copy has no spare room.
+        Self(Bytes::copy_from_slice(&bytes))
+    }
+}
+
+/// A segment that is being read.
+struct Cursor<'a> {
+    /// The number in the site of its first section.
+    first: usize,
+    entry: Entry<'a>,
+    rest: &'a [u8],
+}
+
+impl<'a> Cursor<'a> {
+    /// Goes on to the next term, and returns it.
+    fn advance(&mut self) -> Option<&'a str> {
+        (self.entry, self.rest) = postcard::take_from_bytes(self.rest).ok()?;
+        Some(self.entry.term)
+    }
+}
+
+/// Every term once, in alphabetical order. Segments come in reading order, each with the number of its first section.
+pub(super) fn merged<'a>(segments: impl IntoIterator<Item = (usize, &'a Terms)>) -> impl Iterator<Item = Term<'a>> {
+    let cursor = |(first, terms): (_, &'a Terms)| Cursor { first, entry: Entry::default(), rest: &terms.0 };
+    let mut cursors: Vec<_> = segments.into_iter().map(cursor).collect();
+    let heads = cursors.iter_mut().enumerate().filter_map(|(place, cursor)| Some(Reverse((cursor.advance()?, place))));
+    let mut heads: BinaryHeap<_> = heads.collect();
+    std::iter::from_fn(move || {
+        let Reverse((text, _)) = *heads.peek()?;
+        let (mut term, mut last) = (Term { text, ..Term::default() }, 0);
+        while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == text) {
+            let Reverse((_, place)) = *head;
+            let Cursor { first, entry, .. } = &cursors[place];
+            number(first + entry.ends.0 - last, &mut term.distances);
+            term.distances.push_str(entry.distances);
+            term.weights.push_str(entry.weights);
+            term.is_word |= entry.is_word;
+            last = first + entry.ends.1;
+            match cursors[place].advance() {
+                Some(next) => *head = Reverse((next, place)),
+                None => drop(PeekMut::pop(head)),
+            }
+        }
+        Some(term)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use proptest::collection::{btree_map, vec};
+    use proptest::prelude::*;
+
+    use super::*;
+
+    /// Of sections that are terms with their weights.
+    fn terms(sections: &[BTreeMap<String, u8>]) -> Terms {
+        let mut all: BTreeMap<&str, Postings> = BTreeMap::new();
+        for (number, section) in sections.iter().enumerate() {
+            for (term, weight) in section {
+                let postings = all.entry(term).or_default();
+                postings.sections.push((number, *weight));
+                postings.is_word |= *weight == 1;
+            }
+        }
+        Terms::of(&Vec::from_iter(all))
+    }
+
+    proptest! {
+        #[test]
+        fn segments_of_any_length_join_to_what_one_would_hold(
+            sections in vec(btree_map("[a-fя]{1,2}", 1..=15_u8, 0..3), 0..150),
+            length in 1..90_usize,
+        ) {
+            let (whole, segments) = (terms(&sections), Vec::from_iter(sections.chunks(length).map(terms)));
+            prop_assert_eq!(Vec::from_iter(merged((0..).step_by(length).zip(&segments))), Vec::from_iter(merged([(0, &whole)])));
+        }
+    }
+}
