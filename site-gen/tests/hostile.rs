@@ -207,6 +207,8 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
         "<script/src=evil.js></script>",
         "<b/onclick=evil></b>",
         "</math></article>",
+"<b/class=x></b>",
+"</mo><b/style=top:0></b/a><mo>",
         "<!--",
         "javascript:evil",
         "_nav",
@@ -225,7 +227,11 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
     }
     let sound = r"$$\begin{align} a &< \operatorname{rank} \sqrt[3]{\hat x} \label{eq:a} \\ \textbf{b} &= \binom{n}{k} \quad \cancel{y}
         \color{red} \left( \sum_{i>0}^n \underbrace{\mathbb{R}}_z \right) \begin{cases} 1 & \text{a<b} \end{cases} \end{align}$$";
-    assert_eq!(built(&[("README.md", sound)]).report.diagnostics, []);
+    let site = built(&[("README.md", sound)]);
+    assert_eq!(site.report.diagnostics, []);
+    // The policy would refuse a style, and the columns wouldn't line up.
+    let html = String::from_utf8_lossy(&site.output.files["index.html"]);
+    assert!(!html.contains(" style=") && html.contains("m-right m-flush-right") && html.contains("mathcolor=\"#"), "{html}");
 }
 
 #[test]

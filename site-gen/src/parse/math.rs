@@ -18,8 +18,24 @@ const STACK_A_BYTE: usize = 32 << 10;
 /// The elements and attributes that formulas are made of.
 const ELEMENTS: &str = "math menclose merror mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow mspace msqrt msub \
     msubsup msup mtable mtd mtext mtr munder munderover a b code em i s span u";
-const ATTRIBUTES: &str = "accent accentunder class depth display displaystyle form height largeop linethickness lspace mathvariant maxsize \
-    minsize movablelimits notation rspace scriptlevel stretchy style symmetric voffset width";
+const ATTRIBUTES: &str = "accent accentunder depth display displaystyle form height largeop linethickness lspace mathvariant maxsize \
+    minsize movablelimits notation rspace scriptlevel stretchy symmetric voffset width";
+
+/// How the library's declarations begin, and their classes.
+const STYLES: [(&str, &str); 12] = [
+    ("text-align: left", "m-left"),
+    ("text-align: right", "m-right"),
+    ("padding-left: 0", "m-flush-left"),
+    ("padding-right: 0", "m-flush-right"),
+    ("padding-bottom: 0", "m-tight"),
+    ("border-left", "m-rule-left"),
+    ("border-right", "m-rule-right"),
+    ("border-top", "m-rule-top"),
+    ("width: 100%", "m-whole"),
+    ("width: 50%", "m-half"),
+    ("margin-left:-", "m-back"),
+    ("font-variant-caps", "m-caps"),
+];
 
 /// A formula as MathML, or what is wrong with it.
 pub(super) fn mathml(tex: &str, is_block: bool) -> Result<String, String> {
@@ -33,35 +49,58 @@ pub(super) fn mathml(tex: &str, is_block: bool) -> Result<String, String> {
     };
     let converted = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert).flatten();
     let mathml = converted.ok_or("the converter fails on it")??;
-    if is_harmless(&mathml) {
-        Ok(mathml)
-    } else {
-        Err("it holds markup, a label or an address that no formula may".to_owned())
-    }
+    rewritten(&mathml).ok_or_else(|| "it holds markup, a label or an address that no formula may".to_owned())
 }
 
-/// Whether it is a formula and nothing else. The library writes the names of operators, labels and addresses as it gets them.
-fn is_harmless(mathml: &str) -> bool {
-    let is_among = |names: &str, name: &str| names.split(' ').any(|known| known == name);
-    let is_allowed = |(name, value): &(String, &str)| match name.as_str() {
-        "href" => ["#", "https://", "http://"].iter().any(|start| value.starts_with(start)),
-        "id" => !value.starts_with(['_', '&']),
-        name => is_among(ATTRIBUTES, name),
-    };
-    let mut open = Vec::new();
-    let all_are = html::tokens(mathml).into_iter().all(|(token, _)| match token {
-        Token::Text(text) => !text.contains('<'),
-        Token::Comment => false,
-        Token::Open(tag) => {
-            // Only MathML's elements can close themselves.
-            if !(tag.source.ends_with("/>") && tag.name.starts_with('m')) {
-                open.push(tag.name.clone());
+/// With every tag spelled anew, if it is a formula and nothing else. The library writes the names of operators, labels and addresses
+/// as it gets them.
+fn rewritten(mathml: &str) -> Option<String> {
+    let (mut written, mut open) = (String::new(), Vec::new());
+    for (token, _) in html::tokens(mathml) {
+        match token {
+            Token::Text(text) if !text.contains('<') => written.push_str(text),
+            Token::Open(tag) if is_among(ELEMENTS, &tag.name) && open.last().is_none_or(|name| name != "mo") => {
+                let attributes: Option<String> = tag.attributes.iter().map(|(name, value)| attribute(name, value)).collect();
+                // Only MathML's elements can close themselves.
+                let is_closed = tag.source.ends_with("/>") && tag.name.starts_with('m');
+                written += &format!("<{}{}{}>", tag.name, attributes?, if is_closed { "/" } else { "" });
+                open.extend((!is_closed).then_some(tag.name));
             }
-            is_among(ELEMENTS, &tag.name) && tag.attributes.iter().all(is_allowed)
+            Token::Close(name) if open.last() == Some(&name) => written += &format!("</{}>", open.pop()?),
+            _ => return None,
         }
-        Token::Close(name) => open.pop() == Some(name),
-    });
-    all_are && open.is_empty()
+    }
+    open.is_empty().then_some(written)
+}
+
+/// An attribute as a page may have it, behind a blank.
+fn attribute(name: &str, value: &str) -> Option<String> {
+    let declared = |property: &str| value.strip_prefix(property)?.split(';').next();
+    let (name, value) = match name {
+        "href" if ["#", "https://", "http://"].iter().any(|start| value.starts_with(start)) => (name, value),
+        "id" if !value.starts_with(['_', '&']) => (name, value),
+        // The pages' policy refuses `style`. MathML has attributes for some of it, and `style.css` knows the rest.
+        "style" => match (declared("color:"), declared("font-size:")) {
+            (Some(color), _) => ("mathcolor", color),
+            (_, Some(size)) => ("mathsize", size),
+            _ => return Some(classes(value)),
+        },
+        "class" if ["menclose-", "math-core-"].iter().any(|start| value.starts_with(start)) && !value.contains(' ') => (name, value),
+        _ if is_among(ATTRIBUTES, name) => (name, value),
+        _ => return None,
+    };
+    (!value.contains(['"', '<'])).then(|| format!(" {name}=\"{value}\""))
+}
+
+/// The attribute with the classes that do what a style says; empty where none does.
+fn classes(style: &str) -> String {
+    let known = STYLES.iter().filter(|(start, _)| style.split(';').any(|said| said.trim().starts_with(start)));
+let classes: Vec<_> = known.map(|(_, class)| *class).collect();
+if classes.is_empty() { String::new() } else { format!(" class=\"{}\"", classes.join(" ")) }
+}
+
+fn is_among(names: &str, name: &str) -> bool {
+    names.split(' ').any(|known| known == name)
 }
 
 /// Whether what stands between two `$` is a formula, and not what lies between two prices or two variables of a shell.
