@@ -8,10 +8,10 @@ use toml::de::{DeTable, DeValue};
 
 use crate::check::RULES;
 use crate::diagnostic::alternatives;
-use crate::model::Contents;
+use crate::model::{Contents, sidebar};
 use crate::parse::{Dialect, Document};
 use crate::typography::Typography;
-use crate::{BuildOptions, Diagnostic, tool};
+use crate::{BuildOptions, Diagnostic, language, tool};
 
 /// What `site.toml` says. Every field has a default, so that a tree builds without the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,8 +44,12 @@ pub struct Config {
     pub drafts: bool,
     /// The order that another tool's configuration has: no key either.
     pub contents: Contents,
-    /// The file in which another tool has a navigation that we can't read: no key either.
-    pub sidebar_program: Option<String>,
+    /// Names and texts of the scripts that configure another tool: no key either.
+    pub scripts: Vec<(String, String)>,
+    /// What links from the root begin with in another tool, such as `docs`: no key either.
+    pub routes: Vec<String>,
+    /// Whether somebody has said the language.
+    pub has_language: bool,
     /// The syntax that another tool's configuration switches on: no key either.
     pub dialect: Dialect,
     /// Rules whose severity the author has set.
@@ -80,7 +84,9 @@ impl Default for Config {
             external: BTreeMap::new(),
             drafts: false,
             contents: Contents::default(),
-            sidebar_program: None,
+            scripts: Vec::new(),
+            routes: Vec::new(),
+            has_language: false,
             dialect: Dialect::default(),
             rules: BTreeMap::new(),
         }
@@ -121,10 +127,13 @@ impl Config {
     pub fn with(self, options: &BuildOptions) -> Self {
         let asked = options.base_url.as_deref().map(as_folder);
         let title = if self.title.is_empty() { tool::title(options).unwrap_or_default() } else { self.title };
-        let sidebar_program = options.sidebar_program().map(|file| file.display().to_string());
+        let language = tool::language(options).filter(|_| !self.has_language);
         Self {
             title,
-            sidebar_program,
+            scripts: tool::scripts(options),
+            routes: tool::routes(options),
+            has_language: self.has_language || language.is_some(),
+            language: language.unwrap_or(self.language),
             contents: tool::contents(options),
             dialect: tool::dialect(options),
             base_url: asked.or(self.base_url),
@@ -133,16 +142,39 @@ impl Config {
         }
     }
 
-    /// The warning that the navigation isn't the one that the author wrote.
-    pub(crate) fn unread_sidebar(&self) -> Option<Diagnostic> {
-        let message = "this sidebar is a program, and isn't read: the navigation follows the folders";
-        let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
-        Some(Diagnostic::warning("unsupported", self.sidebar_program.as_ref()?, message).hint(hint))
+    /// With what takes the pages to know: name, language, and another tool's sidebar. Warns of one that can't be read.
+    pub(crate) fn completed_by(mut self, documents: &[Arc<Document>]) -> (Self, Option<Diagnostic>) {
+        let originals = documents
+            .iter()
+            .filter(|document| !document.path.as_str().split(['/', '.']).any(language::is_tag));
+        if let Some(tag) = language::by_letters(originals.map(|document| &*document.description))
+            .filter(|_| !self.has_language)
+        {
+            tag.clone_into(&mut self.language);
+        }
+        let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
+        let mut unread = None;
+        if let Some(file) = self.sidebar_file().filter(|_| !has_summary) {
+            let message = "this sidebar is computed, and isn't read: the navigation follows the folders";
+            let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
+            match sidebar(&self.scripts, documents) {
+                Some(contents) => self.contents = contents,
+                None => unread = Some(Diagnostic::warning("unsupported", file, message).hint(hint)),
+            }
+        }
+        (self.named_by(documents), unread)
+    }
+
+    /// The script in which another tool has its navigation.
+    pub(crate) fn sidebar_file(&self) -> Option<&str> {
+        let has = |(name, text): &&(String, String)| {
+            name.contains("sidebars.") || text.contains("sidebar:") || text.contains("sidebar,")
+        };
+        self.scripts.iter().rfind(has).map(|(name, _)| name.as_str())
     }
 
     /// With the name of the first page, where nobody gave the site one.
-    #[must_use]
-    pub fn named_by(self, documents: &[Arc<Document>]) -> Self {
+    fn named_by(self, documents: &[Arc<Document>]) -> Self {
         if !self.title.is_empty() {
             return self;
         }
@@ -215,7 +247,10 @@ impl Reader<'_> {
             "content" => config.content = self.folder(key, value),
             "theme" => config.theme = self.folder(key, value),
             "description" => self.text_into(&mut config.description, key, value),
-            "language" => self.text_into(&mut config.language, key, value),
+            "language" => {
+                config.has_language = true;
+                self.text_into(&mut config.language, key, value);
+            }
             "footer" => self.text_into(&mut config.footer, key, value),
             "base_url" => config.base_url = self.url(key, value),
             "edit_url" => config.edit_url = self.url(key, value),

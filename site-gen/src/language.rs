@@ -76,6 +76,25 @@ pub fn is_tag(word: &str) -> bool {
         && (rest.is_empty() && !word.contains(['-', '_']) || is_region)
 }
 
+/// The language of most of some texts, where its letters give it away.
+pub(crate) fn by_letters<'a>(texts: impl Iterator<Item = &'a str>) -> Option<&'static str> {
+    // Japanese has Chinese letters, too.
+    let scripts = [
+        ("ja", 'ぁ'..='ゖ'),
+        ("ko", '가'..='힣'),
+        ("zh", '一'..='鿿'),
+        ("th", 'ก'..='ฮ'),
+        ("he", 'א'..='ת'),
+        ("uk", 'є'..='ї'),
+        ("ru", 'ы'..='ы'),
+    ];
+    let texts: Vec<_> = texts.filter(|text| !text.is_empty()).collect();
+    scripts.into_iter().find_map(|(tag, letters)| {
+        let with = texts.iter().filter(|text| text.contains(|letter| letters.contains(&letter)));
+        (with.count() * 2 > texts.len()).then_some(tag)
+    })
+}
+
 /// `rtl` where a language is written from right to left, by its script if that is said, as in `az-Arab`.
 #[must_use]
 pub fn direction(tag: &str) -> Option<&'static str> {

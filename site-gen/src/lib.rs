@@ -21,6 +21,7 @@ mod pictures;
 pub mod progress;
 pub mod render;
 mod renew;
+mod script;
 pub mod search;
 pub mod serve;
 pub mod source;
@@ -197,14 +198,19 @@ fn checked(
     let (documents, crashes) = parsed(&mut tree, &config, cache);
     problems.content.extend(crashes);
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
-    let config = config.named_by(&documents);
+    let (config, unread) = config.completed_by(&documents);
+    problems.elsewhere.extend(unread);
 
     progress.stage("connecting pages");
     let (mut site, misplaced) = Site::new(documents, tree.files, &config);
     if options.is_whole_project() {
         site.keep_linked_files();
     }
+    problems
+        .content
+        .retain(|problem| problem.severity == Severity::Error || !site.has_left_out(&problem.file));
     problems.content.extend(misplaced);
+    problems.elsewhere.extend(config.contents.missing(&site));
     let is_final = history::mark_outdated(&mut site, &options.content_dir(), &config);
 
     progress.stage("checking");
@@ -268,7 +274,6 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
     tree.include(&options.content_dir(), options.root());
     let mut problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: misconfigured };
     problems.elsewhere.append(&mut theme.problems);
-    problems.elsewhere.extend(config.unread_sidebar());
     problems.elsewhere.extend(tool::unread_folders(options));
     Ok(Inputs { config, theme, tree, problems })
 }

@@ -90,22 +90,6 @@ impl BuildOptions {
         Some(Config::parse("", &text).0)
     }
 
-    /// The program in which another tool has its navigation, unless a `SUMMARY.md` takes its place.
-    pub(crate) fn sidebar_program(&self) -> Option<PathBuf> {
-        let content = self.content_dir();
-        let vitepress =
-            ["config", "config/en", "config/index"].map(|name| content.join(".vitepress").join(name));
-        let others = ["astro.config", "sidebars", "website/sidebars"].map(|name| self.beside(name));
-        let mut files = vitepress.iter().chain(&others).flat_map(|name| {
-            ["js", "ts", "mjs", "mts"].map(|ending| PathBuf::from(format!("{}.{ending}", name.display())))
-        });
-        let lists =
-            |text: String| ["sidebar", "items", "module.exports"].iter().any(|word| text.contains(word));
-        files
-            .find(|file| std::fs::read_to_string(file).is_ok_and(lists))
-            .filter(|_| !content.join("SUMMARY.md").exists())
-    }
-
     fn usual_content(&self) -> PathBuf {
         let exists = |name: &str| self.beside(name).exists();
         let signs = [
@@ -126,6 +110,13 @@ impl BuildOptions {
         ];
         let usual = signs.iter().find(|(sign, folder)| exists(sign) && exists(folder));
         match usual {
+            // Hugo's, with room for languages that haven't come.
+            Some((_, "content"))
+                if exists("content/en")
+                    && std::fs::read_dir(self.beside("content")).is_ok_and(|all| all.count() == 1) =>
+            {
+                self.beside("content/en")
+            }
             Some((_, folder)) => self.beside(folder),
             // A configuration of ours asks for its own folder; a folder of Markdown is a site.
             None if self.config.exists() => self.beside("content"),

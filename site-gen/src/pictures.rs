@@ -4,10 +4,9 @@
 use std::path::{Path, PathBuf};
 
 use crate::model::linked_path;
-use crate::source::lines_with;
 
-/// How the names of pictures end.
-const ENDINGS: [&str; 7] = [".avif", ".gif", ".jpeg", ".jpg", ".png", ".svg", ".webp"];
+/// How the names of pictures end, still or moving.
+const ENDINGS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
 
 /// How a link begins, and the folders that it then means: Docusaurus' and Astro's aliases, the root of the site, Hugo's resources.
 const SHARED: [(&str, &[&str]); 5] = [
@@ -53,12 +52,17 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
 
 /// Whatever looks like the path of a picture. The site forgets those that turn out to be no link.
 pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
-    let lines = ENDINGS.iter().chain(&["../"]).flat_map(move |sign| lines_with(text, sign));
-    let words = lines.flat_map(|line| line.split([' ', '(', ')', '<', '>', '"', '\'', '#', '?']));
-    words.filter(|word| !word.contains("://") && is_picture(Path::new(word)))
+    const GAPS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
+    memchr::memchr_iter(b'.', text.as_bytes()).filter_map(|dot| {
+        let length = text[dot + 1..].bytes().take_while(u8::is_ascii_alphanumeric).count();
+        let (before, behind) = text.split_at(dot + 1 + length);
+        let is_last = behind.is_empty() || behind.starts_with(GAPS);
+        ENDINGS.iter().find(|ending| is_last && ending.eq_ignore_ascii_case(&before[dot + 1..]))?;
+        before.rsplit(GAPS).next().filter(|word| !word.contains("://"))
+    })
 }
 
+/// Whether a file is called as pictures are.
 pub(crate) fn is_picture(file: &Path) -> bool {
-    file.extension()
-        .is_some_and(|ending| ENDINGS.iter().any(|known| ending.eq_ignore_ascii_case(&known[1..])))
+    file.extension().is_some_and(|ending| ENDINGS.iter().any(|known| ending.eq_ignore_ascii_case(known)))
 }

@@ -2,9 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
+use walkdir::WalkDir;
+
 use crate::model::Contents;
 use crate::parse::{Brackets, Dialect, is_plain};
-use crate::{BuildOptions, Diagnostic};
+use crate::{BuildOptions, Diagnostic, language, script};
 
 const MDBOOK: &[&str] = &["book.toml"];
 const MKDOCS: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
@@ -35,8 +37,62 @@ pub(crate) fn is_hugo(project: &Path) -> bool {
 
 /// The site's title: the first page is often only "Introduction" or "Home".
 pub(crate) fn title(options: &BuildOptions) -> Option<String> {
-    let keys = [(MDBOOK, "title"), (MKDOCS, "site_name"), (DOCUSAURUS, "title")];
-    keys.into_iter().find_map(|(files, key)| value(options, files, key))
+    let keys = [(MDBOOK, "title"), (MKDOCS, "site_name"), (HUGO, "title")];
+    let keys = keys.into_iter().filter(|(files, _)| *files != HUGO || !options.is_whole_project());
+    keys.filter_map(|(files, key)| value(options, files, key)).chain(setting(options, "title")).next()
+}
+
+/// The site's language, where it isn't English: that stands in every new project, whatever is written in it later.
+pub(crate) fn language(options: &BuildOptions) -> Option<String> {
+    let keys = [(MDBOOK, "language"), (MKDOCS, "language"), (HUGO, "defaultContentLanguage")];
+    let said = keys.into_iter().find_map(|(files, key)| value(options, files, key));
+    said.or_else(|| setting(options, "defaultLocale"))
+        .filter(|tag| language::is_tag(tag) && !tag.starts_with("en"))
+}
+
+/// What links from the root may begin with, in this order, though no folder of the content is called so.
+pub(crate) fn routes(options: &BuildOptions) -> Vec<String> {
+    let docs = texts(options, DOCUSAURUS)
+        .next()
+        .map(|_| setting(options, "routeBasePath").unwrap_or_else(|| "docs".to_owned()));
+    let routes = setting(options, "baseUrl").or_else(|| setting(options, "base")).into_iter().chain(docs);
+    routes.map(|route| route.trim_matches('/').to_owned()).filter(|route| !route.is_empty()).collect()
+}
+
+/// Names and texts of the scripts that configure Docusaurus, Starlight or VitePress.
+pub(crate) fn scripts(options: &BuildOptions) -> Vec<(String, String)> {
+    let endings = ["js", "ts", "mjs", "mts", "cjs", "json"];
+    let names =
+        ["astro.config", "docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
+    let beside =
+        names.iter().flat_map(|name| endings.map(|ending| options.beside(&format!("{name}.{ending}"))));
+    let vitepress =
+        WalkDir::new(options.content_dir().join(".vitepress")).max_depth(2).sort_by_file_name().into_iter();
+    let vitepress = vitepress
+        .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
+    let read = |file: PathBuf| {
+        let ending = endings.iter().find(|ending| file.extension() == Some(ending.as_ref()))?;
+        file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
+        let start = if *ending == "json" { "export default " } else { "" };
+        Some((file.display().to_string(), start.to_owned() + &std::fs::read_to_string(file).ok()?))
+    };
+    beside.chain(vitepress.flatten().map(walkdir::DirEntry::into_path)).filter_map(read).collect()
+}
+
+/// The string under a key in those that have the whole configuration. The outermost counts, as in [`value`].
+fn setting(options: &BuildOptions, key: &str) -> Option<String> {
+    let is_main = |name: &str| ["config.", "shared.", "index."].iter().any(|part| name.contains(part));
+    scripts(options).iter().filter(|(name, _)| is_main(name)).find_map(|(_, text)| {
+        let file = script::parse(text);
+        let mut value = script::objects(&file).find_map(|object| script::property(object, key))?;
+        if let [script::Node::Name(name)] = value {
+            value = script::declarations(&file).find(|(other, _)| other == name)?.1;
+        }
+        match value {
+            [script::Node::Text(text)] if !text.contains("${") => Some(text.clone()),
+            _ => None,
+        }
+    })
 }
 
 /// The folder of the Markdown, where the configuration names one.
@@ -53,8 +109,11 @@ pub(crate) fn templates(options: &BuildOptions) -> Option<PathBuf> {
 
 /// The navigation of MkDocs or Zensical; empty for other tools.
 pub(crate) fn contents(options: &BuildOptions) -> Contents {
-    let Some(text) = texts(options, MKDOCS).next() else { return Contents::default() };
-    Contents::of_zensical(&text).unwrap_or_else(|| Contents::of_mkdocs(&text))
+    let file = MKDOCS.iter().map(|name| options.beside(name)).find(|file| file.is_file());
+    let Some((file, text)) = file.zip(texts(options, MKDOCS).next()) else { return Contents::default() };
+    Contents::of_zensical(&text)
+        .unwrap_or_else(|| Contents::of_mkdocs(&text))
+        .written_in(file.display().to_string(), text)
 }
 
 /// The syntax that the configuration switches on.
@@ -107,7 +166,7 @@ fn texts(options: &BuildOptions, files: &[&str]) -> impl Iterator<Item = String>
     files.iter().filter_map(|name| std::fs::read_to_string(options.beside(name)).ok())
 }
 
-/// The value of a key in YAML, TOML or JavaScript. The outermost counts: menus and plugins have titles, too.
+/// The value of a key in YAML or TOML. The outermost counts: menus and plugins have titles, too.
 fn value(options: &BuildOptions, files: &[&str], key: &str) -> Option<String> {
     let text = texts(options, files).next()?;
     let values = text.lines().filter_map(|line| {
@@ -116,11 +175,6 @@ fn value(options: &BuildOptions, files: &[&str], key: &str) -> Option<String> {
         Some((before.len(), rest.trim_start().strip_prefix([':', '=']).filter(|_| is_key)?.trim()))
     });
     let (_, value) = values.min_by_key(|(indent, _)| *indent)?;
-    // A variable of a program says nothing without running it.
-    if files == DOCUSAURUS {
-        let quote = value.chars().next().filter(|first| matches!(first, '"' | '\''))?;
-        return value.split(quote).nth(1).map(str::to_owned);
-    }
     // A string of TOML is one of YAML, too.
     serde_saphyr::from_str(value).ok().filter(|_| !value.starts_with('!'))
 }

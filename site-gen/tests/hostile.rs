@@ -207,8 +207,8 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
         "<script/src=evil.js></script>",
         "<b/onclick=evil></b>",
         "</math></article>",
-"<b/class=x></b>",
-"</mo><b/style=top:0></b/a><mo>",
+        "<b/class=x></b>",
+        "</mo><b/style=top:0></b/a><mo>",
         "<!--",
         "javascript:evil",
         "_nav",
@@ -231,7 +231,10 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
     assert_eq!(site.report.diagnostics, []);
     // The policy would refuse a style, and the columns wouldn't line up.
     let html = String::from_utf8_lossy(&site.output.files["index.html"]);
-    assert!(!html.contains(" style=") && html.contains("m-right m-flush-right") && html.contains("mathcolor=\"#"), "{html}");
+    assert!(
+        !html.contains(" style=") && html.contains("m-right m-flush-right") && html.contains("mathcolor=\"#"),
+        "{html}"
+    );
 }
 
 #[test]

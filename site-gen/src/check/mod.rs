@@ -123,9 +123,6 @@ pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) ->
 /// The text that diagnostics with one cause share; none where each has its own.
 fn kind(found: &Diagnostic) -> Option<&str> {
     match found.rule {
-        "external-image" if found.hint.as_deref() == Some(external_image::BADGE_HINT) => {
-            found.hint.as_deref()
-        }
         "raw-html" if found.place.is_some() => Some(&found.message),
         "external-image" | "math" | "unknown-language" | "unsupported" => Some(&found.message),
         _ => None,

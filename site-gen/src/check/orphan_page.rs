@@ -7,7 +7,17 @@ use crate::Diagnostic;
 use crate::model::{PageIndex, PageKind, Site, Target};
 
 /// Files that people look for by their names.
-const CUSTOMARY: [&str; 5] = ["CHANGELOG", "CODE_OF_CONDUCT", "CONTRIBUTING", "LICENSE", "SECURITY"];
+const CUSTOMARY: [&str; 9] = [
+    "AGENTS",
+    "AUTHORS",
+    "CHANGELOG",
+    "CODE_OF_CONDUCT",
+    "CONTRIBUTING",
+    "COPYRIGHT",
+    "LICENSE",
+    "NOTICE",
+    "SECURITY",
+];
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     // Hugo lists the pages of a section by itself, so its authors link none.

@@ -63,10 +63,17 @@ impl<'a> Files<'a> {
             return *known;
         }
         let found = self.by_letters.get(&path.to_lowercase()).or_else(|| self.by_name.get(name(path)));
-        let found = found.copied().or_else(|| self.guesses.nearest(path, self.all.iter().copied()));
+        // Else a long folder would make `cli.md` and `api.md` look alike.
+        let is_alike = |other: &&str| strsim::jaro(stem(path), stem(other)) > 0.6 || name(path) == stem(path);
+        let found =
+            found.copied().or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_alike));
         self.known.insert(path.to_owned(), found);
         found
     }
+}
+
+fn stem(path: &str) -> &str {
+    name(path).rsplit_once('.').map_or(name(path), |(stem, _)| stem)
 }
 
 fn name(path: &str) -> &str {

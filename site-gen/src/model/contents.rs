@@ -1,4 +1,4 @@
-//! The order of a whole site, where its author wrote one down: mdBook's and GitBook's `SUMMARY.md`, the `nav` of MkDocs.
+//! The order of a whole site, where its author wrote one down: mdBook's and GitBook's `SUMMARY.md`, the `nav` of MkDocs, a sidebar.
 
 use std::collections::BTreeMap;
 
@@ -6,6 +6,8 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::Value;
 
 use super::{PageIndex, Site, links};
+use crate::Diagnostic;
+use crate::config::is_address;
 use crate::parse::{Document, Piece};
 use crate::source::SourcePath;
 
@@ -20,11 +22,15 @@ pub struct Contents {
     places: BTreeMap<String, usize>,
     /// Whether it is about all of the content, and not only about a folder.
     is_whole: bool,
+    /// Name and text of the file that it stands in.
+    source: (String, String),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Entry {
-    /// Of its page in the content folder; empty for a part, or a chapter that isn't written yet.
+    /// Whether it stands for all pages in a folder that aren't listed elsewhere.
+    is_folder: bool,
+    /// Of its page in the content folder, or the address of another site; empty for a part, or a chapter that isn't written yet.
     path: String,
     name: Option<String>,
     /// How far it is indented.
@@ -38,6 +44,8 @@ pub struct Listed {
     pub page: Option<PageIndex>,
     /// What stands there; a page says its own name.
     pub name: String,
+    /// The other site that it leads to.
+    pub address: Option<String>,
     /// How many entries it stands under.
     pub depth: usize,
 }
@@ -65,6 +73,7 @@ impl Contents {
                     let path = document.links[*link].destination.split('#').next().unwrap_or_default();
                     let path = match path {
                         "" => String::new(),
+                        path if is_address(path) => path.to_owned(),
                         path => links::normal(folder, &links::decoded(path)),
                     };
                     contents.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
@@ -76,7 +85,48 @@ impl Contents {
                 _ => {}
             }
         }
-        (!contents.places.is_empty()).then_some(contents)
+        (!contents.places.is_empty())
+            .then(|| contents.written_in(document.path.to_string(), document.text.to_string()))
+    }
+
+    /// An empty one that is about all of the content.
+    pub(super) fn whole() -> Self {
+        Self { is_whole: true, ..Self::default() }
+    }
+
+    /// With the file that [`Contents::missing`] points into.
+    pub(crate) fn written_in(self, file: String, text: String) -> Self {
+        Self { source: (file, text), ..self }
+    }
+
+    /// With all other pages at its end, which another tool has in its top bar or computes; none where it lists nothing.
+    pub(super) fn with_the_rest(mut self) -> Option<Self> {
+        self.entries.iter().find(|entry| entry.is_folder || self.has(&entry.path))?;
+        self.add_folder(String::new(), 0);
+        Some(self)
+    }
+
+    /// `dead-link`: every page that is listed, and isn't there.
+    pub(crate) fn missing(&self, site: &Site) -> Vec<Diagnostic> {
+        let (file, text) = &self.source;
+        let paths =
+            self.places.keys().map(SourcePath::new).filter(|path| path.is_markdown() && !file.is_empty());
+        // With several languages, a page may lie elsewhere than the list says.
+        let missing = paths.filter(|path| {
+            site.homes.is_empty() && site.page_of(path).is_none() && path.name() != "SUMMARY.md"
+        });
+        let told = missing.take(BESIDE_MAX).map(|path| {
+            let problem = Diagnostic::warning(
+                "dead-link",
+                file,
+                format!("the navigation lists `{path}`, and there is no such page"),
+            );
+            let place = text.find(path.as_str()).map(|start| start..start + path.as_str().len());
+            problem
+                .at(text, place.unwrap_or_default())
+                .hint("if a program writes it, run that first; else take it off the list")
+        });
+        told.collect()
     }
 
     /// Of the `nav` in a `mkdocs.yml`: a list of paths, of names with a path, and of names with another such list.
@@ -87,7 +137,7 @@ impl Contents {
         let first = lines.next().unwrap_or_default();
         let belongs = |line: &&str| line.is_empty() || line.starts_with([' ', '-', '#', '\t']);
         let nav = std::iter::once(first).chain(lines.take_while(belongs)).collect::<Vec<_>>().join("\n");
-        let mut contents = Self { is_whole: true, ..Self::default() };
+        let mut contents = Self::whole();
         if let Ok(nav) = serde_saphyr::from_str::<BTreeMap<String, Value>>(&nav) {
             nav.values().for_each(|value| contents.list(value, None, 0));
         }
@@ -97,14 +147,18 @@ impl Contents {
     /// Of the same list in a `zensical.toml`; none of any other text.
     pub(crate) fn of_zensical(text: &str) -> Option<Self> {
         let config: Value = toml::from_str(text).ok()?;
-        let mut contents = Self { is_whole: true, ..Self::default() };
+        let mut contents = Self::whole();
         contents.list(config.get("project")?.get("nav")?, None, 0);
         Some(contents)
     }
 
     fn list(&mut self, value: &Value, name: Option<&str>, indent: usize) {
         match value {
-            Value::String(path) => self.add(path.clone(), name.map(str::to_owned), indent),
+            Value::String(path) => self.add(
+                path.trim_start_matches("./").trim_start_matches('/').to_owned(),
+                name.map(str::to_owned),
+                indent,
+            ),
             Value::Array(items) => {
                 if let Some(name) = name {
                     self.add(String::new(), Some(name.to_owned()), indent);
@@ -119,15 +173,84 @@ impl Contents {
         }
     }
 
-    /// Adds an entry. A page is listed once, and other sites not at all.
-    fn add(&mut self, path: String, name: Option<String>, indent: usize) {
-        if path.contains("://") || self.places.contains_key(&path) {
+    /// Adds an entry. A page is listed once.
+    pub(super) fn add(&mut self, path: String, name: Option<String>, indent: usize) {
+        if self.has(&path) {
             return;
         }
-        if !path.is_empty() {
+        if !path.is_empty() && !is_address(&path) {
             self.places.insert(path.clone(), self.entries.len());
         }
-        self.entries.push(Entry { path, name: name.filter(|name| !name.trim().is_empty()), indent });
+        self.entries.push(Entry {
+            is_folder: false,
+            path,
+            name: name.filter(|name| !name.trim().is_empty()),
+            indent,
+        });
+    }
+
+    /// Adds the pages of a folder, in their own order.
+    pub(super) fn add_folder(&mut self, path: String, indent: usize) {
+        if !self.has(&format!("{path}/")) {
+            self.places.insert(format!("{path}/"), self.entries.len());
+            self.entries.push(Entry { is_folder: true, path, name: None, indent });
+        }
+    }
+
+    /// Whether a page is listed.
+    pub(super) fn has(&self, path: &str) -> bool {
+        self.places.contains_key(path)
+    }
+
+    /// The entries for what isn't listed elsewhere in a folder: a page or a name, and how far it is indented.
+    fn unlisted<'a>(
+        &self,
+        site: &'a Site,
+        folder: &str,
+        indent: usize,
+    ) -> Vec<(Option<PageIndex>, &'a str, usize)> {
+        let mut entries = Vec::new();
+        for index in site.folders.get(folder).into_iter().flat_map(|folder| &folder.children) {
+            let page = &site.pages[*index];
+            let is_new = page.document.is_some() && !self.has(page.file());
+            if page.is_index() && self.has(&format!("{}/", page.folder)) {
+                continue;
+            }
+            let below =
+                if page.is_index() { self.unlisted(site, &page.folder, indent + 1) } else { Vec::new() };
+            if is_new || !below.is_empty() {
+                entries.push((is_new.then_some(*index), page.title.as_str(), indent));
+                entries.extend(below);
+            }
+        }
+        entries
+    }
+
+    /// What an entry stands for in the navigation. Depths are indentations so far.
+    fn shown(&self, site: &Site, Entry { is_folder, path, name, indent }: &Entry) -> Vec<Listed> {
+        let address = is_address(path).then(|| path.clone());
+        let entries = if *is_folder {
+            let index = site.folders.get(path).map(|folder| folder.index);
+            let index = index.filter(|index| {
+                site.pages[*index].document.is_some() && !self.has(site.pages[*index].file())
+            });
+            [vec![(index, "", *indent)], self.unlisted(site, path, *indent)].concat()
+        } else {
+            vec![(
+                site.page_of(&SourcePath::new(path.as_str())),
+                name.as_deref().unwrap_or_default(),
+                *indent,
+            )]
+        };
+        entries
+            .into_iter()
+            .map(|(page, name, depth)| Listed {
+                page,
+                name: name.to_owned(),
+                address: address.clone(),
+                depth,
+            })
+            .collect()
     }
 
     /// The place of a page, or of the first page in a folder.
@@ -171,9 +294,9 @@ impl Contents {
         let mut listed = Vec::new();
         // How far the current entry and those that it stands under are indented, and how many stand beside each so far.
         let mut open: Vec<(usize, usize)> = Vec::new();
-        for Entry { path, name, indent } in &self.entries {
-            let page = site.page_of(&SourcePath::new(path.as_str()));
-            if page.is_some() && page == home || page.is_none() && name.is_none() {
+        for entry in self.entries.iter().flat_map(|entry| self.shown(site, entry)) {
+            let Listed { page, name, depth: indent, .. } = &entry;
+            if page.is_some() && *page == home || page.is_none() && name.is_empty() {
                 continue;
             }
             while open.pop_if(|(other, _)| *other > *indent).is_some() {}
@@ -184,14 +307,14 @@ impl Contents {
             if open.last().is_some_and(|(_, beside)| *beside > BESIDE_MAX) {
                 return Vec::new();
             }
-            listed.push(Listed { page, name: name.clone().unwrap_or_default(), depth: open.len() - 1 });
+            listed.push(Listed { depth: open.len() - 1, ..entry });
         }
         listed
     }
 }
 
 /// The places of a page's entry and of those that it stands under; none where the author doesn't list it.
-pub(crate) fn way(listed: &[Listed], page: PageIndex) -> Vec<usize> {
+pub(crate) fn trail(listed: &[Listed], page: PageIndex) -> Vec<usize> {
     let Some(current) = listed.iter().position(|entry| entry.page == Some(page)) else { return Vec::new() };
     (0..current).rev().fold(vec![current], |mut way, place| {
         if way.last().is_some_and(|below| listed[place].depth < listed[*below].depth) {

@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::OnceLock;
 
 use unicode_normalization::UnicodeNormalization as _;
@@ -69,8 +70,9 @@ impl<'a> Named<'a> {
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(page.url.clone()).or_insert(index);
         }
-        // Docusaurus has a page's `id` in its address, in place of the file's name.
+        // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
         for (index, page) in site.pages.iter().enumerate() {
+            by_url.entry(without_numbers(&page.url)).or_insert(index);
             if let Some(id) =
                 page.document.as_ref().and_then(|document| document.front_matter.extra.get("id")?.as_str())
             {
@@ -90,8 +92,15 @@ pub(super) fn targets<'a>(
 ) -> Vec<Target> {
     let Some(document) = &page.document else { return Vec::new() };
     let language = &config.language;
-    let resolver =
-        Resolver { site, page, source: &document.path, external: &config.external, language, named };
+    let resolver = Resolver {
+        site,
+        page,
+        source: &document.path,
+        external: &config.external,
+        routes: &config.routes,
+        language,
+        named,
+    };
     // Hugo looks for what `ref` and `relref` name from the root, too.
     let refs = LazyCell::new(|| -> BTreeSet<&str> {
         document.text.split("ref \"").skip(1).filter_map(|rest| rest.split(['"', '#']).next()).collect()
@@ -138,6 +147,7 @@ struct Resolver<'a, 'n> {
     external: &'a BTreeMap<String, String>,
     /// The site's own, whose folder the addresses of its pages may leave out.
     language: &'a str,
+    routes: &'a [String],
     named: &'n Named<'a>,
 }
 
@@ -206,8 +216,20 @@ impl Resolver<'_, '_> {
         let own = self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder);
         let from_page = (!written.starts_with('/')).then(|| normal(own, written));
         let without_language = || path.strip_prefix(self.language)?.strip_prefix('/');
+        let routed = || {
+            let below = self
+                .routes
+                .iter()
+                .fold(Path::new(path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+            let below = below.to_str()?;
+            self.page_at(below).or_else(|| at(below))
+        };
         let in_language = || at(&self.site.in_language(self.page, path));
-        at(path).or_else(|| at(&from_page?)).or_else(|| at(without_language()?)).or_else(in_language)
+        at(path)
+            .or_else(|| at(&from_page?))
+            .or_else(|| at(without_language()?))
+            .or_else(in_language)
+            .or_else(routed)
     }
 
     /// A page, in the language of this one where a link can't have meant another: its text lies beside the original's, or is it.
@@ -315,6 +337,15 @@ fn python_slugs(headings: &[Heading]) -> BTreeMap<String, &Heading> {
         slugs.insert(slug, heading);
     }
     slugs
+}
+
+/// `01-guide/2_start` → `guide/start`.
+pub(super) fn without_numbers(path: &str) -> String {
+    let names = path.split('/').map(|name| {
+        let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());
+        rest.strip_prefix(['-', '_', '.']).filter(|_| rest != name).unwrap_or(name)
+    });
+    names.collect::<Vec<_>>().join("/")
 }
 
 fn has_scheme(destination: &str) -> bool {

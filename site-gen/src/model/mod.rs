@@ -5,6 +5,7 @@ mod languages;
 mod links;
 mod order;
 mod redirects;
+mod sidebar;
 mod time;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,16 +14,18 @@ use std::sync::Arc;
 use rayon::prelude::*;
 use unicode_normalization::UnicodeNormalization as _;
 
-pub(crate) use contents::way;
+pub(crate) use contents::trail;
 pub use contents::{Contents, Listed};
 pub use languages::Homes;
 pub(crate) use links::linked_path;
 pub use links::{Anchor, AnchorState, Target, relative_url};
 pub use order::module_number;
+pub(crate) use sidebar::sidebar;
 pub use time::Time;
 
 use crate::Diagnostic;
 use crate::config::Config;
+use crate::guard::tried;
 use crate::language;
 use crate::parse::{Document, title_of_name};
 use crate::pictures::OUTSIDE;
@@ -180,6 +183,9 @@ impl Site {
         if documents.iter().all(|document| is_missing(&document.path) || !is_number(&document.path)) {
             documents.retain(|document| !is_missing(&document.path));
         }
+        // What begins with `_` is a part of other pages, to the tools that are configured by scripts.
+        let is_part = |path: &SourcePath| path.as_str().split('/').any(|name| name.starts_with('_'));
+        documents.retain(|document| config.scripts.is_empty() || !is_part(&document.path));
         let mut contents = config.contents.clone();
         documents.retain(|document| match Contents::of_summary(document) {
             Some(summary) => {
@@ -196,10 +202,20 @@ impl Site {
         let (placed, homes) = languages::placed(documents, config);
         site.homes = homes;
         let mut shelves = shelve(placed, &mut problems);
+        for (path, shelf) in &mut shelves {
+            let mut files = ["_category_.json", "_category_.yml"].into_iter();
+            let file = files.find_map(|name| site.files.remove(&join(path, name)));
+            shelf.category =
+                file.and_then(|file| tried(|| serde_saphyr::from_slice(&file).ok())?).unwrap_or_default();
+        }
         site.add_folder("", config, &contents, &mut shelves);
         site.listed = contents.listed(&site);
-        let is_named =
-            |page: &Page| config.sidebar_program.is_some() || contents.place(page.file()).is_some();
+        // That of another tool's configuration is no file of the content.
+        if contents != config.contents {
+            problems.extend(contents.missing(&site));
+        }
+        let has_sidebar = config.sidebar_file().is_some();
+        let is_named = |page: &Page| has_sidebar || contents.place(page.file()).is_some();
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
         site.targets(config);
         site.keep_linked_files_in(OUTSIDE);
@@ -254,6 +270,11 @@ impl Site {
         let exact = self.files.get_key_value(path).map(|(path, _)| path);
         let similar = || self.files.keys().find(|file| same_name(file, path)).filter(|_| !path.is_ascii());
         exact.or_else(similar).map(String::as_str)
+    }
+
+    /// Whether a file has given way to another that stands for its folder.
+    pub(crate) fn has_left_out(&self, file: &str) -> bool {
+        self.by_source.get(&SourcePath::new(file)).is_some_and(|page| self.pages[*page].file() != file)
     }
 
     /// Every page's source, in order.
@@ -328,7 +349,7 @@ impl Site {
 
     /// None for a page that isn't listed, or stands under an entry without a page.
     fn chapters_above(&self, page: &Page) -> Option<Vec<PageIndex>> {
-        let way = way(&self.listed, *self.by_place.get(&page.place)?);
+        let way = trail(&self.listed, *self.by_place.get(&page.place)?);
         let (_, above) = way.split_first()?;
         let home = self.folders.get("").map(|root| root.index);
         std::iter::once(home).chain(above.iter().rev().map(|place| self.listed[*place].page)).collect()
@@ -365,10 +386,18 @@ impl Site {
             }
             return;
         };
-        let names = order::ordered(path, &shelf, shelves, contents);
+        let names = order::ordered(path, self.home(path), &shelf, shelves, contents);
         let has_modules = shelf.pages.keys().any(|name| order::is_module(name));
         let language = self.text_language(path, shelf.index.as_ref(), config);
         let index = self.add_page(index_page(path, shelf.index, has_modules, config, contents, language));
+        if let Some(label) = shelf.category["label"].as_str() {
+            let page = &mut self.pages[index];
+            label.clone_into(if page.document.is_some() {
+                page.label.insert(String::new())
+            } else {
+                &mut page.title
+            });
+        }
         self.by_source.extend(shelf.also.into_iter().map(|path| (path, index)));
         self.folders.insert(path.to_owned(), Folder { index, children: Vec::new() });
         let mut pages = shelf.pages;
@@ -473,6 +502,8 @@ struct Shelf {
     pages: BTreeMap<String, Placed>,
     /// Names of the folders in it that hold pages.
     folders: BTreeSet<String>,
+    /// What Docusaurus is told of it: `label` and `position`.
+    category: serde_json::Value,
 }
 
 fn shelve(placed: Vec<Placed>, problems: &mut Vec<Diagnostic>) -> BTreeMap<String, Shelf> {

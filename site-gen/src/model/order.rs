@@ -6,26 +6,29 @@ use std::collections::BTreeMap;
 use super::{Contents, Shelf, join, links};
 use crate::parse::Document;
 
-/// Names of a folder's pages and folders, in reading order.
+/// Names of a folder's pages and folders, in reading order. `home` is the folder of its language.
 pub(super) fn ordered(
     path: &str,
+    home: &str,
     shelf: &Shelf,
     shelves: &BTreeMap<String, Shelf>,
     contents: &Contents,
 ) -> Vec<String> {
     let linked = shelf.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
     let position = |name: &str| linked.iter().position(|linked| linked == name);
-    let listed = |name: &str| contents.place(&join(path, name));
-    let pages = shelf
-        .pages
-        .iter()
-        .map(|(name, placed)| (Rank::of(name, Some(&placed.document), position(name), listed(name)), name));
+    let original = path[home.len()..].trim_start_matches('/');
+    let listed =
+        |name: &str| contents.place(&join(path, name)).or_else(|| contents.place(&join(original, name)));
+    let pages = shelf.pages.iter().map(|(name, placed)| {
+        (Rank::of(name, placed.document.front_matter.order, position(name), listed(name)), name)
+    });
     let folders = shelf.folders.iter().map(|name| {
         let index = shelves.get(&join(path, name)).and_then(|shelf| Some(&*shelf.index.as_ref()?.document));
         // `guide.md` may stand for the folder `guide`.
         let beside = index.filter(|index| index.path.stem() == name.as_str()).map(|index| index.path.name());
         let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
-        (Rank::of(name, index, either(&position), either(&listed)), name)
+        let said = shelves.get(&join(path, name)).and_then(|shelf| shelf.category["position"].as_f64());
+        (Rank::of(name, said.or_else(|| index?.front_matter.order), either(&position), either(&listed)), name)
     });
     let mut ranked: Vec<_> = pages.chain(folders).collect();
     ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1)));
@@ -46,11 +49,11 @@ enum Rank {
 }
 
 impl Rank {
-    fn of(name: &str, document: Option<&Document>, linked: Option<usize>, listed: Option<usize>) -> Self {
+    fn of(name: &str, said: Option<f64>, linked: Option<usize>, listed: Option<usize>) -> Self {
         if let Some(place) = listed {
             return Self::Listed(place);
         }
-        if let Some(order) = document.and_then(|document| document.front_matter.order) {
+        if let Some(order) = said {
             return Self::Said(order);
         }
         match (module_numbers(name), linked) {

@@ -35,6 +35,8 @@ pub(super) enum End {
     Line(&'static str),
     /// With `</name>` or `{{< /name >}}`.
     Named(String),
+    /// With the next tab, or with all of them.
+    NextTab,
 }
 
 /// A line that begins a box.
@@ -61,7 +63,7 @@ pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
 /// Whether a line ends a box that ends so.
 pub(super) fn closes(line: &str, end: &End) -> bool {
     match end {
-        End::Indented => false,
+        End::Indented | End::NextTab => false,
         End::Line(signs) => {
             line.starts_with(signs) && line.trim_end().bytes().all(|byte| byte == signs.as_bytes()[0])
         }
@@ -101,9 +103,8 @@ fn named(name: &str) -> Option<BoxKind> {
         }
         "tab" | "tabitem" | "tab-item" => BoxKind::Tab,
         "code-group" | "codegroup" => BoxKind::CodeTabs,
-        "tabs" | "tabpane" | "raw" | "v-pre" | "steps" | "cardgrid" | "cards" | "filetree" | "html" => {
-            BoxKind::Group
-        }
+        "tabs" | "tabpane" | "raw" | "v-pre" | "steps" | "cardgrid" | "cards" | "filetree" | "html"
+        | "div" | "section" | "columns" => BoxKind::Group,
         other => BoxKind::Alert(look(other)?, as_title(other)),
     })
 }

@@ -2,24 +2,23 @@
 
 use std::ops::Range;
 
+use super::Problem;
 use super::html::{self, Tag, Token};
-use super::prepare::code_spans;
+use super::prepare::{Prepared, code_spans};
 use super::shortcode::Shortcode;
-use super::{Brackets, Problem};
 
 /// A range of a text and what stands there instead.
 pub(super) type Change = (Range<usize>, String);
 
-/// What changes in the line that a text begins with. A component may go on behind the line.
+/// What changes in a line of the source, counted from its start. A component may go on behind the line.
 pub(super) fn changes(
-    text: &str,
-    line: usize,
-    is_mdx: bool,
+    page: &Prepared<'_>,
+    line: Range<usize>,
     is_first: bool,
-    brackets: Option<Brackets>,
 ) -> (Vec<Change>, Vec<Problem>) {
-    let mut found = Found { text, brackets, changes: Vec::new(), problems: Vec::new() };
-    found.line(&text[..line], is_mdx, is_first);
+    let mut found =
+        Found { text: &page.source[line.start..], page, changes: Vec::new(), problems: Vec::new() };
+    found.line(&page.source[line], page.is_mdx, is_first);
     (found.changes, found.problems)
 }
 
@@ -28,7 +27,7 @@ const CONTENTS: [&str; 4] = ["[toc]", "[[toc]]", "[[_toc_]]", "{{< toc >}}"];
 
 struct Found<'a> {
     text: &'a str,
-    brackets: Option<Brackets>,
+    page: &'a Prepared<'a>,
     changes: Vec<Change>,
     problems: Vec<Problem>,
 }
@@ -39,8 +38,8 @@ impl Found<'_> {
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
             return self.change(0..line.trim_end().len(), String::new());
         }
-        // What a browser's tab says, to mdBook.
-        if content.starts_with("{{#title ") {
+        // What a browser's tab says, to mdBook, and where a column ends, to themes of Hugo.
+        if content == "<--->" || content.starts_with("{{#title ") {
             return self.change(0..line.trim_end().len(), String::new());
         }
         if content.starts_with("--8<--") || content.starts_with("<<< ") || content.starts_with("{{#") {
@@ -84,7 +83,7 @@ impl Found<'_> {
             return None;
         }
         if rest.starts_with('\\') {
-            let (length, formula) = self.brackets?.formula(&self.text[..start], rest)?;
+            let (length, formula) = self.page.brackets?.formula(&self.text[..start], rest)?;
             self.change(start..start + length, formula);
             return Some(start + length);
         }
@@ -133,7 +132,12 @@ impl Found<'_> {
         }
         let end = start + component(rest)?;
         let tag = &self.text[start..end];
-        let html = without_expressions(tag);
+        // On one line, or Markdown would find a quote in a `>` that begins one.
+        let html = without_expressions(tag, self.page).replace(['\n', '\r'], " ");
+        if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
+            self.change(start..end, format!("<img {rest}"));
+            return Some(end);
+        }
         if !is_component(&tag[1..]) {
             if html != tag {
                 self.change(start..end, html);
@@ -147,8 +151,16 @@ impl Found<'_> {
                 return Some(end);
             }
             Some((Token::Open(tag), _)) => {
-                self.problems.extend(lost(tag, start..start + 1 + tag.name.len()));
-                words(tag)
+                let is_empty = self.text[end..].trim_start().starts_with("</");
+                let lost = lost(tag, is_empty, start..start + 1 + tag.name.len());
+                // In a sentence, a reader should see that something is missing.
+                let is_hole = lost.is_some()
+                    && (self.text.starts_with(char::is_alphabetic)
+                        || self.text[..start].ends_with(['(', '*', '_']));
+                self.problems.extend(lost);
+                Some(words(tag))
+                    .filter(|words| !words.is_empty() || !is_hole)
+                    .unwrap_or_else(|| "…".to_owned())
             }
             _ => {
                 self.unsupported(start..end, tag, "write what it should show as Markdown");
@@ -209,9 +221,10 @@ fn holds_blocks(line: &str) -> bool {
 }
 
 /// The warning for a component that would have drawn something itself; none for a link, a label or an icon.
-pub(super) fn lost(tag: &Tag<'_>, span: Range<usize>) -> Option<Problem> {
+/// `is_empty` says that its end follows at once.
+pub(super) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
     let is_shown = tag.attribute("href").or_else(|| tag.attribute("text")).is_some();
-    if is_shown || !tag.source.ends_with("/>") || is_ornament(&tag.source[1..]) {
+    if is_shown || !(is_empty || tag.source.ends_with("/>")) || is_ornament(&tag.source[1..]) {
         return None;
     }
     let message =
@@ -251,7 +264,7 @@ fn is_ornament(name: &str) -> bool {
 /// The bytes of an expression in braces that a text begins with.
 fn braces(text: &str) -> Option<usize> {
     let mut depth = 0usize;
-    for (at, byte) in text.bytes().enumerate().take(LONGEST) {
+    for (at, byte) in text.bytes().enumerate().take(EXPRESSION_MAX) {
         match byte {
             b'{' if depth == super::DEPTH_MAX => return None,
             b'{' => depth += 1,
@@ -264,6 +277,8 @@ fn braces(text: &str) -> Option<usize> {
 }
 
 /// More than this, and a brace was never meant to be closed.
+const EXPRESSION_MAX: usize = 32_768;
+/// Likewise for a tag, without its expressions.
 const LONGEST: usize = 4_096;
 
 /// The bytes of the tag that a text begins with, which may have expressions among its attributes.
@@ -271,11 +286,16 @@ pub(super) fn component(text: &str) -> Option<usize> {
     if !text[1..].starts_with(|first: char| first.is_ascii_alphabetic()) {
         return None;
     }
-    let mut at = 1;
-    while at < text.len().min(LONGEST) {
+    let (mut at, mut expressions) = (1, 0);
+    while at < text.len().min(LONGEST + expressions.min(EXPRESSION_MAX)) {
         match text.as_bytes()[at] {
             b'>' => return Some(at + 1),
-            b'{' => at += braces(&text[at..])?,
+            b'<' => return None,
+            b'{' => {
+                let length = braces(&text[at..])?;
+                at += length;
+                expressions += length;
+            }
             quote @ (b'"' | b'\'') => at += text[at + 1..].find(char::from(quote))? + 2,
             _ => at += 1,
         }
@@ -296,8 +316,8 @@ fn inner_text(element: &str) -> Option<&str> {
     rest.strip_suffix(&format!("</{name}>"))
 }
 
-/// A tag without attributes that have an expression as their value; numbers and texts in braces are values like others.
-fn without_expressions(tag: &str) -> String {
+/// A tag without attributes that have an expression as their value; numbers, texts and imported files are values like others.
+fn without_expressions(tag: &str, page: &Prepared<'_>) -> String {
     let mut html = String::new();
     let mut rest = tag;
     while let Some(equals) = rest.find("={") {
@@ -305,8 +325,14 @@ fn without_expressions(tag: &str) -> String {
         let length = braces(&value[1..]).unwrap_or(value.len() - 1);
         let inside = value[1..=length].trim_matches(['{', '}', '"', '\'', '`', ' ']);
         let inside = inner_text(inside).unwrap_or(inside);
-        let is_plain =
-            !inside.is_empty() && inside.chars().all(|c| c.is_alphanumeric() || "-_./ %".contains(c));
+        let called = ["require(", "useBaseUrl("]
+            .iter()
+            .find_map(|call| inside.strip_prefix(call)?.split(['"', '\'']).nth(1));
+        let inside =
+            called.or_else(|| page.imports.get(inside.trim_end_matches(".src")).copied()).unwrap_or(inside);
+        let is_plain = !inside.is_empty()
+            && !before.ends_with("style")
+            && inside.chars().all(|c| c.is_alphanumeric() || "-_./ %@~".contains(c));
         if is_plain {
             html.push_str(&format!("{before}=\"{inside}\""));
         } else {

@@ -1,5 +1,5 @@
 //! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` of
-//! VitePress, `{* x.py *}` and `{!x.md!}` of others.
+//! VitePress, `{* x.py *}` and `{!x.md!}` of others, and the Markdown or raw text that MDX imports.
 //!
 //! What this leaves out: files that are brought in by those that are brought in.
 
@@ -24,12 +24,15 @@ const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
 /// Every line that [`include()`] reads begins with one of these.
-pub(crate) const INCLUDING: [&str; 5] = ["{{#", "--8<--", "<<<", "{*", "{!"];
+pub(crate) const INCLUDING: [&str; 6] = ["import ", "{{#", "--8<--", "<<<", "{*", "{!"];
 
 /// The file that a line brings in.
 pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     let line = line.trim();
     let inside = |start: &str, end: &str| line.strip_prefix(start)?.strip_suffix(end).map(str::trim);
+    if let Some((_, written)) = import(line) {
+        return imported(written);
+    }
     let (written, is_block) = if let Some(inside) = inside("{{#", "}}") {
         let (name, file) = inside.split_once(' ')?;
         match name {
@@ -48,6 +51,24 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     };
     let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
     (!file.is_empty() && !written.contains("://")).then_some(Include { file, part, is_block })
+}
+
+/// Name and file of a line `import name from "file"`.
+pub(super) fn import(line: &str) -> Option<(&str, &str)> {
+    let (name, file) = line.strip_prefix("import ")?.split_once(" from ")?;
+    Some((name.trim(), file.trim_start().strip_prefix(['"', '\''])?.split(['"', '\'']).next()?))
+}
+
+/// What an imported file brings in where the page uses it; none for a program.
+pub(super) fn imported(written: &str) -> Option<Include<'_>> {
+    let raw =
+        written.trim_start_matches('!').strip_prefix("raw-loader!").or_else(|| written.strip_suffix("?raw"));
+    let file = raw.or_else(|| (written.ends_with(".md") || written.ends_with(".mdx")).then_some(written))?;
+    Some(Include {
+        file: file.trim_start_matches("@site").trim_start_matches('/'),
+        part: "",
+        is_block: raw.is_some(),
+    })
 }
 
 impl Include<'_> {

@@ -59,8 +59,11 @@ fn rewritten(mathml: &str) -> Option<String> {
     for (token, _) in html::tokens(mathml) {
         match token {
             Token::Text(text) if !text.contains('<') => written.push_str(text),
-            Token::Open(tag) if is_among(ELEMENTS, &tag.name) && open.last().is_none_or(|name| name != "mo") => {
-                let attributes: Option<String> = tag.attributes.iter().map(|(name, value)| attribute(name, value)).collect();
+            Token::Open(tag)
+                if is_among(ELEMENTS, &tag.name) && open.last().is_none_or(|name| name != "mo") =>
+            {
+                let attributes: Option<String> =
+                    tag.attributes.iter().map(|(name, value)| attribute(name, value)).collect();
                 // Only MathML's elements can close themselves.
                 let is_closed = tag.source.ends_with("/>") && tag.name.starts_with('m');
                 written += &format!("<{}{}{}>", tag.name, attributes?, if is_closed { "/" } else { "" });
@@ -85,7 +88,12 @@ fn attribute(name: &str, value: &str) -> Option<String> {
             (_, Some(size)) => ("mathsize", size),
             _ => return Some(classes(value)),
         },
-        "class" if ["menclose-", "math-core-"].iter().any(|start| value.starts_with(start)) && !value.contains(' ') => (name, value),
+        "class"
+            if ["menclose-", "math-core-"].iter().any(|start| value.starts_with(start))
+                && !value.contains(' ') =>
+        {
+            (name, value)
+        }
         _ if is_among(ATTRIBUTES, name) => (name, value),
         _ => return None,
     };
@@ -94,9 +102,10 @@ fn attribute(name: &str, value: &str) -> Option<String> {
 
 /// The attribute with the classes that do what a style says; empty where none does.
 fn classes(style: &str) -> String {
-    let known = STYLES.iter().filter(|(start, _)| style.split(';').any(|said| said.trim().starts_with(start)));
-let classes: Vec<_> = known.map(|(_, class)| *class).collect();
-if classes.is_empty() { String::new() } else { format!(" class=\"{}\"", classes.join(" ")) }
+    let known =
+        STYLES.iter().filter(|(start, _)| style.split(';').any(|said| said.trim().starts_with(start)));
+    let classes: Vec<_> = known.map(|(_, class)| *class).collect();
+    if classes.is_empty() { String::new() } else { format!(" class=\"{}\"", classes.join(" ")) }
 }
 
 fn is_among(names: &str, name: &str) -> bool {

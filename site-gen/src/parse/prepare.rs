@@ -5,14 +5,16 @@
 //! that only `raw_html` knows, and lose the indentation of what they hold. Fenced code and comments are left alone, and
 //! every offset can be traced back to the original.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use pulldown_cmark::CowStr;
 
 use super::boxes::{self, BoxKind, End, Opening};
-use super::include::{Included, include};
+use super::include::{Include, Included, import, imported, include};
 use super::shortcode::{self, Shortcode};
 use super::{Brackets, Problem, emphasis, foreign};
+use crate::script;
 
 /// The text to parse, and the way back to the original.
 #[derive(Debug, Default)]
@@ -26,7 +28,9 @@ pub(super) struct Prepared<'a> {
     /// Whether components and expressions are part of the text.
     pub(super) is_mdx: bool,
     /// How formulas in brackets are written, if there are any.
-    brackets: Option<Brackets>,
+    pub(super) brackets: Option<Brackets>,
+    /// The files that MDX imports, by the names that it gives them.
+    pub(super) imports: BTreeMap<&'a str, &'a str>,
     /// Whether it asks another tool to write sections.
     pub(super) is_incomplete: bool,
     /// What was found wrong.
@@ -134,6 +138,15 @@ struct Open {
     column: usize,
     /// Its line.
     place: Range<usize>,
+    /// The titles of its tabs, by their values.
+    labels: BTreeMap<String, String>,
+}
+
+/// Those of Docusaurus' `<Tabs values={[{ value: "a", label: "A" }]}>`.
+fn labels(tag: &str) -> BTreeMap<String, String> {
+    let values = script::parse(tag.split_once("values=").unwrap_or_default().1);
+    let said = |tab, key| script::text(tab, key).map(str::to_owned);
+    script::objects(&values).filter_map(|tab| said(tab, "value").zip(said(tab, "label"))).collect()
 }
 
 /// The most bytes that a page may bring in.
@@ -171,7 +184,11 @@ struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
-    fn new(prepared: Prepared<'a>, start: usize, included: &'a Included) -> Self {
+    fn new(mut prepared: Prepared<'a>, start: usize, included: &'a Included) -> Self {
+        if prepared.is_mdx {
+            // Backwards, so that the page's own stay, and not those of its examples.
+            prepared.imports.extend(prepared.source.lines().rev().filter_map(import));
+        }
         let last_end = last_end(prepared.source);
         Self {
             prepared,
@@ -337,6 +354,7 @@ impl<'a> Writer<'a> {
         let is_code = column(prefix) >= INDENTATION && !self.is_in_list && !self.prepared.is_mdx;
         if !is_code
             && (self.asks_for_reference(end, prefix, content)
+                || self.holds_code(end, prefix, content)
                 || self.begins_box(end, prefix, content)
                 || self.ends_box(end, prefix, content))
         {
@@ -355,9 +373,7 @@ impl<'a> Writer<'a> {
         if !is_code {
             let start = self.at;
             let is_first = self.last_was_blank;
-            let Prepared { source, is_mdx, brackets, .. } = self.prepared;
-            let (foreign, problems) =
-                foreign::changes(&source[start..], line.len(), is_mdx, is_first, brackets);
+            let (foreign, problems) = foreign::changes(&self.prepared, start..end, is_first);
             let place = |range: Range<usize>| start + range.start..start + range.end;
             self.prepared.problems.extend(
                 problems.into_iter().map(|problem| Problem { span: place(problem.span.clone()), ..problem }),
@@ -378,7 +394,8 @@ impl<'a> Writer<'a> {
     /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
     /// stays.
     fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(include) = include(content) else { return false };
+        let asked = include(content).filter(|_| import(content).is_none());
+        let Some(include) = asked.or_else(|| self.uses_import(content)) else { return false };
         let place = self.at + prefix.len()..end;
         let file = self.included.get(include.file);
         let problem = match file.and_then(|file| include.text(file)) {
@@ -406,8 +423,48 @@ impl<'a> Writer<'a> {
         false
     }
 
+    /// The imported file that a line shows: `<Part />`, `<Code code={name} />` or `<CodeBlock>{name}</CodeBlock>`.
+    fn uses_import(&self, content: &str) -> Option<Include<'a>> {
+        let is_whole = content.ends_with("/>") || content.ends_with("</CodeBlock>");
+        let tag = content.strip_prefix('<').filter(|_| is_whole && self.state == State::Markdown)?;
+        let names = if tag.starts_with("Code") { tag } else { tag.split([' ', '/']).next()? };
+        names.split(['{', '}', '(', ')']).find_map(|name| imported(self.prepared.imports.get(name)?))
+    }
+
+    /// Makes a block of code of a shortcode that holds one.
+    fn holds_code(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        let rest = &self.prepared.source[end..];
+        let found = Shortcode::at(content).filter(|first| first.written == content).and_then(|first| {
+            let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
+            Some((label, rest[..length].trim_end(), length + Shortcode::at(&rest[length..])?.written.len()))
+        });
+        let Some((label, code, length)) = found else { return false };
+        self.insert(&format!("{prefix}~~~~~~{label}\n"));
+        self.at = end;
+        self.copy(end + code.len());
+        self.insert(&format!("\n{}~~~~~~\n", continued(prefix)));
+        self.at = end + length;
+        true
+    }
+
+    /// `== Title` in `:::tabs`, which ends the tab before it.
+    fn next_tab<'b>(&mut self, prefix: &str, content: &'b str) -> Option<Opening<'b>> {
+        let title = content.strip_prefix("==")?.trim_start_matches('=').strip_prefix(' ')?;
+        let around = self.open.iter().rfind(|open| open.end != End::NextTab)?;
+        self.prepared.source[around.place.clone()].trim_start_matches([':', ' ']).strip_prefix("tabs")?;
+        if self.open.pop_if(|open| open.end == End::NextTab).is_some() {
+            self.insert_end(prefix);
+        }
+        Some(Opening { kind: BoxKind::Tab, title, end: End::NextTab })
+    }
+
     /// The Markdown of another file as CommonMark. Its boxes get numbers of their own; what is wrong with it is told where it is a page.
     fn markdown_of(&mut self, text: &str) -> String {
+        let behind_front_matter = text
+            .strip_prefix("---\n")
+            .filter(|_| self.prepared.is_mdx)
+            .and_then(|rest| rest.split_once("\n---\n"));
+        let text = behind_front_matter.map_or(text, |(_, text)| text);
         let (known, none) = (self.prepared.boxes.len(), Included::new());
         let boxes = std::mem::take(&mut self.prepared.boxes);
         let Prepared { is_mdx, brackets, .. } = self.prepared;
@@ -443,8 +500,9 @@ impl<'a> Writer<'a> {
     }
 
     fn begins_box(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(Opening { kind, title, end: ends }) =
-            boxes::opening(content).or_else(|| self.unknown_box(content))
+        let Some(Opening { kind, title, end: ends }) = boxes::opening(content)
+            .or_else(|| self.next_tab(prefix, content))
+            .or_else(|| self.unknown_box(content))
         else {
             return false;
         };
@@ -453,9 +511,15 @@ impl<'a> Writer<'a> {
         }
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
         let title_at = place.start + content.rfind(title).unwrap_or(0);
-        self.mark(end, prefix, Box::Start { kind, title: title.to_owned(), title_at });
+        let label =
+            self.open.last_mut().filter(|_| kind == BoxKind::Tab).and_then(|tabs| tabs.labels.remove(title));
+        self.mark(
+            end,
+            prefix,
+            Box::Start { kind, title: label.unwrap_or_else(|| title.to_owned()), title_at },
+        );
         let column = column(prefix).max(prefix.len()) + self.indentation();
-        self.open.push(Open { end: ends, column, place });
+        self.open.push(Open { end: ends, column, place, labels: labels(content) });
         true
     }
 
@@ -580,7 +644,7 @@ impl<'a> Writer<'a> {
         while let Some(open) = self.open.pop() {
             let prefix = " ".repeat(open.column.saturating_sub(self.indentation()));
             self.insert_end(&prefix);
-            if open.end != End::Indented {
+            if !matches!(open.end, End::Indented | End::NextTab) {
                 let written = &self.prepared.source[open.place.clone()];
                 let problem = Problem::warning(
                     "unbalanced-tag",
@@ -591,7 +655,7 @@ impl<'a> Writer<'a> {
                     End::Named(name) if written.starts_with('<') => format!("</{name}>"),
                     End::Named(name) => format!("{{{{< /{name} >}}}}"),
                     End::Line(signs) => (*signs).to_owned(),
-                    End::Indented => String::new(),
+                    End::Indented | End::NextTab => String::new(),
                 };
                 self.prepared.problems.push(problem.hint(&format!("close it with a line `{end}`")));
             }

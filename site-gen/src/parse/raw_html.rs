@@ -219,7 +219,7 @@ impl Walker<'_> {
             self.inline_fragment(&words, span.start);
             self.piece(Piece::Html(end.to_owned()));
         }
-        self.body.problems.extend(foreign::lost(tag, span));
+        self.body.problems.extend(foreign::lost(tag, false, span));
     }
 
     fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {

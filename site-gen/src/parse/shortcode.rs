@@ -36,6 +36,17 @@ impl<'a> Shortcode<'a> {
         matches!(self.name, "filetree/folder" | "filetree/file")
     }
 
+    /// The language of what it holds, where that is code.
+    pub(super) fn language(&self) -> Option<&'a str> {
+        match self.name {
+            _ if self.written.ends_with("/>}}") => None,
+            "highlight" | "code" => Some(self.said(&["lang", "language", "type", ""]).unwrap_or_default()),
+            "mermaid" => Some("mermaid"),
+            "katex" => Some("math"),
+            _ => None,
+        }
+    }
+
     /// The same as Markdown; none where only the author's theme knows.
     pub(super) fn meant(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {

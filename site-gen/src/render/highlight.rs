@@ -58,6 +58,8 @@ const ALIASES: &[(&str, &str)] = &[
     ("powershell", "ps1"),
     ("pwsh-session", "ps1"),
     ("requirements", "requirements.txt"),
+    ("emacs-lisp", "lisp"),
+    ("elisp", "lisp"),
     ("astro", "html"),
     ("mdx", "md"),
     ("markdoc", "md"),
@@ -165,8 +167,8 @@ fn is_plain(label: &str) -> bool {
 }
 
 fn syntax(label: &str) -> Option<&'static SyntaxReference> {
-    // Pygments names a template after the language that it makes.
-    let label = label.strip_suffix("+jinja").unwrap_or(label);
+    // Pygments names a template after the language that it makes, and so does VitePress.
+    let label = label.strip_suffix("+jinja").or(label.strip_suffix("-vue")).unwrap_or(label);
     // The library goes through all of its languages each time.
     static KNOWN: Mutex<Option<HashMap<String, Option<&'static SyntaxReference>>>> = Mutex::new(None);
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);

@@ -19,7 +19,7 @@ use super::page::named;
 use super::text::escaped;
 use crate::cache::{Key, Parts};
 use crate::config::Config;
-use crate::model::{Listed, Page, PageIndex, Site, relative_url, way};
+use crate::model::{Listed, Page, PageIndex, Site, relative_url, trail};
 use crate::words::{Tables, say};
 
 /// The most entries that a list has. A longer one is cut into stretches of so many, of which a page shows its own.
@@ -125,12 +125,12 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
     };
     let home = site.folders.get("").map_or(0, |root| root.index);
     let mut html = format!("<ul>{}", entry(&site.pages[home]));
-    let way = way(&site.listed, index);
+    let way = trail(&site.listed, index);
     // Of the last entry whose own entries aren't shown.
     let mut closed = usize::MAX;
     // Of the entry before, which is still open.
     let mut depth = None;
-    for (place, Listed { page, name, depth: own }) in site.listed.iter().enumerate() {
+    for (place, Listed { page, name, address: elsewhere, depth: own }) in site.listed.iter().enumerate() {
         if *own > closed {
             continue;
         }
@@ -149,7 +149,12 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
             (None, Some(first)) => {
                 format!("<li><a{}>{}</a>", address(from, &site.pages[first]), escaped(name))
             }
-            (None, None) => format!("<li><span>{}</span>", escaped(name)),
+            (None, None) => match elsewhere {
+                Some(url) => {
+                    format!("<li><a href=\"{}\" rel=\"external\">{}</a>", escaped(url), escaped(name))
+                }
+                None => format!("<li><span>{}</span>", escaped(name)),
+            },
         };
     }
     html + &"</li></ul>".repeat(depth.map_or(0, |depth| depth + 1)) + "</li></ul>"

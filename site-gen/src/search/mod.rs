@@ -18,9 +18,9 @@ use rayon::prelude::*;
 use crate::cache::{Cache, Key, Parts};
 use crate::model::{Page, Site};
 use crate::output::Destination;
+use terms::Terms;
 use weigh::Counts;
 use write::{Excerpts, Segment};
-use terms::Terms;
 
 /// The file that names all others. Every page names it, and every edit changes it: with a hash in its name, an edit would change
 /// every page.
@@ -35,7 +35,10 @@ pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn 
     // About equally long, because a section's length is measured against those of its segment.
     let count = pages.div_ceil(SEGMENT_MAX);
     let of = |number: usize| &site.pages[number * pages / count..(number + 1) * pages / count];
-    let segments = (0..count).into_par_iter().with_max_len(1).map(|number| segment(site, of(number), cache, destination));
+    let segments = (0..count)
+        .into_par_iter()
+        .with_max_len(1)
+        .map(|number| segment(site, of(number), cache, destination));
     write::finish(&segments.collect::<Vec<_>>(), pages, language, destination);
 }
 

@@ -45,7 +45,13 @@ impl Terms {
             let (mut distances, mut weights) = (String::new(), String::new());
             sections.windows(2).for_each(|pair| number(pair[1].0 - pair[0].0, &mut distances));
             sections.iter().for_each(|(_, weight)| number(usize::from(*weight), &mut weights));
-            let entry = Entry { term, is_word: *is_word, ends: (first.0, last.0), distances: &distances, weights: &weights };
+            let entry = Entry {
+                term,
+                is_word: *is_word,
+                ends: (first.0, last.0),
+                distances: &distances,
+                weights: &weights,
+            };
             bytes = postcard::to_extend(&entry, bytes).expect("an entry is plain data");
         }
         // A copy has no spare room.
@@ -70,10 +76,15 @@ impl<'a> Cursor<'a> {
 }
 
 /// Every term once, in alphabetical order. Segments come in reading order, each with the number of its first section.
-pub(super) fn merged<'a>(segments: impl IntoIterator<Item = (usize, &'a Terms)>) -> impl Iterator<Item = Term<'a>> {
+pub(super) fn merged<'a>(
+    segments: impl IntoIterator<Item = (usize, &'a Terms)>,
+) -> impl Iterator<Item = Term<'a>> {
     let cursor = |(first, terms): (_, &'a Terms)| Cursor { first, entry: Entry::default(), rest: &terms.0 };
     let mut cursors: Vec<_> = segments.into_iter().map(cursor).collect();
-    let heads = cursors.iter_mut().enumerate().filter_map(|(place, cursor)| Some(Reverse((cursor.advance()?, place))));
+    let heads = cursors
+        .iter_mut()
+        .enumerate()
+        .filter_map(|(place, cursor)| Some(Reverse((cursor.advance()?, place))));
     let mut heads: BinaryHeap<_> = heads.collect();
     std::iter::from_fn(move || {
         let Reverse((text, _)) = *heads.peek()?;

@@ -284,7 +284,8 @@ mod tests {
             section("Timeouts", 3, "", ""),
             section("Logs", 2, "", ""),
         ]);
-        let sections = |term: &str| postings[term].sections.iter().map(|(section, _)| *section).collect::<Vec<_>>();
+        let sections =
+            |term: &str| postings[term].sections.iter().map(|(section, _)| *section).collect::<Vec<_>>();
         assert_eq!(sections("raft"), [0, 1, 2, 3]);
         assert_eq!(sections("elections"), [1, 2]);
     }

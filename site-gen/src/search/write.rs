@@ -83,7 +83,12 @@ type File = (String, Key);
 
 impl Segment {
     /// Writes the places and texts of pages with these [`names`].
-    pub(super) fn write(names: &[[String; 3]], excerpts: Vec<Excerpts>, terms: Terms, destination: &dyn Destination) -> Self {
+    pub(super) fn write(
+        names: &[[String; 3]],
+        excerpts: Vec<Excerpts>,
+        terms: Terms,
+        destination: &dyn Destination,
+    ) -> Self {
         let mut segment = Self { sections: 0, places: Vec::new(), files: Vec::new(), terms };
         let mut pages = names.iter().zip(excerpts).peekable();
         while pages.peek().is_some() {
@@ -93,7 +98,11 @@ impl Segment {
                 rows.push(json!([title, url, above, page.headings]));
                 texts.extend(page.texts);
             }
-            let file = add(destination, "places", json!({ "pages": rows, "texts": segment.texts(&texts, destination) }));
+            let file = add(
+                destination,
+                "places",
+                json!({ "pages": rows, "texts": segment.texts(&texts, destination) }),
+            );
             segment.places.push((segment.sections, name(&file).to_owned()));
             segment.files.push(file);
             segment.sections += texts.len();
@@ -136,7 +145,9 @@ pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destina
             words[usize::from(term.weights.len() < FREQUENT)].push(term.text);
         }
     });
-    let write = |(first, shard): (String, Vec<Term<'_>>)| (first, name(&add(destination, "terms", shard_value(&shard))).to_owned());
+    let write = |(first, shard): (String, Vec<Term<'_>>)| {
+        (first, name(&add(destination, "terms", shard_value(&shard))).to_owned())
+    };
     let mut terms: Vec<_> = shards(terms).par_bridge().map(write).collect();
     terms.sort();
     let words = words.map(|words| add(destination, "words", json!(front_coded(words.into_iter()))));

@@ -1,0 +1,146 @@
+//! The sidebars of Docusaurus, VitePress and Starlight, as far as they are written out and not computed.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::Contents;
+use super::links::{normal, without_numbers};
+use crate::parse::Document;
+use crate::script::{self, Node};
+
+/// So deep lists, and names that stand for lists, are followed.
+const DEPTH_MAX: usize = 64;
+
+/// Reads the sidebar in some scripts, each a file's name and its text. None where no entry of it is written out.
+pub(crate) fn sidebar(scripts: &[(String, String)], documents: &[Arc<Document>]) -> Option<Contents> {
+    let files: Vec<_> = scripts.iter().map(|(_, text)| script::parse(text)).collect();
+    let mut reader = Reader {
+        declared: files.iter().map(|file| script::declarations(file).collect()).collect(),
+        pages: by_address(documents),
+        contents: Contents::whole(),
+    };
+    for (file, ((name, _), nodes)) in scripts.iter().zip(&files).enumerate() {
+        let at = At { file, base: "", indent: 0, depth: 0 };
+        for value in script::objects(nodes).filter_map(|object| script::property(object, "sidebar")) {
+            reader.value(value, at);
+        }
+        if name.rsplit(['/', '\\']).next().is_some_and(|name| name.starts_with("sidebar")) {
+            reader.name("default", at);
+        }
+    }
+    reader.contents.with_the_rest()
+}
+
+/// The path of each page by all that these tools call it, in lower case.
+fn by_address(documents: &[Arc<Document>]) -> BTreeMap<String, &str> {
+    let mut pages = BTreeMap::new();
+    for Document { path, front_matter, .. } in documents.iter().map(Arc::as_ref) {
+        let id = front_matter.extra.get("id").and_then(|id| id.as_str());
+        let names = [Some(path.stem()), id, path.is_index().then_some("")];
+        let addresses = names.into_iter().flatten().map(|name| normal(path.folder(), name));
+        for address in addresses.chain(front_matter.slug.iter().map(|slug| normal("", slug))) {
+            pages.entry(without_numbers(&address).to_lowercase()).or_insert(path.as_str());
+            pages.insert(address.to_lowercase(), path.as_str());
+        }
+    }
+    pages
+}
+
+struct Reader<'a> {
+    /// By file. Each is taken out when it is read, so that nothing leads in a circle.
+    declared: Vec<BTreeMap<&'a str, &'a [Node]>>,
+    pages: BTreeMap<String, &'a str>,
+    contents: Contents,
+}
+
+/// Where a value stands.
+#[derive(Clone, Copy)]
+struct At<'a> {
+    file: usize,
+    /// What VitePress puts before each link.
+    base: &'a str,
+    /// How many entries it stands under.
+    indent: usize,
+    /// How many values it stands in.
+    depth: usize,
+}
+
+impl<'a> Reader<'a> {
+    fn value(&mut self, value: &'a [Node], at: At<'a>) {
+        let at = At { depth: at.depth + 1, ..at };
+        for node in value.iter().filter(|_| at.depth < DEPTH_MAX) {
+            match node {
+                Node::Text(address) => self.contents.add(self.path(address, at), None, at.indent),
+                Node::Name(name) => self.name(name, at),
+                Node::Group('[', list) => script::items(list).for_each(|item| self.value(item, at)),
+                Node::Group('{', object) => self.object(object, at),
+                Node::Group(..) | Node::Sign(_) => {}
+            }
+        }
+    }
+
+    /// What a name stands for: in its own file, or else it is imported.
+    fn name(&mut self, name: &str, at: At<'a>) {
+        let mut files =
+            std::iter::once(at.file).chain((0..self.declared.len()).filter(|_| name != "default"));
+        if let Some((file, value)) = files.find_map(|file| Some((file, self.declared[file].remove(name)?))) {
+            self.value(value, At { file, ..at });
+        }
+    }
+
+    fn object(&mut self, object: &'a [Node], at: At<'a>) {
+        let said = |keys: &[&str]| keys.iter().find_map(|key| script::text(object, key));
+        let at = At { base: said(&["base"]).unwrap_or(at.base), ..at };
+        let (name, address) = (said(&["text", "label"]), said(&["link", "link.id", "slug", "id", "href"]));
+        let (items, folder) =
+            (script::property(object, "items"), said(&["autogenerate.directory", "dirName"]));
+        if items.is_none() && name.or(address).or(folder).is_none() {
+            return self.lists(object, at);
+        }
+        let path = address.map(|address| self.path(address, at)).unwrap_or_default();
+        let has_more = items.is_some() || folder.is_some();
+        // A page is listed once, but a part that leads to it keeps its name.
+        let path = if self.contents.has(&path) { String::new() } else { path };
+        let is_entry = !path.is_empty() || name.is_some() && has_more;
+        if is_entry {
+            self.contents.add(path, name.map(plain), at.indent);
+        }
+        let inside = At { indent: at.indent + usize::from(is_entry), ..at };
+        self.value(items.unwrap_or_default(), inside);
+        if let Some(folder) = folder {
+            self.contents.add_folder(normal("", folder), inside.indent);
+        }
+    }
+
+    /// Several sidebars by their ids or addresses, or Docusaurus' categories by their labels, which begin with a capital.
+    fn lists(&mut self, object: &'a [Node], at: At<'a>) {
+        let is_only = at.depth <= 2 && script::properties(object).count() == 1;
+        for (key, value) in script::properties(object).filter(|(_, value)| !matches!(value, [Node::Text(_)]))
+        {
+            let is_label =
+                !is_only && key.starts_with(|first: char| first.is_alphabetic() && !first.is_lowercase());
+            if is_label {
+                self.contents.add(String::new(), Some(key.to_owned()), at.indent);
+            }
+            self.value(value, At { indent: at.indent + usize::from(is_label), ..at });
+        }
+    }
+
+    /// The page or the other site at an address; empty for neither.
+    fn path(&self, address: &str, at: At<'_>) -> String {
+        if address.contains("://") {
+            return address.to_owned();
+        }
+        let address = normal("", &format!("{}{address}", at.base)).to_lowercase();
+        let page = self.pages.get(address.trim_end_matches(".md").trim_end_matches(".html"));
+        page.copied().unwrap_or_default().to_owned()
+    }
+}
+
+/// A name without the HTML that VitePress allows in it. `<Suspense>` alone is a name.
+fn plain(name: &str) -> String {
+    if !name.contains("</") {
+        return name.to_owned();
+    }
+    name.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()
+}
