@@ -200,6 +200,17 @@ fn compile(
     Ok(Compiled { modules, made_by })
 }
 
+/// Script and module of one family as a tool makes them in a checkout, whatever was made before: for comparing tools and machines.
+///
+/// # Errors
+/// As [`bundle`].
+pub fn compile_anew(workspace: &Path, family: &Family, mode: DemoMode) -> Result<(Vec<u8>, Vec<u8>), Error> {
+    match wasm_pack_version(mode, &crate::Silent)? {
+        Some(_) => with_wasm_pack(workspace, family, &crate::Silent),
+        None => built_in(workspace, family, &crate::Silent),
+    }
+}
+
 /// What a tool made, with the demos' own script.
 fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> Modules {
     let finish = |(family, (glue, wasm)): (&Family, (Vec<u8>, Vec<u8>))| {

@@ -1,12 +1,15 @@
-//! A browser, driven from a test: started on a free port with a fresh profile, and gone at the end of the test.
+//! A browser, driven from a test: started on a free port, and gone with the test program at the latest, however that ends.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::future::Future;
-use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::io::{BufRead as _, BufReader};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::{Condvar, Mutex, PoisonError};
+use std::rc::Rc;
+use std::sync::{Condvar, LazyLock, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions};
@@ -15,6 +18,7 @@ use fantoccini::wd::{Capabilities, WebDriverCompatibleCommand};
 use fantoccini::{Client, ClientBuilder, Locator};
 use serde_json::{Value, json};
 use tempfile::TempDir;
+use tokio::runtime::Runtime;
 use url::Url;
 
 use crate::required_in_ci;
@@ -98,7 +102,7 @@ fn mini_browser() -> Option<PathBuf> {
         .find(|file| file.is_file())
 }
 
-/// Runs a test in a Chromium of its own. Without one the test is skipped, or fails in CI.
+/// Runs a test in a new window of Chromium. Without one the test is skipped, or fails in CI.
 ///
 /// # Panics
 /// When the browser is there but doesn't start.
@@ -117,25 +121,58 @@ pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) 
     }
 }
 
-/// Runs a test in a browser of its own. Without the browser the test is skipped, or fails in CI.
+/// Runs a test in a browser that remembers no other. Without the browser the test is skipped, or fails in CI.
 ///
 /// # Panics
 /// When the browser is there but doesn't start.
 pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Browser) -> F) {
     static TURNS: Turns = Turns { taken: Mutex::new(0), given_back: Condvar::new() };
+    static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().expect("a runtime"));
+    /// Starting a Chromium takes longer than most tests. One whose test has failed doesn't come back here.
+    static IDLE: Mutex<Vec<(Driver, Client)>> = Mutex::new(Vec::new());
 
     let programs = match engine.programs() {
         Ok(programs) => programs,
         Err(missing) => return required_in_ci(&missing),
     };
     let _turn = TURNS.take();
-    let driver = Driver::start(engine, programs);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    runtime.block_on(async {
-        let client = driver.session().await;
-        test(Browser { client, engine }).await;
+    let idle = || IDLE.lock().unwrap_or_else(PoisonError::into_inner);
+    let running = idle().pop_if(|_| engine == Engine::Blink);
+    let (driver, client) = running.unwrap_or_else(|| {
+        let driver = Driver::start(engine, programs);
+        let client = RUNTIME.block_on(driver.session());
+        (driver, client)
     });
+    let browser = Browser { client: client.clone(), engine, origins: Rc::default() };
+    if engine == Engine::Blink {
+        RUNTIME.block_on(in_new_window(browser, test));
+        idle().push((driver, client));
+    } else {
+        RUNTIME.block_on(test(browser));
+    }
 }
+
+/// Runs a test in a window that shares neither storage, cache nor settings with another.
+async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOnce(Browser) -> F) {
+    let client = &browser.client;
+    let ask = async |name, parameters| client.issue_cmd(DevTools(name, parameters)).await.expect(name);
+    let first = client.window().await.expect("a window");
+    let window = client.new_window(false).await.expect("another window").handle;
+    client.switch_to_window(window).await.expect("the new window");
+    browser.resize(1_280, 900).await;
+    // Those of the test before.
+    browser.complaints().await;
+    test(browser.clone()).await;
+    client.close_window().await.expect("a closed window");
+    client.switch_to_window(first).await.expect("the first window");
+    for origin in browser.origins.take() {
+        ask("Storage.clearDataForOrigin", json!({ "origin": origin, "storageTypes": "local_storage" })).await;
+    }
+    ask("Network.clearBrowserCache", json!({})).await;
+}
+
+/// Runs its arguments until its input ends; then ends all that they have started, and removes their profile.
+const WATCHDOG: &str = r#""$@" & exec >&-; read _; trap '' TERM; kill 0; sleep 1; rm -rf "$0"; kill -9 0"#;
 
 /// At most one browser more than there are cores: more only slow each other down to where waiting gives up.
 struct Turns {
@@ -167,7 +204,8 @@ impl Drop for Turn<'_> {
 struct Driver {
     engine: Engine,
     browser: PathBuf,
-    process: Child,
+    /// The watchdog, whose input ends when this is dropped.
+    _process: Child,
     port: u16,
     profile: TempDir,
     /// Ends with it.
@@ -178,8 +216,13 @@ impl Driver {
     fn start(engine: Engine, programs: Programs) -> Self {
         let profile = TempDir::new().expect("a profile folder");
         let display = (engine == Engine::WebKit).then(Display::start);
-        let mut command = Command::new(&programs.driver);
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
+        let mut command = Command::new("sh");
+        command
+            .args(["-c", WATCHDOG])
+            .arg(profile.path())
+            .arg(&programs.driver)
+            .env("TMPDIR", profile.path());
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         // With its browser in a group of their own, so that they can be ended together.
         command.process_group(0);
         let mut port = 0;
@@ -214,7 +257,8 @@ impl Driver {
             // It goes on talking; nobody listening would end it.
             std::thread::spawn(move || lines.for_each(drop));
         }
-        let driver = Self { engine, browser: programs.browser, process, port, profile, _display: display };
+        let driver =
+            Self { engine, browser: programs.browser, _process: process, port, profile, _display: display };
         driver.wait_until_it_listens();
         driver
     }
@@ -253,37 +297,6 @@ impl Driver {
         let mut builder = ClientBuilder::new(hyper_util::client::legacy::connect::HttpConnector::new());
         builder.capabilities(capabilities);
         builder.connect(&format!("http://127.0.0.1:{}", self.port)).await.expect("a session")
-    }
-}
-
-impl Drop for Driver {
-    /// Asks the driver to close its browser and end; where it takes no such request, ends both.
-    fn drop(&mut self) {
-        if self.engine != Engine::Blink {
-            self.end_group("TERM");
-        } else if let Ok(mut stream) = TcpStream::connect(("127.0.0.1", self.port)) {
-            let request = "GET /shutdown HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
-            // If it doesn't listen any more, the deadline below ends it.
-            let _ = stream.set_read_timeout(Some(Duration::from_secs(5)));
-            let _ = stream.write_all(request.as_bytes()).and_then(|()| stream.read_to_end(&mut Vec::new()));
-        }
-        let deadline = Instant::now() + Duration::from_secs(5);
-        while Instant::now() < deadline {
-            if !matches!(self.process.try_wait(), Ok(None)) {
-                return;
-            }
-            std::thread::sleep(Duration::from_millis(20));
-        }
-        self.end_group("KILL");
-        let _ = self.process.wait();
-    }
-}
-
-impl Driver {
-    /// Sends a signal to the driver and to what it started.
-    fn end_group(&self, signal: &str) {
-        let group = format!("-{}", self.process.id());
-        let _ = Command::new("kill").args(["-s", signal, "--", &group]).stderr(Stdio::null()).status();
     }
 }
 
@@ -328,6 +341,8 @@ impl Drop for Display {
 pub struct Browser {
     client: Client,
     engine: Engine,
+    /// Where it has been.
+    origins: Rc<RefCell<BTreeSet<String>>>,
 }
 
 impl Browser {
@@ -336,6 +351,9 @@ impl Browser {
     /// # Panics
     /// As all of these: when the browser refuses.
     pub async fn open(&self, url: &str) {
+        self.origins
+            .borrow_mut()
+            .extend(Url::parse(url).map(|url| url[..url::Position::BeforePath].to_owned()));
         // Only the fragment differing would not load the page.
         self.client.goto("about:blank").await.expect("an empty page");
         self.client.goto(url).await.unwrap_or_else(|error| panic!("open {url}: {error}"));

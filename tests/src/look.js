@@ -8,6 +8,7 @@
   const complaints = [];
   const texts = [];
   const covers = [];
+  const hosts = new Map();
   const area = ({ left, right, top, bottom }) => ({ left, right, top, bottom });
   const overlap = (a, b) =>
     Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
@@ -20,9 +21,13 @@
   const shown = (box, element) => {
     let isCut = false;
     for (let host = element.parentElement; host && stage.contains(host); host = host.parentElement) {
-      const { overflowX, overflowY } = getComputedStyle(host);
-      if (host.ownerSVGElement || (overflowX === "visible" && overflowY === "visible")) continue;
-      const edge = host.getBoundingClientRect();
+      if (host.ownerSVGElement) continue;
+      if (!hosts.has(host)) {
+        const { overflowX, overflowY } = getComputedStyle(host);
+        hosts.set(host, { overflowX, overflowY, edge: area(host.getBoundingClientRect()) });
+      }
+      const { overflowX, overflowY, edge } = hosts.get(host);
+      if (overflowX === "visible" && overflowY === "visible") continue;
       const beyondX = box.left < edge.left - 1 || box.right > edge.right + 1;
       const beyondY = box.top < edge.top - 1 || box.bottom > edge.bottom + 1;
       if ((beyondX && /hidden|clip/.test(overflowX)) || (beyondY && /hidden|clip/.test(overflowY))) isCut = true;
@@ -31,12 +36,13 @@
     return { box, isCut };
   };
 
+  // One for all: the document keeps every range up to date until it is collected.
+  const range = document.createRange();
   const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const node = walker.currentNode;
     const element = node.parentElement;
     if (!node.data.trim() || !isSeen(element)) continue;
-    const range = document.createRange();
     range.selectNodeContents(node);
     for (const line of range.getClientRects()) {
       // Letters don't fill their line's height.

@@ -289,6 +289,7 @@ fn the_module_is_fetched_only_when_a_demo_comes_near() {
 #[test]
 fn a_run_is_the_same_in_the_page_as_natively_byte_for_byte() {
     const EVENTS: usize = 2_000;
+    const FNV_PRIME: u32 = 16_777_619;
     const SEEDS: [u64; 10] = [0, 1, 2, 7, 11, 42, 255, 65_536, 1_000_003, 4_294_967_295];
     in_browser(|browser| async move {
         let server = serve();
@@ -300,13 +301,26 @@ fn a_run_is_the_same_in_the_page_as_natively_byte_for_byte() {
                 for seed in SEEDS {
                     let settings = format!("seed={seed};scenario={}", scenario.id);
                     let native = shell::trace(figure, &shell::parse_settings(&settings), EVENTS).unwrap();
-                    let script = format!("return {family}_bindgen.trace({id:?}, {settings:?}, {EVENTS})");
-                    let in_page = browser.script(&script).await;
+                    let trace = format!("{family}_bindgen.trace({id:?}, {settings:?}, {EVENTS})");
                     assert!(
                         native.lines().count() > 10,
                         "{id} {settings}: too short to tell anything:\n{native}"
                     );
-                    assert_eq!(in_page.as_str(), Some(native.as_str()), "{id} {settings}");
+                    // Megabytes take long through the driver: the text itself is only fetched to show how it differs.
+                    let hash = format!(
+                        "return new TextEncoder().encode({trace}).reduce((hash, byte) => Math.imul(hash ^ byte, {FNV_PRIME}) >>> 0, 1)"
+                    );
+                    if browser.script(&hash).await
+                        != native
+                            .bytes()
+                            .fold(1, |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(FNV_PRIME))
+                    {
+                        assert_eq!(
+                            browser.script(&format!("return {trace}")).await,
+                            native,
+                            "{id} {settings}"
+                        );
+                    }
                 }
             }
         }

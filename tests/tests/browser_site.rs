@@ -86,3 +86,21 @@ fn without_script_a_demo_still_shows_its_first_frame_and_its_story() {
         }
     }
 }
+
+#[test]
+fn no_test_finds_what_another_has_left_in_the_browser() {
+    let (server, folder) = (served(book(), Mount::untouched("docs")), TempDir::new().unwrap());
+    std::fs::write(folder.path().join("index.html"), "").unwrap();
+    let roots = &[server.url(), url::Url::from_directory_path(&folder).unwrap().into()];
+    for _ in 0..2 {
+        in_browser(|browser| async move {
+            for root in roots {
+                browser.open(&format!("{root}index.html")).await;
+                let left =
+                    "const found = localStorage.left; localStorage.left = 1; return [found, innerWidth]";
+                assert_eq!(browser.script(left).await, serde_json::json!([null, 1_280]), "{root}");
+            }
+            browser.become_phone(390, 844).await;
+        });
+    }
+}

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Mutex;
 
-use site_gen::demos::{Bundle, bundle};
+use site_gen::demos::{Bundle, bundle, compile_anew};
 use site_gen::{BuildOptions, DemoMode, Progress, Silent};
 use whole_site_tests::{book, repository, required_in_ci, workspace_copy};
 
@@ -19,16 +19,26 @@ fn brotli(bytes: &[u8]) -> usize {
     compressed.len()
 }
 
-/// Two claims in one test, because each would compile all demos once more.
+/// Several claims in one test, because each would compile the demos once more. All families are linked from one library.
 #[test]
-fn the_bundle_is_the_same_from_another_folder_and_with_wasm_pack() {
+fn a_module_is_the_same_from_another_folder_and_with_wasm_pack_and_a_broken_one_is_told() {
     let elsewhere = workspace_copy(Path::new(env!("CARGO_TARGET_TMPDIR")));
-    let (here, there) = (made(&repository(), DemoMode::BuiltIn), made(elsewhere.path(), DemoMode::Auto));
-    assert_eq!(here.files.keys().collect::<Vec<_>>(), there.files.keys().collect::<Vec<_>>());
-    assert!(here.files == there.files, "same names, other bytes");
-    if !there.made_by.starts_with("wasm-pack") {
-        required_in_ci("wasm-pack or wasm-bindgen is not on the PATH");
-    }
+    let (family, published) = (&demos::demos::FAMILIES[0], made(&repository(), DemoMode::BuiltIn));
+    let there = compile_anew(elsewhere.path(), family, DemoMode::WasmPack).unwrap_or_else(|error| {
+        assert!(error.to_string().contains("on the PATH"), "{error}");
+        required_in_ci(&error.to_string());
+        compile_anew(elsewhere.path(), family, DemoMode::BuiltIn).unwrap()
+    });
+    assert!(there.1 == published.files[&published.families[family.name].wasm], "another module");
+    assert!(there.0 == compile_anew(&repository(), family, DemoMode::BuiltIn).unwrap().0, "another script");
+
+    std::fs::write(
+        elsewhere.path().join("demos-wasm/src/lib.rs"),
+        "//! Broken on purpose.\npub fn broken( {",
+    )
+    .unwrap();
+    let error = compile_anew(elsewhere.path(), family, DemoMode::BuiltIn).unwrap_err().to_string();
+    assert!(error.contains("demos-wasm/src/lib.rs:2"), "{error}");
 }
 
 #[test]
@@ -114,15 +124,4 @@ fn a_second_bundle_from_the_same_sources_is_not_compiled_again() {
         BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(repository().join("site.toml")) };
     assert!(first == bundle(&options, &stages).unwrap());
     assert_eq!(*stages.0.lock().unwrap(), Vec::<String>::new());
-}
-
-#[test]
-fn demos_that_do_not_compile_are_reported_with_the_compilers_words() {
-    let elsewhere = workspace_copy(Path::new(env!("CARGO_TARGET_TMPDIR")));
-    let library = elsewhere.path().join("demos-wasm/src/lib.rs");
-    std::fs::write(&library, "//! Broken on purpose.\npub fn broken( {").unwrap();
-    let options =
-        BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(elsewhere.path().join("site.toml")) };
-    let error = bundle(&options, &Silent).unwrap_err().to_string();
-    assert!(error.contains("demos-wasm/src/lib.rs:2"), "{error}");
 }

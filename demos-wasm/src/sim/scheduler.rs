@@ -520,11 +520,10 @@ impl Scheduler {
             let is_overdue_timer = due.at < self.now && matches!(due.occasion, ScheduledEvent::Ring(..));
             (!is_overdue_timer, due.at, due.order)
         };
-        let mut soonest: Option<usize> = None;
+        let (mut soonest, mut best) = (None, (true, Tick(u64::MAX), u32::MAX));
         for (place, due) in self.due.iter().enumerate() {
-            let is_sooner = soonest.is_none_or(|best| rank(due) < rank(&self.due[best]));
-            if is_sooner && !due.is_held && !waits(due) {
-                soonest = Some(place);
+            if !due.is_held && rank(due) < best && !waits(due) {
+                (soonest, best) = (Some(place), rank(due));
             }
         }
         soonest
