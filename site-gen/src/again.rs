@@ -3,9 +3,10 @@
 
 use std::path::Path;
 
+use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use crate::cache::{Key, Parts, program};
+use crate::cache::{Key, Parts, key, program};
 use crate::disk::Kept;
 use crate::output::Manifest;
 use crate::{BuildOptions, BuildReport, Diagnostic, Inputs, demos};
@@ -53,9 +54,8 @@ impl Record {
             parts.add(name).add(bytes);
         }
         parts.add("pages");
-        for (path, text) in &inputs.tree.pages {
-            parts.add(path.as_str()).add(text.as_bytes());
-        }
+        let pages = inputs.tree.pages.par_iter().map(|(path, text)| key(&[path.as_str(), text]));
+        parts.add(pages.collect::<Vec<_>>().concat());
         parts.add(format!("{:?}", inputs.tree.included)).add("files");
         for (path, bytes) in &inputs.tree.files {
             parts.add(path.as_str()).add(bytes);

@@ -48,6 +48,8 @@ pub struct Config {
     pub scripts: Vec<(String, String)>,
     /// What links from the root begin with in another tool, such as `docs`: no key either.
     pub routes: Vec<String>,
+    /// The page that is the navigation, to MkDocs: no key either.
+    pub list_page: Option<String>,
     /// Whether somebody has said the language.
     pub has_language: bool,
     /// The syntax that another tool's configuration switches on: no key either.
@@ -86,6 +88,7 @@ impl Default for Config {
             contents: Contents::default(),
             scripts: Vec::new(),
             routes: Vec::new(),
+            list_page: None,
             has_language: false,
             dialect: Dialect::default(),
             rules: BTreeMap::new(),
@@ -132,6 +135,7 @@ impl Config {
             title,
             scripts: tool::scripts(options),
             routes: tool::routes(options),
+            list_page: tool::list_page(options),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
             contents: tool::contents(options),

@@ -271,7 +271,7 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
     let themes: Vec<_> = themes.map(|folder| (folder.join("templates"), folder.join("static"))).collect();
     let mut theme = Theme::read_all(&themes)?;
     let mut tree = SourceTree::read(&options.content_dir(), &options.not_content())?;
-    tree.include(&options.content_dir(), options.root());
+    tree.include(&options.content_dir(), options.root(), &tool::macros(options));
     let mut problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: misconfigured };
     problems.elsewhere.append(&mut theme.problems);
     problems.elsewhere.extend(tool::unread_folders(options));
@@ -362,12 +362,11 @@ impl Problems {
 pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildReport, Error> {
     output::refuse_foreign(&options.out_dir(), &[options.content_dir(), options.config.clone()])?;
     let inputs = read(options, progress)?;
-    let mut record = Record::of(options, &inputs);
+    let mut cache = Cache::default();
+    let (mut record, ()) = rayon::join(|| Record::of(options, &inputs), || cache.open(options));
     if let Some(report) = record.as_ref().and_then(|record| record.standing(&options.out_dir())) {
         return Ok(report);
     }
-    let mut cache = Cache::default();
-    cache.open(options);
     let mut checked = checked(options, inputs, progress, &cache)?;
     let staged =
         Staged::begin(&options.out_dir(), record.as_mut().map(Record::take_files).unwrap_or_default())?;
@@ -375,10 +374,11 @@ pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildRep
     if !report.failed(options.strict) {
         checked.index(progress, &cache, &staged);
         progress.stage("writing");
-        let files = staged.commit()?;
+        let is_final = checked.is_final;
+        let files = rayon::join(|| staged.commit(), || drop(checked)).0?;
         report.files_written = files.len();
         if let Some(record) = record {
-            record.keep(files, &report, checked.is_final);
+            record.keep(files, &report, is_final);
         }
         cache.end_build();
     }

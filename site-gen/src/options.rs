@@ -112,7 +112,7 @@ impl BuildOptions {
         match usual {
             // Hugo's, with room for languages that haven't come.
             Some((_, "content"))
-                if exists("content/en")
+                if self.beside("content/en").symlink_metadata().is_ok_and(|meta| meta.is_dir())
                     && std::fs::read_dir(self.beside("content")).is_ok_and(|all| all.count() == 1) =>
             {
                 self.beside("content/en")

@@ -3,12 +3,13 @@
 //! New ones are written at its end. Each has a sum of its own, so that one that was damaged is made anew, and the others stay. A
 //! file that is mostly of no use any more is begun anew; who else builds at the same time only reads.
 
-use std::collections::HashMap;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
+
+use ahash::HashMap;
 
 use crate::cache::Key;
 
@@ -64,7 +65,7 @@ impl Pack {
             file.set_modified(SystemTime::now())?;
         }
         let length = file.metadata()?.len();
-        let mut places = HashMap::new();
+        let mut places = HashMap::default();
         let mut end = 0_u64;
         let mut reader = BufReader::new(&file);
         let mut head = [0; HEAD];

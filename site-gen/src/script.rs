@@ -58,7 +58,12 @@ fn quoted(rest: &mut &str, quote: char) -> String {
     let (mut characters, mut text) = (rest.chars(), String::new());
     while let Some(next) = characters.next().filter(|next| *next != quote && (*next != '\n' || quote == '`'))
     {
-        text.extend(if next == '\\' { characters.next() } else { Some(next) });
+        let digits = characters.as_str().strip_prefix('u').and_then(|rest| rest.get(..4));
+        text.extend(match (next, digits.and_then(|digits| u32::from_str_radix(digits, 16).ok())) {
+            ('\\', Some(number)) => characters.nth(4).and(char::from_u32(number)),
+            ('\\', None) => characters.next(),
+            _ => Some(next),
+        });
     }
     *rest = characters.as_str();
     text

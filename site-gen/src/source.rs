@@ -1,4 +1,4 @@
-//! `SourceTree` and `SourcePath`: the only reader of the disk.
+//! `SourceTree` and `SourcePath`: the content and the theme, read from the disk.
 //!
 //! Symbolic links are followed as long as they stay inside the tree and come to an end; the others are reported.
 
@@ -9,11 +9,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use include_dir::{Dir, include_dir};
+use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
-use crate::parse::{INCLUDING, Included, include};
+use crate::parse::{INCLUDING, Included, MACROS, include};
 use crate::pictures::{self, is_picture, outside_url, shared_files, shared_url};
 use crate::words::Tables;
 use crate::{Diagnostic, Error};
@@ -123,6 +124,7 @@ impl SourceTree {
         };
         let walk = WalkDir::new(&root).follow_links(true).sort_by_file_name().into_iter();
         let mut walk = walk.filter_entry(|entry| entry.depth() == 0 || is_content(entry));
+        let mut files = Vec::new();
         while let Some(entry) = walk.next() {
             match entry {
                 Err(problem) => tree.problems.push(unwalkable(&root, &problem)),
@@ -140,16 +142,25 @@ impl SourceTree {
                         walk.skip_current_dir();
                     }
                 }
-                Ok(entry) if entry.file_type().is_file() => tree.add(&root, entry.path()),
+                Ok(entry) if entry.file_type().is_file() => files.push(entry.into_path()),
                 Ok(_) => {}
             }
+        }
+        let parts = files.par_iter().fold(Self::default, |mut part, file| {
+            part.add(&root, file);
+            part
+        });
+        for part in parts.collect::<Vec<_>>() {
+            tree.pages.extend(part.pages);
+            tree.files.extend(part.files);
+            tree.problems.extend(part.problems);
         }
         Ok(tree)
     }
 
     /// Reads the files that pages bring in: from beside the page, from the content, or from the project around it, and from
-    /// nowhere else. Likewise the pictures that they show from outside the content.
-    pub fn include(&mut self, content: &Path, project: &Path) {
+    /// nowhere else. Likewise the pictures that they show from outside the content, and the `macros` of their formulas.
+    pub fn include(&mut self, content: &Path, project: &Path, macros: &Path) {
         let Ok(project) = fs::canonicalize(project) else { return };
         let Ok(content) = fs::canonicalize(content) else { return };
         // What is hidden may be a secret.
@@ -169,8 +180,14 @@ impl SourceTree {
             self.add(&content, &content.join(link.file));
         }
         let is_small = |file: &Path| fs::metadata(file).is_ok_and(|meta| meta.len() <= INCLUDED_MAX);
-        for (path, text) in &self.pages {
-            for written in pictures::named_in(text) {
+        let macros = fs::canonicalize(macros).ok().filter(|file| is_open(file) && is_small(file));
+        let macros = macros.and_then(|file| fs::read_to_string(file).ok());
+        let named = self.pages.par_iter().map(|(path, text)| {
+            let includes = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
+            (path, Vec::from_iter(pictures::named_in(text)), Vec::from_iter(includes))
+        });
+        for (path, pictures, includes) in named.collect::<Vec<_>>() {
+            for written in pictures {
                 let picture = SourcePath(linked_path(path.folder(), written));
                 let (url, places) = match outside_url(picture.as_str()) {
                     Some(url) => (SourcePath(url), vec![content.join(picture.as_str())]),
@@ -184,8 +201,16 @@ impl SourceTree {
                     self.files.extend(fs::read(file).ok().map(|bytes| (url, bytes)));
                 }
             }
-            let mut included = Included::new();
-            for include in INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include) {
+            let mut included = Included::from_iter(
+                macros
+                    .iter()
+                    .filter(|_| self.pages[path].contains('\\'))
+                    .map(|text| (MACROS.to_owned(), text.clone())),
+            );
+            for include in includes {
+                if included.contains_key(include.file) {
+                    continue;
+                }
                 let places = [content.join(path.folder()), content.clone(), project.clone()];
                 let mut files =
                     places.iter().filter_map(|place| fs::canonicalize(place.join(include.file)).ok());
@@ -230,7 +255,7 @@ impl SourceTree {
 }
 
 /// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.
-pub(crate) fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
+fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
     std::iter::from_fn(move || {
         let at = memchr::memmem::find(text.as_bytes(), sign.as_bytes())?;
         let from_its_line = &text[text[..at].rfind('\n').map_or(0, |end| end + 1)..];

@@ -30,6 +30,12 @@ const DOCUSAURUS: &[&str] = &[
     "website/docusaurus.config.ts",
 ];
 
+/// All files that are read here.
+pub(crate) fn files(options: &BuildOptions) -> impl Iterator<Item = PathBuf> {
+    let named = [MDBOOK, MKDOCS, HUGO].concat().into_iter().map(|name| options.beside(name));
+    named.chain([macros(options)]).chain(scripts(options).into_iter().map(|(name, _)| name.into()))
+}
+
 /// Whether a folder has a configuration of Hugo.
 pub(crate) fn is_hugo(project: &Path) -> bool {
     HUGO.iter().any(|name| project.join(name).exists())
@@ -66,10 +72,15 @@ pub(crate) fn scripts(options: &BuildOptions) -> Vec<(String, String)> {
         ["astro.config", "docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
     let beside =
         names.iter().flat_map(|name| endings.map(|ending| options.beside(&format!("{name}.{ending}"))));
-    let vitepress =
-        WalkDir::new(options.content_dir().join(".vitepress")).max_depth(2).sort_by_file_name().into_iter();
+    let vitepress = WalkDir::new(options.content_dir().join(".vitepress"))
+        .follow_root_links(false)
+        .max_depth(2)
+        .sort_by_file_name()
+        .into_iter();
     let vitepress = vitepress
         .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
+    let own = endings.map(|ending| options.content_dir().join(format!("config.{ending}")));
+    let beside = beside.chain(own.into_iter().filter(|file| file.with_file_name(".vitepress").is_dir()));
     let read = |file: PathBuf| {
         let ending = endings.iter().find(|ending| file.extension() == Some(ending.as_ref()))?;
         file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
@@ -116,6 +127,16 @@ pub(crate) fn contents(options: &BuildOptions) -> Contents {
         .written_in(file.display().to_string(), text)
 }
 
+/// The page that MkDocs' plugin literate-nav reads.
+pub(crate) fn list_page(options: &BuildOptions) -> Option<String> {
+    value(options, MKDOCS, "nav_file")
+}
+
+/// The file with the macros of all formulas; it needn't be there.
+pub(crate) fn macros(options: &BuildOptions) -> PathBuf {
+    options.beside(value(options, MDBOOK, "macros").as_deref().unwrap_or("macros.tex"))
+}
+
 /// The syntax that the configuration switches on.
 pub(crate) fn dialect(options: &BuildOptions) -> Dialect {
     let has = |files: &[&str], words: &[&str]| {
@@ -136,6 +157,12 @@ pub(crate) fn dialect(options: &BuildOptions) -> Dialect {
     let is_jekyll = options.beside("_config.yml").exists();
     Dialect {
         brackets,
+        has_formulas: has(MKDOCS, &["arithmatex"])
+            || has(MDBOOK, &["katex"])
+            || macros(options).exists()
+            || scripts(options)
+                .iter()
+                .any(|(_, text)| text.contains("remark-math") || text.contains("math: true")),
         has_macros: is_vitepress
             || is_jekyll
             || has(MKDOCS, &["macros", "hooks", "jinja", "markdownextradata"]),
@@ -146,6 +173,16 @@ pub(crate) fn dialect(options: &BuildOptions) -> Dialect {
 /// Warnings for the pages that Docusaurus keeps outside the content folder.
 pub(crate) fn unread_folders(options: &BuildOptions) -> Vec<Diagnostic> {
     let config = DOCUSAURUS.iter().map(|name| options.beside(name)).find(|file| file.exists());
+    if let Some(config) =
+        config.as_ref().filter(|_| options.is_whole_project() && options.beside("../docs").is_dir())
+    {
+        let problem = Diagnostic::warning(
+            "unsupported",
+            config.display().to_string(),
+            "`../docs/` lies outside the project, and isn't read",
+        );
+        return vec![problem.hint("run `site-gen` one folder further up, or say `--content ../docs`")];
+    }
     let Some(config) = config.filter(|_| !options.is_whole_project()) else { return Vec::new() };
     let folders = [
         ("i18n", "move each language's pages into a folder of the content, such as `docs/uk/`"),

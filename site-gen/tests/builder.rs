@@ -271,3 +271,27 @@ fn a_translation_that_has_hardly_begun_does_not_double_the_site() {
             && has("two/index.html", "id=\"_untranslated-uk\"")
     );
 }
+
+#[test]
+fn a_search_of_several_segments_with_equal_texts_follows_every_edit() {
+    let root = tempfile::tempdir().unwrap();
+    let folder = root.path().join("content/without-index");
+    std::fs::create_dir_all(&folder).unwrap();
+    let write = |number: usize, title: &str| {
+        std::fs::write(folder.join(format!("{number}.md")), format!("# {title}\n\nThe same.")).unwrap()
+    };
+    (0..127).for_each(|number| write(number, "Old"));
+    let cold = BuildOptions { config_required: false, ..BuildOptions::new(root.path().join("site.toml")) };
+    let warm = BuildOptions { cache: Some(root.path().join("cache")), ..cold.clone() };
+    // The last one makes a third segment.
+    for number in [0, 100, 127] {
+        write(number, "New");
+        site_gen::build(&warm, &Silent).unwrap();
+        for (name, bytes) in site_gen::generate(&cold, &Silent).unwrap().output.files {
+            assert!(
+                std::fs::read(warm.out_dir().join(&name)).is_ok_and(|written| written == bytes),
+                "{number}: {name}"
+            );
+        }
+    }
+}

@@ -229,6 +229,7 @@ fn a_formula_brings_nothing_but_a_formula_into_its_page() {
         \color{red} \left( \sum_{i>0}^n \underbrace{\mathbb{R}}_z \right) \begin{cases} 1 & \text{a<b} \end{cases} \end{align}$$";
     let site = built(&[("README.md", sound)]);
     assert_eq!(site.report.diagnostics, []);
+    assert!(page(&site, "index.html").contains("assets/formula-"));
     // The policy would refuse a style, and the columns wouldn't line up.
     let html = String::from_utf8_lossy(&site.output.files["index.html"]);
     assert!(
@@ -276,4 +277,23 @@ fn xml_that_runs_script_is_left_out_whatever_it_is_called() {
 fn an_element_that_shows_no_file_names_none() {
     let site = built(&[("README.md", "<div src=no.png><p src=no.png><b src=no.png>a</b></p></div>")]);
     assert!(!page(&site, "index.html").contains("no.png"));
+}
+
+#[test]
+fn what_is_imported_once_and_used_often_stays_small() {
+    let long = "a".repeat(20_000);
+    for (file, uses) in [
+        (&*long, "<A text={P}/>\n".repeat(1_000)),
+        (&*format!("{long}.md"), "<P/>\n".repeat(1_000)),
+        ("p.md", "<P/>\n".repeat(5_000)),
+        ("p.md", "> ".repeat(2_000) + "<P/>"),
+    ] {
+        let site = built(&[
+            ("index.mdx", &format!("import P from '{file}'\n\n{uses}")),
+            ("p.md", &"a few words\n".repeat(10_000)),
+        ]);
+        let said: usize = site.report.diagnostics.iter().map(|problem| problem.message.len()).sum();
+        assert!(said + page(&site, "index.html").len() < 2_000_000);
+        assert!(file != "p.md" || rules(&site).contains(&"unsupported"));
+    }
 }

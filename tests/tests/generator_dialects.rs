@@ -731,3 +731,133 @@ fn nothing_is_told_of_a_badge_or_of_a_page_that_is_left_out_and_no_hint_is_a_wil
     assert_eq!(rules(&site), ["same-url", "dead-link"]);
     assert!(!told(&site)[1].hint.as_ref().unwrap().contains("api"));
 }
+
+#[test]
+fn markdown_finds_nothing_in_a_formula_of_several_lines() {
+    for line in ["=", "- b", "> b", "1. b"] {
+        for before in ["", "> "] {
+            check(
+                &format!("$$\na\n{line}\nc\n$$\n*d*")
+                    .lines()
+                    .map(|line| format!("{before}{line}\n"))
+                    .collect::<String>(),
+                &["<math", "<em>d"],
+                &["$", "<li", "<h"],
+                &[],
+            );
+        }
+    }
+}
+
+#[test]
+fn a_project_with_formulas_means_its_dollar_signs() {
+    for text in ["$n$th", "$By - Ax$", "$[pos..sz]$", "$\nx^2\n$", "$\\pi $", "import A from 'a'\n\n$x^{2}$"]
+    {
+        let site = configured(
+            ("mkdocs.yml", "markdown_extensions: [pymdownx.arithmatex]"),
+            &format!("{text}\n\n$5-$6 in $A/$B"),
+        );
+        let html = page(&site, "");
+        assert_eq!(
+            (html.matches("<math").count(), html.matches('$').count(), rules(&site)),
+            (1, 4, vec![]),
+            "{html}"
+        );
+    }
+}
+
+#[test]
+fn a_formula_with_macros_is_the_one_without() {
+    let shown = |files: &[(&str, &str)], text: &str| {
+        let site = project(&[files, &[("index.md", text)]].concat());
+        assert_eq!(rules(&site), [""; 0], "{text}");
+        page(&site, "").split_once("<math").unwrap().1.to_owned()
+    };
+    let plain = shown(&[], r"$$\frac{\pi}{b}$$");
+    assert_eq!(shown(&[], r"$\newcommand{\f}[2]{\frac{#2}{#1}} \def\p{\pi}$ $$\f b\p$$"), plain);
+    assert_eq!(shown(&[("macros.tex", r"\def\f#1{\frac{#1}{b}}")], r"$$\f{\pi}$$"), plain);
+    assert_eq!(
+        shown(&[("book.toml", "macros = 'm.txt'"), ("m.txt", r"\f:\frac{#1}{b}")], r"$$\f\pi$$"),
+        plain
+    );
+    assert_eq!(
+        shown(&[], r"$$\def\f#1{\pi#1#1b\pi}\f{a\pi}c$$"),
+        shown(&[], r"$$\def\unused{one}\pi a\pi a\pi b\pi c$$")
+    );
+    let rows = |gap| shown(&[], &format!(r"$$\begin{{matrix}}a{gap} b\end{{matrix}}$$"));
+    assert!(
+        rows(r"\\[1.5ex]") == rows(r"\\") && rows(r"\cr") == rows(r"\\") && rows(r"\\[1]") != rows(r"\\")
+    );
+    assert!(shown(&[], r"$$\boxed{\substack{a\\b}} \text{a_b if $x^2$}$$").contains("<msup>"));
+    for endless in [r"\def\a{\a}\a", r"\def\a#1{\a{#1#1}}\a x"] {
+        check(&format!("$${endless}$$\n\n").repeat(1_000), &[], &["<math"], &["math"]);
+    }
+}
+
+#[test]
+fn code_stays_as_it_is_written_but_for_instructions_to_twoslash() {
+    check("```md\n<<< @/a.png\n```\n", &["@/a.png"], &["~~~"], &[]);
+    check("```text twoslash\n// @noErrors\na\n```\n```text\n// @kept\n```", &["@kept"], &["noErrors"], &[]);
+    check("{{< highlight text >}}\n~~~~~~~~\n{{< /highlight >}}\n\n*a*", &["~~~~~~~~", "<em>a"], &[], &[]);
+    check(
+        "{{< code a >}}\n\n*a*\n\n{{< code text >}}\nb\n{{< /code >}}",
+        &["<em>a", "<pre"],
+        &[],
+        &["unsupported"],
+    );
+}
+
+#[test]
+fn tags_end_as_their_own_tools_let_them() {
+    check("<div style=\"text-align: center;\">a</div>", &["align=\"center"], &[], &[]);
+    check(
+        "{{<hint info>}}\na\n{{</hint>}}\n\n<div v-pre />\n\n## B { data-toc-label=\"<b>k</b>\" }",
+        &["id=\"b\""],
+        &["{"],
+        &[],
+    );
+    check("import A from 'a'\n\n<A b={\"{\"}>\n\nkept\n\n<A b={\"}\"}>", &["kept"], &[], &[]);
+}
+
+#[test]
+fn nothing_beside_or_inside_an_imported_page_vanishes_without_a_word() {
+    for (line, part) in [("<P /> kept <br/>", ""), ("<P />", "kept\n\n<Q />")] {
+        let site = project(&[
+            ("docusaurus.config.js", ""),
+            ("docs/index.md", &format!("import P from './_p.md'\n\n{line}")),
+            ("docs/_p.md", part),
+        ]);
+        assert!(page(&site, "").contains("kept") && rules(&site) == ["unsupported"], "{line}");
+    }
+}
+
+#[test]
+fn a_page_may_be_the_navigation_and_public_files_lie_at_the_root() {
+    let (shown, _) = navigation(&[
+        ("mkdocs.yml", "  nav_file: n.md"),
+        ("docs/index.md", "# H"),
+        ("docs/n.md", "- Go\n    - [A](a.md)"),
+        ("docs/a.md", ""),
+    ]);
+    assert_eq!(shown, "(H(Go(A)))");
+    let site = project(&[
+        ("docs/.vitepress/config.ts", ""),
+        ("docs/_a.md", "[p](/p.txt)"),
+        ("docs/public/p.txt", ""),
+    ]);
+    assert!(page(&site, "_a/").contains("\"../p.txt\""));
+}
+
+#[test]
+fn no_folder_that_is_found_by_its_name_leads_out_of_the_project() {
+    for link in ["content/en", "docs/.vitepress"] {
+        let (root, outside) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        fs::write(outside.path().join("config.json"), r#"{ "title": "s3cret" }"#).unwrap();
+        fs::create_dir(root.path().join(link).parent().unwrap()).unwrap();
+        std::os::unix::fs::symlink(&outside, root.path().join(link)).unwrap();
+        let options =
+            BuildOptions { config_required: false, ..BuildOptions::new(root.path().join("site.toml")) };
+        let files = generate(&options, &Silent).unwrap().output.files;
+        assert!(files.values().all(|bytes| !String::from_utf8_lossy(bytes).contains("s3cret")), "{link}");
+    }
+}

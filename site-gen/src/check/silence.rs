@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use rayon::prelude::*;
+
 use crate::Diagnostic;
 use crate::source::SourcePath;
 
@@ -12,7 +14,7 @@ const MARK: &str = "site-gen:";
 /// The pages that [`unsilenced`] needs: those with such a comment.
 #[must_use]
 pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
-    let pages = pages.iter().filter(|(_, text)| text.contains(MARK));
+    let pages = pages.par_iter().filter(|(_, text)| text.contains(MARK));
     pages.map(|(path, text)| (path.clone(), text.to_string())).collect()
 }
 

@@ -54,15 +54,31 @@ impl Contents {
     /// Of a page that only lists others; none of any other page.
     #[must_use]
     pub(crate) fn of_summary(document: &Document) -> Option<Self> {
-        if document.path.name() != "SUMMARY.md" {
-            return None;
-        }
+        Self::of_list(Some(document).filter(|document| document.path.name() == "SUMMARY.md")?)
+    }
+
+    /// Of the links, headings and bare items of a page.
+    pub(super) fn of_list(document: &Document) -> Option<Self> {
         let folder = document.path.folder();
         let mut contents = Self { is_whole: folder.is_empty(), ..Self::default() };
         let mut open: Option<(usize, String)> = None;
         let mut lists = 0usize;
-        for piece in &document.pieces() {
+        let pieces = document.pieces();
+        for (place, piece) in pieces.iter().enumerate() {
             match (piece, &mut open) {
+                (Piece::Markdown(Event::Start(Tag::Item)), _) => {
+                    let inside = pieces[place + 1..].iter().filter(|piece| {
+                        !matches!(
+                            piece,
+                            Piece::Markdown(Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
+                        )
+                    });
+                    if let [Piece::Markdown(Event::Text(name)), Piece::Markdown(Event::Start(Tag::List(_)))] =
+                        inside.take(2).collect::<Vec<_>>()[..]
+                    {
+                        contents.add(String::new(), Some(name.to_string()), lists.saturating_sub(1));
+                    }
+                }
                 (Piece::Markdown(Event::Start(Tag::List(_))), _) => lists += 1,
                 (Piece::Markdown(Event::End(TagEnd::List(_))), _) => lists = lists.saturating_sub(1),
                 (Piece::HeadingStart(part), _) => {
@@ -73,7 +89,7 @@ impl Contents {
                     let path = document.links[*link].destination.split('#').next().unwrap_or_default();
                     let path = match path {
                         "" => String::new(),
-                        path if is_address(path) => path.to_owned(),
+                        path if is_address(path) => document.links[*link].destination.clone(),
                         path => links::normal(folder, &links::decoded(path)),
                     };
                     contents.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));

@@ -287,8 +287,11 @@ impl<'a> Anchors<'a> {
         }
         let python = self.python.get_or_init(|| python_slugs(self.headings));
         match python.get(&fragment.to_lowercase()) {
-            // It has an id of its own, and the link names it by its text.
-            Some(heading) if !heading.id.starts_with(&slug(&heading.text)) => {
+            // It has an id of its own, and the link names it by its text; or a badge has left a dash at its end.
+            Some(heading)
+                if !heading.id.starts_with(&slug(&heading.text))
+                    || heading.id.trim_matches('-') == fragment =>
+            {
                 found(&heading.id, AnchorState::Found)
             }
             Some(heading) => found(&heading.id, AnchorState::OtherDialect),

@@ -39,6 +39,9 @@ pub type PageIndex = usize;
 /// Folders that a build makes beside the pages', with anything in them.
 const OUR_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
 
+/// The most bytes of a name from another tool that many pages repeat.
+const NAME_MAX: usize = 255;
+
 /// Everything there is to read, placed and connected.
 #[derive(Debug, Clone, Default)]
 pub struct Site {
@@ -183,10 +186,15 @@ impl Site {
         if documents.iter().all(|document| is_missing(&document.path) || !is_number(&document.path)) {
             documents.retain(|document| !is_missing(&document.path));
         }
-        // What begins with `_` is a part of other pages, to the tools that are configured by scripts.
-        let is_part = |path: &SourcePath| path.as_str().split('/').any(|name| name.starts_with('_'));
-        documents.retain(|document| config.scripts.is_empty() || !is_part(&document.path));
-        let mut contents = config.contents.clone();
+        // To Docusaurus and Starlight, what begins with `_` is a part of other pages.
+        let has_parts = config.scripts.iter().any(|(name, _)| name.contains(".config."));
+        documents.retain(|document| {
+            !has_parts || !document.path.as_str().split('/').any(|name| name.starts_with('_'))
+        });
+        let list =
+            documents.iter().find(|document| config.list_page.as_deref() == Some(document.path.as_str()));
+        let mut contents =
+            list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
         documents.retain(|document| match Contents::of_summary(document) {
             Some(summary) => {
                 contents = summary;
@@ -199,15 +207,13 @@ impl Site {
             ..Self::default()
         };
         let mut problems = Vec::new();
+        if config.scripts.iter().any(|(name, _)| name.contains(".vitepress")) {
+            site.lift_public();
+        }
         let (placed, homes) = languages::placed(documents, config);
         site.homes = homes;
         let mut shelves = shelve(placed, &mut problems);
-        for (path, shelf) in &mut shelves {
-            let mut files = ["_category_.json", "_category_.yml"].into_iter();
-            let file = files.find_map(|name| site.files.remove(&join(path, name)));
-            shelf.category =
-                file.and_then(|file| tried(|| serde_saphyr::from_slice(&file).ok())?).unwrap_or_default();
-        }
+        problems.extend(site.take_categories(&mut shelves));
         site.add_folder("", config, &contents, &mut shelves);
         site.listed = contents.listed(&site);
         // That of another tool's configuration is no file of the content.
@@ -226,6 +232,37 @@ impl Site {
         problems.extend(taken);
         problems.extend(site.files_as_folders());
         (site, problems)
+    }
+
+    /// Moves what Docusaurus is told of each folder from the files to its shelf.
+    fn take_categories(&mut self, shelves: &mut BTreeMap<String, Shelf>) -> Vec<Diagnostic> {
+        let mut problems = Vec::new();
+        for (path, shelf) in shelves {
+            let mut names = ["_category_.json", "_category_.yml"].into_iter();
+            let Some((name, bytes)) = names.find_map(|name| self.files.remove_entry(&join(path, name)))
+            else {
+                continue;
+            };
+            match tried(|| serde_saphyr::from_slice(&bytes).ok()).flatten() {
+                Some(category) => shelf.category = category,
+                None => problems.push(
+                    Diagnostic::warning("config", name, "this is neither JSON nor YAML")
+                        .hint("mend it, or its folder keeps its own name and place"),
+                ),
+            }
+        }
+        problems
+    }
+
+    /// Puts the files of VitePress' `public/` at the root, too.
+    fn lift_public(&mut self) {
+        let public = self
+            .files
+            .iter()
+            .filter_map(|(path, bytes)| Some((path.strip_prefix("public/")?.to_owned(), bytes.clone())));
+        for (path, bytes) in public.filter(|(path, _)| !path.ends_with("index.html")).collect::<Vec<_>>() {
+            self.files.entry(path).or_insert(bytes);
+        }
     }
 
     /// Pages in another markup. One that is linked is meant as a download.
@@ -390,7 +427,9 @@ impl Site {
         let has_modules = shelf.pages.keys().any(|name| order::is_module(name));
         let language = self.text_language(path, shelf.index.as_ref(), config);
         let index = self.add_page(index_page(path, shelf.index, has_modules, config, contents, language));
-        if let Some(label) = shelf.category["label"].as_str() {
+        if let Some(label) =
+            shelf.category["label"].as_str().filter(|label| (1..=NAME_MAX).contains(&label.len()))
+        {
             let page = &mut self.pages[index];
             label.clone_into(if page.document.is_some() {
                 page.label.insert(String::new())

@@ -90,7 +90,10 @@ impl<'a> Reader<'a> {
 
     fn object(&mut self, object: &'a [Node], at: At<'a>) {
         let said = |keys: &[&str]| keys.iter().find_map(|key| script::text(object, key));
-        let at = At { base: said(&["base"]).unwrap_or(at.base), ..at };
+        let at = At {
+            base: said(&["base"]).filter(|base| base.len() <= super::NAME_MAX).unwrap_or(at.base),
+            ..at
+        };
         let (name, address) = (said(&["text", "label"]), said(&["link", "link.id", "slug", "id", "href"]));
         let (items, folder) =
             (script::property(object, "items"), said(&["autogenerate.directory", "dirName"]));

@@ -53,6 +53,8 @@ pub(crate) struct Staged {
     fresh: Held,
     before: Manifest,
     now: Mutex<Manifest>,
+    /// Two threads may bring the same file, and then take turns: by the first byte of its key.
+    turns: [Mutex<()>; 256],
     /// The first write that failed.
     failure: OnceLock<Error>,
 }
@@ -69,7 +71,14 @@ impl Staged {
             Err(error) if place.folder.is_dir() && keeps_its_place(&error) => place.fresh_within()?,
             fresh => fresh?,
         };
-        Ok(Self { place, fresh, before, now: Mutex::default(), failure: OnceLock::new() })
+        Ok(Self {
+            place,
+            fresh,
+            before,
+            now: Mutex::default(),
+            turns: [const { Mutex::new(()) }; 256],
+            failure: OnceLock::new(),
+        })
     }
 
     /// Puts the site in its place.
@@ -108,6 +117,7 @@ impl Staged {
             return Err(Error::Environment(format!("`{name}` would lie outside the output folder")));
         }
         let path = self.fresh.path().join(name);
+        let _turn = self.turns[usize::from(key[0])].lock();
         let created = create(&path).or_else(|error| {
             match (error.kind(), path.parent()) {
                 (ErrorKind::NotFound, Some(parent)) => fs::create_dir_all(parent)?,
@@ -159,4 +169,17 @@ impl Destination for Staged {
 fn is_same(path: &Path, bytes: &[u8]) -> bool {
     let is_candidate = |meta: fs::Metadata| meta.is_file() && meta.len() == bytes.len() as u64;
     fs::symlink_metadata(path).is_ok_and(is_candidate) && fs::read(path).is_ok_and(|known| known == bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn many_threads_may_bring_the_same_file() {
+        let folder = tempfile::tempdir().unwrap();
+        let staged = Staged::begin(&folder.path().join("out"), Manifest::default()).unwrap();
+        (0..5_000).into_par_iter().for_each(|_| staged.add("a/b.js", "the same".into()));
+        assert_eq!(staged.commit().unwrap().len(), 1);
+    }
 }

@@ -9,6 +9,7 @@ use super::attributes;
 use super::boxes::{self, BoxKind};
 use super::emphasis::unhinged;
 use super::fence;
+use super::macros::Macros;
 use super::math;
 use super::metadata::{self, Located, RawField};
 use super::prepare::{self, Prepared};
@@ -190,6 +191,9 @@ pub(super) struct Walker<'a> {
     pub(super) boxes: &'a [(prepare::Box, String)],
     /// Whether components are part of the text.
     pub(super) is_mdx: bool,
+    /// The site's macros as they are written, and all that the page has from its first formula on.
+    definitions: &'a str,
+    macros: Option<Macros>,
     slugs: Slugs,
     quotes: Vec<Quote>,
     /// How many links are open.
@@ -207,6 +211,8 @@ impl<'a> Walker<'a> {
             options,
             body: Body::default(),
             html: RawHtml::default(),
+            definitions: prepared.macros,
+            macros: None,
             slugs: Slugs::default(),
             quotes: Vec::new(),
             links: 0,
@@ -559,8 +565,8 @@ impl<'a> Walker<'a> {
 
     /// A formula, if it is one: prices have the same signs around them.
     fn inline_math(&mut self, tex: &str, span: &Range<usize>) {
-        let next = self.source.get(span.end..).and_then(|rest| rest.chars().next());
-        if math::is_marked(tex) || (math::is_formula(tex) && !next.is_some_and(char::is_alphanumeric)) {
+        let behind = self.source.get(span.end..).unwrap_or_default();
+        if math::is_marked(tex) || math::is_formula(tex, behind, self.options.dialect) {
             return self.math(tex.trim_matches('`'), false, span);
         }
         self.piece(Piece::Markdown(Event::Text("$".into())));
@@ -573,12 +579,19 @@ impl<'a> Walker<'a> {
             let written = self.written(span).to_owned();
             return self.piece(Piece::Markdown(Event::Text(written.into())));
         }
-        match math::mathml(tex, is_block) {
+        match math::mathml(tex, is_block, self.macros.get_or_insert_with(|| Macros::new(self.definitions))) {
+            Ok(mathml) if mathml.is_empty() => {}
             Ok(mathml) => self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block }),
             Err(message) => {
+                let hint = match message.contains("Unknown command") {
+                    true => {
+                        "its source is shown; `\\newcommand` defines it, on the page or in `macros.tex` beside `site.toml`"
+                    }
+                    false => "its source is shown",
+                };
                 self.body.problems.push(
                     Problem::warning("math", span.clone(), format!("this formula can't be read: {message}"))
-                        .hint("its source is shown"),
+                        .hint(hint),
                 );
                 self.piece(Piece::Markdown(Event::Code(tex.trim().to_owned().into())));
             }

@@ -104,7 +104,7 @@ fn named(name: &str) -> Option<BoxKind> {
         "tab" | "tabitem" | "tab-item" => BoxKind::Tab,
         "code-group" | "codegroup" => BoxKind::CodeTabs,
         "tabs" | "tabpane" | "raw" | "v-pre" | "steps" | "cardgrid" | "cards" | "filetree" | "html"
-        | "div" | "section" | "columns" => BoxKind::Group,
+        | "columns" => BoxKind::Group,
         other => BoxKind::Alert(look(other)?, as_title(other)),
     })
 }

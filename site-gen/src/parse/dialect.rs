@@ -5,6 +5,8 @@
 pub struct Dialect {
     /// How formulas in brackets are written, if there are any.
     pub brackets: Option<Brackets>,
+    /// Whether dollar signs are meant as formulas, in doubt.
+    pub has_formulas: bool,
     /// Whether a program fills in `{{ name }}` or `<SOME_NAME>`.
     pub has_macros: bool,
     /// Whether `[text][name]` may name something that the page doesn't define.
@@ -75,6 +77,38 @@ fn unescaped(text: &str) -> String {
 }
 
 impl Dialect {
+    /// As [`Brackets::formula`], between dollar signs: Markdown would find a heading above a line `=`, and MDX an expression in braces.
+    pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
+        let signs = if text.starts_with("$$") { "$$" } else { self.has_formulas.then_some("$")? };
+        let (inside, behind) = text[signs.len()..].split_once(signs)?;
+        let is_like_tex = inside.contains(['\\', '^']) || inside.starts_with(['\n', '\r']);
+        let leaves_paragraph = inside.contains("\n\n") || inside.contains("\n\r\n");
+        let is_tight = inside.trim() == inside && !inside.contains('\n');
+        if leaves_paragraph
+            || inside.contains('`')
+            || !(is_tight || is_like_tex || signs == "$$" && self.has_formulas)
+        {
+            return None;
+        }
+        let tex = if inside.contains('\n') {
+            on_one_line(inside, before.trim_start().starts_with('>'))
+        } else {
+            inside.to_owned()
+        };
+        // A backslash at the end stood before a blank.
+        let dollars = format!(
+            "{signs}{}{signs}",
+            if is_tight { &tex } else { tex.trim().trim_end_matches('\\').trim_end() }
+        );
+        Some(
+            match behind.trim_start_matches([' ', '\r']).strip_prefix('\n').filter(|_| inside.contains('\n'))
+            {
+                Some(next) => (text.len() - next.len(), dollars + "\n"),
+                None => (text.len() - behind.len(), dollars),
+            },
+        )
+    }
+
     /// The first macro in some prose, and what its kind is called. `{% … %}` is one in every project.
     pub(super) fn first_macro(self, text: &str) -> Option<(&str, &'static str)> {
         let between = |opening: &str, closing: &str| {

@@ -58,10 +58,16 @@ impl Found<'_> {
         {
             return self.change(before.trim_end().len()..line.trim_end().len(), format!(" {{#{id}}}"));
         }
+        // MkDocs' name for a heading in the contents. HTML in it would keep the braces from being read.
+        if let Some(start) =
+            line.find("data-toc-label=").filter(|_| content.starts_with('#') && content.ends_with('}'))
+        {
+            return self.change(start..line.trim_end().len() - 1, String::new());
+        }
         if holds_blocks(content) {
             return self.change(line.len()..line.len(), "\n".to_owned());
         }
-        let signs: &[char] = if is_mdx { &['{', '\\', '<'] } else { &['{', '\\'] };
+        let signs: &[char] = if is_mdx { &['{', '\\', '$', '<'] } else { &['{', '\\', '$'] };
         if !line.contains(signs) {
             return;
         }
@@ -76,15 +82,22 @@ impl Found<'_> {
         }
     }
 
-    /// What begins at a `{`, a `<` or a backslash; its end, where it was understood.
+    /// What begins at a `{`, a `<`, a `$` or a backslash; its end, where it was understood.
     fn sign(&mut self, start: usize, is_mdx: bool) -> Option<usize> {
         let rest = &self.text[start..];
         if self.text[..start].ends_with('\\') {
             return None;
         }
         if rest.starts_with('\\') {
-            let (length, formula) = self.page.brackets?.formula(&self.text[..start], rest)?;
+            let (length, formula) = self.page.dialect.brackets?.formula(&self.text[..start], rest)?;
             self.change(start..start + length, formula);
+            return Some(start + length);
+        }
+        if rest.starts_with('$') {
+            let (length, formula) = self.page.dialect.formula(&self.text[..start], rest)?;
+            if formula != rest[..length] {
+                self.change(start..start + length, formula);
+            }
             return Some(start + length);
         }
         if let Some(shortcode) = Shortcode::at(rest) {
@@ -266,6 +279,8 @@ fn braces(text: &str) -> Option<usize> {
     let mut depth = 0usize;
     for (at, byte) in text.bytes().enumerate().take(EXPRESSION_MAX) {
         match byte {
+            _ if at > 0
+                && matches!(text.as_bytes()[at - 1..], [b'"', _, b'"', ..] | [b'\'', _, b'\'', ..]) => {}
             b'{' if depth == super::DEPTH_MAX => return None,
             b'{' => depth += 1,
             b'}' if depth == 1 => return Some(at + 1),

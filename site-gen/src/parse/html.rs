@@ -340,6 +340,10 @@ pub(super) fn harmless<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<Str
             (element, "src") if !matches!(element, "img" | "video" | "audio" | "source" | "track") => {
                 continue;
             }
+            // The commonest of styles has an attribute that the policy allows.
+            ("div" | "p" | "td" | "th", "style") if let Some(side) = alignment(value) => {
+                ("align", side.to_owned())
+            }
             // React's name for it.
             (_, "classname") => ("class", (*value).to_owned()),
             (_, name) => (name, (*value).to_owned()),
@@ -407,6 +411,12 @@ pub(super) fn tokens(html: &str) -> Vec<(Token<'_>, Range<usize>)> {
         tokens.push((Token::Text(&html[text_start..]), text_start..html.len()));
     }
     tokens
+}
+
+/// The side of a style that only aligns text.
+fn alignment(style: &str) -> Option<&str> {
+    let side = style.trim().strip_prefix("text-align:")?.trim_matches([' ', ';']);
+    matches!(side, "left" | "center" | "right").then_some(side)
 }
 
 fn tag_or_comment<'a>(html: &'a str, in_vain: &mut usize) -> Option<(Token<'a>, usize)> {

@@ -8,6 +8,12 @@ use std::collections::BTreeMap;
 /// What a page's lines bring in, by the file's name as it is written there.
 pub type Included = BTreeMap<String, String>;
 
+/// The name there of the site's macros for formulas. No file can be asked for by it.
+pub(crate) const MACROS: &str = ":macros";
+
+/// The most bytes of an imported file's name, which is copied to wherever it is used.
+const NAME_MAX: usize = 255;
+
 /// A line that brings in a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Include<'a> {
@@ -16,7 +22,7 @@ pub(crate) struct Include<'a> {
     /// A part of it: its name, or a first and a last line; empty for all.
     part: &'a str,
     /// Whether it stands for a block of code, and not only for what is in one.
-    is_block: bool,
+    pub(super) is_block: bool,
 }
 
 /// How the lines begin and end that part a file, each before the part's name.
@@ -56,7 +62,14 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
 /// Name and file of a line `import name from "file"`.
 pub(super) fn import(line: &str) -> Option<(&str, &str)> {
     let (name, file) = line.strip_prefix("import ")?.split_once(" from ")?;
-    Some((name.trim(), file.trim_start().strip_prefix(['"', '\''])?.split(['"', '\'']).next()?))
+    Some((
+        name.trim(),
+        file.trim_start()
+            .strip_prefix(['"', '\''])?
+            .split(['"', '\''])
+            .next()
+            .filter(|file| file.len() <= NAME_MAX)?,
+    ))
 }
 
 /// What an imported file brings in where the page uses it; none for a program.
@@ -77,9 +90,12 @@ impl Include<'_> {
         let lines: Vec<&str> = file.lines().collect();
         let chosen = self.chosen(&lines)?;
         // The marks of other parts are for the tool.
-        let is_mark =
-            |line: &str| MARKS.iter().any(|(start, end)| line.contains(start) || line.contains(end));
-        let kept: Vec<&str> = chosen.iter().copied().filter(|line| !is_mark(line)).collect();
+        let may_have_marks = MARKS.iter().any(|(start, end)| file.contains(start) || file.contains(end));
+        let is_mark = |line: &str| {
+            MARKS.iter().any(|(start, end)| [start, end].into_iter().any(|mark| has(line, mark)))
+        };
+        let kept: Vec<&str> =
+            chosen.iter().copied().filter(|line| !(may_have_marks && is_mark(line))).collect();
         let written = kept.iter().filter(|line| !line.trim().is_empty());
         let common = written.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
         let mut text = String::new();
@@ -91,7 +107,7 @@ impl Include<'_> {
             return Some(text);
         }
         let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
-        Some(format!("~~~~~~{ending}\n{text}~~~~~~\n"))
+        Some(fenced(ending, &text))
     }
 
     fn chosen<'t>(&self, lines: &'t [&'t str]) -> Option<&'t [&'t str]> {
@@ -108,6 +124,18 @@ impl Include<'_> {
         let (start, end) = MARKS.iter().find_map(|(start, end)| Some((at(start)? + 1, at(end))))?;
         Some(&lines[start..end.unwrap_or(lines.len()).max(start)])
     }
+}
+
+/// Whole lines of code in a fence that none of them closes.
+pub(super) fn fenced(label: &str, code: &str) -> String {
+    let fence = "~".repeat(3 + code.split(|c| c != '~').map(str::len).max().unwrap_or(0));
+    format!("{fence}{label}\n{code}{fence}\n")
+}
+
+/// Whether a line has a mark, and not only a word such as `#regions`.
+fn has(line: &str, mark: &str) -> bool {
+    line.split_once(mark)
+        .is_some_and(|(_, rest)| mark.ends_with(':') || rest.is_empty() || rest.starts_with(' '))
 }
 
 /// Whether a line has a mark with exactly this part's name behind it.

@@ -4,7 +4,9 @@ use std::sync::LazyLock;
 
 use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
 
+use super::Dialect;
 use super::html::{self, Token};
+use super::macros::Macros;
 use crate::guard::tried_on_stack;
 
 static CONVERTER: LazyLock<Option<LatexToMathML>> =
@@ -37,10 +39,14 @@ const STYLES: [(&str, &str); 12] = [
     ("font-variant-caps", "m-caps"),
 ];
 
-/// A formula as MathML, or what is wrong with it.
-pub(super) fn mathml(tex: &str, is_block: bool) -> Result<String, String> {
-    if tex.len() > LONGEST {
-        return Err(format!("it is longer than {LONGEST} bytes"));
+/// A formula as MathML, or what is wrong with it. One that only defines macros is empty.
+pub(super) fn mathml(tex: &str, is_block: bool, macros: &mut Macros) -> Result<String, String> {
+    let expanded =
+        (tex.len() <= LONGEST).then(|| macros.expanded(tex)).flatten().filter(|tex| tex.len() <= LONGEST);
+    let tex =
+        expanded.ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros have no end"))?;
+    if tex.trim().is_empty() {
+        return Ok(String::new());
     }
     let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
     let convert = || {
@@ -82,7 +88,7 @@ fn attribute(name: &str, value: &str) -> Option<String> {
     let (name, value) = match name {
         "href" if ["#", "https://", "http://"].iter().any(|start| value.starts_with(start)) => (name, value),
         "id" if !value.starts_with(['_', '&']) => (name, value),
-        // The pages' policy refuses `style`. MathML has attributes for some of it, and `style.css` knows the rest.
+        // The pages' policy refuses `style`. MathML has attributes for some of it, and `formula.css` knows the rest.
         "style" => match (declared("color:"), declared("font-size:")) {
             (Some(color), _) => ("mathcolor", color),
             (_, Some(size)) => ("mathsize", size),
@@ -112,8 +118,17 @@ fn is_among(names: &str, name: &str) -> bool {
     names.split(' ').any(|known| known == name)
 }
 
-/// Whether what stands between two `$` is a formula, and not what lies between two prices or two variables of a shell.
-pub(super) fn is_formula(tex: &str) -> bool {
+/// Whether what stands between two `$` is a formula, and not what lies between two prices or two variables of a shell. `behind` is
+/// what follows; in a project with formulas, that may be the rest of a word.
+pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
+    if dialect.has_formulas
+        && !behind.starts_with(|next: char| next.is_ascii_digit() || next.is_ascii_uppercase())
+    {
+        return true;
+    }
+    if behind.starts_with(char::is_alphanumeric) {
+        return false;
+    }
     let has_sign = tex.contains(['\\', '^', '_', '=', '{', '+', '<', '>']);
     let mut words = tex.split(|c: char| !c.is_alphabetic()).filter(|word| word.chars().count() > 1);
     let begins_with_number = tex.starts_with(|first: char| first.is_ascii_digit());

@@ -18,6 +18,7 @@ mod front_matter;
 mod front_page;
 mod html;
 mod include;
+mod macros;
 mod marked_lines;
 mod math;
 mod metadata;
@@ -45,7 +46,7 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use html::is_harmless_address;
 pub use include::Included;
-pub(crate) use include::{INCLUDING, include};
+pub(crate) use include::{INCLUDING, MACROS, include};
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 
@@ -90,6 +91,8 @@ pub struct Document {
     pub words: usize,
     /// Whether another tool would add sections to it, whose anchors we can't know.
     pub is_incomplete: bool,
+    /// Whether it shows a formula.
+    pub has_formula: bool,
     /// What stood above the Markdown.
     #[serde(skip)]
     pub front_matter: FrontMatter,
@@ -335,8 +338,7 @@ pub fn parse_with(
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     let opening = front_page::markdown(&front_matter.extra);
-    let prepared =
-        prepare::prepare(text, markdown_start, is_mdx, included, &opening, options.dialect.brackets);
+    let prepared = prepare::prepare(text, markdown_start, is_mdx, included, &opening, options.dialect);
     let mut body = body::Body::parse(&prepared, options, front_matter.title.is_some());
     let lines = OnceLock::new();
     let place = |span: Range<usize>| lines.get_or_init(|| Lines::of(text)).place(text, span);
@@ -358,6 +360,7 @@ pub fn parse_with(
     Document {
         path: path.clone(),
         title,
+        has_formula: pieces.iter().chain(&body.title_pieces).any(|piece| matches!(piece, Piece::Math { .. })),
         title_pieces: body.title_pieces,
         title_id: body.title_id,
         description: front_matter.description.clone().unwrap_or(body.description),

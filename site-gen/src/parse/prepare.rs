@@ -11,9 +11,9 @@ use std::ops::Range;
 use pulldown_cmark::CowStr;
 
 use super::boxes::{self, BoxKind, End, Opening};
-use super::include::{Include, Included, import, imported, include};
+use super::include::{Include, Included, MACROS, fenced, import, imported, include};
 use super::shortcode::{self, Shortcode};
-use super::{Brackets, Problem, emphasis, foreign};
+use super::{Dialect, Problem, emphasis, foreign};
 use crate::script;
 
 /// The text to parse, and the way back to the original.
@@ -27,8 +27,10 @@ pub(super) struct Prepared<'a> {
     pub(super) boxes: Vec<(Box, String)>,
     /// Whether components and expressions are part of the text.
     pub(super) is_mdx: bool,
-    /// How formulas in brackets are written, if there are any.
-    pub(super) brackets: Option<Brackets>,
+    /// The syntax that the project has switched on.
+    pub(super) dialect: Dialect,
+    /// The site's macros for formulas.
+    pub(super) macros: &'a str,
     /// The files that MDX imports, by the names that it gives them.
     pub(super) imports: BTreeMap<&'a str, &'a str>,
     /// Whether it asks another tool to write sections.
@@ -113,11 +115,15 @@ pub(super) fn prepare<'a>(
     is_mdx: bool,
     included: &'a Included,
     opening: &str,
-    brackets: Option<Brackets>,
+    dialect: Dialect,
 ) -> Prepared<'a> {
     let text = String::with_capacity((source.len() - start) * 65 / 64);
-    let mut writer =
-        Writer::new(Prepared { source, text, is_mdx, brackets, ..Prepared::default() }, start, included);
+    let macros = included.get(MACROS).map_or("", String::as_str);
+    let mut writer = Writer::new(
+        Prepared { source, text, is_mdx, dialect, macros, ..Prepared::default() },
+        start,
+        included,
+    );
     if !opening.is_empty() {
         writer.insert(opening);
     }
@@ -138,6 +144,8 @@ struct Open {
     column: usize,
     /// Its line.
     place: Range<usize>,
+    /// Whether it is `:::tabs`.
+    holds_tabs: bool,
     /// The titles of its tabs, by their values.
     labels: BTreeMap<String, String>,
 }
@@ -151,6 +159,8 @@ fn labels(tag: &str) -> BTreeMap<String, String> {
 
 /// The most bytes that a page may bring in.
 const BROUGHT_MAX: usize = 1 << 20;
+/// And the most that it may take them from.
+const READ_MAX: usize = 16 << 20;
 
 /// By how much Python-Markdown's authors indent what a box holds.
 const INDENTATION: usize = 4;
@@ -162,6 +172,10 @@ struct Writer<'a> {
     included: &'a Included,
     /// Bytes that other files have brought in.
     brought: usize,
+    /// Bytes of other files that were looked through for that.
+    read: usize,
+    /// Whether comments in the open fence are instructions to Twoslash.
+    has_directives: bool,
     state: State,
     /// What stands before each line of the open fence.
     fence_prefix: String,
@@ -186,8 +200,12 @@ struct Writer<'a> {
 impl<'a> Writer<'a> {
     fn new(mut prepared: Prepared<'a>, start: usize, included: &'a Included) -> Self {
         if prepared.is_mdx {
-            // Backwards, so that the page's own stay, and not those of its examples.
-            prepared.imports.extend(prepared.source.lines().rev().filter_map(import));
+            let mut is_example = false;
+            let own = prepared.source.lines().filter(|line| {
+                is_example ^= opens_fence(line).is_some();
+                !is_example
+            });
+            prepared.imports.extend(own.filter_map(import));
         }
         let last_end = last_end(prepared.source);
         Self {
@@ -195,6 +213,8 @@ impl<'a> Writer<'a> {
             at: start,
             included,
             brought: 0,
+            read: 0,
+            has_directives: false,
             state: State::Markdown,
             fence_prefix: String::new(),
             details: 0,
@@ -242,7 +262,7 @@ impl<'a> Writer<'a> {
             return if source[behind..end].trim().is_empty() { end } else { behind };
         }
         let Some(Open { end: End::Named(name), .. }) = self.open.last() else { return end };
-        let closed = line.find(&format!("</{name}>")).or_else(|| shortcode::end(line, name));
+        let closed = shortcode::end(line, name).or_else(|| line.find(&format!("</{name}>")));
         let closed = closed.filter(|at| !line[..*at].trim().is_empty());
         closed.map_or(end, |at| self.at + at)
     }
@@ -332,6 +352,11 @@ impl<'a> Writer<'a> {
         if is_closed {
             self.state = State::Markdown;
         }
+        let is_directive = content.starts_with("// ---cut")
+            || content.starts_with("// @") && !content.starts_with("// @ts-");
+        if self.has_directives && is_directive {
+            self.at = end;
+        }
         // How mdBook's authors write what mdBook would follow.
         if content.starts_with("\\{{#") {
             self.copy(self.at + prefix.len());
@@ -343,6 +368,7 @@ impl<'a> Writer<'a> {
     fn markdown(&mut self, end: usize, prefix: &str, content: &str) {
         if let Some(fence) = opens_fence(content) {
             self.state = fence;
+            self.has_directives = content.contains(" twoslash");
             self.fence_prefix = continued(prefix);
             return self.copy(end);
         }
@@ -394,16 +420,21 @@ impl<'a> Writer<'a> {
     /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
     /// stays.
     fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let asked = include(content).filter(|_| import(content).is_none());
+        let asked = include(content)
+            .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block));
         let Some(include) = asked.or_else(|| self.uses_import(content)) else { return false };
         let place = self.at + prefix.len()..end;
         let file = self.included.get(include.file);
-        let problem = match file.and_then(|file| include.text(file)) {
-            Some(text) if self.brought + text.len() > BROUGHT_MAX => {
+        self.read += file.map_or(0, String::len);
+        let text = file
+            .filter(|_| self.read <= READ_MAX && self.brought <= BROUGHT_MAX)
+            .and_then(|file| include.text(file));
+        self.brought += text.as_ref().map_or(0, |text| text.len() + prefix.len() * text.lines().count());
+        let problem = match text {
+            _ if self.brought > BROUGHT_MAX || self.read > READ_MAX => {
                 "this page brings in more than a megabyte, and here it ends".to_owned()
             }
             Some(text) => {
-                self.brought += text.len();
                 let text = if self.state == State::Markdown { self.markdown_of(&text) } else { text };
                 let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
                 self.insert(&format!("{prefix}{text}\n"));
@@ -411,10 +442,10 @@ impl<'a> Writer<'a> {
                 return true;
             }
             None if file.is_some() => format!("`{}` has no part of this name", include.file),
-            None => format!("there is no file `{}` to bring in", include.file),
+            None => format!("the project has no file `{}` to bring in", include.file),
         };
         let problem = Problem::warning("unsupported", place, problem);
-        let hint = "files are looked for beside the page, in the content and in the folder of `site.toml`";
+        let hint = "nothing hidden is read, and nothing above the project's folder; to reach further up, run from there with `--content`";
         self.prepared.problems.push(problem.hint(hint));
         if self.state == State::Markdown {
             self.at = end;
@@ -425,24 +456,39 @@ impl<'a> Writer<'a> {
 
     /// The imported file that a line shows: `<Part />`, `<Code code={name} />` or `<CodeBlock>{name}</CodeBlock>`.
     fn uses_import(&self, content: &str) -> Option<Include<'a>> {
-        let is_whole = content.ends_with("/>") || content.ends_with("</CodeBlock>");
+        let is_whole = content.ends_with("</CodeBlock>")
+            || content.starts_with('<') && foreign::component(content) == Some(content.len());
         let tag = content.strip_prefix('<').filter(|_| is_whole && self.state == State::Markdown)?;
-        let names = if tag.starts_with("Code") { tag } else { tag.split([' ', '/']).next()? };
+        let name = tag.split([' ', '/', '>']).next()?;
+        let names = if matches!(name, "Code" | "CodeBlock") { tag } else { name };
         names.split(['{', '}', '(', ')']).find_map(|name| imported(self.prepared.imports.get(name)?))
     }
 
     /// Makes a block of code of a shortcode that holds one.
     fn holds_code(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let rest = &self.prepared.source[end..];
-        let found = Shortcode::at(content).filter(|first| first.written == content).and_then(|first| {
-            let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
-            Some((label, rest[..length].trim_end(), length + Shortcode::at(&rest[length..])?.written.len()))
-        });
+        let found = Shortcode::at(content)
+            .filter(|first| first.written == content && prefix.len() < super::DEPTH_MAX)
+            .and_then(|first| {
+                let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
+                // Then the end is that one's.
+                let mut inner =
+                    rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
+                inner.all(|inner| inner.name != first.name).then_some(())?;
+                Some((
+                    label,
+                    rest[..length].trim_end(),
+                    length + Shortcode::at(&rest[length..])?.written.len(),
+                ))
+            });
         let Some((label, code, length)) = found else { return false };
-        self.insert(&format!("{prefix}~~~~~~{label}\n"));
-        self.at = end;
-        self.copy(end + code.len());
-        self.insert(&format!("\n{}~~~~~~\n", continued(prefix)));
+        let lines =
+            code.lines().map(|line| line[outdented(line, self.margin + prefix.len())..].to_owned() + "\n");
+        let block = fenced(label, &lines.collect::<String>());
+        self.insert(&format!(
+            "{prefix}{}\n",
+            block.trim_end().replace('\n', &format!("\n{}", continued(prefix)))
+        ));
         self.at = end + length;
         true
     }
@@ -450,8 +496,7 @@ impl<'a> Writer<'a> {
     /// `== Title` in `:::tabs`, which ends the tab before it.
     fn next_tab<'b>(&mut self, prefix: &str, content: &'b str) -> Option<Opening<'b>> {
         let title = content.strip_prefix("==")?.trim_start_matches('=').strip_prefix(' ')?;
-        let around = self.open.iter().rfind(|open| open.end != End::NextTab)?;
-        self.prepared.source[around.place.clone()].trim_start_matches([':', ' ']).strip_prefix("tabs")?;
+        self.open.last().filter(|open| open.holds_tabs || open.end == End::NextTab)?;
         if self.open.pop_if(|open| open.end == End::NextTab).is_some() {
             self.insert_end(prefix);
         }
@@ -467,10 +512,16 @@ impl<'a> Writer<'a> {
         let text = behind_front_matter.map_or(text, |(_, text)| text);
         let (known, none) = (self.prepared.boxes.len(), Included::new());
         let boxes = std::mem::take(&mut self.prepared.boxes);
-        let Prepared { is_mdx, brackets, .. } = self.prepared;
-        let prepared = Prepared { source: text, is_mdx, brackets, boxes, ..Prepared::default() };
+        let Prepared { is_mdx, dialect, .. } = self.prepared;
+        let prepared = Prepared { source: text, is_mdx, dialect, boxes, ..Prepared::default() };
         let prepared = Writer::new(prepared, 0, &none).run();
         self.prepared.boxes = prepared.boxes;
+        if prepared.problems.iter().any(|problem| problem.rule == "unsupported") {
+            let message =
+                "what is brought in here has components or brings in files itself, and those aren't shown";
+            let problem = Problem::warning("unsupported", self.at..self.at, message.to_owned());
+            self.prepared.problems.push(problem.hint("write them as Markdown there"));
+        }
         for new in &mut self.prepared.boxes[known..] {
             if let (Box::Start { title_at, .. }, _) = new {
                 *title_at = self.at;
@@ -519,7 +570,13 @@ impl<'a> Writer<'a> {
             Box::Start { kind, title: label.unwrap_or_else(|| title.to_owned()), title_at },
         );
         let column = column(prefix).max(prefix.len()) + self.indentation();
-        self.open.push(Open { end: ends, column, place, labels: labels(content) });
+        self.open.push(Open {
+            end: ends,
+            column,
+            place,
+            holds_tabs: content.trim_start_matches([':', ' ']).starts_with("tabs"),
+            labels: labels(content),
+        });
         true
     }
 
@@ -553,7 +610,10 @@ impl<'a> Writer<'a> {
             let place = self.at..self.at + 1;
             let message = format!("no box is called `{name}`");
             let problem = Problem::warning("unsupported", place, message);
-            self.prepared.problems.push(problem.hint("what it holds is shown without one"));
+            // An element with a class only lays out.
+            if !matches!(name.split(['{', ' ']).next(), Some("div" | "section")) {
+                self.prepared.problems.push(problem.hint("what it holds is shown without one"));
+            }
             Opening { kind: BoxKind::Group, title: "", end: End::Line(":::") }
         })
     }
@@ -834,7 +894,7 @@ mod tests {
     use super::*;
 
     fn prepared(text: &str) -> String {
-        prepare(text, 0, false, &Included::new(), "", None).text
+        prepare(text, 0, false, &Included::new(), "", Dialect::default()).text
     }
 
     #[test]
@@ -877,7 +937,7 @@ mod tests {
     /// A box's marks as `[` and `]`.
     fn boxed(text: &str) -> String {
         let included = Included::new();
-        let prepared = prepare(text, 0, false, &included, "", None);
+        let prepared = prepare(text, 0, false, &included, "", Dialect::default());
         let mut shown = prepared.text.clone();
         for (number, (meaning, _)) in prepared.boxes.iter().enumerate() {
             let sign = if *meaning == Box::End { "]" } else { "[" };
@@ -907,7 +967,7 @@ mod tests {
     fn components_are_indented_as_programs_are_and_hold_words_beside_their_tags() {
         let mdx = |text: &str| {
             let included = Included::new();
-            let mut text = prepare(text, 0, true, &included, "", None).text;
+            let mut text = prepare(text, 0, true, &included, "", Dialect::default()).text;
             for number in 0..9 {
                 text = text.replace(&format!("{MARK}{number}-->"), &number.to_string());
             }
@@ -927,7 +987,7 @@ mod tests {
     fn a_file_that_is_brought_in_is_code_in_code_and_else_markdown() {
         let included = Included::from([("a.md".to_owned(), "!!! tip\n    b\n".to_owned())]);
         let text = "```\n--8<-- 'a.md'\n```\n- --8<-- 'a.md'\n\n--8<-- 'b.md'\n\\{{#include a.md}}\n";
-        let prepared = prepare(text, 0, false, &included, "", None);
+        let prepared = prepare(text, 0, false, &included, "", Dialect::default());
         assert_eq!(
             prepared.text,
             format!("```\n!!! tip\n    b\n```\n- {MARK}0-->\n  b\n  {MARK}1-->\n\n\\{{{{#include a.md}}}}\n")
@@ -938,7 +998,7 @@ mod tests {
     #[test]
     fn a_box_that_is_never_closed_ends_with_the_page_and_is_told() {
         let included = Included::new();
-        let prepared = prepare("::: tip\na", 0, false, &included, "", None);
+        let prepared = prepare("::: tip\na", 0, false, &included, "", Dialect::default());
         assert_eq!(prepared.boxes.len(), 2);
         assert_eq!(prepared.problems[0].rule, "unbalanced-tag");
     }
@@ -954,7 +1014,7 @@ mod tests {
         let original =
             "---\nx: 1\n---\n<details><summary>A</summary>b\n</details>\n!!! tip\n    in **「it」**x\nend\n";
         let included = Included::new();
-        let prepared = prepare(original, 13, false, &included, "", None);
+        let prepared = prepare(original, 13, false, &included, "", Dialect::default());
         let written = |offset: usize| {
             let stretch = prepared.stretches.iter().rfind(|stretch| stretch.text <= offset);
             stretch.is_some_and(|stretch| stretch.is_written)

@@ -254,7 +254,8 @@ impl Walker<'_> {
             return self.piece(Piece::Markdown(pulldown_cmark::Event::Text(tag.source.to_owned().into())));
         }
         let (written, refused) = html::clean(tag);
-        for attribute in refused {
+        // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
+        for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
             self.refused(
                 span.clone(),
                 &format!("the attribute `{attribute}` of `<{}>` is left out", tag.name),
@@ -307,7 +308,9 @@ impl Walker<'_> {
             }
             _ => self.piece(Piece::Html(written)),
         }
-        if !html::is_void(&tag.name) {
+        if matches!(tag.name.as_str(), "div" | "span") && tag.source.ends_with("/>") {
+            self.body.pieces.extend(end);
+        } else if !html::is_void(&tag.name) {
             self.html.open.push(Open { name: tag.name.clone(), depth: self.html.depth, span, end });
         }
     }

@@ -31,7 +31,7 @@ fn read(markdown: &str, dialect: Dialect, again: usize) -> Vec<Located> {
     let parser = Parser::new_with_broken_link_callback(markdown, OPTIONS, undefined).into_offset_iter();
     let events: Vec<Located> = parser.map(|(event, range)| (event.into_static(), range)).collect();
     let mut signs: Vec<usize> =
-        events.iter().filter_map(|(event, range)| mistaken(markdown, event, range)).collect();
+        events.iter().filter_map(|(event, range)| mistaken(markdown, event, range, dialect)).collect();
     if signs.is_empty() || again == 0 {
         return events;
     }
@@ -61,7 +61,7 @@ fn is_reference(markdown: &str, link: &BrokenLink<'_>) -> bool {
 }
 
 /// The offset of the sign that began an event, where it was meant as text.
-fn mistaken(markdown: &str, event: &Event<'_>, range: &Range<usize>) -> Option<usize> {
+fn mistaken(markdown: &str, event: &Event<'_>, range: &Range<usize>, dialect: Dialect) -> Option<usize> {
     match event {
         Event::Start(Tag::DefinitionListDefinition) => {
             let colon = range.start + markdown.get(range.clone())?.find(':')?;
@@ -70,8 +70,7 @@ fn mistaken(markdown: &str, event: &Event<'_>, range: &Range<usize>) -> Option<u
         // Without markup between the two signs nothing is torn apart.
         Event::InlineMath(tex) if !math::is_marked(tex) && tex.contains(['[', ']', '*', '_', '`', '<']) => {
             let ends_link = tex.split_once("](").is_some_and(|(before, _)| !before.contains('['));
-            let begins_word = markdown.get(range.end..)?.starts_with(char::is_alphanumeric);
-            (ends_link || begins_word || !math::is_formula(tex)).then_some(range.start)
+            (ends_link || !math::is_formula(tex, markdown.get(range.end..)?, dialect)).then_some(range.start)
         }
         _ => None,
     }

@@ -129,6 +129,10 @@ impl<'a> Writer<'a> {
             Piece::Math { mathml, is_block: true, .. } => {
                 self.inline(format!("<span class=\"formula\" tabindex=\"0\">{mathml}</span>"));
             }
+            // It can't break, and may be wider than a phone.
+            Piece::Math { mathml, tex, .. } if tex.len() > 30 => {
+                self.inline(format!("<span class=\"formula inline\">{mathml}</span>"))
+            }
             Piece::Math { mathml, .. } => self.inline(mathml.clone()),
             Piece::AlertStart(kind) => self.alert(*kind),
             Piece::TabsStart => {

@@ -3,6 +3,8 @@
 
 use std::ops::Range;
 
+use rayon::prelude::*;
+
 use super::addresses;
 use crate::cache::{Key, Parts};
 use crate::config::Config;
@@ -27,7 +29,7 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     if !config.description.is_empty() {
         head.push_str(&format!("\n> {}\n", config.description));
     }
-    let pages = site.pages.iter().filter(|page| has_copy(page));
+    let pages = site.pages.par_iter().filter(|page| has_copy(page));
     let copies: Vec<_> = pages.filter_map(|page| PageCopy::of(site, config, page)).collect();
     // The format has its lists of files under headings of the second level.
     let mut list = format!("{head}\n## Pages\n\n");
@@ -37,15 +39,15 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
         let colon = if description.is_empty() { "" } else { ": " };
         list.push_str(&format!("- [{}]({}){colon}{description}\n", copy.title, copy.address));
         all.add(key);
-        if is_free(&copy.url) && !destination.reuse(&copy.url, key) {
-            destination.put(&copy.url, key, copy.text().into());
-        }
     }
     let key = all.add(&list).key();
     if is_free("llms-full.txt") && !destination.reuse("llms-full.txt", key) {
         let texts = copies.iter().map(|copy| format!("\n---\n\nSource: {}\n\n{}", copy.address, copy.text()));
         destination.put_parts("llms-full.txt", key, &mut std::iter::once(head).chain(texts));
     }
+    let changed =
+        copies.par_iter().filter(|copy| is_free(&copy.url) && !destination.reuse(&copy.url, copy.key()));
+    changed.for_each(|copy| destination.put(&copy.url, copy.key(), copy.text().into()));
     if is_free("llms.txt") {
         destination.add("llms.txt", list.into());
     }

@@ -235,6 +235,7 @@ impl Shared<'_> {
                 ("edit_url", Value::none()),
                 ("markdown", Value::none()),
                 ("has_demo", Value::from(has_demo)),
+                ("has_formula", Value::from(self.modules(track).any(|(module, _)| has_formula(module)))),
             ])),
         );
         let above = LinkTo { title: &track.title, url: relative_url(url, &track.url) };
@@ -437,6 +438,7 @@ impl Shared<'_> {
             ("edit_url", edit_url.map_or_else(Value::none, |base| Value::from(format!("{base}{source}")))),
             ("metadata", Value::from(self.metadata(page, str::to_owned))),
             ("has_demo", Value::from(has_demo(page))),
+            ("has_formula", Value::from(has_formula(page))),
             ("extra", Value::from_serializable(&extra)),
         ]))
     }
@@ -556,4 +558,8 @@ pub(super) fn named(parts: &mut Parts, page: &Page) {
 #[must_use]
 pub fn has_demo(page: &Page) -> bool {
     page.document.as_ref().is_some_and(|document| document.fences.iter().any(|fence| fence.demo.is_some()))
+}
+
+fn has_formula(page: &Page) -> bool {
+    page.document.as_ref().is_some_and(|document| document.has_formula)
 }

@@ -72,5 +72,9 @@ fn read(site: &Site, page: &Page, cache: &Cache) -> (Excerpts, Counts) {
 fn key(site: &Site, page: &Page) -> Key {
     let mut parts = Parts::default();
     parts.add("search").add(page.document.as_ref().map_or([0; 32], |document| document.key)).add(&page.title);
+    // A generated index says what its pages are called.
+    if page.document.is_none() {
+        parts.add(format!("{:?}", sections::sections(site, page)));
+    }
     parts.add([page.is_borrowed, sections::is_beside_lessons(site, page)].map(u8::from)).key()
 }

@@ -17,24 +17,26 @@ pub(super) struct Terms(Bytes);
 /// A term in one segment.
 #[derive(Default, Serialize, Deserialize)]
 struct Entry<'a> {
-    term: &'a str,
+    /// As bytes, like the others, which needn't be checked each time they are read.
+    term: &'a [u8],
     is_word: bool,
     /// The first and the last section that have it, counted within the segment.
     ends: (usize, usize),
     /// From each section to the next.
-    distances: &'a str,
-    weights: &'a str,
+    distances: &'a [u8],
+    weights: &'a [u8],
 }
 
 /// A term in the whole site.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Term<'a> {
     pub(super) text: &'a str,
+    /// Whether it is a word somewhere, and all letters.
     pub(super) is_word: bool,
     /// To each section that has it from the one before, or from 0.
-    pub(super) distances: String,
+    pub(super) distances: Vec<u8>,
     /// A letter for each of these sections.
-    pub(super) weights: String,
+    pub(super) weights: Vec<u8>,
 }
 
 impl Terms {
@@ -42,12 +44,12 @@ impl Terms {
         let mut bytes = Vec::new();
         for (term, Postings { sections, is_word }) in postings {
             let Some((first, last)) = sections.first().zip(sections.last()) else { continue };
-            let (mut distances, mut weights) = (String::new(), String::new());
+            let (mut distances, mut weights) = (Vec::new(), Vec::new());
             sections.windows(2).for_each(|pair| number(pair[1].0 - pair[0].0, &mut distances));
             sections.iter().for_each(|(_, weight)| number(usize::from(*weight), &mut weights));
             let entry = Entry {
-                term,
-                is_word: *is_word,
+                term: term.as_bytes(),
+                is_word: *is_word && term.chars().all(char::is_alphabetic),
                 ends: (first.0, last.0),
                 distances: &distances,
                 weights: &weights,
@@ -69,7 +71,7 @@ struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     /// Goes on to the next term, and returns it.
-    fn advance(&mut self) -> Option<&'a str> {
+    fn advance(&mut self) -> Option<&'a [u8]> {
         (self.entry, self.rest) = postcard::take_from_bytes(self.rest).ok()?;
         Some(self.entry.term)
     }
@@ -88,13 +90,13 @@ pub(super) fn merged<'a>(
     let mut heads: BinaryHeap<_> = heads.collect();
     std::iter::from_fn(move || {
         let Reverse((text, _)) = *heads.peek()?;
-        let (mut term, mut last) = (Term { text, ..Term::default() }, 0);
+        let (mut term, mut last) = (Term { text: str::from_utf8(text).ok()?, ..Term::default() }, 0);
         while let Some(mut head) = heads.peek_mut().filter(|head| head.0.0 == text) {
             let Reverse((_, place)) = *head;
             let Cursor { first, entry, .. } = &cursors[place];
             number(first + entry.ends.0 - last, &mut term.distances);
-            term.distances.push_str(entry.distances);
-            term.weights.push_str(entry.weights);
+            term.distances.extend(entry.distances);
+            term.weights.extend(entry.weights);
             term.is_word |= entry.is_word;
             last = first + entry.ends.1;
             match cursors[place].advance() {

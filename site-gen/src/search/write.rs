@@ -141,7 +141,7 @@ pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destina
     // The frequent ones, and the rare ones.
     let mut words = [Vec::new(), Vec::new()];
     let terms = merged(terms).inspect(|term| {
-        if term.is_word && term.text.chars().all(char::is_alphabetic) {
+        if term.is_word {
             words[usize::from(term.weights.len() < FREQUENT)].push(term.text);
         }
     });
@@ -214,12 +214,14 @@ fn plain_slug(heading: &str) -> String {
 /// Terms, how many sections each has, the distances between their numbers, and their weights: four texts, because
 /// like next to like compresses best.
 fn shard_value(shard: &[Term<'_>]) -> Value {
-    let (mut counts, mut distances, mut weights) = (String::new(), String::new(), String::new());
+    let (mut counts, mut distances, mut weights) = (Vec::new(), Vec::new(), Vec::new());
     for term in shard {
         number(term.weights.len(), &mut counts);
-        distances.push_str(&term.distances);
-        weights.push_str(&term.weights);
+        distances.extend(&term.distances);
+        weights.extend(&term.weights);
     }
+    let [counts, distances, weights] =
+        [counts, distances, weights].map(|letters| String::from_utf8(letters).expect("ASCII"));
     json!([front_coded(shard.iter().map(|term| term.text)), counts, distances, weights])
 }
 
@@ -249,13 +251,13 @@ const LAST_LETTERS: usize = 64;
 
 /// Writes a number: in one letter below 64, else first a letter of the other 29 with the remainder by 29, then the rest
 /// of it in the same way.
-pub(super) fn number(mut value: usize, into: &mut String) {
+pub(super) fn number(mut value: usize, into: &mut Vec<u8>) {
     let more = LETTERS.len() - LAST_LETTERS;
     while value >= LAST_LETTERS {
-        into.push(char::from(LETTERS[LAST_LETTERS + value % more]));
+        into.push(LETTERS[LAST_LETTERS + value % more]);
         value /= more;
     }
-    into.push(char::from(LETTERS[value]));
+    into.push(LETTERS[value]);
 }
 
 #[cfg(test)]
@@ -263,9 +265,9 @@ mod tests {
     use super::*;
 
     fn written(value: usize) -> String {
-        let mut text = String::new();
+        let mut text = Vec::new();
         number(value, &mut text);
-        text
+        String::from_utf8(text).unwrap()
     }
 
     #[test]

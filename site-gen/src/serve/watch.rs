@@ -106,7 +106,7 @@ struct Sources {
     config: PathBuf,
     folders: Vec<PathBuf>,
     content: PathBuf,
-    /// Files beyond the folders that pages have named since the start; shared with the thread that hears of changes.
+    /// Other tools' configurations, and files beyond the folders that pages have named since the start; shared with the thread that hears of changes.
     outside: Arc<Mutex<BTreeSet<PathBuf>>>,
     out: PathBuf,
 }
@@ -124,8 +124,9 @@ impl Sources {
         if let Ok(workspace) = crate::demos::workspace(&root) {
             folders.push(workspace.join("demos-wasm"));
         }
+        let outside = Arc::new(Mutex::new(crate::tool::files(options).map(absolute).collect()));
         let config = root.join(options.config.file_name().unwrap_or_default());
-        Ok(Self { config, folders, content, outside: Arc::default(), out: absolute(options.out_dir()), root })
+        Ok(Self { config, folders, content, outside, out: absolute(options.out_dir()), root })
     }
 
     /// The files of the project, beyond the watched folders, that a page may bring in or show. They needn't exist yet, and
