@@ -1,6 +1,6 @@
 //! What each rule is for: with the rule off an invariant breaks, and the shrunk run in which it does is kept.
 //!
-//! `UPDATE_GOLDEN=1 cargo test -p demos-wasm --test counterexamples` writes `counterexamples/DEMO/RULE.txt` anew; review them like
+//! `UPDATE_GOLDEN=1 cargo test -p demos-wasm counterexamples::` writes `counterexamples/DEMO/RULE.txt` anew; review them like
 //! code, they are what a reader gets to see.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]

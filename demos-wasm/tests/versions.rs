@@ -3,7 +3,7 @@
 //! `versions.txt` keeps a line for each guided run: demo, scenario, [version](demos::figure::Figure::version), a fingerprint of its
 //! course (who does what, when, and which messages go where, under faults), and one of the states that the reader is shown. Another
 //! course always needs another version. Another state needs one, too, unless only its words have changed. Then
-//! `UPDATE_GOLDEN=1 cargo test -p demos-wasm --test versions` keeps the new lines.
+//! `UPDATE_GOLDEN=1 cargo test -p demos-wasm versions::` keeps the new lines.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 

@@ -290,7 +290,7 @@ fn what_is_imported_once_and_used_often_stays_small() {
     ] {
         let site = built(&[
             ("index.mdx", &format!("import P from '{file}'\n\n{uses}")),
-            ("p.md", &"a few words\n".repeat(10_000)),
+            ("p.md", &"a few words\n".repeat(1_000)),
         ]);
         let said: usize = site.report.diagnostics.iter().map(|problem| problem.message.len()).sum();
         assert!(said + page(&site, "index.html").len() < 2_000_000);

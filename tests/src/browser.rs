@@ -160,6 +160,7 @@ async fn in_new_window<F: Future<Output = ()>>(browser: Browser, test: impl FnOn
     let window = client.new_window(false).await.expect("another window").handle;
     client.switch_to_window(window).await.expect("the new window");
     browser.resize(1_280, 900).await;
+    ask("Emulation.setFocusEmulationEnabled", json!({ "enabled": true })).await;
     // Those of the test before.
     browser.complaints().await;
     test(browser.clone()).await;

@@ -6,6 +6,7 @@ pub mod links;
 pub mod plain_html;
 
 use std::fs;
+use std::io::Write as _;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -100,4 +101,15 @@ pub fn served(output: &Output, mount: Mount) -> Server {
     let server = Server::start(listener, mount).unwrap_or_else(|error| panic!("{error}"));
     server.publish(output.clone());
     server
+}
+
+/// The bytes of something in Brotli at its best.
+///
+/// # Panics
+/// When there is no memory for it.
+#[must_use]
+pub fn brotli(bytes: &[u8]) -> usize {
+    let mut writer = brotlic::CompressorWriter::new(Vec::new());
+    writer.write_all(bytes).expect("compressed in memory");
+    writer.into_inner().expect("compressed in memory").len()
 }

@@ -153,6 +153,11 @@ fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
 }
 
+/// Without the demos above it, which take longer to wake than most of these tests.
+fn alone(server: &Server) -> String {
+    format!("{}embed/clocks/index.html", server.url())
+}
+
 fn page(server: &Server) -> String {
     format!("{}{PAGE}", server.url())
 }
@@ -172,7 +177,7 @@ fn question_what_it_is_about_and_answers_are_in_the_window_together_at_rest() {
             } else {
                 browser.resize(1_440, 900).await;
             }
-            for url in [format!("{}embed/clocks/index.html", server.url()), page(&server)] {
+            for url in [alone(&server), page(&server)] {
                 let clocks = Clocks::at_rest(&browser, &url).await;
                 let hidden = format!(
                     "const figure = document.querySelector('{FIGURE}');
@@ -346,7 +351,7 @@ fn a_cut_is_moved_by_mouse_by_finger_and_by_keyboard_and_judged() {
 fn the_quiz_takes_an_answer_before_it_tells() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
-        let clocks = Clocks::open(&browser, &page(&server)).await;
+        let clocks = Clocks::open(&browser, &alone(&server)).await;
         for round in 1..=5 {
             clocks.click("ask").await;
             assert_eq!(clocks.count("[data-region=quiz] .answer").await, 0);
@@ -363,7 +368,7 @@ fn the_quiz_takes_an_answer_before_it_tells() {
 fn ten_logs_of_real_threads_are_pasted_and_drawn() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
-        let clocks = Clocks::open(&browser, &page(&server)).await;
+        let clocks = Clocks::open(&browser, &alone(&server)).await;
         clocks.unfold("log").await;
         let folder = repository().join("demos-wasm/tests/shiviz");
         let mut drawn = 0;
@@ -392,7 +397,7 @@ fn ten_logs_of_real_threads_are_pasted_and_drawn() {
 fn what_is_wrong_with_a_log_is_said_with_its_line() {
     in_browser(|browser| async move {
         let server = serve();
-        let clocks = Clocks::open(&browser, &page(&server)).await;
+        let clocks = Clocks::open(&browser, &alone(&server)).await;
         clocks.unfold("log").await;
         clocks.paste("log", "asks\nshop {\"shop\":1}\nasks\nshop {\"shop\":1}\n").await;
         clocks.click("draw").await;
@@ -413,7 +418,7 @@ fn what_is_wrong_with_a_log_is_said_with_its_line() {
 fn a_log_of_2_000_events_stays_usable() {
     in_browser(|browser| async move {
         let server = serve();
-        let clocks = Clocks::open(&browser, &page(&server)).await;
+        let clocks = Clocks::open(&browser, &alone(&server)).await;
         clocks.unfold("log").await;
         // Rounds of a token among ten hosts.
         let (mut log, mut clock) = (String::new(), [0_u32; 10]);
@@ -491,7 +496,7 @@ fn nothing_but_the_drawing_scrolls_sideways_and_everything_is_large_enough_to_pr
 fn the_focus_stays_in_the_drawing_when_what_had_it_goes() {
     in_browser(|browser| async move {
         let server = serve();
-        let clocks = Clocks::open(&browser, &page(&server)).await;
+        let clocks = Clocks::open(&browser, &alone(&server)).await;
         let at = "const at = document.activeElement;
                   return at.closest('figure') && (at.dataset.key ?? at.dataset.do ?? at.dataset.region)";
         let next_frame = "await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));";

@@ -26,10 +26,7 @@ fn sent(name: &str) -> usize {
     if name.ends_with(".woff2") {
         return bytes.len();
     }
-    let mut compressed = Vec::new();
-    let parameters = brotli::enc::BrotliEncoderParams::default();
-    brotli::BrotliCompress(&mut &bytes[..], &mut compressed, &parameters).unwrap();
-    compressed.len()
+    whole_site_tests::brotli(bytes)
 }
 
 fn text(name: &str) -> &'static str {

@@ -5,18 +5,11 @@ use std::sync::Mutex;
 
 use site_gen::demos::{Bundle, bundle, compile_anew};
 use site_gen::{BuildOptions, DemoMode, Progress, Silent};
-use whole_site_tests::{book, repository, required_in_ci, workspace_copy};
+use whole_site_tests::{book, brotli, repository, required_in_ci, workspace_copy};
 
 fn made(root: &Path, demos: DemoMode) -> Bundle {
     let options = BuildOptions { demos, ..BuildOptions::new(root.join("site.toml")) };
     bundle(&options, &Silent).unwrap_or_else(|error| panic!("{error}"))
-}
-
-fn brotli(bytes: &[u8]) -> usize {
-    let mut compressed = Vec::new();
-    let parameters = brotli::enc::BrotliEncoderParams::default();
-    brotli::BrotliCompress(&mut &bytes[..], &mut compressed, &parameters).expect("compressed in memory");
-    compressed.len()
 }
 
 /// Several claims in one test, because each would compile the demos once more. All families are linked from one library.

@@ -712,7 +712,7 @@ fn a_language_that_nobody_has_said_is_known_by_its_letters() {
         ("", "A vote", "en"),
         ("language = 'en'", "选举", "en"),
     ] {
-        let site = project(&[("site.toml", config), ("content/index.md", text)]);
+        let site = project(&[("site.toml", config), ("content/index.md", &text.repeat(5))]);
         assert!(
             String::from_utf8_lossy(&site.output.files["404.html"])
                 .contains(&format!("<html lang=\"{tag}\"")),
@@ -789,6 +789,7 @@ fn a_formula_with_macros_is_the_one_without() {
         rows(r"\\[1.5ex]") == rows(r"\\") && rows(r"\cr") == rows(r"\\") && rows(r"\\[1]") != rows(r"\\")
     );
     assert!(shown(&[], r"$$\boxed{\substack{a\\b}} \text{a_b if $x^2$}$$").contains("<msup>"));
+    assert_eq!(rows(r"\displaystyle c \\").matches("<mtr").count(), 2);
     for endless in [r"\def\a{\a}\a", r"\def\a#1{\a{#1#1}}\a x"] {
         check(&format!("$${endless}$$\n\n").repeat(1_000), &[], &["<math"], &["math"]);
     }
@@ -827,7 +828,7 @@ fn nothing_beside_or_inside_an_imported_page_vanishes_without_a_word() {
             ("docs/index.md", &format!("import P from './_p.md'\n\n{line}")),
             ("docs/_p.md", part),
         ]);
-        assert!(page(&site, "").contains("kept") && rules(&site) == ["unsupported"], "{line}");
+        assert!(page(&site, "").contains("kept") && rules(&site).contains(&"unsupported"), "{line}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Markdown as people write it: every fixture in `fixtures/markdown` becomes the HTML beside it.
 //!
-//! `UPDATE_GOLDEN=1 cargo test -p whole-site-tests --test generator_markdown` writes the HTML; review it like code.
+//! `UPDATE_GOLDEN=1 cargo test -p whole-site-tests generator_markdown::` writes the HTML; review it like code.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -66,7 +66,7 @@ fn verdict_and_smallest_prefix_are_those_of_brute_force_on_100_000_histories() {
 }
 
 #[test]
-#[ignore = "ten million histories: cargo test --profile bench -p demos-wasm --test linearizability -- --ignored"]
+#[ignore = "ten million histories: cargo test --profile bench -p demos-wasm linearizability:: -- --ignored"]
 fn verdict_and_smallest_prefix_are_those_of_brute_force_on_10_000_000_histories() {
     agrees_with_brute_force(100_000..10_100_000, 9);
 }

@@ -64,7 +64,7 @@ fn a_search_is_given_up_after_a_fixed_number_of_configurations_and_says_how_far_
 }
 
 #[test]
-#[ignore = "minutes: cargo test --profile bench -p demos-wasm --test linearizability -- --ignored --nocapture a_table"]
+#[ignore = "minutes: cargo test --profile bench -p demos-wasm -- --ignored --nocapture a_table"]
 fn a_table_of_efforts() {
     println!("values, unknown: most configurations if linearizable, one read spoilt, 1 % made up");
     for (values, unknown) in

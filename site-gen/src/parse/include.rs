@@ -159,7 +159,7 @@ mod tests {
         assert_eq!(text("  {{#rustdoc_include a/x.rs:4}}"), "run();\n");
         assert_eq!(
             text("{* a/x.rs hl[1] *}"),
-            "~~~~~~rs\nuse x;\n    fn main() {\n        run();\n    }\n~~~~~~\n"
+            "~~~rs\nuse x;\n    fn main() {\n        run();\n    }\n~~~\n"
         );
         assert_eq!(include("<<< @/a/x.rs{2}").unwrap().file, "a/x.rs");
     }

@@ -54,7 +54,9 @@ impl Macros {
             }
             input.0.extend(meaning.chars().rev());
         }
-        Some(plain.replace("{eqnarray", "{align").replace("{smallmatrix}", "{matrix}"))
+        Some(
+            with_switches_grouped(&plain).replace("{eqnarray", "{align").replace("{smallmatrix}", "{matrix}"),
+        )
     }
 
     /// What has to be read in the place of a token and its arguments; none where it stands for itself.
@@ -105,6 +107,30 @@ impl Macros {
         }
         token
     }
+}
+
+/// With braces around what `\displaystyle` and its like hold for: the converter lets them swallow the end of a table's row.
+fn with_switches_grouped(tex: &str) -> String {
+    let (mut input, mut grouped) = (Input(tex.chars().rev().collect()), String::new());
+    // For each group that is open, whether it was put in here.
+    let mut open = Vec::new();
+    while let Some(token) = input.token() {
+        let is_end = matches!(&*token, "}" | r"\end" | r"\right");
+        while open.pop_if(|is_ours| *is_ours && (is_end || matches!(&*token, "&" | r"\\"))).is_some() {
+            grouped.push('}');
+        }
+        match &*token {
+            r"\displaystyle" | r"\textstyle" | r"\scriptstyle" | r"\color" if !open.is_empty() => {
+                grouped.push('{');
+                open.push(true);
+            }
+            "{" | r"\begin" | r"\left" => open.push(false),
+            _ if is_end => drop(open.pop()),
+            _ => {}
+        }
+        grouped += &token;
+    }
+    grouped
 }
 
 /// Adds TeX, so that its letters don't join the name of a command before them.

@@ -5,14 +5,12 @@
 //! |---|---|---|
 //! | pages | this book and the fixtures: Markdown, front matter, Mermaid, box drawings, code, other tools' lines | HTML without a parse error, nothing that runs or that the page's scripts would find, no dead link, a warm build's bytes are a cold one's |
 //! | blocks | front matter, Mermaid, box drawings, formulas, demos and code, each by itself | the same |
-//! | settings | `site.toml`, `mkdocs.yml`, `SUMMARY.md` | the same |
+//! | settings | `site.toml`, `mkdocs.yml`, `SUMMARY.md`, `sidebars.js` | the same |
 //! | links | runs and drawings of all demos | the same HTML; the link of what is shown shows it again |
 //! | logs | logs and histories for `clocks` and `consistency` | the same |
 //! | progress | a reader's file | what was kept stays, nothing unknown gets in |
 //!
 //! A case is made from its number alone. `FUZZ=20000` tries so many of each kind, `FUZZ=4711..4712` tries one again.
-
-#![expect(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
 mod html;
 mod mutate;

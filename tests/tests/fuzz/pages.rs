@@ -106,27 +106,77 @@ fn pages_of_any_kind_are_sound_html_that_runs_nothing_and_leads_somewhere() {
     hold_pages(12, |random| mutated(random, &seeds, AWKWARD));
 }
 
-/// In a whole page, damage seldom falls into the few lines that a reader of their own takes apart.
+/// Damages what stands between two lines. In a whole page, damage seldom falls into the few lines that a reader of their own takes apart.
+fn hold_blocks(start: &str, seeds: &[String], end: &str) {
+    hold_pages(1, |random| format!("{start}\n{}\n{end}\n", mutated(random, seeds, AWKWARD)));
+}
+
+/// The same with the real fences of a label.
+fn hold_fences(label: &str) {
+    let start = format!("```{label}");
+    let pages = real_pages().into_iter().filter(|text| text.contains(&start));
+    let fences =
+        pages.flat_map(|text| parse(&SourcePath::new("a.md"), &text, ParseOptions::default()).fences);
+    let seeds: Vec<_> =
+        fences.filter(|fence| fence.label == label).map(|fence| fence.code().to_owned()).collect();
+    hold_blocks(&format!("~~~~{label}"), &seeds, "~~~~");
+}
+
 #[test]
-fn blocks_that_are_damaged_within_their_fences_are_sound() {
-    let documents =
-        real_pages().into_iter().map(|text| parse(&SourcePath::new("a.md"), &text, ParseOptions::default()));
-    let fences: Vec<_> = documents.flat_map(|document| document.fences).collect();
-    let fenced = ["mermaid", "text", "demo", "python"].map(|label| {
-        let seeds = fences.iter().filter(|fence| fence.label == label).map(|fence| fence.code().to_owned());
-        (format!("~~~~{label}"), seeds.collect(), "~~~~")
-    });
+fn damaged_mermaid_is_sound() {
+    hold_fences("mermaid");
+}
+
+#[test]
+fn damaged_box_drawings_are_sound() {
+    hold_fences("text");
+}
+
+#[test]
+fn damaged_demos_and_code_are_sound() {
+    hold_fences("demo");
+    hold_fences("python");
+}
+
+#[test]
+fn damaged_front_matter_is_sound() {
     let yaml = "title: A\ndescription: >\n  b c\norder: 1.5\nlang: uk\nsidebar: {label: x}\nhero:\n  name: x\n  actions:\n    - link: /\n";
     let toml = "title = \"A\"\nweight = 2\naliases = [\"old/\"]\n[extra]\nday = 2026-01-01\n";
-    let front_matter =
-        [("---", yaml), ("+++", toml)].map(|(line, seed)| (line.to_owned(), vec![seed.to_owned()], line));
-    let tex = r"\begin{align} \operatorname{rank of it} \text{some words} \href{https://x.example}{a} \frac{a}{b} \label{name} \end{align}";
-    let kinds =
-        [&fenced[..], &front_matter, &[("~~~~math".to_owned(), vec![tex.to_owned()], "~~~~")]].concat();
-    hold_pages(6, |random| {
-        let (start, seeds, end) = &kinds[random.below(kinds.len())];
-        format!("{start}\n{}\n{end}\n", mutated(random, seeds, AWKWARD))
-    });
+    for (line, seed) in [("---", yaml), ("+++", toml)] {
+        hold_blocks(line, &[seed.to_owned()], line);
+    }
+}
+
+#[test]
+fn damaged_formulas_and_components_are_sound() {
+    let seeds = [
+        r"\begin{align} \operatorname{rank of it} \text{some words} \href{https://x.example}{a} \frac{a}{b} \label{name} \end{align}",
+        r"\newcommand{\f}[2]{#1 & \color{red} #2 \\[1ex]} \begin{cases} \f a{\boxed b} \text{if $x$} \end{cases}",
+    ];
+    hold_blocks("$$", &seeds.map(str::to_owned), "$$");
+    let mdx = "import P from './README.md'\n\n<P />\n<Image src={require('./a.png')} />\n<Tabs values={[{ label: 'A', value: 'a' }]}>\n\
+        <TabItem value=\"a\">\n{{< highlight sh >}}\na\n{{< /highlight >}}\n</TabItem>\n</Tabs>\n:::tabs\n== B\n$$\nb\n$$\n:::\n";
+    hold_blocks("", &[mdx.to_owned()], "");
+}
+
+#[test]
+fn damaged_sidebars_are_sound() {
+    let seeds = ["const a = [{ text: '<b>A</b>', base: '/', link: 'a' }, { label: \"E\", href: `https://x.example` }] // b\n\
+        export default { docs: ['b/c', ...a, { More: [{ dirName: 'b' }] }], no: /x/ }".to_owned()];
+    let site = Site::new();
+    hold(
+        cases(3),
+        |random| vec![mutated(random, &seeds, AWKWARD)],
+        |scripts| {
+            let files = [
+                ("site.toml", ""),
+                ("sidebars.js", &scripts.concat()),
+                ("content/a.md", "# A"),
+                ("content/b/c.md", "# C"),
+            ];
+            site.faults(&files.map(|(name, text)| (name.to_owned(), text)))
+        },
+    );
 }
 
 /// Builds sites of such pages: usually so many.
