@@ -159,7 +159,8 @@ impl Config {
         let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
         let mut unread = None;
         if let Some(file) = self.sidebar_file().filter(|_| !has_summary) {
-            let message = "this sidebar is computed, and isn't read: the navigation follows the folders";
+            let message =
+                "this sidebar is computed, or names no page that is here: the navigation follows the folders";
             let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
             match sidebar(&self.scripts, documents) {
                 Some(contents) => self.contents = contents,

@@ -574,7 +574,9 @@ fn a_sidebar_that_is_written_out_is_the_navigation_and_other_pages_follow_it() {
           function go(): Item[] { return [{ text: '<b>Go</b>', base: '/z/', items: [{ text: 'B', link: 'b' }, ...more] }] }",
         ),
     ];
-    for script in scripts {
+    let partly =
+        ("sidebars.js", "export default { docs: [{ Go: ['z/b'] }, { label: 'Empty', items: computed }] }");
+    for script in scripts.into_iter().chain([partly]) {
         let (shown, site) = navigation(&[
             script,
             ("site.toml", "content = 'docs'"),
@@ -751,8 +753,15 @@ fn markdown_finds_nothing_in_a_formula_of_several_lines() {
 
 #[test]
 fn a_project_with_formulas_means_its_dollar_signs() {
-    for text in ["$n$th", "$By - Ax$", "$[pos..sz]$", "$\nx^2\n$", "$\\pi $", "import A from 'a'\n\n$x^{2}$"]
-    {
+    for text in [
+        "$n$th",
+        "\\begin{align}\na \\\\\n- b\n\\end{align}",
+        "$By - Ax$",
+        "$[pos..sz]$",
+        "$\nx^2\n$",
+        "$\\pi $",
+        "import A from 'a'\n\n$x^{2}$",
+    ] {
         let site = configured(
             ("mkdocs.yml", "markdown_extensions: [pymdownx.arithmatex]"),
             &format!("{text}\n\n$5-$6 in $A/$B"),
@@ -797,6 +806,13 @@ fn a_formula_with_macros_is_the_one_without() {
 
 #[test]
 fn code_stays_as_it_is_written_but_for_instructions_to_twoslash() {
+    check(
+        "```text twoslash\ngone\n// ---cut---\nkept\n//---cut-start---\ngone\n// ---cut-end---\ntoo\n```",
+        &["kept\ntoo"],
+        &["gone"],
+        &[],
+    );
+    check("import A from 'a'\n\n<A>\n  {`f('a');\ni--;`.trim()}\n</A>", &["<pre", "i--;"], &["‘"], &[]);
     check("```md\n<<< @/a.png\n```\n", &["@/a.png"], &["~~~"], &[]);
     check("```text twoslash\n// @noErrors\na\n```\n```text\n// @kept\n```", &["@kept"], &["noErrors"], &[]);
     check("{{< highlight text >}}\n~~~~~~~~\n{{< /highlight >}}\n\n*a*", &["~~~~~~~~", "<em>a"], &[], &[]);
@@ -861,4 +877,31 @@ fn no_folder_that_is_found_by_its_name_leads_out_of_the_project() {
         let files = generate(&options, &Silent).unwrap().output.files;
         assert!(files.values().all(|bytes| !String::from_utf8_lossy(bytes).contains("s3cret")), "{link}");
     }
+}
+
+#[test]
+fn a_ref_finds_the_only_page_whose_path_ends_so() {
+    for (written, is_found) in [
+        ("b", true),
+        ("d/b.md", true),
+        ("/c/d/b", true),
+        ("e/_index.md", true),
+        ("x/b", false),
+        ("twice", false),
+    ] {
+        let site = project(&[
+            ("_index.md", &format!("[a]({{{{< relref \"{written}\" >}}}})")),
+            ("c/d/b.md", "---\nslug: s\n---\n"),
+            ("c/e/_index.md", ""),
+            ("c/twice.md", ""),
+            ("c/d/twice.md", ""),
+        ]);
+        assert_eq!(rules(&site).is_empty(), is_found, "{written}");
+    }
+}
+
+#[test]
+fn a_title_in_html_classes_of_a_table_and_a_picture_in_any_shortcode_are_what_they_seem() {
+    check("<h1 align=\"center\">Name</h1>\n\ntext\n\n# Later", &["Name|", "Later"], &[], &[]);
+    check("|a|\n|-|\n|b|\n{.wide}\n\n{{< own \"a.png\" alt=\"A\" >}}", &["<img"], &["wide"], &[]);
 }

@@ -115,11 +115,30 @@ impl Contents {
         Self { source: (file, text), ..self }
     }
 
-    /// With all other pages at its end, which another tool has in its top bar or computes; none where it lists nothing.
-    pub(super) fn with_the_rest(mut self) -> Option<Self> {
+    /// With all other pages, which another tool has in its top bar or computes: behind the last one of their folder, or else at the
+    /// end. Without parts that are empty; none where it lists nothing.
+    pub(super) fn with_the_rest(self) -> Option<Self> {
         self.entries.iter().find(|entry| entry.is_folder || self.has(&entry.path))?;
-        self.add_folder(String::new(), 0);
-        Some(self)
+        let has_folders = self.entries.iter().any(|entry| entry.is_folder);
+        let folders = self.entries.iter().zip(0..).filter(|(entry, _)| !has_folders && self.has(&entry.path));
+        let last: BTreeMap<_, usize> =
+            folders.filter_map(|(entry, place)| Some((entry.path.rsplit_once('/')?.0, place))).collect();
+        let mut all = Self::whole();
+        for (place, Entry { is_folder, path, name, indent }) in self.entries.iter().enumerate() {
+            let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
+            if *is_folder {
+                all.add_folder(path.clone(), *indent);
+            } else if has_more || !path.is_empty() {
+                all.add(path.clone(), name.clone(), *indent);
+            }
+            if let Some((folder, _)) =
+                path.rsplit_once('/').filter(|(folder, _)| !has_more && last.get(folder) == Some(&place))
+            {
+                all.add_folder(folder.to_owned(), *indent);
+            }
+        }
+        all.add_folder(String::new(), 0);
+        Some(all)
     }
 
     /// `dead-link`: every page that is listed, and isn't there.

@@ -60,14 +60,20 @@ pub enum AnchorState {
 /// What links can name, found once for all of them.
 pub(super) struct Named<'a> {
     by_url: BTreeMap<String, PageIndex>,
+    /// By the name of their file, or of the folder that they stand for.
+    by_name: BTreeMap<&'a str, Vec<PageIndex>>,
     /// Of each page that a link has asked about.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
 
 impl<'a> Named<'a> {
     pub(super) fn of(site: &'a Site) -> Self {
-        let mut by_url = BTreeMap::new();
+        let (mut by_url, mut by_name) = (BTreeMap::new(), BTreeMap::<_, Vec<_>>::new());
         for (index, page) in site.pages.iter().enumerate() {
+            by_name
+                .entry(page.place.trim_end_matches('/').rsplit('/').next().unwrap_or_default())
+                .or_default()
+                .push(index);
             by_url.entry(page.url.clone()).or_insert(index);
         }
         // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
@@ -79,7 +85,7 @@ impl<'a> Named<'a> {
                 by_url.entry(format!("{}/index.html", normal(&page.folder, id))).or_insert(index);
             }
         }
-        Self { by_url, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
+        Self { by_url, by_name, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
     }
 }
 
@@ -101,13 +107,16 @@ pub(super) fn targets<'a>(
         language,
         named,
     };
-    // Hugo looks for what `ref` and `relref` name from the root, too.
+    // Hugo looks for what `ref` and `relref` name from the root, too, and then anywhere.
     let refs = LazyCell::new(|| -> BTreeSet<&str> {
         document.text.split("ref \"").skip(1).filter_map(|rest| rest.split(['"', '#']).next()).collect()
     });
     let targets = document.links.iter().map(|link| match resolver.resolve(&link.destination) {
         Target::Dead(_) if link.destination.split('#').next().is_some_and(|path| refs.contains(path)) => {
-            resolver.resolve(&format!("/{}", link.destination.trim_start_matches('/')))
+            match resolver.resolve(&format!("/{}", link.destination.trim_start_matches('/'))) {
+                dead @ Target::Dead(_) => resolver.anywhere(&link.destination).unwrap_or(dead),
+                target => target,
+            }
         }
         Target::External(url) if link.is_image && !(config.trust_raw_html && url.starts_with("https://")) => {
             Target::Blocked(url)
@@ -186,6 +195,22 @@ impl Resolver<'_, '_> {
         }
         let shared = || Some(Target::File(self.site.file_of(&shared_url(&written))?.to_owned()));
         self.untranslated(&path, &fragment).or_else(shared).unwrap_or(Target::Dead(path))
+    }
+
+    /// The only page of this language whose path ends so, with or without `.md`.
+    fn anywhere(&self, destination: &str) -> Option<Target> {
+        let (path, fragment) = destination.split_once('#').unwrap_or((destination, ""));
+        let path = path
+            .trim_matches(['.', '/'])
+            .trim_end_matches(".md")
+            .trim_end_matches("/index")
+            .trim_end_matches("/_index");
+        let mut found = self.named.by_name.get(path.rsplit('/').next()?)?.iter().filter(|index| {
+            let page = &self.site.pages[**index];
+            Path::new(&page.place).ends_with(path)
+                && self.site.home(&page.folder) == self.site.home(&self.page.folder)
+        });
+        found.next().filter(|_| found.next().is_none()).map(|page| self.in_page(*page, fragment))
     }
 
     /// What the folder of a language lacks, its original has.
@@ -295,7 +320,7 @@ impl<'a> Anchors<'a> {
                 found(&heading.id, AnchorState::Found)
             }
             Some(heading) => found(&heading.id, AnchorState::OtherDialect),
-            None => match self.vitepress().get(&fragment.to_lowercase()) {
+            None => match self.vitepress().get(fragment.to_lowercase().trim_end_matches('-')) {
                 Some(heading) => found(&heading.id, AnchorState::Found),
                 None => found(fragment, AnchorState::Dead),
             },

@@ -109,6 +109,15 @@ impl Dialect {
         )
     }
 
+    /// Likewise for a paragraph from `\begin{…}` to `\end{…}`, which needs no signs around it.
+    pub(super) fn environment(self, text: &str) -> Option<(usize, String)> {
+        let text = text.starts_with(r"\begin{").then(|| &text[..text.floor_char_boundary(FORMULA_MAX)])?;
+        let paragraph = text.split("\n\n").next()?.trim_end();
+        let is_whole = paragraph.ends_with('}') && paragraph.lines().last()?.contains(r"\end{");
+        (self.has_formulas && is_whole)
+            .then(|| (paragraph.len(), format!("$${}$$", on_one_line(paragraph, false))))
+    }
+
     /// The first macro in some prose, and what its kind is called. `{% … %}` is one in every project.
     pub(super) fn first_macro(self, text: &str) -> Option<(&str, &'static str)> {
         let between = |opening: &str, closing: &str| {

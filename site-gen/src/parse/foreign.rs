@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::Problem;
 use super::html::{self, Tag, Token};
+use super::include::fenced;
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::Shortcode;
 
@@ -17,8 +18,16 @@ pub(super) fn changes(
     is_first: bool,
 ) -> (Vec<Change>, Vec<Problem>) {
     let mut found =
-        Found { text: &page.source[line.start..], page, changes: Vec::new(), problems: Vec::new() };
-    found.line(&page.source[line], page.is_mdx, is_first);
+        Found { text: &page.source[line.start..], page, is_first, changes: Vec::new(), problems: Vec::new() };
+    // Hugo's classes for the table above would be one more row of it.
+    let content = page.source[line.clone()].trim_end();
+    if content.starts_with("{.")
+        && content.ends_with('}')
+        && page.source[..line.start].trim_end().ends_with('|')
+    {
+        return (vec![(0..content.len(), String::new())], Vec::new());
+    }
+    found.line(&page.source[line], page.is_mdx);
     (found.changes, found.problems)
 }
 
@@ -28,12 +37,14 @@ const CONTENTS: [&str; 4] = ["[toc]", "[[toc]]", "[[_toc_]]", "{{< toc >}}"];
 struct Found<'a> {
     text: &'a str,
     page: &'a Prepared<'a>,
+    /// Whether the line begins a paragraph.
+    is_first: bool,
     changes: Vec<Change>,
     problems: Vec<Problem>,
 }
 
 impl Found<'_> {
-    fn line(&mut self, line: &str, is_mdx: bool, is_first: bool) {
+    fn line(&mut self, line: &str, is_mdx: bool) {
         let content = line.trim();
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
             return self.change(0..line.trim_end().len(), String::new());
@@ -46,7 +57,7 @@ impl Found<'_> {
             let name = content.split(' ').next().unwrap_or_default();
             return self.unsupported(0..line.trim_end().len(), name, "paste what it should bring in");
         }
-        if is_mdx && is_first && (line.starts_with("import ") || line.starts_with("export ")) {
+        if is_mdx && self.is_first && (line.starts_with("import ") || line.starts_with("export ")) {
             // Up to the next blank line, as MDX has it; a program isn't shown in any tool.
             let end = self.text.find("\n\n").unwrap_or(self.text.len());
             return self.change(0..end, String::new());
@@ -89,7 +100,9 @@ impl Found<'_> {
             return None;
         }
         if rest.starts_with('\\') {
-            let (length, formula) = self.page.dialect.brackets?.formula(&self.text[..start], rest)?;
+            let bare = (start == 0 && self.is_first).then(|| self.page.dialect.environment(rest)).flatten();
+            let (length, formula) =
+                bare.or_else(|| self.page.dialect.brackets?.formula(&self.text[..start], rest))?;
             self.change(start..start + length, formula);
             return Some(start + length);
         }
@@ -122,6 +135,17 @@ impl Found<'_> {
         if rest.starts_with('{') {
             let end = start + braces(rest)?;
             let inside = self.text[start + 1..end - 1].trim();
+            // Lines of their own in a template are code for the component around them.
+            let template =
+                inside.trim_end_matches(".trim()").strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
+            if let Some(code) = template.filter(|code| start == 0 && code.contains('\n')) {
+                let code = code.replace("\\n\n", "\n").replace("\\`", "`");
+                self.change(
+                    start..end,
+                    fenced("", &format!("{}\n", code.trim_start_matches('\n').trim_end())),
+                );
+                return Some(end);
+            }
             let quoted = ['\'', '"', '`']
                 .into_iter()
                 .find_map(|quote| inside.strip_prefix(quote)?.strip_suffix(quote));

@@ -55,7 +55,10 @@ impl Macros {
             input.0.extend(meaning.chars().rev());
         }
         Some(
-            with_switches_grouped(&plain).replace("{eqnarray", "{align").replace("{smallmatrix}", "{matrix}"),
+            with_switches_grouped(&plain)
+                .replace("{eqnarray", "{align")
+                .replace("{flalign", "{align")
+                .replace("{smallmatrix}", "{matrix}"),
         )
     }
 

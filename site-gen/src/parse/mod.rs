@@ -339,14 +339,20 @@ pub fn parse_with(
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     let opening = front_page::markdown(&front_matter.extra);
     let prepared = prepare::prepare(text, markdown_start, is_mdx, included, &opening, options.dialect);
-    let mut body = body::Body::parse(&prepared, options, front_matter.title.is_some());
+    let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
+    let has_raw_title = head.any(|line| line.starts_with("<h1"));
+    let mut body = body::Body::parse(&prepared, options, has_raw_title || front_matter.title.is_some());
     let lines = OnceLock::new();
     let place = |span: Range<usize>| lines.get_or_init(|| Lines::of(text)).place(text, span);
     problems.extend(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
-    let written = body.title().or_else(|| structure::take_raw_title(&mut body.pieces));
+    let written = body
+        .title()
+        .filter(|_| !has_raw_title)
+        .or_else(|| structure::take_raw_title(&mut body.pieces))
+        .or_else(|| body.title());
     let written = written.or_else(|| front_page::title(&front_matter.extra));
     let title = front_matter.title.clone().or(written).unwrap_or_else(|| title_of_file(path));
     if body.title_pieces.is_empty() {

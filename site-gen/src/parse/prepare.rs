@@ -174,8 +174,8 @@ struct Writer<'a> {
     brought: usize,
     /// Bytes of other files that were looked through for that.
     read: usize,
-    /// Whether comments in the open fence are instructions to Twoslash.
-    has_directives: bool,
+    /// In a fence whose comments are instructions to Twoslash: whether its lines are cut here.
+    twoslash: Option<bool>,
     state: State,
     /// What stands before each line of the open fence.
     fence_prefix: String,
@@ -214,7 +214,7 @@ impl<'a> Writer<'a> {
             included,
             brought: 0,
             read: 0,
-            has_directives: false,
+            twoslash: None,
             state: State::Markdown,
             fence_prefix: String::new(),
             details: 0,
@@ -352,10 +352,18 @@ impl<'a> Writer<'a> {
         if is_closed {
             self.state = State::Markdown;
         }
-        let is_directive = content.starts_with("// ---cut")
-            || content.starts_with("// @") && !content.starts_with("// @ts-");
-        if self.has_directives && is_directive {
-            self.at = end;
+        if let Some(is_cut) = self.twoslash.as_mut().filter(|_| !is_closed) {
+            let comment = content.strip_prefix("//").unwrap_or_default().trim();
+            let cut = comment.strip_prefix("---cut");
+            *is_cut = cut.map_or(*is_cut, |cut| matches!(cut, "-start---" | "-after---"));
+            if *is_cut
+                || cut.is_some()
+                || comment == "^?"
+                || comment.starts_with('@') && !comment.starts_with("@ts-")
+            {
+                self.at = end;
+                return;
+            }
         }
         // How mdBook's authors write what mdBook would follow.
         if content.starts_with("\\{{#") {
@@ -368,7 +376,10 @@ impl<'a> Writer<'a> {
     fn markdown(&mut self, end: usize, prefix: &str, content: &str) {
         if let Some(fence) = opens_fence(content) {
             self.state = fence;
-            self.has_directives = content.contains(" twoslash");
+            let mut code =
+                self.prepared.source[end..].lines().take_while(|line| !line.contains(&content[..3]));
+            self.twoslash =
+                content.contains(" twoslash").then(|| code.any(|line| line.contains("---cut---")));
             self.fence_prefix = continued(prefix);
             return self.copy(end);
         }
@@ -442,10 +453,13 @@ impl<'a> Writer<'a> {
                 return true;
             }
             None if file.is_some() => format!("`{}` has no part of this name", include.file),
-            None => format!("the project has no file `{}` to bring in", include.file),
+            None => format!(
+                "`{}` can't be brought in: it is missing, hidden, or outside the project",
+                include.file
+            ),
         };
         let problem = Problem::warning("unsupported", place, problem);
-        let hint = "nothing hidden is read, and nothing above the project's folder; to reach further up, run from there with `--content`";
+        let hint = "to reach above the project's folder, run from there with `--content`";
         self.prepared.problems.push(problem.hint(hint));
         if self.state == State::Markdown {
             self.at = end;
@@ -482,6 +496,8 @@ impl<'a> Writer<'a> {
                 ))
             });
         let Some((label, code, length)) = found else { return false };
+        // Or HTML on the line before would take it in.
+        self.insert(&blank(prefix));
         let lines =
             code.lines().map(|line| line[outdented(line, self.margin + prefix.len())..].to_owned() + "\n");
         let block = fenced(label, &lines.collect::<String>());

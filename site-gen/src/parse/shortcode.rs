@@ -1,6 +1,7 @@
 //! Hugo's `{{< name key="value" >}}` and `{{% name %}}`. Those that are boxes are in `boxes`.
 
 use super::boxes::arguments;
+use crate::pictures::is_picture;
 
 /// The most bytes of a shortcode, and between it and its end: a page may have thousands that never end.
 const LONGEST: usize = 8_192;
@@ -58,11 +59,13 @@ impl<'a> Shortcode<'a> {
             | "hextra/feature-grid"
             | "hextra/hero-headline"
             | "hextra/hero-subtitle"
+            | "rawhtml"
             | "pageinfo" => Some(String::new()),
             "badge" if self.said(&["value"]).is_none() => {
                 Some(self.words()).filter(|words| !words.is_empty())
             }
-            // It only loads a script.
+            // They only load a script.
+            "math" if self.arguments.is_empty() => Some(String::new()),
             "katex" if self.written.ends_with("/>}}") => Some(String::new()),
             "ref" | "relref" => self.said(&["", "path"]).map(str::to_owned),
             // A part of a name, which only the theme can complete.
@@ -70,6 +73,9 @@ impl<'a> Shortcode<'a> {
             "figure" | "img" | "image" | "imgproc" => {
                 let alternative = self.said(&["alt", "caption", "title"]).unwrap_or_default();
                 Some(format!("![{alternative}](<{}>)", self.said(&["src", "link", ""])?))
+            }
+            _ if let Some(file) = self.said(&["src", ""]).filter(|file| is_picture(file.as_ref())) => {
+                Some(format!("![{}](<{file}>)", self.said(&["alt", "caption", "title"]).unwrap_or_default()))
             }
             "youtube" => Some(format!("<https://youtu.be/{}>", self.said(&["id", ""])?)),
             _ if self.is_item() => Some(format!("- `{}`", self.said(&["name"])?)),
@@ -94,7 +100,10 @@ impl<'a> Shortcode<'a> {
 
     /// The text in its arguments, as Markdown; may be empty.
     pub(super) fn words(&self) -> String {
-        let bare = || self.said(&[""]).filter(|_| matches!(self.name, "badge" | "term"));
+        let bare = || {
+            self.said(&[""])
+                .filter(|said| matches!(self.name, "badge" | "term") || said.matches(' ').count() > 1)
+        };
         let Some(title) = self.said(&["text", "title", "content"]).or_else(bare) else {
             return String::new();
         };

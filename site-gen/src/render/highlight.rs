@@ -63,6 +63,8 @@ const ALIASES: &[(&str, &str)] = &[
     ("emacs-lisp", "lisp"),
     ("elisp", "lisp"),
     ("vue-html", "html"),
+    ("mysql", "sql"),
+    ("postgresql", "sql"),
     ("astro", "html"),
     ("mdx", "md"),
     ("markdoc", "md"),

@@ -162,7 +162,7 @@ fn damaged_formulas_and_components_are_sound() {
 #[test]
 fn damaged_sidebars_are_sound() {
     let seeds = ["const a = [{ text: '<b>A</b>', base: '/', link: 'a' }, { label: \"E\", href: `https://x.example` }] // b\n\
-        export default { docs: ['b/c', ...a, { More: [{ dirName: 'b' }] }], no: /x/ }".to_owned()];
+        export default { docs: ['c', ...a, { More: [{ dirName: '.' }] }], no: /x/ }".to_owned()];
     let site = Site::new();
     hold(
         cases(3),
@@ -172,7 +172,7 @@ fn damaged_sidebars_are_sound() {
                 ("site.toml", ""),
                 ("sidebars.js", &scripts.concat()),
                 ("content/a.md", "# A"),
-                ("content/b/c.md", "# C"),
+                ("content/c.md", "# C"),
             ];
             site.faults(&files.map(|(name, text)| (name.to_owned(), text)))
         },
