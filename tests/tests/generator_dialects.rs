@@ -905,3 +905,15 @@ fn a_title_in_html_classes_of_a_table_and_a_picture_in_any_shortcode_are_what_th
     check("<h1 align=\"center\">Name</h1>\n\ntext\n\n# Later", &["Name|", "Later"], &[], &[]);
     check("|a|\n|-|\n|b|\n{.wide}\n\n{{< own \"a.png\" alt=\"A\" >}}", &["<img"], &["wide"], &[]);
 }
+
+#[test]
+fn an_arrow_may_stand_in_the_corner_of_a_drawing() {
+    for arrow in ["→", "←", "↑", "↓", "►", "▼"] {
+        check(&format!("```text\n{}─┐\n│─►\n```", arrow.repeat(3)), &[], &[], &[]);
+    }
+}
+
+#[test]
+fn only_a_link_has_an_address_to_follow() {
+    check("<p href=a>b <b href=c>d</b></p>", &["<b>d"], &["href"], &[]);
+}

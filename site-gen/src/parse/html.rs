@@ -340,6 +340,7 @@ pub(super) fn harmless<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<Str
             (element, "src") if !matches!(element, "img" | "video" | "audio" | "source" | "track") => {
                 continue;
             }
+            (element, "href") if !matches!(element, "a" | "area") => continue,
             // The commonest of styles has an attribute that the policy allows.
             ("div" | "p" | "td" | "th", "style") if let Some(side) = alignment(value) => {
                 ("align", side.to_owned())

@@ -198,7 +198,9 @@ impl Pen {
         let (tip, base, across) = match side {
             Side::Down => ((x, top + ROW - above), (x, top + ROW - above - long), true),
             Side::Up => ((x, top + above), (x, top + above + long), true),
-            Side::Right => ((left + COLUMN - beside, y), (left + COLUMN - beside - long, y), false),
+            Side::Right => {
+                ((left + COLUMN - beside, y), ((left + COLUMN - beside).saturating_sub(long), y), false)
+            }
             Side::Left => ((left + beside, y), (left + beside + long, y), false),
         };
         let wings = if across {
