@@ -114,6 +114,17 @@ pub fn is_unspaced(character: char) -> bool {
         || matches!(character, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' | '\u{ac00}'..='\u{d7a3}')
 }
 
+/// As [`char::is_alphanumeric`]. That searches a table, and most of what isn't ASCII is in blocks that have no letter.
+#[must_use]
+pub fn is_letter(character: char) -> bool {
+    match character {
+        '\0'..='\x7f' => character.is_ascii_alphanumeric(),
+        // Dashes and quotes, arrows, lines and shapes.
+        '\u{2000}'..='\u{206f}' | '\u{2190}'..='\u{23ff}' | '\u{2500}'..='\u{2775}' => false,
+        _ => character.is_alphanumeric(),
+    }
+}
+
 /// Whether a character is Chinese or Japanese, where a line may end anywhere and begins without a blank.
 #[must_use]
 pub fn is_ideograph(character: char) -> bool {
@@ -134,6 +145,11 @@ mod tests {
         for ltr in ["en", "uk", "ar-Latn", "art", ""] {
             assert_eq!(direction(ltr), None, "{ltr}");
         }
+    }
+
+    #[test]
+    fn letters_are_those_of_the_standard_library() {
+        assert!(('\0'..=char::MAX).all(|character| is_letter(character) == character.is_alphanumeric()));
     }
 
     #[test]

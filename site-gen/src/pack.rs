@@ -18,6 +18,9 @@ const BYTES_MAX: u64 = 512 << 20;
 /// So many bytes, and twice what a build has used, may lie there for others: for another branch, or for an edit that is taken back.
 const SPARE: u64 = 64 << 20;
 
+/// So many bytes are gathered before they are written: most texts are too short for a call to the system.
+const GATHERED: usize = 256 << 10;
+
 /// Key, sum and length stand before each text.
 const HEAD: usize = 32 + 8 + 8;
 
@@ -31,8 +34,27 @@ pub(crate) struct Pack {
 struct Open {
     file: File,
     places: HashMap<Key, Place>,
-    /// Where the next one goes; none where somebody else writes.
+    /// Where the file ends; none where somebody else writes.
     end: Option<u64>,
+    /// What will be written there.
+    gathered: Vec<u8>,
+}
+
+impl Open {
+    /// What can't be written isn't found later.
+    fn flush(&mut self) {
+        let Some(end) = self.end else { return };
+        let written = self.file.seek(SeekFrom::Start(end)).and_then(|_| self.file.write_all(&self.gathered));
+        // A disk that is full stays so: nothing more is tried.
+        self.end = written.is_ok().then_some(end + self.gathered.len() as u64);
+        self.gathered.clear();
+    }
+}
+
+impl Drop for Open {
+    fn drop(&mut self) {
+        self.flush();
+    }
 }
 
 /// Where a text lies.
@@ -83,7 +105,9 @@ impl Pack {
             end = next;
         }
         drop(reader);
-        Ok(Self { open: Mutex::new(Open { file, places, end: is_ours.then_some(end) }) })
+        Ok(Self {
+            open: Mutex::new(Open { file, places, end: is_ours.then_some(end), gathered: Vec::new() }),
+        })
     }
 
     /// A text, if it is there and whole.
@@ -91,8 +115,11 @@ impl Pack {
         let mut open = self.lock();
         let place = open.places.get_mut(key)?;
         place.is_used = true;
-        let (start, sum) = (place.start, place.sum);
-        let mut bytes = vec![0; place.length];
+        let Place { start, length, sum, .. } = *place;
+        if let Some(offset) = open.end.and_then(|end| usize::try_from(start.checked_sub(end)?).ok()) {
+            return open.gathered.get(offset..offset + length).map(<[u8]>::to_vec);
+        }
+        let mut bytes = vec![0; length];
         open.file.seek(SeekFrom::Start(start)).ok()?;
         open.file.read_exact(&mut bytes).ok()?;
         drop(open);
@@ -102,17 +129,17 @@ impl Pack {
     /// Keeps a text; returns whether it could.
     pub(crate) fn add(&self, key: Key, text: &[u8]) -> bool {
         let sum = sum_of(text);
-        let entry = [&key[..], &sum, &(text.len() as u64).to_le_bytes(), text].concat();
         let mut open = self.lock();
         let Some(end) = open.end.filter(|end| *end < BYTES_MAX) else { return false };
-        let written = open.file.seek(SeekFrom::Start(end)).and_then(|_| open.file.write_all(&entry));
-        let start = end + HEAD as u64;
-        // A disk that is full stays so: nothing more is tried.
-        open.end = written.is_ok().then_some(start + text.len() as u64);
-        if written.is_ok() {
-            open.places.insert(key, Place { start, length: text.len(), sum, is_used: true });
+        let start = end + (open.gathered.len() + HEAD) as u64;
+        for part in [&key[..], &sum, &(text.len() as u64).to_le_bytes(), text] {
+            open.gathered.extend_from_slice(part);
         }
-        written.is_ok()
+        open.places.insert(key, Place { start, length: text.len(), sum, is_used: true });
+        if open.gathered.len() >= GATHERED {
+            open.flush();
+        }
+        open.end.is_some()
     }
 
     /// Whether it has reached its size: what is left over would be too much for memory, too.
@@ -123,6 +150,7 @@ impl Pack {
     /// Ends a build.
     pub(crate) fn end_build(&self) {
         let mut open = self.lock();
+        open.flush();
         let used = open.places.values_mut().filter_map(|place| {
             let is_used = std::mem::take(&mut place.is_used);
             is_used.then_some(place.length as u64)
@@ -181,11 +209,22 @@ mod tests {
     }
 
     #[test]
+    fn a_text_is_found_before_and_after_it_is_written() {
+        let pack = Pack::temporary().unwrap();
+        let text = |number: u8| vec![number; usize::from(number) * GATHERED / 50];
+        for newest in 0..40 {
+            assert!(pack.add([newest; 32], &text(newest)));
+            assert!((0..=newest).all(|number| pack.get(&[number; 32]) == Some(text(number))));
+        }
+    }
+
+    #[test]
     fn of_two_at_once_the_second_only_reads() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("pack");
         let first = Pack::open(&path).unwrap();
         first.add([1; 32], b"one");
+        first.end_build();
         let second = Pack::open(&path).unwrap();
         second.add([2; 32], b"two");
         assert_eq!((second.get(&[1; 32]).as_deref(), second.get(&[2; 32])), (Some(&b"one"[..]), None));

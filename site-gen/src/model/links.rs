@@ -141,12 +141,10 @@ pub(super) fn first_step(destination: &str) -> Option<String> {
 /// The URL of one file of the site as seen from another, both from the root. Always names the file.
 #[must_use]
 pub fn relative_url(from: &str, to: &str) -> String {
-    let from: Vec<&str> = from.split('/').collect();
-    let to: Vec<&str> = to.split('/').collect();
-    let folders = from.len().min(to.len()) - 1;
-    let shared = from.iter().zip(&to).take(folders).take_while(|(from, to)| from == to).count();
-    let path = "../".repeat(from.len() - 1 - shared) + &to[shared..].join("/");
-    encoded(&path)
+    let same = from.bytes().zip(to.bytes()).take_while(|(from, to)| from == to).count();
+    let shared = from.as_bytes()[..same].iter().rposition(|byte| *byte == b'/').map_or(0, |slash| slash + 1);
+    let steps = from[shared..].bytes().filter(|byte| *byte == b'/').count();
+    encoded(&("../".repeat(steps) + &to[shared..]))
 }
 
 struct Resolver<'a, 'n> {
@@ -422,6 +420,9 @@ pub(super) fn decoded(text: &str) -> String {
 }
 
 fn encoded(path: &str) -> String {
+    if path.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'.' | b'-' | b'_')) {
+        return path.to_owned();
+    }
     let mut url = String::with_capacity(path.len());
     for character in path.chars() {
         match character {

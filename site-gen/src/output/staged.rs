@@ -28,6 +28,17 @@ fn stamp(path: &Path) -> io::Result<Stamp> {
     Ok((meta.len(), meta.modified()?))
 }
 
+/// Writes a file that isn't there yet.
+fn written(path: &Path, parts: impl Iterator<Item = impl AsRef<[u8]>>) -> io::Result<Stamp> {
+    let mut file = File::create_new(path)?;
+    for part in parts {
+        file.write_all(part.as_ref())?;
+    }
+    // Some systems date a file when it is closed.
+    drop(file);
+    stamp(path)
+}
+
 impl Manifest {
     /// The number of files.
     pub(crate) fn len(&self) -> usize {
@@ -105,12 +116,12 @@ impl Staged {
         Ok(now.into_inner().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Makes a file of the new site by `create`, which has to fail where there is one already.
+    /// Makes a file of the new site by `create`, which has to fail where there is one already, and says how the new one looks.
     fn create(
         &self,
         name: &str,
         key: Key,
-        mut create: impl FnMut(&Path) -> io::Result<()>,
+        mut create: impl FnMut(&Path) -> io::Result<Stamp>,
     ) -> Result<(), Error> {
         // Whatever a name was made from: nothing outside the folder is ever written.
         if !Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
@@ -127,7 +138,7 @@ impl Staged {
             }
             create(&path)
         });
-        let stamp = created.and_then(|()| stamp(&path)).map_err(Error::io("write", &path))?;
+        let stamp = created.map_err(Error::io("write", &path))?;
         self.now.lock().unwrap_or_else(PoisonError::into_inner).0.insert(name.to_owned(), (key, stamp));
         Ok(())
     }
@@ -136,30 +147,27 @@ impl Staged {
 impl Destination for Staged {
     fn reuse(&self, name: &str, key: Key) -> bool {
         let old = self.place.folder.join(name);
-        self.before.0.get(name).is_some_and(|known| stamp(&old).is_ok_and(|stamp| *known == (key, stamp)))
-            && self.create(name, key, |path| fs::hard_link(&old, path)).is_ok()
+        let known =
+            self.before.0.get(name).filter(|known| known.0 == key && stamp(&old).ok() == Some(known.1));
+        known.is_some_and(|known| {
+            self.create(name, key, |path| fs::hard_link(&old, path).map(|()| known.1)).is_ok()
+        })
     }
 
     fn put(&self, name: &str, key: Key, bytes: Bytes) {
         // The same bytes keep their date, so that tools that upload a site leave them alone.
         let old = self.place.folder.join(name);
-        if is_same(&old, &bytes) && self.create(name, key, |path| fs::hard_link(&old, path)).is_ok() {
+        let link = |path: &Path| fs::hard_link(&old, path).and_then(|()| stamp(path));
+        if is_same(&old, &bytes) && self.create(name, key, link).is_ok() {
             return;
         }
-        if let Err(error) = self.create(name, key, |path| File::create_new(path)?.write_all(&bytes)) {
+        if let Err(error) = self.create(name, key, |path| written(path, std::iter::once(&bytes))) {
             self.failure.get_or_init(|| error);
         }
     }
 
     fn put_parts(&self, name: &str, key: Key, parts: &mut dyn Iterator<Item = String>) {
-        let write = |path: &Path| {
-            let mut file = File::create_new(path)?;
-            for part in &mut *parts {
-                file.write_all(part.as_bytes())?;
-            }
-            Ok(())
-        };
-        if let Err(error) = self.create(name, key, write) {
+        if let Err(error) = self.create(name, key, |path| written(path, &mut *parts)) {
             self.failure.get_or_init(|| error);
         }
     }

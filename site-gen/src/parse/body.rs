@@ -22,7 +22,7 @@ use super::{
     AlertKind, DEPTH_MAX, Dialect, Fence, Field, Heading, Link, ParseOptions, Piece, Problem, name,
     plain_text,
 };
-use crate::language::is_ideograph;
+use crate::language::{is_ideograph, is_letter};
 
 /// Everything a page's Markdown holds.
 #[derive(Debug, Default)]
@@ -760,29 +760,22 @@ fn table_label(inside: &[Located]) -> String {
 /// the time of a word: two characters of Chinese or Japanese, five of Thai.
 #[must_use]
 pub fn words(text: &str) -> usize {
-    // Most texts are, and bytes are quicker to go through.
-    if text.is_ascii() {
-        let runs = text.as_bytes().split(u8::is_ascii_whitespace);
-        return runs.filter(|run| run.iter().any(u8::is_ascii_alphanumeric)).count();
-    }
-    let words = text.split_whitespace().map(|run| {
-        if run.is_ascii() {
-            return usize::from(run.contains(char::is_alphanumeric));
-        }
-        let mut fifths = 0;
-        let mut has_others = false;
-        // The lines of drawings are most of what isn't ASCII, and looking a character up takes long.
-        let undrawn = run.chars().filter(|character| !matches!(character, '\u{2500}'..='\u{25ff}'));
-        for character in undrawn.filter(|character| character.is_alphanumeric()) {
-            match character {
-                ideograph if is_ideograph(ideograph) => fifths += 5,
-                '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' => fifths += 2,
-                _ => has_others = true,
+    // Of the run between blanks that is being read.
+    let (mut words, mut fifths, mut has_others) = (0, 0, false);
+    for character in text.chars().chain([' ']) {
+        match character {
+            _ if character.is_ascii_alphanumeric() => has_others = true,
+            _ if character.is_whitespace() => {
+                words += fifths / 10 + usize::from(has_others || (1..10).contains(&fifths));
+                (fifths, has_others) = (0, false);
             }
+            _ if !is_letter(character) => {}
+            _ if is_ideograph(character) => fifths += 5,
+            '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' => fifths += 2,
+            _ => has_others = true,
         }
-        fifths / 10 + usize::from(has_others || (1..10).contains(&fifths))
-    });
-    words.sum()
+    }
+    words
 }
 
 #[cfg(test)]

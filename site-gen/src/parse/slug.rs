@@ -11,8 +11,11 @@ static DROPPED: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"[^\p{Wor
 /// The slug of one heading: lower case, punctuation dropped except `-` and `_`, spaces to `-`.
 #[must_use]
 pub fn slug(text: &str) -> String {
-    let lower = text.trim().to_lowercase();
-    let kept = DROPPED.as_ref().map_or(lower.clone(), |dropped| dropped.replace_all(&lower, ""));
+    let mut kept = text.trim().to_lowercase();
+    kept.retain(|c| !c.is_ascii() || c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | ' '));
+    if let Some(dropped) = (!kept.is_ascii()).then(|| DROPPED.as_ref()).flatten() {
+        kept = dropped.replace_all(&kept, "");
+    }
     kept.replace(' ', "-")
 }
 

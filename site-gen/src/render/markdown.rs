@@ -42,7 +42,8 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     }
     let key = all.add(&list).key();
     if is_free("llms-full.txt") && !destination.reuse("llms-full.txt", key) {
-        let texts = copies.iter().map(|copy| format!("\n---\n\nSource: {}\n\n{}", copy.address, copy.text()));
+        let texts =
+            copies.iter().flat_map(|copy| [format!("\n---\n\nSource: {}\n\n", copy.address), copy.text()]);
         destination.put_parts("llms-full.txt", key, &mut std::iter::once(head).chain(texts));
     }
     let changed =
@@ -85,7 +86,7 @@ impl<'a> PageCopy<'a> {
     /// The text as its author wrote it, with links that lead where they led.
     fn text(&self) -> String {
         let document = self.document;
-        let mut text = String::with_capacity(document.text.len());
+        let mut text = String::with_capacity(document.text.len() + document.text.len() / 16);
         if document.title_id.is_empty() {
             text.push_str(&format!("# {}\n\n", document.title));
         }
@@ -98,7 +99,8 @@ impl<'a> PageCopy<'a> {
             }
         }
         text.push_str(document.text[at..].trim_end());
-        [text.trim_start(), "\n"].concat()
+        text.drain(..text.len() - text.trim_start().len());
+        text + "\n"
     }
 }
 

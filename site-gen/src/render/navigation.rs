@@ -102,7 +102,7 @@ impl Navigation {
 /// The attributes of an entry for a page, as seen from another.
 fn address(from: &Page, to: &Page) -> String {
     let current = if from.url == to.url { " aria-current=\"page\"" } else { "" };
-    format!(" href=\"{}\"{current}", escaped(&relative_url(&from.url, &to.url)))
+    [" href=\"", &escaped(&relative_url(&from.url, &to.url)), "\"", current].concat()
 }
 
 /// What an entry says.

@@ -3,6 +3,7 @@
 use demos::{figure, shell};
 use pulldown_cmark::{Event, Tag, TagEnd};
 
+use crate::language::is_letter;
 use crate::model::{Page, PageKind, Site};
 use crate::parse::{DemoFence, Document, Family, Fence, Mark, Piece};
 
@@ -177,7 +178,7 @@ impl Collector<'_> {
         }
         for line in fence.code().lines() {
             let text = tidy(line);
-            if text.contains(char::is_alphanumeric) {
+            if text.contains(is_letter) {
                 self.open.lines.push(Line { text, is_code: true });
             }
         }
@@ -231,7 +232,7 @@ impl Collector<'_> {
     fn end_line(&mut self) {
         let text = tidy(&self.line);
         self.line.clear();
-        if text.contains(char::is_alphanumeric) {
+        if text.contains(is_letter) {
             self.open.lines.push(Line { text, is_code: false });
         }
     }
@@ -258,8 +259,12 @@ fn repeats(family: Family) -> bool {
 
 /// One blank between words, and nothing of a drawing's frame.
 fn tidy(line: &str) -> String {
-    let drawn = |letter: char| matches!(letter, '\u{2500}'..='\u{25ff}');
-    let words = line.split(|letter: char| letter.is_whitespace() || letter.is_control() || drawn(letter));
+    let is_gap = |letter: char| match letter {
+        '!'..='~' => false,
+        '\0'..='\x7f' | '\u{2500}'..='\u{25ff}' => true,
+        _ => letter.is_whitespace() || letter.is_control(),
+    };
+    let words = line.split(is_gap);
     let mut text = String::with_capacity(line.len() + 1);
     for word in words.filter(|word| !word.is_empty()) {
         text.push_str(word);

@@ -41,10 +41,11 @@ pub(super) struct Term<'a> {
 
 impl Terms {
     pub(super) fn of(postings: &[(&str, Postings)]) -> Self {
-        let mut bytes = Vec::new();
+        let (mut bytes, mut distances, mut weights) = (Vec::new(), Vec::new(), Vec::new());
         for (term, Postings { sections, is_word }) in postings {
             let Some((first, last)) = sections.first().zip(sections.last()) else { continue };
-            let (mut distances, mut weights) = (Vec::new(), Vec::new());
+            distances.clear();
+            weights.clear();
             sections.windows(2).for_each(|pair| number(pair[1].0 - pair[0].0, &mut distances));
             sections.iter().for_each(|(_, weight)| number(usize::from(*weight), &mut weights));
             let entry = Entry {

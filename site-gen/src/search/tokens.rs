@@ -17,7 +17,7 @@
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-use crate::language::is_unspaced;
+use crate::language::{is_letter, is_unspaced};
 
 /// What a term stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,13 +67,29 @@ pub struct Tokens {
 impl Tokens {
     /// Hands over every term of a text, in order: folded, in lower case, at most 64 characters.
     pub fn each(&mut self, text: &str, mut take: impl FnMut(&str, Role)) {
-        self.fold(text);
+        for word in text.split_ascii_whitespace() {
+            match plain(word) {
+                Some("") => {}
+                Some(word) if word.as_bytes()[0].is_ascii_lowercase() => take(cut(word), Role::Piece),
+                Some(word) => {
+                    cut(word).clone_into(&mut self.term);
+                    self.term.make_ascii_lowercase();
+                    take(&self.term, Role::Piece);
+                }
+                None => self.word(word, &mut take),
+            }
+        }
+    }
+
+    /// The same of what stands between two blanks, by all the rules.
+    fn word(&mut self, word: &str, take: &mut impl FnMut(&str, Role)) {
+        self.fold(word);
         let mut at = 0;
         while at < self.text.len() {
             if is_paired(self.text[at]) {
-                at = self.pairs(at, &mut take);
-            } else if self.text[at].is_alphanumeric() {
-                at = self.compound(at, &mut take);
+                at = self.pairs(at, take);
+            } else if is_letter(self.text[at]) {
+                at = self.compound(at, take);
             } else {
                 at += 1;
             }
@@ -173,12 +189,22 @@ impl Tokens {
     }
 }
 
+/// A word without the signs around it, if it is one piece without parts, as most are: `leader`, `(Raft),`.
+fn plain(word: &str) -> Option<&str> {
+    let bytes = word.as_bytes();
+    let start = bytes.iter().take_while(|byte| byte.is_ascii_punctuation()).count();
+    let first = usize::from(bytes.get(start).is_some_and(u8::is_ascii_uppercase));
+    let end =
+        start + first + bytes[start + first..].iter().take_while(|byte| byte.is_ascii_lowercase()).count();
+    bytes[end..].iter().all(u8::is_ascii_punctuation).then(|| &word[start..end])
+}
+
 fn is_paired(letter: char) -> bool {
     !letter.is_ascii() && is_unspaced(letter) && letter.is_alphanumeric()
 }
 
 fn is_spaced(letter: char) -> bool {
-    letter.is_ascii_alphanumeric() || (letter.is_alphanumeric() && !is_unspaced(letter))
+    letter.is_ascii_alphanumeric() || (is_letter(letter) && !is_unspaced(letter))
 }
 
 /// `fooBar` begins a part at `B`, and so does `HTTPServer` at `S`.
@@ -225,6 +251,16 @@ mod tests {
         let table: std::collections::BTreeMap<String, Vec<String>> = serde_json::from_str(table).unwrap();
         for (text, expected) in table {
             assert_eq!(terms(&text), expected, "{text:?}");
+        }
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn plain_words_have_the_terms_that_all_the_rules_give(text in "[avsAB1 .'(_é票-]{0,12}") {
+            let (mut quickly, mut slowly) = (Vec::new(), Vec::new());
+            Tokens::default().each(&text, |term, role| quickly.push((term.to_owned(), role)));
+            Tokens::default().word(&text, &mut |term, role| slowly.push((term.to_owned(), role)));
+            proptest::prop_assert_eq!(quickly, slowly);
         }
     }
 

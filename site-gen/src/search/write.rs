@@ -55,7 +55,10 @@ impl Excerpts {
         };
         Self {
             headings: sections.iter().skip(1).map(heading).collect::<Vec<_>>().join("\n"),
-            texts: sections.iter().map(|section| Value::String(text(section)).to_string()).collect(),
+            texts: sections
+                .iter()
+                .map(|section| serde_json::to_string(&text(section)).expect("a text"))
+                .collect(),
         }
     }
 }
@@ -199,9 +202,9 @@ fn shards<'a>(terms: impl Iterator<Item = Term<'a>>) -> impl Iterator<Item = (St
 
 /// Lines of a section; a tab marks code.
 fn text(section: &Section) -> String {
-    let line =
-        |line: &super::sections::Line| format!("{}{}", if line.is_code { "\t" } else { "" }, line.text);
-    section.lines.iter().map(line).collect::<Vec<_>>().join("\n")
+    let lines =
+        section.lines.iter().flat_map(|line| ["\n", if line.is_code { "\t" } else { "" }, &line.text]);
+    lines.skip(1).collect::<Vec<_>>().concat()
 }
 
 /// What a page can make of a heading by itself: the anchor of nearly every heading.

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use pulldown_cmark::Event;
 use serde::{Deserialize, Serialize};
 
 use super::blocks::text;
@@ -55,6 +56,7 @@ impl Work {
         match piece {
             Piece::Fence(index) if document.fences[*index].is_demo() => self.demos.push(*index),
             _ if is_question(piece) => self.questions += 1,
+            Piece::Markdown(Event::Text(text)) => self.words += words(text),
             _ => self.words += words(&text(std::slice::from_ref(piece))),
         }
     }

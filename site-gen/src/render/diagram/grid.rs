@@ -5,18 +5,16 @@ use unicode_width::UnicodeWidthChar;
 use super::arms::{Arms, Side};
 
 /// What stands in a cell.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Cell {
     /// The character; a blank for nothing, NUL for the second half of a wide character.
     pub(super) character: char,
-    /// Characters without a width of their own that belong to it.
-    pub(super) marks: String,
+    /// Where the characters without a width of their own that belong to it stand in [`Grid::marks`]; 0 for none.
+    marks: u32,
 }
 
-static NOTHING: Cell = Cell::BLANK;
-
 impl Cell {
-    pub(super) const BLANK: Self = Self { character: ' ', marks: String::new() };
+    pub(super) const BLANK: Self = Self { character: ' ', marks: 0 };
 
     pub(super) fn is_blank(&self) -> bool {
         self.character == ' '
@@ -31,6 +29,8 @@ impl Cell {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Grid {
     pub(super) rows: Vec<Vec<Cell>>,
+    /// Few cells have any, so they stand apart. The first is empty.
+    marks: Vec<String>,
 }
 
 const TAB: usize = 8;
@@ -38,7 +38,8 @@ const TAB: usize = 8;
 impl Grid {
     /// Reads a text. Blank rows at its beginning and end and blanks that every row begins with don't count.
     pub(super) fn read(text: &str) -> Self {
-        let mut rows: Vec<Vec<Cell>> = text.lines().map(row).collect();
+        let mut marks = vec![String::new()];
+        let mut rows: Vec<Vec<Cell>> = text.lines().map(|line| row(line, &mut marks)).collect();
         while rows.last().is_some_and(Vec::is_empty) {
             rows.pop();
         }
@@ -47,7 +48,7 @@ impl Grid {
         let indentation = |row: &Vec<Cell>| row.iter().take_while(|cell| cell.is_blank()).count();
         let common = rows.iter().filter(|row| !row.is_empty()).map(indentation).min().unwrap_or(0);
         rows.iter_mut().for_each(|row| drop(row.drain(..common.min(row.len()))));
-        Self { rows }
+        Self { rows, marks }
     }
 
     /// The grid as text again.
@@ -55,12 +56,18 @@ impl Grid {
         let mut text = String::new();
         for row in &self.rows {
             for cell in row.iter().filter(|cell| !cell.is_second_half()) {
-                text.push(cell.character);
-                text.push_str(&cell.marks);
+                self.write(*cell, &mut text);
             }
             text.push('\n');
         }
         text
+    }
+
+    fn write(&self, cell: Cell, text: &mut String) {
+        text.push(cell.character);
+        if cell.marks > 0 {
+            text.push_str(&self.marks[cell.marks as usize]);
+        }
     }
 
     pub(super) fn width(&self) -> usize {
@@ -68,7 +75,7 @@ impl Grid {
     }
 
     pub(super) fn cell(&self, row: usize, column: usize) -> &Cell {
-        self.rows.get(row).and_then(|row| row.get(column)).unwrap_or(&NOTHING)
+        self.rows.get(row).and_then(|row| row.get(column)).unwrap_or(&Cell::BLANK)
     }
 
     /// Every (row, column).
@@ -125,11 +132,14 @@ impl Grid {
                     if *start + *length < column {
                         text.push(' ');
                     }
-                    text.push(cell.character);
-                    text.push_str(&cell.marks);
+                    self.write(*cell, text);
                     *length = column + 1 - *start;
                 }
-                _ => stretches.push((column, 1, format!("{}{}", cell.character, cell.marks))),
+                _ => {
+                    let mut text = String::with_capacity(64);
+                    self.write(*cell, &mut text);
+                    stretches.push((column, 1, text));
+                }
             }
         }
         stretches
@@ -140,28 +150,25 @@ impl Grid {
     }
 }
 
-fn row(line: &str) -> Vec<Cell> {
-    let mut cells: Vec<Cell> = Vec::new();
+fn row(line: &str, marks: &mut Vec<String>) -> Vec<Cell> {
+    let mut cells: Vec<Cell> = Vec::with_capacity(line.len());
     for character in line.trim_end().chars() {
         if character == '\t' {
             let stop = (cells.len() / TAB + 1) * TAB;
             cells.resize(stop, Cell::BLANK);
             continue;
         }
-        match (character.width().unwrap_or(0), cells.last_mut()) {
-            (0, Some(last)) if !last.is_second_half() => last.marks.push(character),
-            (0, _) => {
-                // A mark behind a wide character belongs to its first half.
-                if let Some(first) = cells.iter_mut().rev().find(|cell| !cell.is_second_half()) {
-                    first.marks.push(character);
-                }
+        let width = if Arms::of(character).is_some() { 1 } else { character.width().unwrap_or(0) };
+        if width > 0 {
+            cells.push(Cell { character: if character == '\u{a0}' { ' ' } else { character }, marks: 0 });
+            (1..width).for_each(|_| cells.push(Cell { character: '\0', marks: 0 }));
+        // A mark behind a wide character belongs to its first half.
+        } else if let Some(first) = cells.iter_mut().rev().find(|cell| !cell.is_second_half()) {
+            if first.marks == 0 {
+                first.marks = u32::try_from(marks.len()).unwrap_or(u32::MAX);
+                marks.push(String::new());
             }
-            (width, _) => {
-                let blank_like = character == '\u{a0}';
-                cells
-                    .push(Cell { character: if blank_like { ' ' } else { character }, marks: String::new() });
-                cells.extend((1..width).map(|_| Cell { character: '\0', marks: String::new() }));
-            }
+            marks[first.marks as usize].push(character);
         }
     }
     cells

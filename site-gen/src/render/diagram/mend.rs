@@ -12,16 +12,16 @@ const MOST_ROUNDS: usize = 16;
 
 /// Mends every frame, and returns them as they are then. A neighbour of a ragged frame stands in its place, and is found,
 /// only once that frame is mended.
-pub(super) fn mended(grid: &mut Grid) -> Vec<Frame> {
+pub(super) fn mended(grid: &mut Grid, mut frames: Vec<Frame>) -> Vec<Frame> {
     for _ in 0..MOST_ROUNDS {
-        let frames = boxes::find(grid);
-        let before = grid.clone();
+        let before = grid.rows.clone();
         mend(grid, &frames);
-        if *grid == before {
-            return frames;
+        if grid.rows == before {
+            break;
         }
+        frames = boxes::find(grid);
     }
-    boxes::find(grid)
+    frames
 }
 
 /// Mends every frame, given from the narrowest to the widest.
@@ -106,7 +106,8 @@ mod tests {
 
     fn mended(text: &str) -> String {
         let mut grid = Grid::read(text);
-        super::mended(&mut grid);
+        let frames = boxes::find(&grid);
+        super::mended(&mut grid, frames);
         grid.text()
     }
 

@@ -29,13 +29,16 @@ pub fn is_candidate(label: &str) -> bool {
 /// The drawing as a figure; none when it had better stay code.
 #[must_use]
 pub fn figure(text: &str) -> Option<String> {
+    if !text.contains(|character| arms::Arms::of(character).is_some()) {
+        return None;
+    }
     let mut grid = Grid::read(text);
     let boxes = boxes::find(&grid);
     let is_too_large = boxes.len().saturating_mul(grid.places().count()) > WORK_MAX;
     if is_too_large || boxes.is_empty() && !is_flow(&grid) {
         return None;
     }
-    let boxes = mend::mended(&mut grid);
+    let boxes = mend::mended(&mut grid, boxes);
     let label = words::in_reading_order(&grid, &boxes);
     Some(format!(
         "<figure class=\"diagram\"><div class=\"diagram-scroll\">{}</div><details class=\"diagram-text\"><summary>As text</summary><pre tabindex=\"0\">{}</pre></details></figure>\n",
@@ -91,7 +94,8 @@ pub fn linked<'a>(figure: &str, link: impl Fn(&str) -> Option<ModuleLink<'a>>) -
 #[must_use]
 pub fn ragged(text: &str) -> (usize, usize) {
     let mut grid = Grid::read(text);
-    let boxes = mend::mended(&mut grid);
+    let boxes = boxes::find(&grid);
+    let boxes = mend::mended(&mut grid, boxes);
     (boxes.iter().filter(|frame| mend::is_ragged(&grid, frame)).count(), boxes.len())
 }
 

@@ -1,7 +1,7 @@
 //! The grid as SVG. Coordinates are whole tenths of a pixel, so that every machine writes the same digits.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 
 use super::arms::{Arms, Side, Weight};
 use super::boxes::Frame;
@@ -282,7 +282,14 @@ fn meets_a_passing_line(grid: &Grid, place: (usize, usize), side: Side) -> bool 
 }
 
 fn stroke(strokes: &mut Strokes, weight: Weight, across: usize, along: (usize, usize)) {
-    strokes.entry((weight, across)).or_default().push(along);
+    let stretches = strokes.entry((weight, across)).or_default();
+    match stretches.last_mut() {
+        // Most go on where the last one has ended.
+        Some((from, to)) if along.0 <= *to && *from <= along.1 => {
+            (*from, *to) = (along.0.min(*from), along.1.max(*to))
+        }
+        _ => stretches.push(along),
+    }
 }
 
 /// Stretches that touch become one.
@@ -299,11 +306,11 @@ fn joined(mut stretches: Vec<(usize, usize)>) -> Vec<(usize, usize)> {
 }
 
 /// Tenths of a pixel as a number of pixels.
-fn tenths(value: usize) -> String {
-    match value % 10 {
-        0 => (value / 10).to_string(),
-        rest => format!("{}.{rest}", value / 10),
-    }
+fn tenths(value: usize) -> impl fmt::Display {
+    fmt::from_fn(move |formatter| match value % 10 {
+        0 => write!(formatter, "{}", value / 10),
+        rest => write!(formatter, "{}.{rest}", value / 10),
+    })
 }
 
 #[cfg(test)]
