@@ -5,7 +5,8 @@
 //! no cleaner of HTML.
 
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
+
+use foldhash::HashSet;
 
 use crate::Diagnostic;
 use crate::source::{SourcePath, SourceTree};
@@ -25,7 +26,7 @@ pub(crate) fn without_script(tree: &mut SourceTree, is_whole_project: bool) -> V
             && runs_script(bytes)
     });
     let is_gap = |c: char| !c.is_alphanumeric() && !"._-".contains(c);
-    let named: LazyCell<BTreeSet<&str>, _> = LazyCell::new(|| {
+    let named: LazyCell<HashSet<&str>, _> = LazyCell::new(|| {
         tree.pages.values().flat_map(|text| text.split(is_gap)).filter(|word| word.contains('.')).collect()
     });
     let is_named = |path: &SourcePath| path.name().contains(is_gap) || named.contains(path.name());

@@ -3,12 +3,12 @@
 
 use std::path::Path;
 
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use crate::cache::{Key, Parts, key, program};
 use crate::disk::Kept;
 use crate::output::Manifest;
+use crate::parallel;
 use crate::{BuildOptions, BuildReport, Diagnostic, Inputs, demos};
 
 /// How many output folders are remembered.
@@ -54,8 +54,8 @@ impl Record {
             parts.add(name).add(bytes);
         }
         parts.add("pages");
-        let pages = inputs.tree.pages.par_iter().map(|(path, text)| key(&[path.as_str(), text]));
-        parts.add(pages.collect::<Vec<_>>().concat());
+        let pages = parallel::map(&inputs.tree.pages, |(path, text)| key(&[path.as_str(), text]));
+        parts.add(pages.concat());
         parts.add(format!("{:?}", inputs.tree.included)).add("files");
         for (path, bytes) in &inputs.tree.files {
             parts.add(path.as_str()).add(bytes);

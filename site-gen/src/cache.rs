@@ -3,10 +3,10 @@
 //! A result is found by a hash of everything that it was made from, so a kept one and a fresh one are the same bytes, and
 //! nothing ever has to be declared stale. What a whole build didn't ask for is dropped at its end.
 
-use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
+use foldhash::HashMap;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -167,7 +167,7 @@ pub(crate) fn program() -> Option<&'static str> {
 
 /// Values by key, and which of them the current build has used.
 #[derive(Debug)]
-struct Store<V>(Mutex<BTreeMap<Key, (V, Used)>>);
+struct Store<V>(Mutex<HashMap<Key, (V, Used)>>);
 
 /// Whether the current build has asked for a value.
 type Used = bool;
@@ -195,7 +195,7 @@ impl<V: Clone> Store<V> {
     }
 
     // A thread that panicked while making a value held no lock.
-    fn lock(&self) -> std::sync::MutexGuard<'_, BTreeMap<Key, (V, Used)>> {
+    fn lock(&self) -> std::sync::MutexGuard<'_, HashMap<Key, (V, Used)>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -60,7 +60,7 @@ pub(crate) fn keep_latest(folder: &Path, most: usize) {
     let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
     let mut kept: Vec<_> =
         entries.filter_map(|entry| Some((entry.metadata().ok()?.modified().ok()?, entry.path()))).collect();
-    kept.sort();
+    kept.sort_unstable();
     let too_many = kept.len().saturating_sub(most);
     for (_, path) in kept.iter().take(too_many) {
         // What can't be removed takes room, and that is all.

@@ -16,6 +16,7 @@ pub mod model;
 pub mod options;
 pub mod output;
 mod pack;
+mod parallel;
 pub mod parse;
 mod pictures;
 pub mod progress;
@@ -32,8 +33,6 @@ pub mod words;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
-
-use rayon::prelude::*;
 
 use again::Record;
 use cache::Cache;
@@ -293,19 +292,16 @@ fn configuration(options: &BuildOptions) -> Result<(Config, Vec<Diagnostic>), Er
 fn parsed(tree: &mut SourceTree, config: &Config, cache: &Cache) -> (Vec<Arc<Document>>, Vec<Diagnostic>) {
     let options = ParseOptions { trust_raw_html: config.trust_raw_html, dialect: config.dialect };
     let none = Included::new();
-    let documents: Vec<_> = std::mem::take(&mut tree.pages)
-        .into_par_iter()
-        .map(|(ref path, ref text)| {
-            match guard::guarded(path.as_str(), || {
-                let included = tree.included.get(path).unwrap_or(&none);
-                cache.document(path, text, options, included)
-            }) {
-                Ok(document) => (document, None),
-                // An empty page in its place, so that links to it aren't reported, too.
-                Err(crash) => (cache.document(path, &Arc::default(), options, &none), Some(*crash)),
-            }
-        })
-        .collect();
+    let documents = parallel::map(std::mem::take(&mut tree.pages), |(ref path, ref text)| {
+        match guard::guarded(path.as_str(), || {
+            let included = tree.included.get(path).unwrap_or(&none);
+            cache.document(path, text, options, included)
+        }) {
+            Ok(document) => (document, None),
+            // An empty page in its place, so that links to it aren't reported, too.
+            Err(crash) => (cache.document(path, &Arc::default(), options, &none), Some(*crash)),
+        }
+    });
     let (documents, crashes): (Vec<_>, Vec<_>) = documents.into_iter().unzip();
     (documents, crashes.into_iter().flatten().collect())
 }

@@ -17,7 +17,6 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use bytes::Bytes;
-use rayon::prelude::*;
 use walkdir::WalkDir;
 
 pub(crate) use memory::Memory;
@@ -25,6 +24,7 @@ pub(crate) use staged::{Manifest, Staged};
 
 use crate::Error;
 use crate::cache::Key;
+use crate::parallel;
 
 /// Marks a folder as made by this program, which alone may replace it.
 pub const MARKER: &str = ".site-gen";
@@ -58,7 +58,7 @@ impl Output {
 
     /// Hands all files on.
     pub(crate) fn add_to(&self, destination: &dyn Destination) {
-        self.files.par_iter().for_each(|(name, bytes)| destination.add(name, bytes.clone()));
+        parallel::map(&self.files, |(name, bytes)| destination.add(name, bytes.clone()));
     }
 }
 
@@ -236,8 +236,9 @@ impl Held {
     /// Removes it on all cores: it may hold an old site of thousands of files. What fails is tried once more when it is dropped.
     fn clear(self) {
         let entries = WalkDir::new(self.path()).min_depth(2).max_depth(2).into_iter().filter_map(Result::ok);
-        let folders: Vec<_> = entries.filter(|entry| entry.file_type().is_dir()).collect();
-        folders.par_iter().with_max_len(1).for_each(|folder| drop(fs::remove_dir_all(folder.path())));
+        parallel::map(entries.filter(|entry| entry.file_type().is_dir()), |folder| {
+            drop(fs::remove_dir_all(folder.path()))
+        });
     }
 
     fn keep(self) -> PathBuf {

@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 
-use ahash::HashMap;
+use foldhash::HashMap;
 
 use crate::cache::Key;
 

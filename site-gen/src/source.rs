@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use include_dir::{Dir, include_dir};
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
+use crate::parallel;
 use crate::parse::{INCLUDING, Included, MACROS, include};
 use crate::pictures::{self, is_picture, outside_url, shared_files, shared_url};
 use crate::words::Tables;
@@ -146,11 +146,12 @@ impl SourceTree {
                 Ok(_) => {}
             }
         }
-        let parts = files.par_iter().fold(Self::default, |mut part, file| {
-            part.add(&root, file);
+        let parts = parallel::map(files.chunks(16), |files| {
+            let mut part = Self::default();
+            files.iter().for_each(|file| part.add(&root, file));
             part
         });
-        for part in parts.collect::<Vec<_>>() {
+        for part in parts {
             tree.pages.extend(part.pages);
             tree.files.extend(part.files);
             tree.problems.extend(part.problems);
@@ -182,11 +183,11 @@ impl SourceTree {
         let is_small = |file: &Path| fs::metadata(file).is_ok_and(|meta| meta.len() <= INCLUDED_MAX);
         let macros = fs::canonicalize(macros).ok().filter(|file| is_open(file) && is_small(file));
         let macros = macros.and_then(|file| fs::read_to_string(file).ok());
-        let named = self.pages.par_iter().map(|(path, text)| {
+        let named = parallel::map(&self.pages, |(path, text)| {
             let includes = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
             (path, Vec::from_iter(pictures::named_in(text)), Vec::from_iter(includes))
         });
-        for (path, pictures, includes) in named.collect::<Vec<_>>() {
+        for (path, pictures, includes) in named {
             for written in pictures {
                 let picture = SourcePath(linked_path(path.folder(), written));
                 let (url, places) = match outside_url(picture.as_str()) {

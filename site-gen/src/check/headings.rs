@@ -1,6 +1,6 @@
 //! `duplicate-heading` and `skipped-level`: an outline that a reader cannot find their way in.
 
-use std::collections::BTreeSet;
+use foldhash::HashSet;
 
 use crate::Diagnostic;
 use crate::model::Site;
@@ -14,9 +14,9 @@ fn outline(document: &Document) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     // The headings above the current one, and every way down to a heading so far.
     let mut above: Vec<(u8, &str)> = Vec::new();
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::default();
     let mut repeated = Vec::new();
-    let mut holes = BTreeSet::new();
+    let mut holes = HashSet::default();
     for heading in &document.headings {
         while above.last().is_some_and(|(level, _)| *level >= heading.level) {
             above.pop();

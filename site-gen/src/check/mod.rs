@@ -18,14 +18,13 @@ mod unlisted_module;
 
 use std::collections::BTreeMap;
 
-use rayon::prelude::*;
-
 pub use promised_time::{ModuleTime, times};
 pub use silence::{silencing, unsilenced};
 
 use crate::cache::Cache;
 use crate::config::Level;
 use crate::model::Site;
+use crate::parallel;
 use crate::{Diagnostic, Severity};
 
 /// Every rule's name, as `site.toml` and reports know it.
@@ -76,9 +75,9 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         refused_address::check,
         unlisted_module::check,
     ];
-    rules
-        .into_par_iter()
-        .flat_map_iter(|rule| rule(site))
+    parallel::map(rules, |rule| rule(site))
+        .into_iter()
+        .flatten()
         .chain(unknown_language::check(site, cache))
         .collect()
 }

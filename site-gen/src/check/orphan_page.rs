@@ -1,7 +1,7 @@
 //! `orphan-page`: no other page links to this one, so that only the navigation knows it. Told where that is
 //! the exception; many authors leave all of it to the navigation.
 
-use std::collections::BTreeSet;
+use foldhash::HashSet;
 
 use crate::Diagnostic;
 use crate::model::{PageIndex, PageKind, Site, Target};
@@ -58,7 +58,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 }
 
 /// Every page that another page links to, or that a generated index lists.
-fn linked(site: &Site) -> BTreeSet<PageIndex> {
+fn linked(site: &Site) -> HashSet<PageIndex> {
     let by_links = site.pages.iter().enumerate().flat_map(|(from, page)| {
         page.targets.iter().filter_map(move |target| match target {
             Target::Page { page, .. } if *page != from => Some(*page),

@@ -1,7 +1,7 @@
 //! `portable-name`: a file whose name not every system can have. What is published must be what was written, wherever it is
 //! built, checked out or served from.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::model::Site;
@@ -12,7 +12,7 @@ const NUMBERED_DEVICES: [&str; 2] = ["com", "lpt"];
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
-    let mut seen: BTreeMap<String, &str> = BTreeMap::new();
+    let mut seen: HashMap<String, &str> = HashMap::default();
     let pages = site.pages.iter().filter(|page| page.document.is_some());
     let pages = pages.map(|page| (page.url.as_str(), page.file()));
     for (url, file) in pages.chain(site.files.keys().map(|file| (file.as_str(), file.as_str()))) {

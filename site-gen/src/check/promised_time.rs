@@ -6,11 +6,10 @@
 
 use std::fmt;
 
-use rayon::prelude::*;
-
 use crate::Diagnostic;
 use crate::cache::{Cache, Key, Parts};
 use crate::model::{Page, PageKind, Site, Time};
+use crate::parallel;
 use crate::parse::{Document, Field, Fold, Work, minutes, way};
 
 /// A module that says at its head how long it takes.
@@ -34,12 +33,9 @@ impl fmt::Display for ModuleTime {
 /// Measures all modules that promise a time, and finds what isn't true. File names are relative to the content folder.
 #[must_use]
 pub fn times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
-    let measured: Vec<_> = site
-        .pages
-        .par_iter()
-        .filter(|page| !page.is_borrowed)
-        .filter_map(|page| Some(measured(page, page.document.as_deref()?, cache)))
-        .collect();
+    let pages = site.pages.iter().filter(|page| !page.is_borrowed);
+    let pages = pages.filter_map(|page| Some((page, page.document.as_deref()?)));
+    let measured = parallel::map(pages, |(page, document)| measured(page, document, cache));
     let (modules, problems): (Vec<_>, Vec<_>) = measured.into_iter().unzip();
     (modules.into_iter().flatten().collect(), problems.into_iter().flatten().collect())
 }

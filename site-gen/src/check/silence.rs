@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use rayon::prelude::*;
+use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::source::SourcePath;
@@ -14,7 +14,7 @@ const MARK: &str = "site-gen:";
 /// The pages that [`unsilenced`] needs: those with such a comment.
 #[must_use]
 pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
-    let pages = pages.par_iter().filter(|(_, text)| text.contains(MARK));
+    let pages = pages.iter().filter(|(_, text)| text.contains(MARK));
     pages.map(|(path, text)| (path.clone(), text.to_string())).collect()
 }
 
@@ -22,12 +22,13 @@ pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath,
 #[must_use]
 pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, String>) -> Vec<Diagnostic> {
     // The comments of each file that has a problem, by the lines that they speak for.
-    let mut comments: BTreeMap<String, BTreeMap<usize, &str>> = BTreeMap::new();
+    let mut comments: HashMap<String, HashMap<usize, &str>> = HashMap::default();
     let mut is_silenced = |diagnostic: &Diagnostic| {
         let Some(place) = &diagnostic.place else { return false };
         if !comments.contains_key(&diagnostic.file) {
             let text = pages.get(&SourcePath::new(diagnostic.file.as_str()));
-            comments.insert(diagnostic.file.clone(), text.map_or_else(BTreeMap::new, |text| speaking(text)));
+            comments
+                .insert(diagnostic.file.clone(), text.map_or_else(HashMap::default, |text| speaking(text)));
         }
         let lines = &comments[&diagnostic.file];
         let says = |line: usize| lines.get(&line).copied();
@@ -38,7 +39,7 @@ pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, Str
 }
 
 /// The lines of a text that allow something, by their number.
-fn speaking(text: &str) -> BTreeMap<usize, &str> {
+fn speaking(text: &str) -> HashMap<usize, &str> {
     (1..).zip(text.lines()).filter(|(_, line)| line.contains(MARK)).collect()
 }
 

@@ -1,6 +1,6 @@
 //! A mistake that translators copied is one mistake: it is told once, with the other places that have it.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use crate::{Diagnostic, language};
 
@@ -9,8 +9,8 @@ const COPIED: [&str; 4] = ["dead-anchor", "dead-link", "image-alternative", "ski
 
 pub(super) fn told_once(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     let mut told: Vec<(Diagnostic, Vec<String>)> = Vec::new();
-    let mut firsts = BTreeMap::new();
-    let mut by_line = BTreeMap::new();
+    let mut firsts = HashMap::default();
+    let mut by_line = HashMap::default();
     for found in diagnostics {
         if COPIED.contains(&found.rule)
             && let Some(offender) = found.message.split('`').nth(1)

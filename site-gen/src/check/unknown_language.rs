@@ -1,6 +1,6 @@
 //! `unknown-language`: a code block's label names no language we can highlight.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::cache::{Cache, key};
@@ -8,7 +8,7 @@ use crate::model::Site;
 use crate::render::{highlight, tokens};
 
 pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
-    let mut hints = BTreeMap::new();
+    let mut hints = HashMap::default();
     let mut found = Vec::new();
     for document in site.pages.iter().filter_map(|page| page.document.as_ref()) {
         for fence in &document.fences {

@@ -1,6 +1,6 @@
 //! `unlisted-module`: the index of a track doesn't link one of its modules.
 
-use std::collections::BTreeSet;
+use foldhash::HashSet;
 
 use crate::Diagnostic;
 use crate::model::{PageIndex, PageKind, Site, Target};
@@ -14,7 +14,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             Target::Page { page, .. } => Some(*page),
             _ => None,
         });
-        let listed: BTreeSet<PageIndex> = listed.collect();
+        let listed: HashSet<PageIndex> = listed.collect();
         for child in &folder.children {
             let is_listed = listed.contains(child);
             let module =

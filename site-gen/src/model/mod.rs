@@ -11,7 +11,6 @@ mod time;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use rayon::prelude::*;
 use unicode_normalization::UnicodeNormalization as _;
 
 pub(crate) use contents::trail;
@@ -27,6 +26,7 @@ use crate::Diagnostic;
 use crate::config::Config;
 use crate::guard::tried;
 use crate::language;
+use crate::parallel;
 use crate::parse::{Document, title_of_name};
 use crate::pictures::OUTSIDE;
 use crate::render::EMBEDDED;
@@ -475,7 +475,7 @@ impl Site {
     fn targets(&mut self, config: &Config) {
         let named = links::Named::of(self);
         let targets: Vec<Vec<Target>> =
-            self.pages.par_iter().map(|page| links::targets(self, page, config, &named)).collect();
+            parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }

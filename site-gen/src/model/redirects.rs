@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use foldhash::HashMap;
+
 use super::{Page, PageIndex, Site};
 use crate::Diagnostic;
 use crate::parse::{Document, is_plain};
@@ -12,7 +14,7 @@ const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
 /// Every alias that is free, by its URL; and what is wrong with the others.
 pub(super) fn redirects(site: &Site) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
-    let pages: BTreeMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
+    let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
     let mut problems = Vec::new();
     for (index, page) in site.pages.iter().enumerate() {

@@ -5,11 +5,11 @@ use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
-use rayon::prelude::*;
 
 use super::{Destination, Manifest, Output, Staged};
 use crate::Error;
 use crate::cache::Key;
+use crate::parallel;
 
 type Files = BTreeMap<String, (Key, Bytes)>;
 
@@ -36,8 +36,11 @@ impl Memory {
     /// Writes the last build into the output folder, at once or not at all.
     pub(crate) fn write(&mut self, out: &Path) -> Result<(), Error> {
         let staged = Staged::begin(out, std::mem::take(&mut self.written))?;
-        let changed = self.before.par_iter().filter(|(name, (key, _))| !staged.reuse(name, *key));
-        changed.for_each(|(name, (key, bytes))| staged.put(name, *key, bytes.clone()));
+        parallel::map(&self.before, |(name, (key, bytes))| {
+            if !staged.reuse(name, *key) {
+                staged.put(name, *key, bytes.clone());
+            }
+        });
         self.written = staged.commit()?;
         Ok(())
     }

@@ -8,13 +8,13 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 use std::time::SystemTime;
 
 use bytes::Bytes;
-use rayon::prelude::*;
 use serde::{Deserialize, Serialize};
 use walkdir::WalkDir;
 
 use super::{Destination, Held, MARKER, Place, keeps_its_place, mark};
 use crate::Error;
 use crate::cache::Key;
+use crate::parallel;
 
 /// The files that a build has written: what each was made from, and how it looked on disk.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -52,7 +52,8 @@ impl Manifest {
         // The marker is none of the site's.
         files.count() == self.len() + 1
             && folder.join(MARKER).is_file()
-            && self.0.par_iter().all(|(name, (_, known))| stamp(&folder.join(name)).ok() == Some(*known))
+            && !parallel::map(&self.0, |(name, (_, known))| stamp(&folder.join(name)).ok() == Some(*known))
+                .contains(&false)
     }
 }
 
@@ -187,7 +188,7 @@ mod tests {
     fn many_threads_may_bring_the_same_file() {
         let folder = tempfile::tempdir().unwrap();
         let staged = Staged::begin(&folder.path().join("out"), Manifest::default()).unwrap();
-        (0..5_000).into_par_iter().for_each(|_| staged.add("a/b.js", "the same".into()));
+        parallel::map(0..5_000, |_| staged.add("a/b.js", "the same".into()));
         assert_eq!(staged.commit().unwrap().len(), 1);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The converter has macros of its own, but no `\newcommand`, and none that stands for a row of a table.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 /// The most bytes that macros may add to the formulas of a page, and to one of them.
 const PAGE_MAX: usize = 1 << 19;
@@ -20,7 +20,7 @@ const BUILT_IN: &str = r"
 #[derive(Debug)]
 pub(super) struct Macros {
     /// By name, with its backslash: how many arguments each takes, and what it stands for.
-    defined: BTreeMap<String, (usize, String)>,
+    defined: HashMap<String, (usize, String)>,
     /// How many bytes they may still add.
     left: usize,
 }
@@ -28,7 +28,7 @@ pub(super) struct Macros {
 impl Macros {
     /// With the definitions of a site: in TeX, or a line `\name:meaning` each, as mdbook-katex has them.
     pub(super) fn new(definitions: &str) -> Self {
-        let mut macros = Self { defined: BTreeMap::new(), left: PAGE_MAX };
+        let mut macros = Self { defined: HashMap::default(), left: PAGE_MAX };
         macros.expanded(BUILT_IN);
         macros.expanded(definitions);
         let lines = definitions.lines().filter_map(|line| line.split_once(':'));

@@ -1,8 +1,8 @@
 //! Heading anchors, exactly as GitHub makes them.
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use foldhash::HashMap;
 use onig::Regex;
 
 // GitHub runs this expression in Ruby, whose engine is the one we link.
@@ -29,7 +29,7 @@ pub fn authors_id(id: &str) -> String {
 /// Makes slugs unique on a page: `x`, `x-1`, `x-2`.
 #[derive(Debug, Default)]
 pub(super) struct Slugs {
-    seen: BTreeMap<String, usize>,
+    seen: HashMap<String, usize>,
 }
 
 impl Slugs {

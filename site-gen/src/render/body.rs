@@ -1,8 +1,8 @@
 //! A document's pieces → HTML.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use foldhash::{HashMap, HashSet};
 use pulldown_cmark::{Alignment, Event, Tag, TagEnd, TextMergeStream, html};
 
 use super::text::escaped;
@@ -53,7 +53,7 @@ impl<'a> Sheet<'a> {
             alignments: Vec::new(),
             is_table_head: false,
             column: 0,
-            table_labels: BTreeMap::new(),
+            table_labels: HashMap::default(),
             is_header: false,
             question_item: None,
             is_answer: false,
@@ -89,7 +89,7 @@ struct Writer<'a> {
     is_table_head: bool,
     column: usize,
     /// How many tables had each label so far.
-    table_labels: BTreeMap<&'a str, usize>,
+    table_labels: HashMap<&'a str, usize>,
     /// Whether the open cell is a header: an empty one isn't.
     is_header: bool,
     /// The number of the question that the next list item is.
@@ -97,7 +97,7 @@ struct Writer<'a> {
     /// Whether the next `<details>` is a question's answer.
     is_answer: bool,
     /// Ids taken on this page.
-    demo_ids: BTreeSet<String>,
+    demo_ids: HashSet<String>,
 }
 
 impl<'a> Writer<'a> {

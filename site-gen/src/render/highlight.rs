@@ -2,9 +2,10 @@
 
 mod lines;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex, PoisonError};
 
+use foldhash::HashMap;
 use syntect::parsing::{Scope, SyntaxReference, SyntaxSet};
 
 pub(super) use self::lines::forget;

@@ -3,13 +3,12 @@
 
 use std::ops::Range;
 
-use rayon::prelude::*;
-
 use super::addresses;
 use crate::cache::{Key, Parts};
 use crate::config::Config;
 use crate::model::{AnchorState, Page, Site, Target, relative_url};
 use crate::output::Destination;
+use crate::parallel;
 use crate::parse::Document;
 
 /// Where the Markdown of a page lies.
@@ -29,8 +28,9 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     if !config.description.is_empty() {
         head.push_str(&format!("\n> {}\n", config.description));
     }
-    let pages = site.pages.par_iter().filter(|page| has_copy(page));
-    let copies: Vec<_> = pages.filter_map(|page| PageCopy::of(site, config, page)).collect();
+    let pages = site.pages.iter().filter(|page| has_copy(page));
+    let copies: Vec<_> =
+        parallel::map(pages, |page| PageCopy::of(site, config, page)).into_iter().flatten().collect();
     // The format has its lists of files under headings of the second level.
     let mut list = format!("{head}\n## Pages\n\n");
     let mut all = Parts::default();
@@ -46,9 +46,11 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
             copies.iter().flat_map(|copy| [format!("\n---\n\nSource: {}\n\n", copy.address), copy.text()]);
         destination.put_parts("llms-full.txt", key, &mut std::iter::once(head).chain(texts));
     }
-    let changed =
-        copies.par_iter().filter(|copy| is_free(&copy.url) && !destination.reuse(&copy.url, copy.key()));
-    changed.for_each(|copy| destination.put(&copy.url, copy.key(), copy.text().into()));
+    parallel::map(copies.iter().filter(|copy| is_free(&copy.url)), |copy| {
+        if !destination.reuse(&copy.url, copy.key()) {
+            destination.put(&copy.url, copy.key(), copy.text().into());
+        }
+    });
     if is_free("llms.txt") {
         destination.add("llms.txt", list.into());
     }

@@ -23,7 +23,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use bytes::Bytes;
-use rayon::prelude::*;
 
 pub use page::{CONTENT_SECURITY_POLICY, TRUSTING_POLICY, has_demo};
 
@@ -33,6 +32,7 @@ use crate::demos::Bundle;
 use crate::guard::guarded;
 use crate::model::{PageKind, Site};
 use crate::output::Destination;
+use crate::parallel;
 use crate::source::Theme;
 use crate::{Diagnostic, Output, search};
 use card::{Painter, Words};
@@ -96,8 +96,7 @@ pub(crate) fn render(
     let surroundings = surroundings(site, config, theme, &assets, bundle);
     // Of two pages with one address, which is reported, the later one stays.
     let pages: BTreeMap<&str, usize> = site.pages.iter().map(|page| page.url.as_str()).zip(0..).collect();
-    let pages: Vec<_> = pages.into_iter().collect();
-    let rendered = pages.into_par_iter().with_max_len(1).map(|(url, index)| {
+    let mut rendered = parallel::map(pages, |(url, index)| {
         let page = &site.pages[index];
         let template = match page.kind {
             PageKind::Track | PageKind::Folder => "index.html",
@@ -117,7 +116,6 @@ pub(crate) fn render(
             Ok(())
         })
     });
-    let mut rendered: Vec<_> = rendered.collect();
     rendered.extend(own_pages(&shared, theme, &templates, destination));
     // The search needs the room.
     highlight::forget();
@@ -135,17 +133,17 @@ fn own_pages(
     let add = |url: &str, template: &str, context: tera::Context, language: &str| {
         templates.render(template, &context, language).map(|html| destination.add(url, html.into()))
     };
-    let wholes = site.pages.par_iter().enumerate().filter_map(|(index, track)| {
+    let wholes = parallel::map(site.pages.iter().enumerate(), |(index, track)| {
         let url = shared.whole_url(track).filter(|_| theme.templates.contains_key(WHOLE))?;
         Some(guarded(track.file(), || add(&url, WHOLE, shared.whole(index, &url), site.language(track))))
     });
-    let mut rendered: Vec<_> = wholes.collect();
+    let mut rendered: Vec<_> = wholes.into_iter().flatten().collect();
     if theme.templates.contains_key("404.html") && !site.files.contains_key("404.html") {
         rendered.push(Ok(add("404.html", "404.html", shared.not_found(), &config.language)));
     }
     // For an `iframe` on somebody else's page.
     if bundle.is_some() && theme.templates.contains_key("demo.html") && site.pages.iter().any(has_demo) {
-        rendered.par_extend(demos::figure::REGISTRY.par_iter().map(|demo| {
+        rendered.extend(parallel::map(demos::figure::REGISTRY, |demo| {
             let url = format!("{EMBEDDED}{}/index.html", demo.info().id);
             Ok(add(&url, "demo.html", shared.demo(&url, *demo), &config.language))
         }));
@@ -232,7 +230,7 @@ fn cards(
 ) -> Vec<Option<(String, Bytes)>> {
     let painter = config.base_url.as_ref().and_then(|_| Painter::new(theme, tokens));
     let Some(painter) = painter else { return Vec::new() };
-    let pages = site.pages.par_iter().map(|page| {
+    parallel::map(&site.pages, |page| {
         let words = Words { site: &config.title, title: &page.title };
         let parts = ["card", painter.key(), words.site, words.title];
         let bytes = Bytes::from(cache.result(cache::key(&parts), || painter.draw(&words))?);
@@ -240,15 +238,14 @@ fn cards(
         // Systems take names of 255 bytes; the hash tells the pages apart.
         let name = if name.is_empty() { "front" } else { &name[..name.floor_char_boundary(CARD_NAME)] };
         Some((assets::hashed_name(&format!("cards/{name}.png"), &bytes), bytes))
-    });
-    pages.collect()
+    })
 }
 
 /// `diagram`: every fence that asks for a drawing and stays its source.
 #[must_use]
 pub fn undrawn(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
-    let documents = site.pages.par_iter().filter_map(|page| page.document.as_deref());
-    documents.flat_map_iter(|document| body::undrawn(document, cache)).collect()
+    let documents = site.pages.iter().filter_map(|page| page.document.as_deref());
+    parallel::map(documents, |document| body::undrawn(document, cache)).concat()
 }
 
 /// `style-token`: a fence shows a token that the style sheet doesn't have.

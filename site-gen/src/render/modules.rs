@@ -1,7 +1,6 @@
 //! The module list of an index: a table in which every row links a module beside it becomes a list of cards.
 
-use std::collections::BTreeSet;
-
+use foldhash::HashSet;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::body::Sheet;
@@ -55,7 +54,7 @@ pub(super) fn cards(sheet: Sheet<'_>, following: &[Piece]) -> Option<(String, us
     let table = table(following)?;
     let (header, rows) = table.rows.split_first()?;
     let headers: Vec<String> = header.iter().map(|cell| plain(cell)).collect();
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::default();
     let mut html = String::from("<ul class=\"modules\">\n");
     for row in rows {
         let (title, module) = title_cell(site, page, row)?;

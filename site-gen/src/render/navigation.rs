@@ -10,16 +10,16 @@
 //! Where an author has written the navigation, every page has that, nested as it was written. Of a long one, a page shows the
 //! way to itself, and what stands beside that way.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
-use rayon::prelude::*;
+use foldhash::HashMap;
 
 use super::page::named;
 use super::text::escaped;
 use crate::cache::{Key, Parts};
 use crate::config::Config;
 use crate::model::{Listed, Page, PageIndex, Site, relative_url, trail};
+use crate::parallel;
 use crate::words::{Tables, say};
 
 /// The most entries that a list has. A longer one is cut into stretches of so many, of which a page shows its own.
@@ -31,9 +31,9 @@ const OPEN_MAX: usize = 300;
 /// The navigation of every folder, as seen from each stretch of its pages.
 #[derive(Debug, Default)]
 pub(super) struct Navigation {
-    folders: BTreeMap<String, Vec<Vec<Part>>>,
+    folders: HashMap<String, Vec<Vec<Part>>>,
     /// A hash of what each folder's pages are called.
-    beside: BTreeMap<String, Key>,
+    beside: HashMap<String, Key>,
 }
 
 #[derive(Debug)]
@@ -49,7 +49,7 @@ impl Navigation {
     /// Renders every folder's navigation.
     #[must_use]
     pub(super) fn new(site: &Site, config: &Config, words: &Tables) -> Self {
-        let folders = site.folders.par_iter().map(|(path, folder)| {
+        let folders = parallel::map(&site.folders, |(path, folder)| {
             let stretches = (0..folder.children.len().max(1)).step_by(LISTED_MAX).map(|own| {
                 let mut writer = Writer { site, config, words, folder: path, own, parts: Vec::new() };
                 writer.html("<ul>");
@@ -65,7 +65,7 @@ impl Navigation {
             folder.children.iter().for_each(|child| named(&mut parts, &site.pages[*child]));
             (path.clone(), parts.key())
         });
-        Self { folders: folders.collect(), beside: beside.collect() }
+        Self { folders: folders.into_iter().collect(), beside: beside.collect() }
     }
 
     /// A hash of what the pages of a folder are called.

@@ -1,9 +1,10 @@
 //! What a template gets, as `ARCHITECTURE.md` lists it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use demos::editor::DemoEntry;
 use demos::figure::{Info, Settings};
+use foldhash::{HashMap, HashSet};
 use serde::Serialize;
 use tera::{Context, Value};
 
@@ -187,7 +188,7 @@ impl Shared<'_> {
     pub(super) fn whole(&self, index: PageIndex, url: &str) -> Context {
         let track = &self.site.pages[index];
         let page = Page { url: url.to_owned(), kind: PageKind::Page, document: None, ..track.clone() };
-        let prefixes: BTreeMap<&str, String> = (1..)
+        let prefixes: HashMap<&str, String> = (1..)
             .zip(self.modules(track))
             .map(|(number, (module, _))| (module.url.as_str(), format!("c{number}")))
             .collect();
@@ -204,14 +205,14 @@ impl Shared<'_> {
             let metadata = self.metadata(module, |html| moved.html(html));
             let title_id = &document.title_id;
             let title_id = if title_id.is_empty() { String::new() } else { moved.id(title_id) };
-            chapters.push(Value::from(BTreeMap::from([
+            chapters.push(object(vec![
                 ("id", Value::from(prefix.as_str())),
                 ("title", Value::from(module.title.as_str())),
                 ("title_id", Value::from(title_id)),
                 ("metadata", Value::from(metadata)),
                 ("minutes", Value::from(module.minutes())),
                 ("html", Value::safe_string(&moved.html(&sheet.html(&text)))),
-            ])));
+            ]));
             let mut children = outline::outline(document, self.config, &module.language);
             children.retain(|entry| entry.level == 2);
             for entry in &mut children {
@@ -224,7 +225,7 @@ impl Shared<'_> {
         let has_demo = self.modules(track).any(|(module, _)| has_demo(module));
         context.insert_value(
             "page",
-            Value::from(BTreeMap::from([
+            object(vec![
                 ("title", Value::from(page.title.as_str())),
                 ("description", Value::from(self.description(track))),
                 ("url", Value::from(url)),
@@ -236,7 +237,7 @@ impl Shared<'_> {
                 ("markdown", Value::none()),
                 ("has_demo", Value::from(has_demo)),
                 ("has_formula", Value::from(self.modules(track).any(|(module, _)| has_formula(module)))),
-            ])),
+            ]),
         );
         let above = LinkTo { title: &track.title, url: relative_url(url, &track.url) };
         let ancestors = self.site.ancestors(track).into_iter().map(|index| self.link(&page, index));
@@ -254,11 +255,11 @@ impl Shared<'_> {
             .flat_map(|document| document.metadata.iter().map(move |field| (document, field)));
         let values = fields.map(|(document, field)| {
             let value = self.sheet(page, document).html(&field.pieces);
-            Value::from(BTreeMap::from([
+            object(vec![
                 ("label", Value::from(field.label.as_str())),
                 ("text", Value::from(field.value.as_str())),
                 ("value", Value::safe_string(&html(value.trim()))),
-            ]))
+            ])
         });
         values.collect()
     }
@@ -343,7 +344,7 @@ impl Shared<'_> {
         let policy = if config.trust_raw_html { TRUSTING_POLICY } else { CONTENT_SECURITY_POLICY };
         context.insert_value(
             "site",
-            Value::from(BTreeMap::from([
+            object(vec![
                 ("title", Value::from(config.title.as_str())),
                 ("description", Value::from(config.description.as_str())),
                 ("language", Value::from(language)),
@@ -352,7 +353,7 @@ impl Shared<'_> {
                 ("base_url", config.base_url.as_deref().map_or_else(Value::none, Value::from)),
                 ("footer", Value::from(config.footer.as_str())),
                 ("csp", Value::from(policy)),
-            ])),
+            ]),
         );
         context.insert("root", root);
         let urls: BTreeMap<_, _> =
@@ -362,18 +363,15 @@ impl Shared<'_> {
             let file = |name: &str| Value::from(relative_url(url, &format!("assets/{name}")));
             // A list, because a template goes through a map in no order.
             let families = bundle.families.iter().map(|(name, module)| {
-                Value::from(BTreeMap::from([
+                object(vec![
                     ("name", Value::from(*name)),
                     ("glue", file(&module.glue)),
                     ("wasm", file(&module.wasm)),
                     ("wasm_base64", file(&module.wasm_base64)),
-                ]))
+                ])
             });
             let families: Vec<_> = families.collect();
-            Value::from(BTreeMap::from([
-                ("loader", file(&bundle.loader)),
-                ("families", Value::from(families)),
-            ]))
+            object(vec![("loader", file(&bundle.loader)), ("families", Value::from(families))])
         });
         context.insert("demos", &demos);
         context
@@ -402,7 +400,7 @@ impl Shared<'_> {
         let source = document.map_or("", |document| document.path.as_str());
         let edit_url = self.config.edit_url.as_ref().filter(|_| document.is_some());
         let extra = document.map(|document| &document.front_matter.extra);
-        Value::from(BTreeMap::from([
+        object(vec![
             ("title", Value::from(page.title.as_str())),
             ("heading", Value::from(heading)),
             ("title_html", Value::safe_string(&title_html)),
@@ -440,7 +438,7 @@ impl Shared<'_> {
             ("has_demo", Value::from(has_demo(page))),
             ("has_formula", Value::from(has_formula(page))),
             ("extra", Value::from_serializable(&extra)),
-        ]))
+        ])
     }
 
     fn sheet<'a>(&'a self, page: &'a Page, document: &'a Document) -> Sheet<'a> {
@@ -484,7 +482,7 @@ impl Shared<'_> {
                 demo: None,
                 text: self.config.set(&module.language, &text),
             }));
-            let mut shown = BTreeSet::new();
+            let mut shown = HashSet::default();
             for fence in document.fences.iter().filter_map(|fence| fence.demo.as_ref()) {
                 let Some(entry) = demos::figure::find(&fence.id).filter(|_| shown.insert(&fence.id)) else {
                     continue;
@@ -532,6 +530,11 @@ impl Shared<'_> {
         }
         html + "</ul>\n"
     }
+}
+
+/// A value with named parts.
+fn object(parts: Vec<(&'static str, Value)>) -> Value {
+    Value::from(BTreeMap::from_iter(parts))
 }
 
 /// Adds what one page can say of another, short of what an index lists.

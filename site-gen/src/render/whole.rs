@@ -1,7 +1,6 @@
 //! A whole track on one page: its modules one after the other, with ids that are unique and links that stay within.
 
-use std::collections::BTreeMap;
-
+use foldhash::HashMap;
 use percent_encoding::percent_decode_str;
 
 use crate::model::relative_url;
@@ -28,7 +27,7 @@ pub(super) struct Move<'a> {
     /// What its ids get in front, without the hyphen behind it.
     pub(super) prefix: &'a str,
     /// The pages that go with it, by URL, each with its own prefix.
-    pub(super) prefixes: &'a BTreeMap<&'a str, String>,
+    pub(super) prefixes: &'a HashMap<&'a str, String>,
 }
 
 impl Move<'_> {
@@ -136,7 +135,7 @@ mod tests {
 
     fn moved(html: &str) -> String {
         let prefixes =
-            BTreeMap::from([("t/a/index.html", "c1".to_owned()), ("t/b/index.html", "c2".to_owned())]);
+            HashMap::from_iter([("t/a/index.html", "c1".to_owned()), ("t/b/index.html", "c2".to_owned())]);
         Move { from: "t/a/index.html", to: "t/all/index.html", prefix: "c1", prefixes: &prefixes }.html(html)
     }
 

@@ -13,11 +13,10 @@ pub mod tokens;
 pub mod weigh;
 pub mod write;
 
-use rayon::prelude::*;
-
 use crate::cache::{Cache, Key, Parts};
 use crate::model::{Page, Site};
 use crate::output::Destination;
+use crate::parallel;
 use terms::Terms;
 use weigh::Counts;
 use write::{Excerpts, Segment};
@@ -35,11 +34,8 @@ pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn 
     // About equally long, because a section's length is measured against those of its segment.
     let count = pages.div_ceil(SEGMENT_MAX);
     let of = |number: usize| &site.pages[number * pages / count..(number + 1) * pages / count];
-    let segments = (0..count)
-        .into_par_iter()
-        .with_max_len(1)
-        .map(|number| segment(site, of(number), cache, destination));
-    write::finish(&segments.collect::<Vec<_>>(), pages, language, destination);
+    let segments = parallel::map(0..count, |number| segment(site, of(number), cache, destination));
+    write::finish(&segments, pages, language, destination);
 }
 
 /// Writes the files of a segment, or takes them from the last build.

@@ -5,7 +5,7 @@
 //! 2004). What is stored is the saturated frequency f / (K1 + f), which needs nothing else to be known in the page; the
 //! rarity of a term comes from how many sections the postings name.
 
-use ahash::HashMap;
+use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
 
 use super::sections::Section;

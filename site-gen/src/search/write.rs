@@ -152,7 +152,7 @@ pub(super) fn finish(segments: &[Segment], pages: usize, language: &str, destina
         (first, name(&add(destination, "terms", shard_value(&shard))).to_owned())
     };
     let mut terms: Vec<_> = shards(terms).par_bridge().map(write).collect();
-    terms.sort();
+    terms.sort_unstable();
     let words = words.map(|words| add(destination, "words", json!(front_coded(words.into_iter()))));
     let index = json!({
         "language": language,

@@ -11,7 +11,6 @@
 //! | `watch.rs` | what the author saved, once the disk is quiet |
 //! | `live.js`, `live.css` | the part in the page: reloads, keeps the place, shows errors |
 
-use std::collections::BTreeSet;
 use std::io::IsTerminal as _;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
@@ -178,7 +177,7 @@ impl Session<'_> {
     /// Says what is newly wrong, and how much is as it was.
     fn say(&mut self, diagnostics: &[Diagnostic]) {
         let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
-        let said: BTreeSet<_> = self.said.iter().map(said).collect();
+        let said: foldhash::HashSet<_> = self.said.iter().map(said).collect();
         let (known, new): (Vec<_>, Vec<_>) =
             diagnostics.iter().partition(|diagnostic| said.contains(&self::said(diagnostic)));
         for text in for_people(new, color) {

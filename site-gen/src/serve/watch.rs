@@ -198,7 +198,7 @@ pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Vec<PathBuf>> {
             Err(RecvTimeoutError::Timeout) => break,
         }
     }
-    changed.sort();
+    changed.sort_unstable();
     changed.dedup();
     Some(changed)
 }

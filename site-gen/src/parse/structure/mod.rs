@@ -9,9 +9,9 @@ mod notes;
 mod quiz;
 mod way;
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
+use foldhash::HashMap;
 use pulldown_cmark::Event;
 use serde::{Deserialize, Serialize};
 
@@ -120,7 +120,7 @@ pub(super) fn say_the_same(one: &str, other: &str) -> bool {
 /// Marks to be put before pieces.
 #[derive(Debug, Default)]
 struct Weaver {
-    before: BTreeMap<usize, Vec<Mark>>,
+    before: HashMap<usize, Vec<Mark>>,
 }
 
 impl Weaver {

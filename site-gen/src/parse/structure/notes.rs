@@ -1,7 +1,6 @@
 //! Footnotes: numbered by their first reference, collected for the end of the page.
 
-use std::collections::BTreeMap;
-
+use foldhash::HashMap;
 use pulldown_cmark::{Event, Tag};
 
 use super::Mark;
@@ -43,13 +42,13 @@ struct Notes {
     /// Label in lower case and contents, in the order of the text; taken when written.
     definitions: Vec<(String, Option<Vec<Piece>>)>,
     /// Label → its place among the definitions. Each has one.
-    places: BTreeMap<String, usize>,
+    places: HashMap<String, usize>,
     /// Before this one, all definitions are written.
     unwritten: usize,
     /// Label → number, from 1.
-    numbers: BTreeMap<String, usize>,
+    numbers: HashMap<String, usize>,
     /// How many references each number has.
-    counts: BTreeMap<usize, usize>,
+    counts: HashMap<usize, usize>,
     /// Labels in the order of their numbers.
     order: Vec<String>,
     /// How many of `order` are written.

@@ -35,7 +35,7 @@ impl Frame {
 pub(super) fn find(grid: &Grid) -> Vec<Frame> {
     let mut frames: Vec<Frame> =
         grid.places().filter_map(|(row, column)| frame_at(grid, row, column)).collect();
-    frames.sort_by_key(|frame| (frame.right - frame.left, frame.top, frame.left));
+    frames.sort_unstable_by_key(|frame| (frame.right - frame.left, frame.top, frame.left));
     frames
 }
 

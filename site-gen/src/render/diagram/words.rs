@@ -1,6 +1,6 @@
 //! A drawing's words in reading order: frame by frame, not across frames that stand side by side.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use super::boxes::Frame;
 use super::grid::Grid;
@@ -12,7 +12,7 @@ const LONGEST: usize = 900;
 pub(super) fn in_reading_order(grid: &Grid, frames: &[Frame]) -> String {
     let mut groups: Vec<Vec<String>> = Vec::new();
     // The group of each frame that has words.
-    let mut places: BTreeMap<usize, usize> = BTreeMap::new();
+    let mut places: HashMap<usize, usize> = HashMap::default();
     for row in 0..grid.rows.len() {
         for (column, _, text) in grid.stretches(row) {
             let text = text.trim().to_owned();

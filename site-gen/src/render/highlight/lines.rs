@@ -4,11 +4,11 @@
 //! that the lines before have left; so both are remembered together, and states are told apart by number.
 
 use std::cell::RefCell;
-use std::fmt::Write as _;
-use std::hash::{Hash, Hasher};
+use std::hash::BuildHasher as _;
 use std::rc::Rc;
 
-use ahash::{AHasher, HashMap};
+use foldhash::HashMap;
+use foldhash::fast::FixedState;
 use syntect::parsing::{ParseState, Scope, ScopeStack, SyntaxReference};
 
 use super::{SCOPES, SYNTAXES};
@@ -66,21 +66,8 @@ impl State {
         if self.parse != self.parse.clone() {
             return None;
         }
-        let mut hasher = Hashed::default();
-        // A hasher takes everything. The library gives no other way to what is in there.
-        let _ = write!(hasher, "{:?}", self.parse);
-        self.scopes.as_slice().hash(&mut hasher.0);
-        Some(hasher.0.finish())
-    }
-}
-
-#[derive(Default)]
-struct Hashed(AHasher);
-
-impl std::fmt::Write for Hashed {
-    fn write_str(&mut self, text: &str) -> std::fmt::Result {
-        self.0.write(text.as_bytes());
-        Ok(())
+        // The library gives no other way to what is in there.
+        Some(FixedState::default().hash_one((format!("{:?}", self.parse), self.scopes.as_slice())))
     }
 }
 

@@ -3,9 +3,9 @@
 //! The library's own reader wants blanks around arrows, and takes for a node what it doesn't know: half of a drawing without a
 //! word. This one reads what Mermaid documents, and says where it stops.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use foldhash::{HashMap, HashSet};
 use rusty_mermaid_core::{Direction, Shape};
 use rusty_mermaid_diagrams::common::styling::{ClassDef, StyleProperty, StyleStmt};
 use rusty_mermaid_diagrams::flowchart::ir::{
@@ -453,14 +453,14 @@ impl<'a> Reader<'a> {
 
     /// Gives every node and every group to the first group that ends around it, as Mermaid does.
     fn members(&mut self) -> Result<(), Fault> {
-        let mut ids: BTreeMap<&str, &Group> = BTreeMap::new();
+        let mut ids: HashMap<&str, &Group> = HashMap::default();
         for group in &self.groups {
             if ids.insert(&group.id, group).is_some() {
                 return self
                     .fault(group.place.clone(), format!("another `subgraph` is called `{}`, too", group.id));
             }
         }
-        let mut parents: BTreeMap<&str, &str> = BTreeMap::new();
+        let mut parents: HashMap<&str, &str> = HashMap::default();
         for group in &self.groups {
             for member in &group.members {
                 if parents.contains_key(member.as_str()) {
@@ -496,7 +496,7 @@ impl<'a> Reader<'a> {
             }
         }
         // The name of a group is no node beside it.
-        let groups: BTreeSet<String> = self.groups.iter().map(|group| group.id.clone()).collect();
+        let groups: HashSet<String> = self.groups.iter().map(|group| group.id.clone()).collect();
         self.diagram.vertices.retain(|vertex| !groups.contains(&vertex.id));
         self.empty_groups();
         Ok(())

@@ -3,8 +3,7 @@
 //! Its readers go over what they don't know letter by letter, and draw the rest. So each line is asked for alone whether what it
 //! must hold is found in it. Flowcharts are read by `flow.rs` and need none of this.
 
-use std::collections::BTreeSet;
-
+use foldhash::HashSet;
 use rusty_mermaid_diagrams::sequence::ir::SequenceItem;
 use rusty_mermaid_diagrams::{DiagramKind, class, er, sequence, state};
 
@@ -133,7 +132,7 @@ fn is_er_relation(statement: &str) -> bool {
 /// A namespace that holds what has its own name, or another namespace's, is a circle to the library.
 fn namespaces(text: &str, known: &Names<'_>) -> Result<(), Fault> {
     let Ok(diagram) = class::parser::parse(&known.stand_ins(text)) else { return Ok(()) };
-    let names: BTreeSet<&str> = diagram.namespaces.iter().map(|space| space.id.as_str()).collect();
+    let names: HashSet<&str> = diagram.namespaces.iter().map(|space| space.id.as_str()).collect();
     let mut members = diagram.namespaces.iter().flat_map(|space| &space.class_ids);
     let Some(member) = members.find(|id| names.contains(id.as_str())) else { return Ok(()) };
     let member = known.written(member);

@@ -3,15 +3,14 @@
 //! It knows ASCII letters only, and fails at a `Jörg` or a `用户`. So words with other letters go through it as stand-ins of
 //! the same width, and come back in what it drew.
 
-use std::collections::BTreeMap;
-
+use foldhash::HashMap;
 use unicode_width::UnicodeWidthStr;
 
 /// The words of a diagram that have stand-ins.
 #[derive(Debug, Default)]
 pub(super) struct Names<'a> {
     /// Word → stand-in.
-    known: BTreeMap<&'a str, String>,
+    known: HashMap<&'a str, String>,
     /// What every stand-in begins with, and nothing else in the diagram has in it.
     prefix: String,
     /// By their number.

@@ -1,0 +1,32 @@
+//! Work on all cores. All of it goes through one function that isn't generic: each parallel iterator of rayon is compiled anew, which
+//! was a tenth of this crate's compile time.
+
+use std::sync::{Mutex, PoisonError};
+
+use rayon::prelude::*;
+
+/// The results of `work` for all items, in their order.
+pub(crate) fn map<T: Send, R: Send>(
+    items: impl IntoIterator<Item = T>,
+    work: impl Fn(T) -> R + Sync,
+) -> Vec<R> {
+    let slots: Vec<_> = items.into_iter().map(|item| Mutex::new((Some(item), None))).collect();
+    each(slots.len(), &|index| {
+        let (item, result) = &mut *slots[index].lock().unwrap_or_else(PoisonError::into_inner);
+        *result = item.take().map(&work);
+    });
+    slots.into_iter().filter_map(|slot| slot.into_inner().ok()?.1).collect()
+}
+
+fn each(count: usize, work: &(dyn Fn(usize) + Sync)) {
+    // One by one, because one page may take as long as a hundred others.
+    (0..count).into_par_iter().with_max_len(1).for_each(work);
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn results_come_in_the_order_of_their_items() {
+        assert_eq!(super::map(0..5_000, |number| number * 2), Vec::from_iter((0..10_000).step_by(2)));
+    }
+}
