@@ -114,11 +114,12 @@ pub fn is_unspaced(character: char) -> bool {
         || matches!(character, '\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}' | '\u{ac00}'..='\u{d7a3}')
 }
 
-/// As [`char::is_alphanumeric`]. That searches a table, and most of what isn't ASCII is in blocks that have no letter.
+/// As [`char::is_alphanumeric`]. That searches a table, and most of what isn't ASCII is in a few plain blocks.
 #[must_use]
 pub fn is_letter(character: char) -> bool {
     match character {
         '\0'..='\x7f' => character.is_ascii_alphanumeric(),
+        '\u{400}'..='\u{481}' => true,
         // Dashes and quotes, arrows, lines and shapes.
         '\u{2000}'..='\u{206f}' | '\u{2190}'..='\u{23ff}' | '\u{2500}'..='\u{2775}' => false,
         _ => character.is_alphanumeric(),
