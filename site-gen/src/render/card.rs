@@ -1,17 +1,15 @@
 //! The picture that a shared link shows: a page's title in the theme's own letters and colours, as PNG.
 //!
-//! Without SIMD and without fonts of the machine, so that every machine draws the same bytes.
+//! In plain arithmetic and without fonts of the machine, so that every machine draws the same bytes.
 
-use tiny_skia::{Color, FillRule, Paint, Path, PathBuilder, Pixmap, Stroke, StrokeDash, Transform};
+mod sheet;
+
+use tiny_skia_path::{Path, PathBuilder, Rect, Stroke, StrokeDash};
 use ttf_parser::{Face, GlyphId, OutlineBuilder, Tag};
 
+use self::sheet::{HEIGHT, Ink, Rgb, Sheet, TOKENS, WIDTH};
 use super::tokens::Tokens;
 use crate::source::Theme;
-
-/// What sites that show cards ask for, in pixels.
-pub(super) const WIDTH: u16 = 1200;
-/// See [`WIDTH`].
-pub(super) const HEIGHT: u16 = 630;
 
 const LEFT: f32 = 84.0;
 /// What a title may take; the cluster stands beside it.
@@ -37,13 +35,8 @@ pub(super) struct Painter {
     key: String,
     serif: Vec<u8>,
     sans: Vec<u8>,
-    ink: Color,
-    soft: Color,
-    paper: Color,
-    line: Color,
-    accent: Color,
-    leader: Color,
-    follower: Color,
+    /// One for each of [`TOKENS`].
+    colours: Vec<Rgb>,
 }
 
 impl Painter {
@@ -65,13 +58,7 @@ impl Painter {
             key: hasher.finalize().to_hex().to_string(),
             serif,
             sans,
-            ink: colour("--ink")?,
-            soft: colour("--ink-soft")?,
-            paper: colour("--paper")?,
-            line: colour("--line-strong")?,
-            accent: colour("--accent")?,
-            leader: colour("--leader")?,
-            follower: colour("--follower")?,
+            colours: TOKENS.into_iter().map(colour).collect::<Option<_>>()?,
         })
     }
 
@@ -81,39 +68,39 @@ impl Painter {
         &self.key
     }
 
-    /// The card as PNG; none where a font can't be read.
+    /// The card as PNG. Where the fonts lack letters of the title it has the site's; none where they lack those, too, or can't be read.
     #[must_use]
     pub(super) fn draw(&self, words: &Words<'_>) -> Option<Vec<u8>> {
-        let mut sheet = Pixmap::new(WIDTH.into(), HEIGHT.into())?;
-        sheet.fill(self.paper);
+        let mut sheet = Sheet::new();
         if self.has_cluster {
-            self.cluster(&mut sheet);
+            Self::cluster(&mut sheet);
         }
         let title_width = if self.has_cluster { TITLE_WIDTH } else { f32::from(WIDTH) - 2.0 * LEFT };
         let (serif, sans) = (Letters::new(&self.serif, 650.0)?, Letters::new(&self.sans, 600.0)?);
-        let (number, title) = numbered(words.title);
+        let (number, title) =
+            numbered([words.title, words.site].into_iter().find(|text| serif.can_write(text))?);
         let mut top = 118.0;
-        if title != words.site {
-            self.write(&mut sheet, sans.line(words.site, LEFT, top, 34.0), self.soft);
+        if title != words.site && sans.can_write(words.site) {
+            sheet.fill(sans.line(words.site, LEFT, top, 34.0), Ink::Soft);
         }
         top += 96.0;
         if let Some(number) = number {
-            self.write(&mut sheet, sans.line(number, LEFT, top, 36.0), self.accent);
-            fill(&mut sheet, rectangle(LEFT, top + 24.0, 84.0, 6.0), self.accent);
+            sheet.fill(sans.line(number, LEFT, top, 36.0), Ink::Accent);
+            sheet.fill(rectangle(LEFT, top + 24.0, 84.0, 6.0), Ink::Accent);
             top += 32.0;
         }
         let fits = |size: &&f32| serif.broken(title, **size, title_width).len() <= LINES_MAX;
         let size = *TITLE_SIZES.iter().find(fits).unwrap_or(&TITLE_SIZES[TITLE_SIZES.len() - 1]);
         for line in serif.broken(title, size, title_width).into_iter().take(LINES_MAX) {
             top += size * LEADING;
-            self.write(&mut sheet, serif.line(&line, LEFT, top, size), self.ink);
+            sheet.fill(serif.line(&line, LEFT, top, size), Ink::Text);
         }
-        fill(&mut sheet, rectangle(0.0, f32::from(HEIGHT) - 12.0, f32::from(WIDTH), 12.0), self.accent);
-        sheet.encode_png().ok()
+        sheet.fill(rectangle(0.0, f32::from(HEIGHT) - 12.0, f32::from(WIDTH), 12.0), Ink::Accent);
+        sheet.png(&self.colours)
     }
 
     /// The book's mark: a leader and its four followers, their places those of a regular pentagon.
-    fn cluster(&self, sheet: &mut Pixmap) {
+    fn cluster(sheet: &mut Sheet) {
         const CENTRE: (f32, f32) = (964.0, 330.0);
         const RADIUS: f32 = 184.0;
         const LEADER: (f32, f32) = (0.0, -1.0);
@@ -126,11 +113,10 @@ impl Painter {
         let at = |(x, y): (f32, f32)| (CENTRE.0 + RADIUS * x, CENTRE.1 + RADIUS * y);
         let circle = |(x, y): (f32, f32), radius: f32| PathBuilder::from_circle(x, y, radius);
         let dashes = StrokeDash::new(vec![2.0, 10.0], 0.0);
-        stroke(
-            sheet,
+        sheet.stroke(
             circle(CENTRE, RADIUS),
-            self.line,
-            Stroke { width: 2.5, dash: dashes, ..Stroke::default() },
+            Ink::Line,
+            &Stroke { width: 2.5, dash: dashes, ..Stroke::default() },
         );
         let wide = |width: f32| Stroke { width, ..Stroke::default() };
         let (leader_x, leader_y) = at(LEADER);
@@ -139,20 +125,16 @@ impl Painter {
             let mut link = PathBuilder::new();
             link.move_to(leader_x, leader_y);
             link.line_to(x, y);
-            stroke(sheet, link.finish(), self.line, wide(1.5));
+            sheet.stroke(link.finish(), Ink::Line, &wide(1.5));
             // A heartbeat, most of the way there.
             let beat = (leader_x + (x - leader_x) * 0.6, leader_y + (y - leader_y) * 0.6);
-            fill(sheet, circle(beat, 8.0), self.accent);
-            fill(sheet, circle((x, y), 34.0), self.paper);
-            stroke(sheet, circle((x, y), 34.0), self.follower, wide(5.0));
+            sheet.fill(circle(beat, 8.0), Ink::Accent);
+            sheet.fill(circle((x, y), 34.0), Ink::Paper);
+            sheet.stroke(circle((x, y), 34.0), Ink::Follower, &wide(5.0));
         }
-        fill(sheet, circle((leader_x, leader_y), 54.0), self.paper);
-        stroke(sheet, circle((leader_x, leader_y), 54.0), self.leader, wide(2.0));
-        fill(sheet, circle((leader_x, leader_y), 41.0), self.leader);
-    }
-
-    fn write(&self, sheet: &mut Pixmap, letters: Option<Path>, colour: Color) {
-        fill(sheet, letters, colour);
+        sheet.fill(circle((leader_x, leader_y), 54.0), Ink::Paper);
+        sheet.stroke(circle((leader_x, leader_y), 54.0), Ink::Leader, &wide(2.0));
+        sheet.fill(circle((leader_x, leader_y), 41.0), Ink::Leader);
     }
 }
 
@@ -165,32 +147,14 @@ fn numbered(title: &str) -> (Option<&str>, &str) {
 }
 
 /// The first colour of `light-dark(#rrggbb, #rrggbb)`, or `#rrggbb`.
-fn light(value: &str) -> Option<Color> {
+fn light(value: &str) -> Option<Rgb> {
     let hex = value.strip_prefix("light-dark(").unwrap_or(value).strip_prefix('#')?;
     let part = |at: usize| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok();
-    Some(Color::from_rgba8(part(0)?, part(2)?, part(4)?, u8::MAX))
+    Some([part(0)?, part(2)?, part(4)?])
 }
 
 fn rectangle(x: f32, y: f32, width: f32, height: f32) -> Option<Path> {
-    Some(PathBuilder::from_rect(tiny_skia::Rect::from_xywh(x, y, width, height)?))
-}
-
-fn paint(colour: Color) -> Paint<'static> {
-    let mut paint = Paint { anti_alias: true, ..Paint::default() };
-    paint.set_color(colour);
-    paint
-}
-
-fn fill(sheet: &mut Pixmap, path: Option<Path>, colour: Color) {
-    if let Some(path) = path {
-        sheet.fill_path(&path, &paint(colour), FillRule::Winding, Transform::identity(), None);
-    }
-}
-
-fn stroke(sheet: &mut Pixmap, path: Option<Path>, colour: Color, how: Stroke) {
-    if let Some(path) = path {
-        sheet.stroke_path(&path, &paint(colour), &how, Transform::identity(), None);
-    }
+    Some(PathBuilder::from_rect(Rect::from_xywh(x, y, width, height)?))
 }
 
 /// A font at one weight.
@@ -206,8 +170,14 @@ impl<'a> Letters<'a> {
         Some(Self { face })
     }
 
+    fn can_write(&self, text: &str) -> bool {
+        text.chars()
+            .filter(|character| character.is_alphabetic())
+            .all(|letter| self.face.glyph_index(letter).is_some())
+    }
+
     fn glyphs(&self, text: &str) -> impl Iterator<Item = GlyphId> {
-        // A character that the font lacks is left out: a box would say less.
+        // A sign that the font lacks is left out: a box would say less.
         text.chars().filter_map(|character| self.face.glyph_index(character))
     }
 
@@ -243,6 +213,9 @@ impl<'a> Letters<'a> {
             // A blank has no outline.
             let _ = self.face.outline_glyph(glyph, &mut pen);
             pen.x += self.advance(glyph, size);
+            if pen.x > WIDTH.into() {
+                break;
+            }
         }
         pen.path.finish()
     }
@@ -298,22 +271,26 @@ mod tests {
         Painter::new(&theme, &Tokens::read(&css)).unwrap()
     }
 
-    fn pixels(title: &str) -> Pixmap {
+    /// Rows of pixels.
+    fn pixels(title: &str) -> Vec<Vec<Rgb>> {
         let png = painter().draw(&Words { site: "A Book", title }).unwrap();
-        Pixmap::decode_png(&png).unwrap()
+        let mut decoder = png::Decoder::new(std::io::Cursor::new(png));
+        decoder.set_transformations(png::Transformations::EXPAND);
+        let mut reader = decoder.read_info().unwrap();
+        std::iter::from_fn(|| Some(reader.next_row().unwrap()?.data().as_chunks().0.to_vec())).collect()
     }
 
     /// How many pixels of the title's place aren't paper.
-    fn written(sheet: &Pixmap) -> usize {
-        let paper = sheet.pixel(2, 2).unwrap();
+    fn written(sheet: &[Vec<Rgb>]) -> usize {
+        let paper = sheet[2][2];
         let places = (230..580).flat_map(|y| (80..740).map(move |x| (x, y)));
-        places.filter(|(x, y)| sheet.pixel(*x, *y) != Some(paper)).count()
+        places.filter(|(x, y)| sheet[*y][*x] != paper).count()
     }
 
     #[test]
     fn a_card_says_the_title_and_is_the_same_every_time() {
         let (one, other) = (pixels("Module 5.1: Clocks"), pixels("Module 5.1: Consensus and Coordination"));
-        assert_eq!((one.width(), one.height()), (1200, 630));
+        assert_eq!((one[0].len(), one.len()), (1200, 630));
         assert!(written(&one) > 2_000 && written(&other) > 2 * written(&one));
         assert_eq!(one, pixels("Module 5.1: Clocks"));
     }
@@ -323,9 +300,18 @@ mod tests {
         let sheet = pixels(
             "Module 10.11: What makes systems distributed, and why nobody who has understood it wants to build one alone",
         );
-        let paper = sheet.pixel(2, 2).unwrap();
-        assert!((0..1200).all(|x| sheet.pixel(x, 600) == Some(paper)), "text at the foot");
-        assert!((0..80).all(|x| (0..600).all(|y| sheet.pixel(x, y) == Some(paper))), "text in the margin");
+        let paper = sheet[2][2];
+        assert!((0..1200).all(|x| sheet[600][x] == paper), "text at the foot");
+        assert!((0..80).all(|x| (0..600).all(|y| sheet[y][x] == paper)), "text in the margin");
+    }
+
+    #[test]
+    fn a_title_in_letters_that_the_fonts_lack_is_not_drawn_in_part() {
+        for title in ["Вступ до Raft", "共识 in Raft"] {
+            assert!(pixels(title) == pixels("A Book"), "{title}");
+            assert_eq!(painter().draw(&Words { site: title, title }), None);
+        }
+        assert!(pixels("Größe 🎉") != pixels("A Book"));
     }
 
     #[test]
