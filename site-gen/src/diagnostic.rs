@@ -105,7 +105,11 @@ impl Lines {
 
 /// How many characters begin in some bytes.
 fn characters(bytes: &[u8]) -> usize {
-    bytes.iter().filter(|byte| (**byte & 0b1100_0000) != 0b1000_0000).count()
+    // In sums that fit into a byte, many are counted at a time.
+    let sum = |bytes: &[u8]| {
+        bytes.iter().map(|byte| u8::from(byte & 0b1100_0000 != 0b1000_0000)).fold(0, u8::wrapping_add)
+    };
+    bytes.chunks(128).map(|bytes| usize::from(sum(bytes))).sum()
 }
 
 /// One problem of the content, with what to do about it.

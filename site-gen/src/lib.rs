@@ -371,12 +371,12 @@ pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildRep
         checked.index(progress, &cache, &staged);
         progress.stage("writing");
         let is_final = checked.is_final;
-        let files = rayon::join(|| staged.commit(), || drop(checked)).0?;
+        cache.end_build();
+        let files = rayon::join(|| staged.commit(), || drop((checked, cache))).0?;
         report.files_written = files.len();
         if let Some(record) = record {
             record.keep(files, &report, is_final);
         }
-        cache.end_build();
     }
     Ok(report)
 }

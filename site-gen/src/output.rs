@@ -233,12 +233,25 @@ impl Held {
         self.folder.path()
     }
 
-    /// Removes it on all cores: it may hold an old site of thousands of files. What fails is tried once more when it is dropped.
+    /// Removes it on many threads, which mostly wait for the disk: it may hold an old site of thousands of folders. What fails is tried
+    /// once more when it is dropped.
     fn clear(self) {
-        let entries = WalkDir::new(self.path()).min_depth(2).max_depth(2).into_iter().filter_map(Result::ok);
-        parallel::map(entries.filter(|entry| entry.file_type().is_dir()), |folder| {
-            drop(fs::remove_dir_all(folder.path()))
-        });
+        // Files on the way down, folders on the way back up.
+        let mut folders = vec![self.path().to_path_buf()];
+        let mut levels = Vec::new();
+        while !folders.is_empty() {
+            let inside = parallel::map(&folders, |folder| {
+                let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
+                let (folders, files): (Vec<_>, Vec<_>) =
+                    entries.partition(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
+                files.iter().for_each(|file| drop(fs::remove_file(file.path())));
+                Vec::from_iter(folders.iter().map(fs::DirEntry::path))
+            });
+            levels.push(std::mem::replace(&mut folders, inside.concat()));
+        }
+        for level in levels.iter().skip(1).rev() {
+            parallel::waiting(level, |folder| drop(fs::remove_dir(folder)));
+        }
     }
 
     fn keep(self) -> PathBuf {

@@ -18,6 +18,20 @@ pub(crate) fn map<T: Send, R: Send>(
     slots.into_iter().filter_map(|slot| slot.into_inner().ok()?.1).collect()
 }
 
+/// For work that mostly waits for the disk: on more threads than there are cores.
+pub(crate) fn waiting<T: Sync>(items: &[T], work: impl Fn(&T) + Sync) {
+    const THREADS: usize = 16;
+    const SHARE_MIN: usize = 8;
+    std::thread::scope(|scope| {
+        for share in items.chunks(items.len().div_ceil(THREADS).max(SHARE_MIN)) {
+            let work = || share.iter().for_each(&work);
+            if std::thread::Builder::new().spawn_scoped(scope, work).is_err() {
+                work();
+            }
+        }
+    });
+}
+
 fn each(count: usize, work: &(dyn Fn(usize) + Sync)) {
     // One by one, because one page may take as long as a hundred others.
     (0..count).into_par_iter().with_max_len(1).for_each(work);

@@ -34,25 +34,51 @@ pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn 
     // About equally long, because a section's length is measured against those of its segment.
     let count = pages.div_ceil(SEGMENT_MAX);
     let of = |number: usize| &site.pages[number * pages / count..(number + 1) * pages / count];
-    let segments = parallel::map(0..count, |number| segment(site, of(number), cache, destination));
-    write::finish(&segments, pages, language, destination);
+    let mut parts = parallel::map(0..count, |number| (number, Part::of(site, of(number), cache)));
+    // One that has changed takes as long as all the others, so it is begun first.
+    parts.sort_unstable_by_key(|(number, part)| (part.known.is_some(), *number));
+    let mut segments =
+        parallel::map(parts, |(number, part)| (number, part.segment(site, cache, destination)));
+    segments.sort_unstable_by_key(|(number, _)| *number);
+    write::finish(
+        &Vec::from_iter(segments.into_iter().map(|(_, segment)| segment)),
+        pages,
+        language,
+        destination,
+    );
 }
 
-/// Writes the files of a segment, or takes them from the last build.
-fn segment(site: &Site, pages: &[Page], cache: &Cache, destination: &dyn Destination) -> Segment {
-    let names: Vec<_> = pages.iter().map(|page| write::names(site, page)).collect();
-    let mut parts = Parts::default();
-    for (page, [title, url, above]) in pages.iter().zip(&names) {
-        parts.add(key(site, page)).add(title).add(url).add(above);
+/// The pages of a segment.
+struct Part<'a> {
+    pages: &'a [Page],
+    names: Vec<[String; 3]>,
+    key: Key,
+    /// What an earlier build has made of them.
+    known: Option<Segment>,
+}
+
+impl<'a> Part<'a> {
+    fn of(site: &Site, pages: &'a [Page], cache: &Cache) -> Self {
+        let names: Vec<_> = pages.iter().map(|page| write::names(site, page)).collect();
+        let mut parts = Parts::default();
+        for (page, [title, url, above]) in pages.iter().zip(&names) {
+            parts.add(key(site, page)).add(title).add(url).add(above);
+        }
+        Self { pages, names, key: parts.key(), known: cache.known(parts.key()) }
     }
-    let write = || {
-        let (excerpts, counts): (Vec<_>, Vec<_>) = pages.iter().map(|page| read(site, page, cache)).unzip();
-        Segment::write(&names, excerpts, Terms::of(&weigh::postings(&counts)), destination)
-    };
-    match cache.known::<Segment>(parts.key()) {
-        Some(known) if known.files.iter().all(|(url, key)| destination.reuse(url, *key)) => known,
-        Some(_) => write(),
-        None => cache.result(parts.key(), write),
+
+    /// Writes its files, or takes them from the last build.
+    fn segment(self, site: &Site, cache: &Cache, destination: &dyn Destination) -> Segment {
+        let write = || {
+            let (excerpts, counts): (Vec<_>, Vec<_>) =
+                self.pages.iter().map(|page| read(site, page, cache)).unzip();
+            Segment::write(&self.names, excerpts, Terms::of(&weigh::postings(&counts)), destination)
+        };
+        match self.known {
+            Some(known) if known.files.iter().all(|(url, key)| destination.reuse(url, *key)) => known,
+            Some(_) => write(),
+            None => cache.result(self.key, write),
+        }
     }
 }
 
