@@ -10,8 +10,9 @@ use crate::check::RULES;
 use crate::diagnostic::alternatives;
 use crate::model::{Contents, sidebar};
 use crate::parse::{Dialect, Document};
+use crate::tool::Tool;
 use crate::typography::Typography;
-use crate::{BuildOptions, Diagnostic, language, tool};
+use crate::{BuildOptions, Diagnostic, language};
 
 /// What `site.toml` says. Every field has a default, so that a tree builds without the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,12 +45,10 @@ pub struct Config {
     pub drafts: bool,
     /// The order that another tool's configuration has: no key either.
     pub contents: Contents,
-    /// Names and texts of the scripts that configure another tool: no key either.
-    pub scripts: Vec<(String, String)>,
-    /// What links from the root begin with in another tool, such as `docs`: no key either.
-    pub routes: Vec<String>,
-    /// The page that is the navigation, to MkDocs: no key either.
-    pub list_page: Option<String>,
+    /// The tool that the project was written for: no key either.
+    pub(crate) tool: Tool,
+    /// Whether the pages were written for this generator, and so are told matters of taste, too: no key either.
+    pub wants_advice: bool,
     /// Whether somebody has said the language.
     pub has_language: bool,
     /// The syntax that another tool's configuration switches on: no key either.
@@ -86,9 +85,8 @@ impl Default for Config {
             external: BTreeMap::new(),
             drafts: false,
             contents: Contents::default(),
-            scripts: Vec::new(),
-            routes: Vec::new(),
-            list_page: None,
+            tool: Tool::default(),
+            wants_advice: true,
             has_language: false,
             dialect: Dialect::default(),
             rules: BTreeMap::new(),
@@ -129,25 +127,25 @@ impl Config {
     #[must_use]
     pub fn with(self, options: &BuildOptions) -> Self {
         let asked = options.base_url.as_deref().map(as_folder);
-        let title = if self.title.is_empty() { tool::title(options).unwrap_or_default() } else { self.title };
-        let language = tool::language(options).filter(|_| !self.has_language);
+        let tool = Tool::of(options);
+        let title = if self.title.is_empty() { tool.title().unwrap_or_default() } else { self.title };
+        let language = tool.language().filter(|_| !self.has_language);
         Self {
             title,
-            scripts: tool::scripts(options),
-            routes: tool::routes(options),
-            list_page: tool::list_page(options),
+            wants_advice: tool.kind.is_none() && options.config.exists(),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
-            contents: tool::contents(options),
-            dialect: tool::dialect(options),
+            contents: tool.contents(),
+            dialect: tool.dialect(options),
+            tool,
             base_url: asked.or(self.base_url),
             drafts: options.drafts,
             ..self
         }
     }
 
-    /// With what takes the pages to know: name, language, and another tool's sidebar. Warns of one that can't be read.
-    pub(crate) fn completed_by(mut self, documents: &[Arc<Document>]) -> (Self, Option<Diagnostic>) {
+    /// With what takes the pages to know: name, language, and another tool's sidebar. Warns of what can't be read of that.
+    pub(crate) fn completed_by(mut self, documents: &[Arc<Document>]) -> (Self, Vec<Diagnostic>) {
         let originals = documents
             .iter()
             .filter(|document| !document.path.as_str().split(['/', '.']).any(language::is_tag));
@@ -157,25 +155,19 @@ impl Config {
             tag.clone_into(&mut self.language);
         }
         let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
-        let mut unread = None;
-        if let Some(file) = self.sidebar_file().filter(|_| !has_summary) {
+        let mut unread = Vec::new();
+        if let Some(script) = self.tool.sidebar_file().filter(|_| !has_summary) {
             let message =
                 "this sidebar is computed, or names no page that is here: the navigation follows the folders";
             let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
-            match sidebar(&self.scripts, documents) {
-                Some(contents) => self.contents = contents,
-                None => unread = Some(Diagnostic::warning("unsupported", file, message).hint(hint)),
+            match sidebar(&self.tool, &self.language, documents) {
+                Some(read) => (self.contents, unread) = read,
+                None => unread.push(
+                    Diagnostic::warning("unsupported", script.file.display().to_string(), message).hint(hint),
+                ),
             }
         }
         (self.named_by(documents), unread)
-    }
-
-    /// The script in which another tool has its navigation.
-    pub(crate) fn sidebar_file(&self) -> Option<&str> {
-        let has = |(name, text): &&(String, String)| {
-            name.contains("sidebars.") || text.contains("sidebar:") || text.contains("sidebar,")
-        };
-        self.scripts.iter().rfind(has).map(|(name, _)| name.as_str())
     }
 
     /// With the name of the first page, where nobody gave the site one.

@@ -124,6 +124,10 @@ pub struct Diagnostic {
     pub message: String,
     /// What to do next.
     pub hint: Option<String>,
+    /// What all that have its cause are, such as ``links into `api/` ``: people are told only the first of them.
+    pub cause: Option<String>,
+    /// Whether it is a matter of taste: the page loses nothing. Projects that were written for other tools hear of it only if they ask.
+    pub is_advice: bool,
 }
 
 /// One of [`RULES`](crate::check::RULES).
@@ -146,6 +150,8 @@ impl Diagnostic {
             place: None,
             message: message.into(),
             hint: None,
+            cause: None,
+            is_advice: false,
         }
     }
 
@@ -167,10 +173,16 @@ impl Diagnostic {
         Self { place: Some(place), ..self }
     }
 
-    /// The same, with advice.
+    /// The same, with what to do.
     #[must_use]
     pub fn hint(self, hint: impl Into<String>) -> Self {
         Self { hint: Some(hint.into()), ..self }
+    }
+
+    /// The same, as one of several with one cause.
+    #[must_use]
+    pub fn one_of(self, cause: impl Into<String>) -> Self {
+        Self { cause: Some(cause.into()), ..self }
     }
 
     /// The same, with "did you mean" when one of `names` is close to what was written.

@@ -45,7 +45,7 @@ fn asked(site: &Site, page: PageIndex, config: &Config) -> Option<Asked> {
     let translation = &site.pages[page];
     let document = translation.document.as_ref().filter(|_| !translation.is_borrowed)?;
     let commit = commit(&document.front_matter, &config.language)?;
-    let original = site.original(translation, config).filter(|original| *original != page)?;
+    let original = site.original(translation).filter(|original| *original != page)?;
     let original = site.pages[original].document.as_ref()?;
     let today = original.text.to_string();
     Some(Asked { page, commit, original: original.path.as_str().to_owned(), today })

@@ -266,15 +266,19 @@ struct Inputs {
 fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error> {
     progress.stage("reading content");
     let (config, misconfigured) = configuration(options)?;
-    let config = config.with(options);
+    let mut config = config.with(options);
     let themes = [""].into_iter().chain(config.theme.as_deref()).map(|folder| options.beside(folder));
     let themes: Vec<_> = themes.map(|folder| (folder.join("templates"), folder.join("static"))).collect();
     let mut theme = Theme::read_all(&themes)?;
     let mut tree = SourceTree::read(&options.content_dir(), &options.not_content())?;
-    tree.include(&options.content_dir(), options.root(), &tool::macros(options));
+    for (tag, folder) in &config.tool.translations {
+        tree.add_language(tag, SourceTree::read(folder, &[])?);
+    }
+    tree.include(&options.content_dir(), options.root(), &config.tool.macros(options), &config.tool);
+    config.wants_advice |= tree.pages.keys().any(|path| model::module_number(path.name()).is_some());
     let mut problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: misconfigured };
     problems.elsewhere.append(&mut theme.problems);
-    problems.elsewhere.extend(tool::unread_folders(options));
+    problems.elsewhere.extend(config.tool.unread_folders(options));
     Ok(Inputs { config, theme, tree, problems })
 }
 
@@ -344,11 +348,11 @@ impl Problems {
     ) -> Vec<Diagnostic> {
         let content = options.content_dir();
         let named = check::unsilenced(self.content, pages).into_iter().map(|diagnostic| {
-            let file = named(&content, &diagnostic.file);
+            let file = config.tool.on_disk(&content, &diagnostic.file).display().to_string();
             Diagnostic { file, ..diagnostic }
         });
         let all = named.chain(self.elsewhere).collect();
-        let mut reported = check::with_levels(all, &config.rules);
+        let mut reported = check::with_levels(all, &config.rules, config.wants_advice);
         reported.sort_by(|left, right| left.order().cmp(&right.order()));
         reported.dedup();
         reported

@@ -8,13 +8,19 @@ use crate::model::linked_path;
 /// How the names of pictures end, still or moving.
 const ENDINGS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
 
-/// How a link begins, and the folders that it then means: Docusaurus' and Astro's aliases, the root of the site, Hugo's resources.
+/// What stands around a path in a text.
+const GAPS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
+
+/// The most bytes of such a path.
+const PATH_MAX: usize = 512;
+
+/// How a link begins, and the folders that it then means: Docusaurus' and Astro's aliases, the root of the site, and for a relative link, Hugo's.
 const SHARED: [(&str, &[&str]); 5] = [
     ("@site/", &["", "website"]),
     ("~/", &["src"]),
     ("@/", &["src"]),
     ("/", &["static", "public", "assets", "website/static", "docs/public"]),
-    ("", &["assets"]),
+    ("", &["assets", "static"]),
 ];
 
 /// The folder of the site for pictures that lie in the project, but outside its content.
@@ -29,7 +35,7 @@ pub(crate) fn outside_url(path: &str) -> Option<String> {
 
 /// Where a picture from a folder that all pages share is published, by the path in its link.
 pub(crate) fn shared_url(written: &str) -> String {
-    format!("{OUTSIDE}{}", linked_path("", written))
+    format!("{OUTSIDE}{}", linked_path("", written).trim_start_matches("../"))
 }
 
 /// The files that a link may mean by one of those folders, the likeliest first.
@@ -37,8 +43,7 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
     let meant = SHARED.iter().find_map(|(start, folders)| Some((written.strip_prefix(start)?, *folders)));
     let Some((rest, folders)) = meant else { return Vec::new() };
     let path = linked_path("", rest);
-    // Elsewhere a relative link means only what it says.
-    if path.starts_with("..") || (rest == written && !crate::tool::is_hugo(project)) {
+    if path.starts_with("..") {
         return Vec::new();
     }
     // A site that is published below `/name/` has that in its links, too.
@@ -52,13 +57,23 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
 
 /// Whatever looks like the path of a picture. The site forgets those that turn out to be no link.
 pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
-    const GAPS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '?'];
     memchr::memchr_iter(b'.', text.as_bytes()).filter_map(|dot| {
         let length = text[dot + 1..].bytes().take_while(u8::is_ascii_alphanumeric).count();
         let (before, behind) = text.split_at(dot + 1 + length);
         let is_last = behind.is_empty() || behind.starts_with(GAPS);
         ENDINGS.iter().find(|ending| is_last && ending.eq_ignore_ascii_case(&before[dot + 1..]))?;
         before.rsplit(GAPS).next().filter(|word| !word.contains("://"))
+    })
+}
+
+/// The paths of links from the root to files that aren't pages, such as `/files/paper.pdf`.
+pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
+    let starts = ["](/", "]: /", "=\"/"].into_iter().flat_map(|sign| text.match_indices(sign));
+    starts.filter_map(|(at, sign)| {
+        let rest = &text[at + sign.len() - 1..];
+        let path = rest[..rest.floor_char_boundary(PATH_MAX)].split(GAPS).next()?;
+        let (_, ending) = path.rsplit('/').next()?.rsplit_once('.')?;
+        (!ending.starts_with("md") && !path.starts_with("//")).then_some(path)
     })
 }
 

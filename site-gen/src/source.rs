@@ -3,6 +3,7 @@
 //! Symbolic links are followed as long as they stay inside the tree and come to an end; the others are reported.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::fmt;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,8 +15,9 @@ use serde::{Deserialize, Serialize};
 use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
-use crate::parse::{INCLUDING, Included, MACROS, include};
+use crate::parse::{INCLUDING, Included, MACROS, folder_of, include};
 use crate::pictures::{self, is_picture, outside_url, shared_files, shared_url};
+use crate::tool::{Kind, Tool};
 use crate::words::Tables;
 use crate::{Diagnostic, Error};
 
@@ -158,65 +160,54 @@ impl SourceTree {
         Ok(tree)
     }
 
+    /// Takes in the pages of a language that lie elsewhere, as if they were in its folder.
+    pub(crate) fn add_language(&mut self, tag: &str, other: Self) {
+        let moved = |path: SourcePath| SourcePath(format!("{tag}/{path}"));
+        self.pages.extend(other.pages.into_iter().map(|(path, text)| (moved(path), text)));
+        self.files.extend(other.files.into_iter().map(|(path, bytes)| (moved(path), bytes)));
+        let problems = other.problems.into_iter();
+        self.problems
+            .extend(problems.map(|found| Diagnostic { file: format!("{tag}/{}", found.file), ..found }));
+    }
+
     /// Reads the files that pages bring in: from beside the page, from the content, or from the project around it, and from
     /// nowhere else. Likewise the pictures that they show from outside the content, and the `macros` of their formulas.
-    pub fn include(&mut self, content: &Path, project: &Path, macros: &Path) {
-        let Ok(project) = fs::canonicalize(project) else { return };
-        let Ok(content) = fs::canonicalize(content) else { return };
-        // What is hidden may be a secret.
-        let is_open = |file: &Path| {
-            let inside = file.strip_prefix(&project).or_else(|_| file.strip_prefix(&content));
-            inside.is_ok_and(|inside| !inside.iter().any(is_hidden)) && file.is_file()
-        };
+    pub(crate) fn include(&mut self, content: &Path, project: &Path, macros: &Path, tool: &Tool) {
+        let (Ok(root), Ok(content)) = (fs::canonicalize(project), fs::canonicalize(content)) else { return };
+        let project = Project { root, content, tool };
         // Many projects make their README the first page by a symbolic link. It may lead where an include may.
         let is_page = |file: &Path| SourcePath(file.display().to_string()).is_markdown();
         let followed = self.problems.extract_if(.., |problem| {
-            let link = content.join(&problem.file);
+            let link = project.content.join(&problem.file);
             problem.rule == "symlink"
                 && is_page(&link)
-                && fs::canonicalize(link).is_ok_and(|file| is_open(&file) && is_page(&file))
+                && project.open(&link).is_some_and(|file| is_page(&file))
         });
         for link in followed.collect::<Vec<_>>() {
-            self.add(&content, &content.join(link.file));
+            self.add(&project.content, &project.content.join(link.file));
         }
-        let is_small = |file: &Path| fs::metadata(file).is_ok_and(|meta| meta.len() <= INCLUDED_MAX);
-        let macros = fs::canonicalize(macros).ok().filter(|file| is_open(file) && is_small(file));
-        let macros = macros.and_then(|file| fs::read_to_string(file).ok());
-        let named = self.pages.par_iter().map(|(path, text)| {
-            let includes = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
-            (path, Vec::from_iter(pictures::named_in(text)), Vec::from_iter(includes))
-        });
-        for (path, pictures, includes) in named.collect::<Vec<_>>() {
-            for written in pictures {
-                let picture = SourcePath(linked_path(path.folder(), written));
-                let (url, places) = match outside_url(picture.as_str()) {
-                    Some(url) => (SourcePath(url), vec![content.join(picture.as_str())]),
-                    None => (SourcePath(shared_url(written)), shared_files(&project, written)),
-                };
-                if self.files.contains_key(&picture) || self.files.contains_key(&url) {
-                    continue;
-                }
-                let mut files = places.iter().filter_map(|place| fs::canonicalize(place).ok());
-                if let Some(file) = files.find(|file| is_open(file) && is_picture(file)) {
-                    self.files.extend(fs::read(file).ok().map(|bytes| (url, bytes)));
-                }
+        let macros = project.text(macros).map(|(_, text)| text);
+        let read = self.pages.par_iter().map(|(path, text)| {
+            let mut included = project.included(path, text);
+            let mut shown = project.shown(path.folder(), text, &self.files);
+            for (file, text) in &included {
+                // What was brought in names its pictures as its own file does, or as the page does.
+                let folders = included.get(&folder_of(file)).map(|folder| [folder.as_str(), path.folder()]);
+                shown.extend(
+                    folders.into_iter().flatten().flat_map(|folder| project.shown(folder, text, &self.files)),
+                );
             }
-            let mut included = Included::from_iter(
-                macros
-                    .iter()
-                    .filter(|_| self.pages[path].contains('\\'))
-                    .map(|text| (MACROS.to_owned(), text.clone())),
+            included.extend(
+                macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
-            for include in includes {
-                if included.contains_key(include.file) {
-                    continue;
-                }
-                let places = [content.join(path.folder()), content.clone(), project.clone()];
-                let mut files =
-                    places.iter().filter_map(|place| fs::canonicalize(place.join(include.file)).ok());
-                let file = files.find(|file| is_open(file) && is_small(file));
-                if let Some(text) = file.and_then(|file| fs::read_to_string(file).ok()) {
-                    included.insert(include.file.to_owned(), text);
+            (path, included, shown)
+        });
+        for (path, included, shown) in read.collect::<Vec<_>>() {
+            for (url, file) in shown {
+                if let Entry::Vacant(free) = self.files.entry(url)
+                    && let Ok(bytes) = fs::read(file)
+                {
+                    free.insert(bytes);
                 }
             }
             if !included.is_empty() {
@@ -251,6 +242,99 @@ impl SourceTree {
             }
             Err(problem) => self.problems.push(not_utf8(&path, &problem)),
         }
+    }
+}
+
+/// The project around the content, as far as pages may reach into it.
+struct Project<'a> {
+    root: PathBuf,
+    content: PathBuf,
+    tool: &'a Tool,
+}
+
+impl Project<'_> {
+    /// The file at a place, unless it lies outside, or is hidden and so may be a secret.
+    fn open(&self, place: &Path) -> Option<PathBuf> {
+        let file = fs::canonicalize(place).ok()?;
+        let inside = file.strip_prefix(&self.root).or_else(|_| file.strip_prefix(&self.content)).ok()?;
+        (!inside.iter().any(is_hidden) && file.is_file()).then_some(file)
+    }
+
+    /// Likewise, with its text, where that is small enough to be brought in.
+    fn text(&self, place: &Path) -> Option<(PathBuf, String)> {
+        let file = self
+            .open(place)
+            .filter(|file| fs::metadata(file).is_ok_and(|meta| meta.len() <= INCLUDED_MAX))?;
+        fs::read_to_string(&file).ok().map(|text| (file, text))
+    }
+
+    /// What a page brings in.
+    fn included(&self, page: &SourcePath, text: &str) -> Included {
+        let mut included = Included::new();
+        for include in INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include) {
+            if included.contains_key(include.file) {
+                continue;
+            }
+            let beside = self.tool.on_disk(&self.content, page.folder());
+            let places = [beside, self.content.clone(), self.root.clone(), self.root.join("website")];
+            let Some((file, text)) = places.iter().find_map(|place| self.text(&place.join(include.file)))
+            else {
+                continue;
+            };
+            included.insert(include.file.to_owned(), text);
+            let path = self.path_of(&file);
+            if path.is_markdown() {
+                included.insert(folder_of(include.file), path.folder().to_owned());
+            }
+        }
+        included
+    }
+
+    /// A file's path from the content folder, which may lead out of it.
+    fn path_of(&self, file: &Path) -> SourcePath {
+        let translated = self.tool.translations.iter().find_map(|(tag, folder)| {
+            let folder = fs::canonicalize(folder).ok().filter(|folder| file.starts_with(folder))?;
+            Some(format!("{tag}/{}", relative(&folder, file)))
+        });
+        let mut above = self.content.ancestors().enumerate().filter(|(_, folder)| file.starts_with(folder));
+        let plain = || above.next().map(|(steps, folder)| "../".repeat(steps) + &relative(folder, file));
+        SourcePath(translated.or_else(plain).unwrap_or_default())
+    }
+
+    /// The files outside the content that a text in a folder shows or offers, by their URLs.
+    fn shown(
+        &self,
+        folder: &str,
+        text: &str,
+        known: &BTreeMap<SourcePath, Vec<u8>>,
+    ) -> Vec<(SourcePath, PathBuf)> {
+        let downloads = self.tool.kind.into_iter().flat_map(|_| pictures::downloads_in(text));
+        let named: BTreeMap<&str, bool> = pictures::named_in(text)
+            .map(|path| (path, false))
+            .chain(downloads.map(|path| (path, true)))
+            .collect();
+        let found = named.into_iter().filter_map(|(written, is_download)| {
+            let path =
+                Some(SourcePath(linked_path(folder, written))).filter(|path| !known.contains_key(path))?;
+            let is_relative = !written.starts_with(['/', '@', '~']);
+            let outside = outside_url(path.as_str()).filter(|_| is_relative);
+            let beside = outside
+                .map(|url| (url, self.tool.on_disk(&self.content, folder).join(linked_path("", written))));
+            // Elsewhere a relative link means only what it says. In Hugo it is followed from the page's address.
+            let shared = match is_relative {
+                false => shared_files(&self.root, written),
+                true if self.tool.is(Kind::Hugo) => {
+                    shared_files(&self.root, written.trim_start_matches("../"))
+                }
+                true => Vec::new(),
+            };
+            let mut places =
+                beside.into_iter().chain(shared.into_iter().map(|place| (shared_url(written), place)));
+            // A symbolic link may be called a picture, and lead to something else.
+            let is_meant = |file: &PathBuf| is_picture(file) || is_download && file.ends_with(path.name());
+            places.find_map(|(url, place)| Some((SourcePath(url), self.open(&place).filter(is_meant)?)))
+        });
+        found.collect()
     }
 }
 

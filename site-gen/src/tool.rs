@@ -1,4 +1,4 @@
-//! The configuration of the tool that a project was written for, as far as it can be read without running it.
+//! The tool that a project was written for, and its configuration as far as it can be read without running it.
 
 use std::path::{Path, PathBuf};
 
@@ -6,6 +6,7 @@ use walkdir::WalkDir;
 
 use crate::model::Contents;
 use crate::parse::{Brackets, Dialect, is_plain};
+use crate::source::SourcePath;
 use crate::{BuildOptions, Diagnostic, language, script};
 
 const MDBOOK: &[&str] = &["book.toml"];
@@ -23,195 +24,365 @@ const HUGO: &[&str] = &[
     "config/_default/markup.toml",
     "config/_default/markup.yaml",
 ];
-const DOCUSAURUS: &[&str] = &[
-    "docusaurus.config.js",
-    "docusaurus.config.ts",
-    "website/docusaurus.config.js",
-    "website/docusaurus.config.ts",
+
+/// How the names of scripts end.
+const ENDINGS: [&str; 6] = ["js", "ts", "mjs", "mts", "cjs", "json"];
+
+/// Scripts beside `site.toml`, without their endings: whose they are, and whether they have nothing but a sidebar.
+const SCRIPTS: [(&str, Kind, bool); 5] = [
+    ("astro.config", Kind::Starlight, false),
+    ("docusaurus.config", Kind::Docusaurus, false),
+    ("website/docusaurus.config", Kind::Docusaurus, false),
+    ("sidebars", Kind::Docusaurus, true),
+    ("website/sidebars", Kind::Docusaurus, true),
 ];
 
-/// All files that are read here.
-pub(crate) fn files(options: &BuildOptions) -> impl Iterator<Item = PathBuf> {
-    let named = [MDBOOK, MKDOCS, HUGO].concat().into_iter().map(|name| options.beside(name));
-    named.chain([macros(options)]).chain(scripts(options).into_iter().map(|(name, _)| name.into()))
+/// Where Docusaurus has the pages of a language, below `i18n/<language>/`.
+const TRANSLATED: &str = "docusaurus-plugin-content-docs/current";
+
+/// The tools whose projects are known by their configuration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    Docusaurus,
+    Hugo,
+    Jekyll,
+    MdBook,
+    /// And Zensical.
+    MkDocs,
+    Starlight,
+    VitePress,
 }
 
-/// Whether a folder has a configuration of Hugo.
-pub(crate) fn is_hugo(project: &Path) -> bool {
-    HUGO.iter().any(|name| project.join(name).exists())
+/// A file of JavaScript or TypeScript that configures a tool.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Script {
+    /// As a person would type it.
+    pub(crate) file: PathBuf,
+    pub(crate) text: String,
+    /// Whether what it exports is a sidebar.
+    pub(crate) is_sidebar: bool,
 }
 
-/// The site's title: the first page is often only "Introduction" or "Home".
-pub(crate) fn title(options: &BuildOptions) -> Option<String> {
-    let keys = [(MDBOOK, "title"), (MKDOCS, "site_name"), (HUGO, "title")];
-    let keys = keys.into_iter().filter(|(files, _)| *files != HUGO || !options.is_whole_project());
-    keys.filter_map(|(files, key)| value(options, files, key)).chain(setting(options, "title")).next()
+/// Another tool's configuration, read once for a build. Empty for a project without one.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Tool {
+    /// Of several, the one that is found first.
+    pub(crate) kind: Option<Kind>,
+    pub(crate) scripts: Vec<Script>,
+    /// What links from the root may begin with, in this order, though no folder of the content is called so.
+    pub(crate) routes: Vec<String>,
+    /// Folders outside the content with the pages of a language, by its tag.
+    pub(crate) translations: Vec<(String, PathBuf)>,
+    mdbook: Settings,
+    mkdocs: Settings,
+    hugo: Settings,
 }
 
-/// The site's language, where it isn't English: that stands in every new project, whatever is written in it later.
-pub(crate) fn language(options: &BuildOptions) -> Option<String> {
-    let keys = [(MDBOOK, "language"), (MKDOCS, "language"), (HUGO, "defaultContentLanguage")];
-    let said = keys.into_iter().find_map(|(files, key)| value(options, files, key));
-    said.or_else(|| setting(options, "defaultLocale"))
-        .filter(|tag| language::is_tag(tag) && !tag.starts_with("en"))
-}
-
-/// What links from the root may begin with, in this order, though no folder of the content is called so.
-pub(crate) fn routes(options: &BuildOptions) -> Vec<String> {
-    let docs = texts(options, DOCUSAURUS)
-        .next()
-        .map(|_| setting(options, "routeBasePath").unwrap_or_else(|| "docs".to_owned()));
-    let routes = setting(options, "baseUrl").or_else(|| setting(options, "base")).into_iter().chain(docs);
-    routes.map(|route| route.trim_matches('/').to_owned()).filter(|route| !route.is_empty()).collect()
-}
-
-/// Names and texts of the scripts that configure Docusaurus, Starlight or VitePress.
-pub(crate) fn scripts(options: &BuildOptions) -> Vec<(String, String)> {
-    let endings = ["js", "ts", "mjs", "mts", "cjs", "json"];
-    let names =
-        ["astro.config", "docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
-    let beside =
-        names.iter().flat_map(|name| endings.map(|ending| options.beside(&format!("{name}.{ending}"))));
-    let vitepress = WalkDir::new(options.content_dir().join(".vitepress"))
-        .follow_root_links(false)
-        .max_depth(2)
-        .sort_by_file_name()
-        .into_iter();
-    let vitepress = vitepress
-        .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
-    let own = endings.map(|ending| options.content_dir().join(format!("config.{ending}")));
-    let beside = beside.chain(own.into_iter().filter(|file| file.with_file_name(".vitepress").is_dir()));
-    let read = |file: PathBuf| {
-        let ending = endings.iter().find(|ending| file.extension() == Some(ending.as_ref()))?;
-        file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
-        let start = if *ending == "json" { "export default " } else { "" };
-        Some((file.display().to_string(), start.to_owned() + &std::fs::read_to_string(file).ok()?))
-    };
-    beside.chain(vitepress.flatten().map(walkdir::DirEntry::into_path)).filter_map(read).collect()
-}
-
-/// The string under a key in those that have the whole configuration. The outermost counts, as in [`value`].
-fn setting(options: &BuildOptions, key: &str) -> Option<String> {
-    let is_main = |name: &str| ["config.", "shared.", "index."].iter().any(|part| name.contains(part));
-    scripts(options).iter().filter(|(name, _)| is_main(name)).find_map(|(_, text)| {
-        let file = script::parse(text);
-        let mut value = script::objects(&file).find_map(|object| script::property(object, key))?;
-        if let [script::Node::Name(name)] = value {
-            value = script::declarations(&file).find(|(other, _)| other == name)?.1;
+impl Tool {
+    /// Reads the files beside the configuration.
+    pub(crate) fn of(options: &BuildOptions) -> Self {
+        let content = options.content_dir();
+        let [mdbook, mkdocs, mut hugo] = [MDBOOK, MKDOCS, HUGO].map(|names| Settings::of(options, names));
+        // Many a program has a `config.toml`.
+        if options.is_whole_project() && !hugo.has(&["baseURL", "baseurl"]) {
+            hugo = Settings::default();
         }
-        match value {
-            [script::Node::Text(text)] if !text.contains("${") => Some(text.clone()),
-            _ => None,
+        let mut kinds = Vec::new();
+        let mut scripts = Vec::new();
+        for (name, kind, is_sidebar) in SCRIPTS {
+            let files = ENDINGS.iter().map(|ending| options.beside(&format!("{name}.{ending}")));
+            for script in files.filter_map(|file| Script::read(file, is_sidebar)) {
+                scripts.push(script);
+                kinds.push(kind);
+            }
         }
-    })
+        if let Some(folder) = vitepress_folder(options, &content) {
+            scripts.extend(vitepress_scripts(&folder));
+            kinds.push(Kind::VitePress);
+        }
+        let others = [(&mdbook, Kind::MdBook), (&mkdocs, Kind::MkDocs), (&hugo, Kind::Hugo)];
+        kinds.extend(others.iter().filter(|(settings, _)| !settings.0.is_empty()).map(|(_, kind)| *kind));
+        kinds.extend(options.beside("_config.yml").exists().then_some(Kind::Jekyll));
+        let tool = Self { kind: kinds.first().copied(), scripts, mdbook, mkdocs, hugo, ..Self::default() };
+        Self { routes: tool.routes(options, &content), translations: tool.translations(options), ..tool }
+    }
+
+    /// Whether the project was written for this one.
+    pub(crate) fn is(&self, kind: Kind) -> bool {
+        self.kind == Some(kind)
+    }
+
+    /// All files that are read here; they needn't be there.
+    pub(crate) fn files(&self, options: &BuildOptions) -> Vec<PathBuf> {
+        let named = [MDBOOK, MKDOCS, HUGO].concat().into_iter().map(|name| options.beside(name));
+        let scripts = self.scripts.iter().map(|script| script.file.clone());
+        named.chain([self.macros(options)]).chain(scripts).collect()
+    }
+
+    /// The site's title: the first page is often only "Introduction" or "Home".
+    pub(crate) fn title(&self) -> Option<String> {
+        let said = self.mdbook.value("title").or_else(|| self.mkdocs.value("site_name"));
+        said.or_else(|| self.hugo.value("title")).or_else(|| setting(&self.scripts, "title"))
+    }
+
+    /// The site's language, where it isn't English: that stands in every new project, whatever is written in it later.
+    pub(crate) fn language(&self) -> Option<String> {
+        let said = self.mdbook.value("language").or_else(|| self.mkdocs.value("language"));
+        said.or_else(|| self.hugo.value("defaultContentLanguage"))
+            .or_else(|| setting(&self.scripts, "defaultLocale"))
+            .filter(|tag| language::is_tag(tag) && !tag.starts_with("en"))
+    }
+
+    /// The path that the site is published below, that of its pages in it, and the content's place in the project.
+    fn routes(&self, options: &BuildOptions, content: &Path) -> Vec<String> {
+        let address = self.mdbook.value("site-url").or_else(|| self.mkdocs.value("site_url"));
+        let address = address.or_else(|| ["baseURL", "baseurl"].iter().find_map(|key| self.hugo.value(key)));
+        let base = address.or_else(|| ["baseUrl", "base"].iter().find_map(|key| setting(&self.scripts, key)));
+        let mut routes = Vec::from_iter(base.map(|base| match base.split_once("//") {
+            Some((_, host)) => host.split_once('/').unwrap_or_default().1.to_owned(),
+            None => base,
+        }));
+        if self.is(Kind::Docusaurus) {
+            routes.extend(["@site".to_owned(), "docs".to_owned()]);
+            routes.extend(setting(&self.scripts, "routeBasePath"));
+        }
+        let inside = content.strip_prefix(options.root()).unwrap_or(content);
+        routes.extend(self.kind.and(inside.to_str()).map(|path| path.replace('\\', "/")));
+        let routes = routes.iter().map(|route| route.trim_matches('/').to_owned());
+        routes.filter(|route| !route.is_empty()).collect()
+    }
+
+    /// The script in which the tool has its navigation.
+    pub(crate) fn sidebar_file(&self) -> Option<&Script> {
+        let has = |text: &str| text.contains("sidebar:") || text.contains("sidebar,");
+        self.scripts.iter().rfind(|script| script.is_sidebar || has(&script.text))
+    }
+
+    /// The navigation of MkDocs or Zensical; empty for other tools.
+    pub(crate) fn contents(&self) -> Contents {
+        let Some((file, text)) = self.mkdocs.0.first() else { return Contents::default() };
+        Contents::of_zensical(text)
+            .unwrap_or_else(|| Contents::of_mkdocs(text))
+            .written_in(file.display().to_string(), text.clone())
+    }
+
+    /// The page that MkDocs' plugin literate-nav reads.
+    pub(crate) fn list_page(&self) -> Option<String> {
+        self.mkdocs.value("nav_file")
+    }
+
+    /// The file with the macros of all formulas; it needn't be there.
+    pub(crate) fn macros(&self, options: &BuildOptions) -> PathBuf {
+        options.beside(self.mdbook.value("macros").as_deref().unwrap_or("macros.tex"))
+    }
+
+    /// The syntax that the configuration switches on.
+    pub(crate) fn dialect(&self, options: &BuildOptions) -> Dialect {
+        let Self { mdbook, mkdocs, hugo, scripts, .. } = self;
+        let brackets = if mdbook.has(&["mathjax-support"]) {
+            Some(Brackets::Escaped)
+        } else {
+            let in_hugo = hugo.has(&["passthrough"]) && hugo.has(&["\\(", "\\["]);
+            (in_hugo || mkdocs.has(&["arithmatex", "mdx_math"])).then_some(Brackets::Plain)
+        };
+        let loads_math = |text: &str| text.contains("remark-math") || text.contains("math: true");
+        Dialect {
+            brackets,
+            has_formulas: mkdocs.has(&["arithmatex"])
+                || mdbook.has(&["katex"])
+                || self.macros(options).exists()
+                || scripts.iter().any(|script| loads_math(&script.text)),
+            has_macros: matches!(self.kind, Some(Kind::VitePress | Kind::Jekyll))
+                || mkdocs.has(&["macros", "hooks", "jinja", "markdownextradata"]),
+            has_shared_references: mkdocs.has(&["mkdocstrings", "autorefs", "auto_append"]),
+            has_components: matches!(self.kind, Some(Kind::VitePress | Kind::Docusaurus)),
+        }
+    }
+
+    /// The main script of Docusaurus, beside which its folders lie.
+    fn docusaurus(&self) -> Option<&Path> {
+        let main = self.scripts.iter().find(|script| !script.is_sidebar && self.is(Kind::Docusaurus));
+        main.map(|script| script.file.as_path())
+    }
+
+    fn translations(&self, options: &BuildOptions) -> Vec<(String, PathBuf)> {
+        let config = self.docusaurus().filter(|_| !options.is_whole_project() && options.content.is_none());
+        let Some(all) = config.and_then(|config| config.with_file_name("i18n").read_dir().ok()) else {
+            return Vec::new();
+        };
+        let own = setting(&self.scripts, "defaultLocale").unwrap_or_else(|| "en".to_owned());
+        let found = all.flatten().filter_map(|entry| {
+            let (tag, folder) = (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED));
+            let is_inside = folder.canonicalize().ok()?.starts_with(options.root().canonicalize().ok()?);
+            (is_inside && language::is_tag(&tag) && tag != own && has_pages(&folder)).then_some((tag, folder))
+        });
+        let mut found: Vec<_> = found.collect();
+        found.sort();
+        found
+    }
+
+    /// Where a file or folder of the content lies: that of a translation may lie outside.
+    pub(crate) fn on_disk(&self, content: &Path, path: &str) -> PathBuf {
+        let (first, rest) = path.split_once('/').unwrap_or((path, ""));
+        let translation = self.translations.iter().find(|(tag, _)| tag == first);
+        translation.map_or_else(|| content.join(path), |(_, folder)| folder.join(rest))
+    }
+
+    /// Warnings for the pages that Docusaurus keeps outside the content folder.
+    pub(crate) fn unread_folders(&self, options: &BuildOptions) -> Vec<Diagnostic> {
+        let Some(config) = self.docusaurus() else { return Vec::new() };
+        let warning =
+            |file: &Path, message| Diagnostic::warning("unsupported", file.display().to_string(), message);
+        if options.is_whole_project() {
+            let problem = warning(config, "`../docs/` lies outside the project, and isn't read".to_owned());
+            let problem = problem.hint("run `site-gen` one folder further up, or say `--content ../docs`");
+            return Vec::from_iter(options.beside("../docs").is_dir().then_some(problem));
+        }
+        let moved = "move it into the content folder";
+        let mut folders = vec![
+            ("blog".to_owned(), moved),
+            ("src/pages".to_owned(), moved),
+            ("versioned_docs".to_owned(), "build each version by itself, with `--content`"),
+        ];
+        if self.translations.is_empty() {
+            folders.push((
+                "i18n".to_owned(),
+                "move each language's pages into a folder of the content, such as `docs/uk/`",
+            ));
+        }
+        // Those of further plugins.
+        let paths = settings(&self.scripts, "path").map(|path| path.trim_start_matches("./").to_owned());
+        folders.extend(paths.filter(|path| is_plain(path)).map(|path| (path, moved)));
+        folders.sort();
+        folders.dedup_by(|next, first| next.0 == first.0);
+        let content = options.content_dir();
+        let unread = folders.into_iter().filter_map(|(name, hint)| {
+            let folder = config.with_file_name(&name);
+            let is_read = content.starts_with(&folder) || folder.starts_with(&content);
+            let message = format!("`{name}/` lies outside the content folder, and isn't read");
+            (!is_read && has_pages(&folder)).then(|| warning(&folder, message).hint(hint))
+        });
+        unread.collect()
+    }
 }
 
 /// The folder of the Markdown, where the configuration names one.
 pub(crate) fn content(options: &BuildOptions) -> Option<PathBuf> {
-    let folder = value(options, MKDOCS, "docs_dir").or_else(|| value(options, MDBOOK, "src"))?;
+    let said = |names, key| Settings::of(options, names).value(key);
+    let of_vitepress = |above: &str| {
+        let folder = Some(options.beside(&format!("{above}.vitepress"))).filter(|folder| folder.is_dir())?;
+        Some(above.to_owned() + setting(&vitepress_scripts(&folder), "srcDir")?.trim_start_matches("./"))
+    };
+    let folder = said(MKDOCS, "docs_dir").or_else(|| said(MDBOOK, "src"));
+    let folder = folder.or_else(|| ["", "docs/"].into_iter().find_map(of_vitepress))?;
     let folder = folder.trim_start_matches("./").trim_end_matches('/');
     Some(options.beside(folder)).filter(|path| is_plain(folder) && path.is_dir())
 }
 
 /// The folder of MkDocs' templates, which may lie among the pages.
 pub(crate) fn templates(options: &BuildOptions) -> Option<PathBuf> {
-    Some(options.beside(&value(options, MKDOCS, "custom_dir")?))
+    Some(options.beside(&Settings::of(options, MKDOCS).value("custom_dir")?))
 }
 
-/// The navigation of MkDocs or Zensical; empty for other tools.
-pub(crate) fn contents(options: &BuildOptions) -> Contents {
-    let file = MKDOCS.iter().map(|name| options.beside(name)).find(|file| file.is_file());
-    let Some((file, text)) = file.zip(texts(options, MKDOCS).next()) else { return Contents::default() };
-    Contents::of_zensical(&text)
-        .unwrap_or_else(|| Contents::of_mkdocs(&text))
-        .written_in(file.display().to_string(), text)
+/// Whether there is Markdown in a folder, at any depth.
+fn has_pages(folder: &Path) -> bool {
+    let mut files = WalkDir::new(folder).follow_root_links(false).into_iter().flatten();
+    files.any(|file| SourcePath::new(file.file_name().to_string_lossy()).is_markdown())
 }
 
-/// The page that MkDocs' plugin literate-nav reads.
-pub(crate) fn list_page(options: &BuildOptions) -> Option<String> {
-    value(options, MKDOCS, "nav_file")
+/// VitePress' own folder: among the pages, or above them in the project.
+fn vitepress_folder(options: &BuildOptions, content: &Path) -> Option<PathBuf> {
+    let places =
+        [content.join(".vitepress"), options.beside("docs/.vitepress"), options.beside(".vitepress")];
+    let is_around = |folder: &Path| folder.parent().is_some_and(|above| content.starts_with(above));
+    places.into_iter().find(|folder| is_around(folder) && folder.is_dir())
 }
 
-/// The file with the macros of all formulas; it needn't be there.
-pub(crate) fn macros(options: &BuildOptions) -> PathBuf {
-    options.beside(value(options, MDBOOK, "macros").as_deref().unwrap_or("macros.tex"))
+fn vitepress_scripts(folder: &Path) -> Vec<Script> {
+    let beside = ENDINGS.map(|ending| folder.with_file_name(format!("config.{ending}")));
+    let inside = WalkDir::new(folder).follow_root_links(false).max_depth(2).sort_by_file_name().into_iter();
+    let inside = inside
+        .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
+    let files = beside.into_iter().chain(inside.flatten().map(walkdir::DirEntry::into_path));
+    let read = files.filter_map(|file| {
+        let is_sidebar = file.file_name()?.to_str()?.starts_with("sidebar");
+        Script::read(file, is_sidebar)
+    });
+    read.collect()
 }
 
-/// The syntax that the configuration switches on.
-pub(crate) fn dialect(options: &BuildOptions) -> Dialect {
-    let has = |files: &[&str], words: &[&str]| {
-        texts(options, files).any(|text| {
-            let mut settings = text.lines().filter_map(|line| line.split('#').next());
-            settings.any(|line| {
-                words.iter().any(|word| line.contains(word)) && !line.trim_end().ends_with("false")
-            })
-        })
-    };
-    let brackets = if has(MDBOOK, &["mathjax-support"]) {
-        Some(Brackets::Escaped)
-    } else {
-        let in_hugo = has(HUGO, &["passthrough"]) && has(HUGO, &["\\(", "\\["]);
-        (in_hugo || has(MKDOCS, &["arithmatex", "mdx_math"])).then_some(Brackets::Plain)
-    };
-    let is_vitepress = options.content_dir().join(".vitepress").exists();
-    let is_jekyll = options.beside("_config.yml").exists();
-    Dialect {
-        brackets,
-        has_formulas: has(MKDOCS, &["arithmatex"])
-            || has(MDBOOK, &["katex"])
-            || macros(options).exists()
-            || scripts(options)
-                .iter()
-                .any(|(_, text)| text.contains("remark-math") || text.contains("math: true")),
-        has_macros: is_vitepress
-            || is_jekyll
-            || has(MKDOCS, &["macros", "hooks", "jinja", "markdownextradata"]),
-        has_shared_references: has(MKDOCS, &["mkdocstrings", "autorefs", "auto_append"]),
+impl Script {
+    /// None for another kind of file, and for a symbolic link.
+    fn read(file: PathBuf, is_sidebar: bool) -> Option<Self> {
+        let ending = ENDINGS.iter().find(|ending| file.extension() == Some(ending.as_ref()))?;
+        file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
+        let start = if *ending == "json" { "export default " } else { "" };
+        Some(Self { text: start.to_owned() + &std::fs::read_to_string(&file).ok()?, file, is_sidebar })
+    }
+
+    /// Whether it has the whole configuration, and not a language's or a plugin's.
+    fn is_main(&self) -> bool {
+        let stem = self.file.file_stem().unwrap_or_default().to_string_lossy();
+        stem.ends_with("config") || stem == "shared" || stem == "index"
     }
 }
 
-/// Warnings for the pages that Docusaurus keeps outside the content folder.
-pub(crate) fn unread_folders(options: &BuildOptions) -> Vec<Diagnostic> {
-    let config = DOCUSAURUS.iter().map(|name| options.beside(name)).find(|file| file.exists());
-    if let Some(config) =
-        config.as_ref().filter(|_| options.is_whole_project() && options.beside("../docs").is_dir())
-    {
-        let problem = Diagnostic::warning(
-            "unsupported",
-            config.display().to_string(),
-            "`../docs/` lies outside the project, and isn't read",
-        );
-        return vec![problem.hint("run `site-gen` one folder further up, or say `--content ../docs`")];
+/// The string under a key in the main scripts. The outermost counts: menus and plugins have titles, too.
+fn setting(scripts: &[Script], key: &str) -> Option<String> {
+    values(scripts, key).find_map(|values| values.into_iter().next()?)
+}
+
+/// All strings under a key there.
+fn settings(scripts: &[Script], key: &str) -> impl Iterator<Item = String> {
+    values(scripts, key).flatten().flatten()
+}
+
+/// The values of a key in each main script, the outermost first; none for one that is computed.
+fn values(scripts: &[Script], key: &str) -> impl Iterator<Item = Vec<Option<String>>> {
+    scripts.iter().filter(move |script| script.is_main() && script.text.contains(key)).map(move |script| {
+        let file = script::parse(&script.text);
+        let declared: std::collections::BTreeMap<_, _> = script::declarations(&file).collect();
+        let values = script::objects(&file).filter_map(|object| script::property(object, key));
+        let texts = values.map(|mut value| {
+            if let [script::Node::Name(name)] = value {
+                value = declared.get(name.as_str())?;
+            }
+            match value {
+                [script::Node::Text(text)] if !text.contains("${") => Some(text.clone()),
+                _ => None,
+            }
+        });
+        texts.collect()
+    })
+}
+
+/// The files of one tool in YAML or TOML, with their texts.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+struct Settings(Vec<(PathBuf, String)>);
+
+impl Settings {
+    fn of(options: &BuildOptions, names: &[&str]) -> Self {
+        let files = names.iter().map(|name| options.beside(name));
+        Self(files.filter_map(|file| std::fs::read_to_string(&file).ok().map(|text| (file, text))).collect())
     }
-    let Some(config) = config.filter(|_| !options.is_whole_project()) else { return Vec::new() };
-    let folders = [
-        ("i18n", "move each language's pages into a folder of the content, such as `docs/uk/`"),
-        ("blog", "move it into the content folder"),
-        ("versioned_docs", "build each version by itself, with `--content`"),
-    ];
-    let unread = folders.into_iter().filter_map(|(name, hint)| {
-        let folder = config.with_file_name(name);
-        let message = format!("`{name}/` lies outside the content folder, and isn't read");
-        let is_unread = folder.is_dir() && !options.content_dir().starts_with(&folder);
-        is_unread
-            .then(|| Diagnostic::warning("unsupported", folder.display().to_string(), message).hint(hint))
-    });
-    unread.collect()
-}
 
-fn texts(options: &BuildOptions, files: &[&str]) -> impl Iterator<Item = String> {
-    files.iter().filter_map(|name| std::fs::read_to_string(options.beside(name)).ok())
-}
+    /// Whether one of some words stands there, outside comments and not switched off.
+    fn has(&self, words: &[&str]) -> bool {
+        let mut lines =
+            self.0.iter().flat_map(|(_, text)| text.lines()).filter_map(|line| line.split('#').next());
+        lines.any(|line| words.iter().any(|word| line.contains(word)) && !line.trim_end().ends_with("false"))
+    }
 
-/// The value of a key in YAML or TOML. The outermost counts: menus and plugins have titles, too.
-fn value(options: &BuildOptions, files: &[&str], key: &str) -> Option<String> {
-    let text = texts(options, files).next()?;
-    let values = text.lines().filter_map(|line| {
-        let (before, rest) = line.split_once(key)?;
-        let is_key = before.trim().is_empty() || before.trim_end().ends_with(['{', ',']);
-        Some((before.len(), rest.trim_start().strip_prefix([':', '=']).filter(|_| is_key)?.trim()))
-    });
-    let (_, value) = values.min_by_key(|(indent, _)| *indent)?;
-    // A string of TOML is one of YAML, too.
-    serde_saphyr::from_str(value).ok().filter(|_| !value.starts_with('!'))
+    /// The value of a key in the first file. The outermost counts, as in [`setting`].
+    fn value(&self, key: &str) -> Option<String> {
+        let (_, text) = self.0.first()?;
+        let values = text.lines().filter_map(|line| {
+            let (before, rest) = line.split_once(key)?;
+            let is_key = before.trim().is_empty() || before.trim_end().ends_with(['{', ',']);
+            Some((before.len(), rest.trim_start().strip_prefix([':', '=']).filter(|_| is_key)?.trim()))
+        });
+        let (_, value) = values.min_by_key(|(indent, _)| *indent)?;
+        // A string of TOML is one of YAML, too.
+        serde_saphyr::from_str(value).ok().filter(|_| !value.starts_with('!'))
+    }
 }

@@ -1,5 +1,7 @@
 //! `dead-anchor`: a link's `#part` names no heading of its page.
 
+use std::collections::BTreeSet;
+
 use super::suggestions::Guesses;
 use crate::Diagnostic;
 use crate::model::{AnchorState, Site, Target};
@@ -25,7 +27,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     Some(format!("write `#{}`", anchor.id)),
                 ),
                 AnchorState::Dead => {
-                    let nearest = guesses.nearest(&anchor.id, target.anchors());
+                    let nearest = guesses
+                        .nearest(&anchor.id, target.anchors())
+                        .filter(|other| is_alike(&anchor.id, other));
                     (
                         format!("link to `#{written}` has no heading in `{title}`"),
                         nearest.map(|nearest| format!("did you mean `#{nearest}`?")),
@@ -33,8 +37,22 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 }
             };
             let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
-            found.push(Diagnostic { hint, ..diagnostic });
+            let is_advice = anchor.state == AnchorState::OtherDialect;
+            let cause = format!("links to `#{written}` in `{}`", target.file());
+            found.push(Diagnostic { hint, is_advice, ..diagnostic.one_of(cause) });
         }
     }
     found
+}
+
+/// Whether one id is a slip for another, or has only more words. `client-options` is not `server-options`.
+fn is_alike(written: &str, other: &str) -> bool {
+    let has_all = |whole: &str, part: &str| {
+        let words: BTreeSet<&str> = whole.split('-').collect();
+        part.split('-').all(|word| words.contains(word))
+    };
+    let written = written.to_lowercase();
+    strsim::normalized_damerau_levenshtein(&written, other) >= 0.75
+        || has_all(&written, other)
+        || has_all(other, &written)
 }

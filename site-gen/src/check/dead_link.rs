@@ -1,34 +1,83 @@
 //! `dead-link`: a link or image leads to nothing.
 
 use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::suggestions::Files;
 use crate::Diagnostic;
 use crate::model::{Site, Target, relative_url};
+use crate::parse::{Document, Link};
 use crate::source::SourcePath;
 
+/// Where so many files are missed in one folder, a program was to write them, or they have moved together.
+const MISSED_TOGETHER: usize = 4;
+
+const ELSEWHERE: &str = "if it is published elsewhere, say where in `[external]` of `site.toml`";
+
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
-    let mut found = Vec::new();
-    let mut files = LazyCell::new(|| Files::of(site));
+    let mut dead = Vec::new();
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
-        for (link, target) in document.links.iter().zip(&page.targets) {
-            let Target::Dead(path) = target else { continue };
-            let what = if link.is_image { "image" } else { "link to" };
-            let message = if path.starts_with("..") {
-                format!("{what} `{}` leads out of the content folder", link.destination)
-            } else {
-                format!("{what} `{}` leads nowhere: there is no `{path}`", link.destination)
-            };
-            let can_be_meant = |file: &&str| !(link.is_image && SourcePath::new(*file).is_markdown());
-            let hint = match files.nearest(path).filter(can_be_meant) {
-                Some(nearest) => {
-                    format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest))
-                }
-                None => "if it is published elsewhere, say where in `[external]` of `site.toml`".to_owned(),
-            };
-            found.push(document.warning("dead-link", link.span.clone(), message).hint(hint));
-        }
+        dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
+            Target::Dead(path) => Some((document, link, path.as_str())),
+            _ => None,
+        }));
     }
-    found
+    let mut missed: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for (_, _, path) in &dead {
+        missed.entry(folder(site, path).0).or_default().insert(untranslated(site, path));
+    }
+    let mut files = LazyCell::new(|| Files::of(site));
+    let found = dead.into_iter().map(|(document, link, path)| {
+        let can_be_meant = |file: &&str| !(link.is_image && SourcePath::new(*file).is_markdown());
+        let nearest = files.nearest(path).filter(can_be_meant);
+        let (folder, is_there) = folder(site, path);
+        let is_common =
+            !folder.is_empty() && missed[folder].len() >= if is_there { MISSED_TOGETHER } else { 2 };
+        let problem = told(site, document, link, path, nearest);
+        match problem.cause {
+            Some(_) => problem,
+            None if is_common => problem.one_of(format!("dead links into `{folder}/`")),
+            None => problem.one_of(format!("links to `{}`", untranslated(site, path))),
+        }
+    });
+    found.collect()
+}
+
+fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Option<&str>) -> Diagnostic {
+    let what = if link.is_image { "image" } else { "link to" };
+    let warning = |rest: &str| {
+        document.warning("dead-link", link.span.clone(), format!("{what} `{}` {rest}", link.destination))
+    };
+    let guess =
+        nearest.map(|nearest| format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest)));
+    let inside = path.trim_start_matches("../");
+    if path.starts_with("..") {
+        let problem = warning("leads out of the content folder");
+        let first = &path[..path.len() - inside.len() + inside.find('/').map_or(0, |end| end + 1)];
+        return match guess {
+            Some(guess) => problem.hint(guess),
+            None => problem
+                .hint(format!("{ELSEWHERE}: `\"{first}\" = \"https://…\"`"))
+                .one_of("links that lead out"),
+        };
+    }
+    if path.split('/').any(|name| name.starts_with('.')) || site.has_only_files(path) {
+        let problem = warning("leads to what isn't published: a hidden file, or a folder without pages");
+        return problem.hint(ELSEWHERE).one_of("such links");
+    }
+    warning(&format!("leads nowhere: there is no `{path}`"))
+        .hint(guess.unwrap_or_else(|| ELSEWHERE.to_owned()))
+}
+
+/// A path without the folder of its language.
+fn untranslated<'a>(site: &Site, path: &'a str) -> &'a str {
+    path[site.home(path).len()..].trim_start_matches('/')
+}
+
+/// The outermost folder of a path that has no pages, or else its own; and whether it has pages.
+fn folder<'a>(site: &Site, path: &'a str) -> (&'a str, bool) {
+    let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
+    let missing = folders.clone().find(|folder| !site.folders.contains_key(*folder));
+    (untranslated(site, missing.or_else(|| folders.next_back()).unwrap_or_default()), missing.is_none())
 }

@@ -16,7 +16,12 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let message =
                 format!("image `{}` lies on another site, and is shown as a link", link.destination);
             let hint = "copy it into the content folder: pages fetch nothing from elsewhere";
-            found.push(document.warning("external-image", link.span.clone(), message).hint(hint));
+            found.push(
+                document
+                    .warning("external-image", link.span.clone(), message)
+                    .hint(hint)
+                    .one_of("images on other sites"),
+            );
         }
     }
     found

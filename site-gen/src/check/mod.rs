@@ -83,11 +83,29 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         .collect()
 }
 
-/// Gives rules the severity the author asked for, and drops what is switched off.
+/// Rules of which every finding is a matter of taste.
+const ADVICE: [&str; 6] = [
+    "duplicate-heading",
+    "image-alternative",
+    "long-line",
+    "orphan-page",
+    "skipped-level",
+    "unknown-language",
+];
+
+/// Gives rules the severity the author asked for, and drops what is switched off: without `wants_advice`, also matters of taste that
+/// nobody has asked for by their rule.
 #[must_use]
-pub fn with_levels(diagnostics: Vec<Diagnostic>, levels: &BTreeMap<String, Level>) -> Vec<Diagnostic> {
+pub fn with_levels(
+    diagnostics: Vec<Diagnostic>,
+    levels: &BTreeMap<String, Level>,
+    wants_advice: bool,
+) -> Vec<Diagnostic> {
     let leveled = diagnostics.into_iter().filter_map(|diagnostic| {
         let severity = match levels.get(diagnostic.rule) {
+            None if !wants_advice && (diagnostic.is_advice || ADVICE.contains(&diagnostic.rule)) => {
+                return None;
+            }
             None => diagnostic.severity,
             Some(Level::Error) => Severity::Error,
             Some(Level::Warning) => Severity::Warning,
@@ -102,31 +120,33 @@ pub fn with_levels(diagnostics: Vec<Diagnostic>, levels: &BTreeMap<String, Level
 /// mistake that translations share. Reports keep them all.
 #[must_use]
 pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
-    let mut told: Vec<(Diagnostic, usize)> = Vec::new();
-    let mut firsts = BTreeMap::new();
-    for found in diagnostics {
-        let index = kind(found).map_or(told.len(), |kind| *firsts.entry(kind).or_insert(told.len()));
-        match told.get_mut(index) {
-            Some((_, count)) => *count += 1,
-            None => told.push((found.clone(), 1)),
-        }
+    let all: Vec<Diagnostic> = diagnostics.into_iter().cloned().collect();
+    // How many there are of each kind, and whether all say the same.
+    let mut kinds: BTreeMap<_, (usize, bool, &str)> = BTreeMap::new();
+    for (found, kind) in all.iter().filter_map(|found| Some((found, kind(found)?))) {
+        let (count, is_same, first) = kinds.entry(kind).or_insert((0, true, &found.message));
+        *count += 1;
+        *is_same &= *first == found.message;
     }
-    let counted = told.into_iter().map(|(mut first, count)| {
-        if count > 1 {
-            first.message.push_str(&format!(" ({count} times in the site)"));
+    let firsts = translations::told_once(all.clone()).into_iter().filter_map(|mut first| {
+        if let Some(kind) = kind(&first) {
+            let (count, is_same, _) = kinds.remove(&kind)?;
+            match count {
+                1 => {}
+                _ if is_same => first.message += &format!(" ({count} times in the site)"),
+                _ => first.message += &format!(" (one of {count} {})", kind.1),
+            }
         }
-        first
+        Some(first)
     });
-    translations::told_once(counted.collect())
+    firsts.collect()
 }
 
-/// The text that diagnostics with one cause share; none where each has its own.
-fn kind(found: &Diagnostic) -> Option<&str> {
-    match found.rule {
-        "raw-html" if found.place.is_some() => Some(&found.message),
-        "external-image" | "math" | "unknown-language" | "unsupported" => Some(&found.message),
-        _ => None,
-    }
+/// What diagnostics with one cause share; none where each has its own.
+fn kind(found: &Diagnostic) -> Option<(&'static str, String)> {
+    let repeats = ["diagram", "duplicate-id", "math", "raw-html", "unknown-language", "unsupported"]
+        .contains(&found.rule);
+    Some((found.rule, found.cause.clone().or_else(|| repeats.then(|| found.message.clone()))?))
 }
 
 #[cfg(test)]

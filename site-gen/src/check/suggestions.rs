@@ -53,7 +53,7 @@ impl<'a> Files<'a> {
             by_name.entry(name(path)).or_insert(*path);
         }
         // Every folder has one.
-        by_name.remove("README.md");
+        by_name.retain(|name, _| !["README", "index", "_index"].contains(&stem(name)));
         Self { all, by_letters, by_name, known: BTreeMap::new(), guesses: Guesses::default() }
     }
 
@@ -64,12 +64,21 @@ impl<'a> Files<'a> {
         }
         let found = self.by_letters.get(&path.to_lowercase()).or_else(|| self.by_name.get(name(path)));
         // Else a long folder would make `cli.md` and `api.md` look alike.
-        let is_alike = |other: &&str| strsim::jaro(stem(path), stem(other)) > 0.6 || name(path) == stem(path);
+        let is_alike = |other: &&str| {
+            let is_beside = SourcePath::new(path).folder() == SourcePath::new(*other).folder();
+            let is_slip =
+                strsim::normalized_damerau_levenshtein(without_ending(path), without_ending(other)) > 0.85;
+            (is_beside || is_slip) && strsim::normalized_damerau_levenshtein(stem(path), stem(other)) >= 0.7
+        };
         let found =
             found.copied().or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_alike));
         self.known.insert(path.to_owned(), found);
         found
     }
+}
+
+fn without_ending(path: &str) -> &str {
+    &path[..path.len() - name(path).len() + stem(path).len()]
 }
 
 fn stem(path: &str) -> &str {

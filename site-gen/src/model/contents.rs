@@ -1,18 +1,22 @@
 //! The order of a whole site, where its author wrote one down: mdBook's and GitBook's `SUMMARY.md`, the `nav` of MkDocs, a sidebar.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::Value;
 
-use super::{PageIndex, Site, links};
+use super::{PageIndex, Site, join, links};
 use crate::Diagnostic;
 use crate::config::is_address;
 use crate::parse::{Document, Piece};
 use crate::source::SourcePath;
 
 /// The most entries that stand beside each other in the navigation, because every page shows all of them.
-const BESIDE_MAX: usize = 300;
+pub(super) const BESIDE_MAX: usize = 300;
+
+/// What to do about an entry without a page, and what all of them are called.
+pub(super) const UNWRITTEN: &str = "if a program writes it, run that first; else take it off the list";
+pub(super) const ENTRIES: &str = "entries without a page";
 
 /// The list as it was written.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -46,6 +50,8 @@ pub struct Listed {
     pub name: String,
     /// The other site that it leads to.
     pub address: Option<String>,
+    /// The page and the anchor that it leads to, where it stands for a part of a page.
+    pub section: Option<(PageIndex, String)>,
     /// How many entries it stands under.
     pub depth: usize,
 }
@@ -92,6 +98,10 @@ impl Contents {
                         path if is_address(path) => document.links[*link].destination.clone(),
                         path => links::normal(folder, &links::decoded(path)),
                     };
+                    let path = match document.links[*link].destination.split_once('#') {
+                        Some((_, part)) if contents.has(&path) => format!("{path}#{}", links::decoded(part)),
+                        _ => path,
+                    };
                     contents.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
                     open = None;
                 }
@@ -120,7 +130,8 @@ impl Contents {
     pub(super) fn with_the_rest(self) -> Option<Self> {
         self.entries.iter().find(|entry| entry.is_folder || self.has(&entry.path))?;
         let has_folders = self.entries.iter().any(|entry| entry.is_folder);
-        let folders = self.entries.iter().zip(0..).filter(|(entry, _)| !has_folders && self.has(&entry.path));
+        let is_page = |entry: &Entry| self.has(&entry.path) && !entry.path.contains('#');
+        let folders = self.entries.iter().zip(0..).filter(|(entry, _)| !has_folders && is_page(entry));
         let last: BTreeMap<_, usize> =
             folders.filter_map(|(entry, place)| Some((entry.path.rsplit_once('/')?.0, place))).collect();
         let mut all = Self::whole();
@@ -148,7 +159,7 @@ impl Contents {
             self.places.keys().map(SourcePath::new).filter(|path| path.is_markdown() && !file.is_empty());
         // With several languages, a page may lie elsewhere than the list says.
         let missing = paths.filter(|path| {
-            site.homes.is_empty() && site.page_of(path).is_none() && path.name() != "SUMMARY.md"
+            listed_page(site, path.as_str()).is_none() && site.homes.is_empty() && path.name() != "SUMMARY.md"
         });
         let told = missing.take(BESIDE_MAX).map(|path| {
             let problem = Diagnostic::warning(
@@ -157,9 +168,7 @@ impl Contents {
                 format!("the navigation lists `{path}`, and there is no such page"),
             );
             let place = text.find(path.as_str()).map(|start| start..start + path.as_str().len());
-            problem
-                .at(text, place.unwrap_or_default())
-                .hint("if a program writes it, run that first; else take it off the list")
+            problem.at(text, place.unwrap_or_default()).hint(UNWRITTEN).one_of(ENTRIES)
         });
         told.collect()
     }
@@ -264,6 +273,8 @@ impl Contents {
     /// What an entry stands for in the navigation. Depths are indentations so far.
     fn shown(&self, site: &Site, Entry { is_folder, path, name, indent }: &Entry) -> Vec<Listed> {
         let address = is_address(path).then(|| path.clone());
+        let section =
+            path.split_once('#').and_then(|(path, id)| Some((listed_page(site, path)?, id.to_owned())));
         let entries = if *is_folder {
             let index = site.folders.get(path).map(|folder| folder.index);
             let index = index.filter(|index| {
@@ -272,8 +283,8 @@ impl Contents {
             [vec![(index, "", *indent)], self.unlisted(site, path, *indent)].concat()
         } else {
             vec![(
-                site.page_of(&SourcePath::new(path.as_str())),
-                name.as_deref().unwrap_or_default(),
+                listed_page(site, path),
+                name.as_deref().or(section.as_ref().map(|(_, id)| id.as_str())).unwrap_or_default(),
                 *indent,
             )]
         };
@@ -283,6 +294,7 @@ impl Contents {
                 page,
                 name: name.to_owned(),
                 address: address.clone(),
+                section: section.clone(),
                 depth,
             })
             .collect()
@@ -319,33 +331,96 @@ impl Contents {
         self.entries[section].name.as_deref()
     }
 
-    /// The list as navigation, without the first page of the site, which stands above it. Empty where folders do better: in a
-    /// site of several languages, and where too many entries stand beside each other.
-    pub(super) fn listed(&self, site: &Site) -> Vec<Listed> {
-        if !self.is_whole || !site.homes.is_empty() {
-            return Vec::new();
+    /// The list as the navigation of each language, by the folder that it begins at. A language of which the author lists no page has
+    /// the navigation of the site's own.
+    pub(super) fn listed(&self, site: &Site) -> BTreeMap<String, Vec<Listed>> {
+        if !self.is_whole || self.entries.is_empty() {
+            return BTreeMap::new();
         }
-        let home = site.folders.get("").map(|root| root.index);
-        let mut listed = Vec::new();
-        // How far the current entry and those that it stands under are indented, and how many stand beside each so far.
-        let mut open: Vec<(usize, usize)> = Vec::new();
-        for entry in self.entries.iter().flat_map(|entry| self.shown(site, entry)) {
-            let Listed { page, name, depth: indent, .. } = &entry;
-            if page.is_some() && *page == home || page.is_none() && name.is_empty() {
+        let all: Vec<Listed> = self.entries.iter().flat_map(|entry| self.shown(site, entry)).collect();
+        if site.homes.is_empty() {
+            return BTreeMap::from([(String::new(), nested(site, "", all))]);
+        }
+        let named = self.places.keys().filter_map(|path| listed_page(site, path));
+        let has_own: BTreeSet<&str> = named
+            .map(|page| &site.pages[page])
+            .filter(|page| page.folder != site.home(&page.folder) || !page.is_index())
+            .map(|page| site.home(&page.folder))
+            .collect();
+        let original = in_language(site, &site.own_home, &all);
+        let each = site.homes.keys().map(|home| {
+            let entries = if *home == site.own_home {
+                original.clone()
+            } else if has_own.contains(home.as_str()) {
+                let rest = Entry { is_folder: true, path: home.clone(), name: None, indent: 0 };
+                let has_rest = self.has("/") && site.own_home.is_empty() && !self.has(&format!("{home}/"));
+                let rest = self
+                    .shown(site, &rest)
+                    .into_iter()
+                    .filter(|entry| has_rest && entry.page.is_none_or(|page| !site.pages[page].is_borrowed));
+                in_language(site, home, &all.iter().cloned().chain(rest).collect::<Vec<_>>())
+            } else {
+                let moved = |page: PageIndex| site.translation(&site.pages[page], home).unwrap_or(page);
+                original.iter().map(|entry| Listed { page: entry.page.map(moved), ..entry.clone() }).collect()
+            };
+            (home.clone(), nested(site, home, entries))
+        });
+        each.collect()
+    }
+}
+
+/// The page of an entry. With several languages, the list may leave out the folder or the ending of the site's own.
+fn listed_page(site: &Site, path: &str) -> Option<PageIndex> {
+    let path = SourcePath::new(path);
+    let name = if path.is_index() { "" } else { path.stem() };
+    let by_place = || site.by_place.get(&join(&site.own_home, &join(path.folder(), name))).copied();
+    site.page_of(&path).or_else(|| by_place().filter(|_| path.is_markdown() && !site.homes.is_empty()))
+}
+
+/// The entries for the pages of one language, the parts that they stand under, and the addresses that stand behind them.
+fn in_language(site: &Site, home: &str, all: &[Listed]) -> Vec<Listed> {
+    let (mut kept, mut parts) = (Vec::new(), Vec::<&Listed>::new());
+    let mut is_ours = false;
+    for entry in all {
+        while parts.pop_if(|part| part.depth >= entry.depth).is_some() {}
+        match entry.page.or(entry.section.as_ref().map(|(page, _)| *page)) {
+            Some(page) => is_ours = site.home(&site.pages[page].folder) == home,
+            None if entry.address.is_some() => {}
+            None => {
+                parts.push(entry);
                 continue;
             }
-            while open.pop_if(|(other, _)| *other > *indent).is_some() {}
-            match open.last_mut() {
-                Some((other, beside)) if *other == *indent => *beside += 1,
-                _ => open.push((*indent, 1)),
-            }
-            if open.last().is_some_and(|(_, beside)| *beside > BESIDE_MAX) {
-                return Vec::new();
-            }
-            listed.push(Listed { depth: open.len() - 1, ..entry });
         }
-        listed
+        if is_ours {
+            kept.extend(parts.drain(..).chain([entry]).cloned());
+        }
     }
+    kept
+}
+
+/// Entries with their depths in place of their indentations, without the first page of their language, which stands above them. Empty
+/// where too many stand beside each other: there folders do better.
+fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
+    let home = site.folders.get(home).map(|root| root.index);
+    let mut listed = Vec::new();
+    // How far the current entry and those that it stands under are indented, and how many stand beside each so far.
+    let mut open: Vec<(usize, usize)> = Vec::new();
+    for entry in entries {
+        let Listed { page, name, depth: indent, .. } = &entry;
+        if page.is_some() && *page == home || page.is_none() && name.is_empty() {
+            continue;
+        }
+        while open.pop_if(|(other, _)| *other > *indent).is_some() {}
+        match open.last_mut() {
+            Some((other, beside)) if *other == *indent => *beside += 1,
+            _ => open.push((*indent, 1)),
+        }
+        if open.last().is_some_and(|(_, beside)| *beside > BESIDE_MAX) {
+            return Vec::new();
+        }
+        listed.push(Listed { depth: open.len() - 1, ..entry });
+    }
+    listed
 }
 
 /// The places of a page's entry and of those that it stands under; none where the author doesn't list it.

@@ -31,6 +31,7 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     let paths: BTreeSet<&str> = documents.iter().map(|document| document.path.as_str()).collect();
     let mut folders = folders(&documents);
     folders.extend(paths.iter().filter_map(|path| hugo_language(path)).map(str::to_owned));
+    folders.extend(config.tool.translations.iter().map(|(tag, _)| tag.clone()));
     // Where each language has a folder, the site's own begins at the root: so its addresses need no prefix.
     let is_inside = |document: &Arc<Document>| {
         plain(&document.path).split_once('/').is_some_and(|(folder, _)| folders.contains(folder))

@@ -9,9 +9,10 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use super::{Page, PageIndex, Site};
 use crate::config::Config;
-use crate::parse::{Heading, authors_id, is_harmless_address, slug};
+use crate::parse::{FrontMatter, Heading, Link, authors_id, is_harmless_address, slug};
 use crate::pictures::{outside_url, shared_url};
 use crate::source::SourcePath;
+use crate::tool::{Kind, Tool};
 
 /// Where a link leads.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -51,7 +52,7 @@ pub struct Anchor {
 pub enum AnchorState {
     /// It does.
     Found,
-    /// It is what Python-Markdown would have called this heading.
+    /// It is what another tool would have called this heading.
     OtherDialect,
     /// It doesn't.
     Dead,
@@ -79,14 +80,47 @@ impl<'a> Named<'a> {
         // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(without_numbers(&page.url)).or_insert(index);
-            if let Some(id) =
-                page.document.as_ref().and_then(|document| document.front_matter.extra.get("id")?.as_str())
-            {
-                by_url.entry(format!("{}/index.html", normal(&page.folder, id))).or_insert(index);
+            by_url.entry(as_served(&page.url)).or_insert(index);
+            for address in other_addresses(page) {
+                by_url
+                    .entry(
+                        site.in_language(page, &format!("{}/index.html", address.trim_end_matches(".html"))),
+                    )
+                    .or_insert(index);
             }
         }
         Self { by_url, by_name, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
     }
+
+    /// What a `#part` names on a page; none for its beginning.
+    pub(super) fn anchor(&self, site: &'a Site, page: PageIndex, fragment: &str) -> Option<Anchor> {
+        // Starlight's name for the top, GitHub's for a README, and what browsers search for.
+        if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
+            return None;
+        }
+        let anchor = self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page])).find(fragment);
+        let is_title = || fragment == "readme" || letters(fragment) == letters(&site.pages[page].title);
+        (anchor.state != AnchorState::Dead || !is_title()).then_some(anchor)
+    }
+}
+
+/// Where other tools publish a page, by what its front matter says.
+fn other_addresses(page: &Page) -> Vec<String> {
+    // Docusaurus' page for a folder without one.
+    let category =
+        page.is_index().then(|| format!("category/{}", slug(page.label.as_ref().unwrap_or(&page.title))));
+    let Some(document) = &page.document else { return Vec::from_iter(category) };
+    let FrontMatter { extra, aliases, slug, .. } = &document.front_matter;
+    let said = |key: &str| extra.get(key)?.as_str();
+    let beside = said("id").into_iter().chain(slug.as_deref()).map(|name| normal(&page.folder, name));
+    let from_root = said("url").into_iter().chain(said("permalink")).chain(slug.as_deref());
+    let from_root = from_root.chain(aliases.iter().map(String::as_str)).map(|address| normal("", address));
+    beside.chain(from_root).chain(category).collect()
+}
+
+/// An address as Hugo and Astro make it of a file's name.
+fn as_served(url: &str) -> String {
+    url.to_lowercase().replace(' ', "-")
 }
 
 /// Where each link of a page leads.
@@ -102,8 +136,9 @@ pub(super) fn targets<'a>(
         site,
         page,
         source: &document.path,
+        folder: document.path.folder(),
         external: &config.external,
-        routes: &config.routes,
+        tool: &config.tool,
         language,
         named,
     };
@@ -111,7 +146,14 @@ pub(super) fn targets<'a>(
     let refs = LazyCell::new(|| -> BTreeSet<&str> {
         document.text.split("ref \"").skip(1).filter_map(|rest| rest.split(['"', '#']).next()).collect()
     });
-    let targets = document.links.iter().map(|link| match resolver.resolve(&link.destination) {
+    // What was brought in names files as its own file does, or else as the page does.
+    let resolved = |link: &'a Link| {
+        let own =
+            link.folder.as_deref().map(|folder| Resolver { folder, ..resolver }.resolve(&link.destination));
+        own.filter(|target| !matches!(target, Target::Dead(_)))
+            .unwrap_or_else(|| resolver.resolve(&link.destination))
+    };
+    let targets = document.links.iter().map(|link| match resolved(link) {
         Target::Dead(_) if link.destination.split('#').next().is_some_and(|path| refs.contains(path)) => {
             match resolver.resolve(&format!("/{}", link.destination.trim_start_matches('/'))) {
                 dead @ Target::Dead(_) => resolver.anywhere(&link.destination).unwrap_or(dead),
@@ -149,14 +191,17 @@ pub fn relative_url(from: &str, to: &str) -> String {
     encoded(&path)
 }
 
+#[derive(Clone, Copy)]
 struct Resolver<'a, 'n> {
     site: &'a Site,
     page: &'a Page,
     source: &'a SourcePath,
+    /// What relative links begin at.
+    folder: &'a str,
     external: &'a BTreeMap<String, String>,
     /// The site's own, whose folder the addresses of its pages may leave out.
     language: &'a str,
-    routes: &'a [String],
+    tool: &'a Tool,
     named: &'n Named<'a>,
 }
 
@@ -168,6 +213,11 @@ impl Resolver<'_, '_> {
         {
             return Target::External(destination.to_owned());
         }
+        // Docusaurus' way to say that something is no page.
+        let destination = destination
+            .strip_prefix("pathname://")
+            .filter(|path| path.starts_with('/') && !path.starts_with("//"))
+            .unwrap_or(destination);
         if has_scheme(destination) {
             return Target::Other(destination.to_owned());
         }
@@ -178,7 +228,7 @@ impl Resolver<'_, '_> {
             let page = self.site.page_of(self.source);
             return page.map_or_else(|| Target::Dead(path), |page| self.in_page(page, &fragment));
         }
-        let base = if path.starts_with('/') { "" } else { self.source.folder() };
+        let base = if path.starts_with('/') { "" } else { self.folder };
         let written = path;
         let path = normal(base, &written);
         if let Some(page) = self.page_at(&path) {
@@ -190,11 +240,11 @@ impl Resolver<'_, '_> {
         if let Some(target) = self.published_elsewhere(&path, &fragment) {
             return target;
         }
-        if let Some(page) = self.page_by_address(&path, &written) {
-            return self.in_page(page, &fragment);
-        }
         let shared = || Some(Target::File(self.site.file_of(&shared_url(&written))?.to_owned()));
-        self.untranslated(&path, &fragment).or_else(shared).unwrap_or(Target::Dead(path))
+        let mut meant = self.other_meanings(&path, &written).into_iter();
+        let found =
+            meant.find_map(|path| self.at(&path, &fragment).or_else(|| self.untranslated(&path, &fragment)));
+        found.or_else(shared).unwrap_or(Target::Dead(path))
     }
 
     /// The only page of this language whose path ends so, with or without `.md`.
@@ -215,12 +265,12 @@ impl Resolver<'_, '_> {
 
     /// What the folder of a language lacks, its original has.
     fn untranslated(&self, path: &str, fragment: &str) -> Option<Target> {
-        let home = self.site.home(self.source.folder());
+        let home = self.site.home(path);
         let rest = path.strip_prefix(home)?.strip_prefix('/').filter(|_| !home.is_empty())?;
         if let Some(file) = self.site.file_of(rest) {
             return Some(Target::File(file.to_owned()));
         }
-        let original = self.page_at(rest)?;
+        let original = self.page_at(rest).or_else(|| self.page_by_address(rest))?;
         // Its translation may lie beside it.
         let page = self.site.translation(&self.site.pages[original], home).unwrap_or(original);
         Some(self.in_page(page, fragment))
@@ -231,30 +281,69 @@ impl Resolver<'_, '_> {
         page.or_else(|| self.site.folders.get(path).map(|folder| folder.index))
     }
 
-    /// The page of a link that names an address and no file, as other generators' tracks do: from the root, from the
-    /// file, or from the page's own address.
-    fn page_by_address(&self, path: &str, written: &str) -> Option<PageIndex> {
-        let at = |address: &str| {
-            let url = format!("{}/index.html", address.trim_end_matches(".html").trim_end_matches("/index"));
-            self.named.by_url.get(url.as_str()).copied()
-        };
-        let own = self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder);
-        let from_page = (!written.starts_with('/')).then(|| normal(own, written));
-        let without_language = || path.strip_prefix(self.language)?.strip_prefix('/');
-        let routed = || {
-            let below = self
+    /// The paths that a link may mean to other tools, the likeliest first: they follow it from the address of its page, from the first
+    /// page of its language, or from the root of a site or a project that has more than the content.
+    fn other_meanings(&self, path: &str, written: &str) -> Vec<String> {
+        let mut paths = vec![path.to_owned()];
+        if !written.starts_with('/') {
+            paths.push(normal(self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder), written));
+            if self.tool.is(Kind::Docusaurus) {
+                paths.push(normal("", written));
+            }
+        }
+        for path in paths.clone() {
+            // In a browser no address leads above the root. Books lie beside each other.
+            let is_clamped = self.tool.kind.is_some() && !self.tool.is(Kind::MdBook);
+            let inside = self.without_routes(path.trim_start_matches("../"));
+            if is_clamped || !path.starts_with("..") || inside != path.trim_start_matches("../") {
+                paths.push(inside);
+            }
+        }
+        let translated: Vec<_> = paths.iter().map(|path| self.site.in_language(self.page, path)).collect();
+        let own = paths
+            .iter()
+            .filter_map(|path| Some(path.strip_prefix(self.language)?.strip_prefix('/')?.to_owned()));
+        let own: Vec<_> = own.collect();
+        // Docusaurus keeps a reader in their language.
+        match self.tool.is(Kind::Docusaurus) {
+            true => [translated, paths, own].concat(),
+            false => [paths, own, translated].concat(),
+        }
+    }
+
+    /// `base/uk/docs/a` → `uk/a`.
+    fn without_routes(&self, path: &str) -> String {
+        let below = |path: &str| {
+            let rest = self
+                .tool
                 .routes
                 .iter()
                 .fold(Path::new(path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
-            let below = below.to_str()?;
-            self.page_at(below).or_else(|| at(below))
+            rest.to_string_lossy().into_owned()
         };
-        let in_language = || at(&self.site.in_language(self.page, path));
-        at(path)
-            .or_else(|| at(&from_page?))
-            .or_else(|| at(without_language()?))
-            .or_else(in_language)
-            .or_else(routed)
+        let path = below(path);
+        let home = self.site.home(&path);
+        normal(home, &below(path[home.len()..].trim_start_matches('/')))
+    }
+
+    /// The page or file at a path or an address.
+    fn at(&self, path: &str, fragment: &str) -> Option<Target> {
+        let page = self.page_at(path).or_else(|| self.page_by_address(path));
+        page.map(|page| self.in_page(page, fragment))
+            .or_else(|| Some(Target::File(self.site.file_of(path)?.to_owned())))
+    }
+
+    /// The page of a link that names an address and no file. Other tools don't mind how a page's file ends, or capitals.
+    fn page_by_address(&self, address: &str) -> Option<PageIndex> {
+        let endings: &[&str] = if self.tool.kind.is_some() { &[".html", ".md", ".mdx"] } else { &[".html"] };
+        let address = endings.iter().find_map(|ending| address.strip_suffix(ending)).unwrap_or(address);
+        let (folder, name) = address.rsplit_once('/').unwrap_or(("", address));
+        let url = normal(
+            if ["index", "_index", "README"].contains(&name) { folder } else { address },
+            "index.html",
+        );
+        let served = || self.tool.kind.and_then(|_| self.named.by_url.get(&as_served(&url)));
+        self.named.by_url.get(&url).or_else(served).copied()
     }
 
     /// A page, in the language of this one where a link can't have meant another: its text lies beside the original's, or is it.
@@ -263,9 +352,7 @@ impl Resolver<'_, '_> {
         let is_elsewhere = self.page.is_borrowed || self.site.home(self.source.folder()) != home;
         let own = is_elsewhere.then(|| self.site.translation(&self.site.pages[page], home)).flatten();
         let page = own.unwrap_or(page);
-        let anchors = || self.named.anchors[page].get_or_init(|| Anchors::of(&self.site.pages[page]));
-        let anchor = (!fragment.is_empty() && fragment != "top").then(|| anchors().find(fragment));
-        Target::Page { page, anchor }
+        Target::Page { page, anchor: self.named.anchor(self.site, page, fragment) }
     }
 
     /// Where the longest matching prefix of `[external]` says that a path is published: `x.md` as `x/`.
@@ -295,17 +382,25 @@ struct Anchors<'a> {
     python: OnceLock<BTreeMap<String, &'a Heading>>,
     /// Likewise, by what VitePress calls them.
     vitepress: OnceLock<BTreeMap<String, &'a Heading>>,
+    /// Likewise, ids by their letters alone: tools differ in what they make of all else.
+    by_letters: OnceLock<BTreeMap<String, &'a str>>,
 }
 
 impl<'a> Anchors<'a> {
     fn of(page: &'a Page) -> Self {
         let headings = page.document.as_deref().map_or(&[][..], |document| &document.headings);
-        Self { ids: page.anchors().collect(), headings, python: OnceLock::new(), vitepress: OnceLock::new() }
+        Self {
+            ids: page.anchors().collect(),
+            headings,
+            python: OnceLock::new(),
+            vitepress: OnceLock::new(),
+            by_letters: OnceLock::new(),
+        }
     }
 
     fn find(&self, fragment: &str) -> Anchor {
         let found = |id: &str, state| Anchor { id: id.to_owned(), state };
-        let id = authors_id(fragment);
+        let id = authors_id(fragment.trim_start_matches("user-content-"));
         // GitHub doesn't mind capitals either.
         if let Some(id) = self.ids.get(id.as_str()).or_else(|| self.ids.get(id.to_lowercase().as_str())) {
             return found(id, AnchorState::Found);
@@ -322,9 +417,21 @@ impl<'a> Anchors<'a> {
             Some(heading) => found(&heading.id, AnchorState::OtherDialect),
             None => match self.vitepress().get(fragment.to_lowercase().trim_end_matches('-')) {
                 Some(heading) => found(&heading.id, AnchorState::Found),
-                None => found(fragment, AnchorState::Dead),
+                None => match self.by_letters().get(&letters(fragment)) {
+                    Some(id) => found(id, AnchorState::OtherDialect),
+                    None => found(fragment, AnchorState::Dead),
+                },
             },
         }
+    }
+
+    fn by_letters(&self) -> &BTreeMap<String, &'a str> {
+        self.by_letters.get_or_init(|| {
+            let texts =
+                self.headings.iter().rev().map(|heading| (letters(&heading.text), heading.id.as_str()));
+            let ids = self.ids.iter().map(|id| (letters(id), *id));
+            ids.chain(texts).filter(|(letters, _)| !letters.is_empty()).collect()
+        })
     }
 
     fn vitepress(&self) -> &BTreeMap<String, &'a Heading> {
@@ -332,6 +439,11 @@ impl<'a> Anchors<'a> {
         let slugs = self.headings.iter().rev().map(|heading| (vitepress_slug(&heading.text), heading));
         self.vitepress.get_or_init(|| slugs.collect())
     }
+}
+
+/// The letters and digits of a name, small and without accents.
+fn letters(name: &str) -> String {
+    name.to_lowercase().nfkd().filter(|c| c.is_alphanumeric()).collect()
 }
 
 /// What VitePress calls a heading: no accents, runs of blanks and punctuation as one dash, `_` before a first digit.
@@ -354,15 +466,17 @@ fn python_slug(text: &str) -> String {
 /// Headings by what Python-Markdown calls them: repeats are numbered `_1`, `_2`.
 fn python_slugs(headings: &[Heading]) -> BTreeMap<String, &Heading> {
     let mut slugs = BTreeMap::new();
+    // What the last heading of each name was called.
+    let mut last: BTreeMap<String, String> = BTreeMap::new();
     for heading in headings {
-        let mut slug = python_slug(&heading.text);
-        while slugs.contains_key(&slug) {
-            slug = match slug.rsplit_once('_').and_then(|(base, n)| Some((base, n.parse::<usize>().ok()?))) {
+        let slug = last.entry(python_slug(&heading.text)).or_insert_with_key(String::clone);
+        while slug.is_empty() || slugs.contains_key(slug) {
+            *slug = match slug.rsplit_once('_').and_then(|(base, n)| Some((base, n.parse::<usize>().ok()?))) {
                 Some((base, repeats)) => format!("{base}_{}", repeats + 1),
-                None => slug + "_1",
+                None => format!("{slug}_1"),
             };
         }
-        slugs.insert(slug, heading);
+        slugs.insert(slug.clone(), heading);
     }
     slugs
 }

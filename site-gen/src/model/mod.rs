@@ -31,6 +31,7 @@ use crate::parse::{Document, title_of_name};
 use crate::pictures::OUTSIDE;
 use crate::render::EMBEDDED;
 use crate::source::SourcePath;
+use crate::tool::Kind;
 use languages::Placed;
 
 /// A page's place in [`Site::pages`], which is its place in the reading order.
@@ -55,8 +56,12 @@ pub struct Site {
     pub redirects: BTreeMap<String, PageIndex>,
     /// Where each language begins; empty for a site in one.
     pub homes: Homes,
-    /// The navigation that the author wrote; empty where folders are the navigation.
-    pub listed: Vec<Listed>,
+    /// The navigation that the author wrote, by the folder that each language begins at.
+    listed: BTreeMap<String, Vec<Listed>>,
+    /// The folder that the site's own language begins at.
+    own_home: String,
+    /// Folders without pages that links lead to.
+    only_files: BTreeSet<String>,
     /// Pages that the author's navigation names; all, where it can't be read.
     pub in_navigation: BTreeSet<PageIndex>,
     /// Pages by the path of their Markdown.
@@ -143,6 +148,12 @@ impl Page {
         self.document.as_ref().map_or(self.folder.as_str(), |document| document.path.as_str())
     }
 
+    /// Whether its author keeps it out of the navigation.
+    #[must_use]
+    pub fn is_hidden(&self) -> bool {
+        self.document.as_ref().is_some_and(|document| document.front_matter.is_hidden)
+    }
+
     /// Whether the page stands for its folder.
     #[must_use]
     pub fn is_index(&self) -> bool {
@@ -187,12 +198,12 @@ impl Site {
             documents.retain(|document| !is_missing(&document.path));
         }
         // To Docusaurus and Starlight, what begins with `_` is a part of other pages.
-        let has_parts = config.scripts.iter().any(|(name, _)| name.contains(".config."));
+        let has_parts = matches!(config.tool.kind, Some(Kind::Docusaurus | Kind::Starlight));
         documents.retain(|document| {
             !has_parts || !document.path.as_str().split('/').any(|name| name.starts_with('_'))
         });
-        let list =
-            documents.iter().find(|document| config.list_page.as_deref() == Some(document.path.as_str()));
+        let list_page = config.tool.list_page();
+        let list = documents.iter().find(|document| list_page.as_deref() == Some(document.path.as_str()));
         let mut contents =
             list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
         documents.retain(|document| match Contents::of_summary(document) {
@@ -207,10 +218,12 @@ impl Site {
             ..Self::default()
         };
         let mut problems = Vec::new();
-        if config.scripts.iter().any(|(name, _)| name.contains(".vitepress")) {
+        if config.tool.is(Kind::VitePress) {
             site.lift_public();
         }
         let (placed, homes) = languages::placed(documents, config);
+        let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
+        site.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
         site.homes = homes;
         let mut shelves = shelve(placed, &mut problems);
         problems.extend(site.take_categories(&mut shelves));
@@ -220,8 +233,8 @@ impl Site {
         if contents != config.contents {
             problems.extend(contents.missing(&site));
         }
-        let has_sidebar = config.sidebar_file().is_some();
-        let is_named = |page: &Page| has_sidebar || contents.place(page.file()).is_some();
+        let has_sidebar = config.tool.sidebar_file().is_some();
+        let is_named = |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
         site.targets(config);
         site.keep_linked_files_in(OUTSIDE);
@@ -353,26 +366,40 @@ impl Site {
 
     /// The same page in the site's own language.
     #[must_use]
-    pub fn original(&self, page: &Page, config: &Config) -> Option<PageIndex> {
-        let (home, _) = self.homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language))?;
-        self.translation(page, home)
+    pub fn original(&self, page: &Page) -> Option<PageIndex> {
+        self.translation(page, &self.own_home).filter(|_| !self.homes.is_empty())
     }
 
     /// The URL of a page in the site's own language: what a reader has done holds in every language.
     #[must_use]
-    pub fn original_url<'a>(&'a self, page: &'a Page, config: &Config) -> &'a str {
-        self.original(page, config).map_or(page.url.as_str(), |index| self.pages[index].url.as_str())
+    pub fn original_url<'a>(&'a self, page: &'a Page) -> &'a str {
+        self.original(page).map_or(page.url.as_str(), |index| self.pages[index].url.as_str())
     }
 
-    /// The pages before and behind a page: as the author lists them, else in reading order.
+    /// The navigation that the author wrote, in the language of a page; empty where folders are the navigation.
+    #[must_use]
+    pub fn listed(&self, page: &Page) -> &[Listed] {
+        self.listed.get(self.home(&page.folder)).map_or(&[], Vec::as_slice)
+    }
+
+    /// The first page in the language of a page.
+    #[must_use]
+    pub fn first_page(&self, page: &Page) -> Option<PageIndex> {
+        self.folders.get(self.home(&page.folder)).map(|root| root.index)
+    }
+
+    /// The pages before and behind a page: as the author lists them, else in reading order, without those that are hidden.
     #[must_use]
     pub fn neighbours(&self, index: PageIndex) -> [Option<PageIndex>; 2] {
-        let home = self.folders.get("").map(|root| root.index);
-        let place = self.listed.iter().position(|entry| entry.page == Some(index));
+        let page = &self.pages[index];
+        let (home, listed) = (self.first_page(page), self.listed(page));
+        let place = listed.iter().position(|entry| entry.page == Some(index));
+        let is_shown = |other: &PageIndex| !self.pages[*other].is_hidden();
         let (before, behind) = match place {
-            Some(place) => (&self.listed[..place], &self.listed[place + 1..]),
-            None if home == Some(index) && !self.listed.is_empty() => (&[][..], &self.listed[..]),
-            None => return [index.checked_sub(1), Some(index + 1).filter(|next| *next < self.pages.len())],
+            Some(place) => (&listed[..place], &listed[place + 1..]),
+            None if home == Some(index) && !listed.is_empty() => (&[][..], listed),
+            None if page.is_hidden() => return [None; 2],
+            None => return [(0..index).rfind(is_shown), (index + 1..self.pages.len()).find(is_shown)],
         };
         let before = before.iter().rev().find_map(|entry| entry.page);
         [before.or(home.filter(|_| place.is_some())), behind.iter().find_map(|entry| entry.page)]
@@ -381,15 +408,28 @@ impl Site {
     /// The pages above a page, from the first of its language down to the nearest: as the author nests them, else by folders.
     #[must_use]
     pub fn ancestors(&self, page: &Page) -> Vec<PageIndex> {
-        self.chapters_above(page).unwrap_or_else(|| self.indexes_above(page))
+        self.breadcrumbs(page).into_iter().map(|(index, _)| index).collect()
     }
 
-    /// None for a page that isn't listed, or stands under an entry without a page.
-    fn chapters_above(&self, page: &Page) -> Option<Vec<PageIndex>> {
-        let way = trail(&self.listed, *self.by_place.get(&page.place)?);
-        let (_, above) = way.split_first()?;
-        let home = self.folders.get("").map(|root| root.index);
-        std::iter::once(home).chain(above.iter().rev().map(|place| self.listed[*place].page)).collect()
+    /// The same, each with its name in the navigation. A part without a page keeps its name, and leads to the first page in it.
+    #[must_use]
+    pub fn breadcrumbs(&self, page: &Page) -> Vec<(PageIndex, &str)> {
+        let named = |index: PageIndex| {
+            let Page { label, title, .. } = &self.pages[index];
+            (index, label.as_ref().unwrap_or(title).as_str())
+        };
+        let listed = self.listed(page);
+        let way = self.by_place.get(&page.place).map(|index| trail(listed, *index)).unwrap_or_default();
+        let Some((_, above)) = way.split_first() else {
+            return self.indexes_above(page).into_iter().map(named).collect();
+        };
+        let chapters = above.iter().rev().filter_map(|place| match &listed[*place] {
+            Listed { page: Some(index), .. } => Some(named(*index)),
+            Listed { name, .. } => {
+                Some((listed[*place..].iter().find_map(|below| below.page)?, name.as_str()))
+            }
+        });
+        self.first_page(page).map(named).into_iter().chain(chapters).collect()
     }
 
     fn indexes_above(&self, page: &Page) -> Vec<PageIndex> {
@@ -456,7 +496,8 @@ impl Site {
             // Another language isn't a part of this one; where each has a folder, the first page leads to all.
             let is_language =
                 path.is_empty() && self.homes.contains_key(&name) && self.homes.contains_key("");
-            if let Some(folder) = self.folders.get_mut(path).filter(|_| !is_language) {
+            let is_listed = !is_language && !self.pages[child].is_hidden();
+            if let Some(folder) = self.folders.get_mut(path).filter(|_| is_listed) {
                 folder.children.push(child);
             }
         }
@@ -476,9 +517,26 @@ impl Site {
         let named = links::Named::of(self);
         let targets: Vec<Vec<Target>> =
             self.pages.par_iter().map(|page| links::targets(self, page, config, &named)).collect();
+        let mut listed = self.listed.clone();
+        for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
+            *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
+        }
+        self.listed = listed;
+        for target in targets.iter().flatten() {
+            let Target::Dead(path) = target else { continue };
+            let inside = format!("{path}/");
+            if self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside)) {
+                self.only_files.insert(path.clone());
+            }
+        }
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }
+    }
+
+    /// Whether the path of a dead link is a folder with files, and without pages.
+    pub(crate) fn has_only_files(&self, path: &str) -> bool {
+        self.only_files.contains(path)
     }
 
     /// Where a file would have to be a folder as well, such as `LICENSE` beside `LICENSE.md`.

@@ -1,34 +1,63 @@
 //! The sidebars of Docusaurus, VitePress and Starlight, as far as they are written out and not computed.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 use std::sync::Arc;
 
 use super::Contents;
-use super::links::{normal, without_numbers};
+use super::contents::{BESIDE_MAX, ENTRIES, UNWRITTEN};
+use super::links::{decoded, normal, without_numbers};
+use crate::Diagnostic;
 use crate::parse::Document;
 use crate::script::{self, Node};
+use crate::tool::{Script, Tool};
 
 /// So deep lists, and names that stand for lists, are followed.
 const DEPTH_MAX: usize = 64;
 
-/// Reads the sidebar in some scripts, each a file's name and its text. None where no entry of it is written out.
-pub(crate) fn sidebar(scripts: &[(String, String)], documents: &[Arc<Document>]) -> Option<Contents> {
-    let files: Vec<_> = scripts.iter().map(|(_, text)| script::parse(text)).collect();
+/// Reads a tool's sidebar, and says which of its entries have no page. None where no entry of it is written out. `language` is the site's.
+pub(crate) fn sidebar(
+    tool: &Tool,
+    language: &str,
+    documents: &[Arc<Document>],
+) -> Option<(Contents, Vec<Diagnostic>)> {
+    let files: Vec<_> = tool.scripts.iter().map(|script| script::parse(&script.text)).collect();
     let mut reader = Reader {
         declared: files.iter().map(|file| script::declarations(file).collect()).collect(),
         pages: by_address(documents),
+        language,
+        routes: &tool.routes,
         contents: Contents::whole(),
+        missing: Vec::new(),
     };
-    for (file, ((name, _), nodes)) in scripts.iter().zip(&files).enumerate() {
+    for (file, (script, nodes)) in tool.scripts.iter().zip(&files).enumerate() {
         let at = At { file, base: "", indent: 0, depth: 0 };
         for value in script::objects(nodes).filter_map(|object| script::property(object, "sidebar")) {
             reader.value(value, at);
         }
-        if name.rsplit(['/', '\\']).next().is_some_and(|name| name.starts_with("sidebar")) {
+        if script.is_sidebar {
             reader.name("default", at);
         }
     }
-    reader.contents.with_the_rest()
+    let missing =
+        reader.missing.iter().take(BESIDE_MAX).map(|(file, address)| missing(&tool.scripts[*file], address));
+    let missing = missing.collect();
+    Some((reader.contents.with_the_rest()?, missing))
+}
+
+/// The warning for an entry without a page.
+fn missing(Script { file, text, .. }: &Script, address: &str) -> Diagnostic {
+    let message = format!("the navigation lists `{address}`, and there is no such page");
+    let text = text
+        .strip_prefix("export default ")
+        .filter(|_| file.extension() == Some("json".as_ref()))
+        .unwrap_or(text);
+    let start = ['\'', '"', '`'].iter().find_map(|quote| text.find(&format!("{quote}{address}{quote}")));
+    let place = start.map_or(0..0, |start| start + 1..start + 1 + address.len());
+    Diagnostic::warning("dead-link", file.display().to_string(), message)
+        .at(text, place)
+        .hint(UNWRITTEN)
+        .one_of(ENTRIES)
 }
 
 /// The path of each page by all that these tools call it, in lower case.
@@ -50,7 +79,11 @@ struct Reader<'a> {
     /// By file. Each is taken out when it is read, so that nothing leads in a circle.
     declared: Vec<BTreeMap<&'a str, &'a [Node]>>,
     pages: BTreeMap<String, &'a str>,
+    language: &'a str,
+    routes: &'a [String],
     contents: Contents,
+    /// The addresses without a page, and the files that they stand in.
+    missing: Vec<(usize, &'a str)>,
 }
 
 /// Where a value stands.
@@ -70,11 +103,15 @@ impl<'a> Reader<'a> {
         let at = At { depth: at.depth + 1, ..at };
         for node in value.iter().filter(|_| at.depth < DEPTH_MAX) {
             match node {
-                Node::Text(address) => self.contents.add(self.path(address, at), None, at.indent),
+                // Beside anything else, a text is a part of what is computed.
+                Node::Text(address) if value.len() == 1 => {
+                    let path = self.path(address, at);
+                    self.contents.add(path, None, at.indent);
+                }
                 Node::Name(name) => self.name(name, at),
                 Node::Group('[', list) => script::items(list).for_each(|item| self.value(item, at)),
                 Node::Group('{', object) => self.object(object, at),
-                Node::Group(..) | Node::Sign(_) => {}
+                Node::Text(_) | Node::Group(..) | Node::Sign(_) => {}
             }
         }
     }
@@ -95,6 +132,7 @@ impl<'a> Reader<'a> {
             ..at
         };
         let (name, address) = (said(&["text", "label"]), said(&["link", "link.id", "slug", "id", "href"]));
+        let address = address.filter(|_| said(&["type"]) != Some("html"));
         let (items, folder) =
             (script::property(object, "items"), said(&["autogenerate.directory", "dirName"]));
         if items.is_none() && name.or(address).or(folder).is_none() {
@@ -129,14 +167,32 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The page or the other site at an address; empty for neither.
-    fn path(&self, address: &str, at: At<'_>) -> String {
+    /// The page, the part of one or the other site at an address; empty for none of them, which is noted.
+    fn path(&mut self, address: &'a str, at: At<'_>) -> String {
         if address.contains("://") {
             return address.to_owned();
         }
-        let address = normal("", &format!("{}{address}", at.base)).to_lowercase();
-        let page = self.pages.get(address.trim_end_matches(".md").trim_end_matches(".html"));
-        page.copied().unwrap_or_default().to_owned()
+        let (written, part) = address.split_once('#').unwrap_or((address, ""));
+        let path = decoded(&normal("", &format!("{}/{written}", at.base))).to_lowercase();
+        let joined = normal("", &format!("{}{written}", at.base)).to_lowercase();
+        let routed =
+            self.routes.iter().fold(Path::new(&path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+        let meant =
+            [&joined, &path, &normal(&self.language.to_lowercase(), &path), &*routed.to_string_lossy()]
+                .map(str::to_owned);
+        match meant
+            .iter()
+            .find_map(|path| self.pages.get(path.trim_end_matches(".md").trim_end_matches(".html")))
+        {
+            Some(page) if part.is_empty() => (*page).to_owned(),
+            Some(page) => format!("{page}#{}", decoded(part)),
+            None => {
+                // The first page stands above the navigation anyway.
+                let is_page = !path.is_empty() && !address.contains("${") && !address.starts_with("mailto:");
+                self.missing.extend(is_page.then_some((at.file, address)));
+                String::new()
+            }
+        }
     }
 }
 

@@ -1,6 +1,6 @@
 //! pulldown-cmark's events → [`Piece`]s.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Tag, TagEnd};
@@ -189,6 +189,8 @@ pub(super) struct Walker<'a> {
     pub(super) html: RawHtml,
     /// What the marks in the text stand for.
     pub(super) boxes: &'a [(prepare::Box, String)],
+    /// As in [`Prepared`].
+    parts: &'a BTreeMap<usize, &'a str>,
     /// Whether components are part of the text.
     pub(super) is_mdx: bool,
     /// The site's macros as they are written, and all that the page has from its first formula on.
@@ -207,6 +209,7 @@ impl<'a> Walker<'a> {
         Self {
             source: prepared.source,
             boxes: &prepared.boxes,
+            parts: &prepared.parts,
             is_mdx: prepared.is_mdx,
             options,
             body: Body::default(),
@@ -416,7 +419,10 @@ impl<'a> Walker<'a> {
                 let start = whole.start + found;
                 start..start + destination.len()
             });
-        let link = Link { destination: destination.to_owned(), title: title.to_owned(), is_image, span };
+        let folder =
+            self.parts.get(&whole.start).filter(|_| whole.is_empty()).map(|folder| (*folder).to_owned());
+        let link =
+            Link { destination: destination.to_owned(), title: title.to_owned(), is_image, span, folder };
         self.body.links.push(link);
         self.body.links.len() - 1
     }

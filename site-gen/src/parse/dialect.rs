@@ -11,6 +11,8 @@ pub struct Dialect {
     pub has_macros: bool,
     /// Whether `[text][name]` may name something that the page doesn't define.
     pub has_shared_references: bool,
+    /// Whether a tag that HTML doesn't know is a component on every page, and never a placeholder.
+    pub has_components: bool,
 }
 
 /// The two ways to write TeX's brackets in Markdown.

@@ -21,6 +21,8 @@ pub struct FrontMatter {
     pub label: Option<String>,
     /// Left out of the site.
     pub draft: bool,
+    /// Left out of the navigation only.
+    pub is_hidden: bool,
     /// The language of the text, where it isn't that of the pages around it.
     pub language: Option<String>,
     /// In place of the file's name in the URL; with a `/`, in place of the whole path.
@@ -37,9 +39,8 @@ impl FrontMatter {
     /// What the authors of other tools say of a page's place in the navigation.
     fn read_sidebar(&mut self) {
         let said = |keys: &[&str]| {
-            let sidebar = self.extra.get("sidebar");
-            keys.iter().find_map(|key| match key.strip_prefix("sidebar.") {
-                Some(key) => sidebar?.get(key),
+            keys.iter().find_map(|key| match key.split_once('.') {
+                Some((table, key)) => self.extra.get(table)?.get(key),
                 None => self.extra.get(*key),
             })
         };
@@ -49,9 +50,26 @@ impl FrontMatter {
         let order =
             order.and_then(Value::as_f64).filter(|order| *order != 0.0 || !self.extra.contains_key("weight"));
         let label = label.and_then(Value::as_str).map(str::to_owned);
-        (self.order, self.label) = (self.order.or(order), label);
+        let is_unlisted =
+            said(&["build.list", "_build.list"]).is_some_and(|list| *list == "never" || *list == false);
+        let is_hidden = is_unlisted || HIDDEN.iter().any(|key| said(&[key]) == Some(&Value::Bool(true)));
+        (self.order, self.label, self.is_hidden) = (self.order.or(order), label, is_hidden);
     }
 }
+
+/// The keys by which tools and their themes keep a page out of the navigation.
+const HIDDEN: [&str; 10] = [
+    "hidden",
+    "bookHidden",
+    "bookhidden",
+    "geekdocHidden",
+    "toc_hide",
+    "headless",
+    "nav_exclude",
+    "unlisted",
+    "sidebar.hidden",
+    "sidebar.exclude",
+];
 
 /// Folders and files that a build makes beside the pages.
 const OURS: &[&str] = &["404.html", "assets", "cards", "embed", "robots.txt", "sitemap.xml"];
@@ -179,6 +197,7 @@ impl Reader<'_> {
             description: self.text(&mut values, "description"),
             order: self.take(&mut values, "order", "a number", Value::as_f64),
             label: None,
+            is_hidden: false,
             draft: self.take(&mut values, "draft", "`true` or `false`", Value::as_bool).unwrap_or_default(),
             language: ["lang", "language", "locale"]
                 .into_iter()

@@ -1,5 +1,5 @@
-//! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` of
-//! VitePress, `{* x.py *}` and `{!x.md!}` of others, and the Markdown or raw text that MDX imports.
+//! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` and
+//! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, and the Markdown or raw text that MDX imports.
 //!
 //! What this leaves out: files that are brought in by those that are brought in.
 
@@ -10,6 +10,11 @@ pub type Included = BTreeMap<String, String>;
 
 /// The name there of the site's macros for formulas. No file can be asked for by it.
 pub(crate) const MACROS: &str = ":macros";
+
+/// The name there of the folder that a file of Markdown lies in, from the content folder.
+pub(crate) fn folder_of(file: &str) -> String {
+    format!(":folder {file}")
+}
 
 /// The most bytes of an imported file's name, which is copied to wherever it is used.
 const NAME_MAX: usize = 255;
@@ -30,7 +35,8 @@ const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
 /// Every line that [`include()`] reads begins with one of these.
-pub(crate) const INCLUDING: [&str; 6] = ["import ", "{{#", "--8<--", "<<<", "{*", "{!"];
+pub(crate) const INCLUDING: [&str; 8] =
+    ["import ", "@include:", "include-markdown", "{{#", "--8<--", "<<<", "{*", "{!"];
 
 /// The file that a line brings in.
 pub(crate) fn include(line: &str) -> Option<Include<'_>> {
@@ -49,7 +55,23 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     } else if let Some(file) = line.strip_prefix("--8<-- ") {
         (file.trim().trim_matches(['"', '\'']), false)
     } else if let Some(file) = line.strip_prefix("<<< ") {
-        (file.trim().trim_start_matches("@/").split(['{', ' ']).next()?, true)
+        (file.trim().trim_start_matches("@/").split(['{', ' ', '[']).next()?, true)
+    } else if let Some(file) = inside("<!--", "-->") {
+        let file = file.strip_prefix("@include:")?.trim().trim_start_matches("@/");
+        if let Some((file, lines)) = file.strip_suffix('}').and_then(|file| file.split_once('{')) {
+            return Some(Include { file, part: lines, is_block: false });
+        }
+        (file, false)
+    } else if let Some(file) = inside("{%", "%}") {
+        // One with options brings in only a part.
+        (
+            file.strip_prefix("include-markdown ")?
+                .trim()
+                .strip_prefix(['"', '\''])?
+                .strip_suffix(['"', '\''])
+                .filter(|file| !file.contains('='))?,
+            false,
+        )
     } else if let Some(file) = inside("{*", "*}") {
         (file.split(' ').next()?, true)
     } else {
@@ -114,7 +136,7 @@ impl Include<'_> {
         if self.part.is_empty() {
             return Some(lines);
         }
-        let (first, last) = self.part.split_once(':').unwrap_or((self.part, self.part));
+        let (first, last) = self.part.split_once([':', ',']).unwrap_or((self.part, self.part));
         if first.bytes().chain(last.bytes()).all(|byte| byte.is_ascii_digit()) {
             let first = first.parse().unwrap_or(1_usize).clamp(1, lines.len().max(1));
             let last = last.parse().unwrap_or(lines.len()).clamp(first - 1, lines.len());

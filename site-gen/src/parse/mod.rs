@@ -46,7 +46,7 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use html::is_harmless_address;
 pub use include::Included;
-pub(crate) use include::{INCLUDING, MACROS, include};
+pub(crate) use include::{INCLUDING, MACROS, folder_of, include};
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 
@@ -297,6 +297,8 @@ pub struct Link {
     pub is_image: bool,
     /// Where its destination stands.
     pub span: Range<usize>,
+    /// The folder of the file that it was brought in with, from the content folder; none for the page's own.
+    pub folder: Option<String>,
 }
 
 /// One field of a page's metadata.
@@ -348,6 +350,14 @@ pub fn parse_with(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
+    // What stands on a line of its own and isn't shown may stand for whole sections.
+    let is_block = |problem: &Problem| {
+        let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
+        let is_call = text.get(problem.span.start..).is_some_and(|rest| rest.starts_with(['<', '{', '-']));
+        problem.rule == "unsupported" && is_call && (before.is_empty() || before.ends_with('\n'))
+    };
+    let is_incomplete =
+        prepared.is_incomplete || prepared.problems.iter().chain(&body.problems).any(is_block);
     let written = body
         .title()
         .filter(|_| !has_raw_title)
@@ -379,7 +389,7 @@ pub fn parse_with(
         ids: body.ids,
         summaries: body.summaries,
         words: body.words,
-        is_incomplete: prepared.is_incomplete || body.is_incomplete,
+        is_incomplete: is_incomplete || body.is_incomplete,
         front_matter,
         problems,
         text: Arc::clone(text),
@@ -409,11 +419,22 @@ struct Problem {
     span: Range<usize>,
     message: String,
     hint: Option<String>,
+    /// As in a [`Diagnostic`].
+    cause: Option<&'static str>,
+    is_advice: bool,
 }
 
 impl Problem {
     fn warning(rule: &'static str, span: Range<usize>, message: String) -> Self {
-        Self { severity: Severity::Warning, rule, span, message, hint: None }
+        Self { severity: Severity::Warning, rule, span, message, hint: None, cause: None, is_advice: false }
+    }
+
+    fn one_of(self, cause: &'static str) -> Self {
+        Self { cause: Some(cause), ..self }
+    }
+
+    fn advice(self) -> Self {
+        Self { is_advice: true, ..self }
     }
 
     fn hint(self, hint: &str) -> Self {
@@ -424,6 +445,8 @@ impl Problem {
         Diagnostic {
             severity: self.severity,
             hint: self.hint.clone(),
+            cause: self.cause.map(str::to_owned),
+            is_advice: self.is_advice,
             ..Diagnostic::error(self.rule, path.as_str(), &self.message).in_place(place(self.span.clone()))
         }
     }

@@ -11,7 +11,7 @@ use std::ops::Range;
 use pulldown_cmark::CowStr;
 
 use super::boxes::{self, BoxKind, End, Opening};
-use super::include::{Include, Included, MACROS, fenced, import, imported, include};
+use super::include::{Include, Included, MACROS, fenced, folder_of, import, imported, include};
 use super::shortcode::{self, Shortcode};
 use super::{Dialect, Problem, emphasis, foreign};
 use crate::script;
@@ -33,6 +33,8 @@ pub(super) struct Prepared<'a> {
     pub(super) macros: &'a str,
     /// The files that MDX imports, by the names that it gives them.
     pub(super) imports: BTreeMap<&'a str, &'a str>,
+    /// The folders of the Markdown that was brought in, by the offset of the line that asked for it.
+    pub(super) parts: BTreeMap<usize, &'a str>,
     /// Whether it asks another tool to write sections.
     pub(super) is_incomplete: bool,
     /// What was found wrong.
@@ -432,7 +434,13 @@ impl<'a> Writer<'a> {
     /// stays.
     fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let asked = include(content)
-            .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block));
+            .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
+            // In code, a comment that names no file is an example.
+            .filter(|asked| {
+                self.state == State::Markdown
+                    || !content.starts_with("<!--")
+                    || self.included.contains_key(asked.file)
+            });
         let Some(include) = asked.or_else(|| self.uses_import(content)) else { return false };
         let place = self.at + prefix.len()..end;
         let file = self.included.get(include.file);
@@ -448,6 +456,9 @@ impl<'a> Writer<'a> {
             Some(text) => {
                 let text = if self.state == State::Markdown { self.markdown_of(&text) } else { text };
                 let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
+                self.prepared.parts.extend(
+                    self.included.get(&folder_of(include.file)).map(|folder| (self.at, folder.as_str())),
+                );
                 self.insert(&format!("{prefix}{text}\n"));
                 self.at = end;
                 return true;
@@ -458,8 +469,14 @@ impl<'a> Writer<'a> {
                 include.file
             ),
         };
-        let problem = Problem::warning("unsupported", place, problem);
-        let hint = "to reach above the project's folder, run from there with `--content`";
+        let problem = Problem::warning("unsupported", place, problem).one_of("files that aren't brought in");
+        let hint = match file {
+            Some(_) => "bring in less, or a part that the file has",
+            None if include.file.starts_with("../") => {
+                "to reach above the project's folder, run from there with `--content`"
+            }
+            None => "if a program writes it, run that first",
+        };
         self.prepared.problems.push(problem.hint(hint));
         if self.state == State::Markdown {
             self.at = end;
@@ -523,7 +540,9 @@ impl<'a> Writer<'a> {
     fn markdown_of(&mut self, text: &str) -> String {
         let behind_front_matter = text
             .strip_prefix("---\n")
-            .filter(|_| self.prepared.is_mdx)
+            .filter(|rest| {
+                self.prepared.is_mdx || rest.lines().next().is_some_and(|line| line.contains(": "))
+            })
             .and_then(|rest| rest.split_once("\n---\n"));
         let text = behind_front_matter.map_or(text, |(_, text)| text);
         let (known, none) = (self.prepared.boxes.len(), Included::new());

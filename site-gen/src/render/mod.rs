@@ -76,7 +76,7 @@ pub(crate) fn render(
         Ok(templates) => templates,
         Err(templates) => return Mistakes { templates, ..Mistakes::default() },
     };
-    let navigation = Navigation::new(site, config, &theme.words);
+    let navigation = Navigation::new(site, &theme.words);
     let tokens = tokens_of(theme);
     let shared = Shared {
         site,

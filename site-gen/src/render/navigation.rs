@@ -18,7 +18,6 @@ use rayon::prelude::*;
 use super::page::named;
 use super::text::escaped;
 use crate::cache::{Key, Parts};
-use crate::config::Config;
 use crate::model::{Listed, Page, PageIndex, Site, relative_url, trail};
 use crate::words::{Tables, say};
 
@@ -48,10 +47,10 @@ enum Part {
 impl Navigation {
     /// Renders every folder's navigation.
     #[must_use]
-    pub(super) fn new(site: &Site, config: &Config, words: &Tables) -> Self {
+    pub(super) fn new(site: &Site, words: &Tables) -> Self {
         let folders = site.folders.par_iter().map(|(path, folder)| {
             let stretches = (0..folder.children.len().max(1)).step_by(LISTED_MAX).map(|own| {
-                let mut writer = Writer { site, config, words, folder: path, own, parts: Vec::new() };
+                let mut writer = Writer { site, words, folder: path, own, parts: Vec::new() };
                 writer.html("<ul>");
                 let home = site.home(path);
                 writer.entry(site.folders.get(home).map_or(0, |root| root.index), home);
@@ -77,7 +76,7 @@ impl Navigation {
     /// The navigation as seen from a page, which has or belongs to a place in the reading order.
     #[must_use]
     pub(super) fn html(&self, site: &Site, page: &Page, index: PageIndex) -> String {
-        if !site.listed.is_empty() {
+        if !site.listed(page).is_empty() {
             return listed(site, page, index);
         }
         let mut html = String::new();
@@ -118,19 +117,25 @@ fn title(page: &Page) -> String {
     }
 }
 
-/// The navigation that the author wrote, below the first page of the site. Such a site has one language.
+/// The navigation that the author wrote, below the first page of its language.
 fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
+    let listed = site.listed(from);
     let entry = |to: &Page| {
-        format!("<li><a{} data-page=\"{}\">{}</a>", address(from, to), escaped(&to.url), title(to))
+        format!(
+            "<li><a{} data-page=\"{}\">{}</a>",
+            address(from, to),
+            escaped(site.original_url(to)),
+            title(to)
+        )
     };
-    let home = site.folders.get("").map_or(0, |root| root.index);
+    let home = site.first_page(from).unwrap_or_default();
     let mut html = format!("<ul>{}", entry(&site.pages[home]));
-    let way = trail(&site.listed, index);
+    let way = trail(listed, index);
     // Of the last entry whose own entries aren't shown.
     let mut closed = usize::MAX;
     // Of the entry before, which is still open.
     let mut depth = None;
-    for (place, Listed { page, name, address: elsewhere, depth: own }) in site.listed.iter().enumerate() {
+    for (place, Listed { page, name, address: elsewhere, section, depth: own }) in listed.iter().enumerate() {
         if *own > closed {
             continue;
         }
@@ -139,15 +144,19 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
             _ => html += "<ul>",
         }
         depth = Some(*own);
-        let is_closed = site.listed.len() > OPEN_MAX && !way.contains(&place);
+        let is_closed = listed.len() > OPEN_MAX && !way.contains(&place);
         closed = if is_closed { *own } else { usize::MAX };
         // What has no page of its own is opened by its first one.
-        let mut below = site.listed[place + 1..].iter().take_while(|below| below.depth > *own);
+        let mut below = listed[place + 1..].iter().take_while(|below| below.depth > *own);
         let first = below.find_map(|below| below.page).filter(|_| is_closed);
         html += &match (page, first) {
             (Some(page), _) => entry(&site.pages[*page]),
             (None, Some(first)) => {
                 format!("<li><a{}>{}</a>", address(from, &site.pages[first]), escaped(name))
+            }
+            (None, None) if let Some((page, id)) = section => {
+                let url = relative_url(&from.url, &site.pages[*page].url);
+                format!("<li><a href=\"{}#{}\">{}</a>", escaped(&url), escaped(id), escaped(name))
             }
             (None, None) => match elsewhere {
                 Some(url) => {
@@ -162,7 +171,6 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
 
 struct Writer<'a> {
     site: &'a Site,
-    config: &'a Config,
     words: &'a Tables,
     /// The folder whose navigation this is.
     folder: &'a str,
@@ -183,11 +191,7 @@ impl Writer<'_> {
         let page = &self.site.pages[index];
         self.html("<li><a");
         self.parts.push(Part::Entry(index));
-        self.html(&format!(
-            " data-page=\"{}\">{}</a>",
-            escaped(self.site.original_url(page, self.config)),
-            title(page)
-        ));
+        self.html(&format!(" data-page=\"{}\">{}</a>", escaped(self.site.original_url(page)), title(page)));
         let children = self.site.folders.get(folder).filter(|_| page.is_index() && self.is_open(folder));
         if let Some(children) = children.filter(|folder| !folder.children.is_empty()) {
             self.html("<ul>");

@@ -138,12 +138,9 @@ impl Shared<'_> {
         context.insert_value("page", self.page_values(page, card));
         context.insert("languages", &self.translations(page));
         let link = |index: PageIndex| self.link(page, index);
-        let ancestors = self.site.ancestors(page);
-        let crumb = |index: PageIndex| {
-            let Page { label, title, .. } = &self.site.pages[index];
-            LinkTo { title: label.as_ref().unwrap_or(title), ..link(index) }
-        };
-        context.insert("breadcrumbs", &ancestors.into_iter().map(crumb).collect::<Vec<_>>());
+        let crumbs =
+            self.site.breadcrumbs(page).into_iter().map(|(index, title)| LinkTo { title, ..link(index) });
+        context.insert("breadcrumbs", &crumbs.collect::<Vec<_>>());
         // Each language is read by itself.
         let home = self.site.home(&page.folder);
         let goes_on = |index: &PageIndex| self.site.home(&self.site.pages[*index].folder) == home;
@@ -409,7 +406,7 @@ impl Shared<'_> {
             ("id", Value::from(document.map_or("", |document| document.title_id.as_str()))),
             ("description", Value::from(self.description(page))),
             ("url", Value::from(page.url.as_str())),
-            ("key", Value::from(self.site.original_url(page, self.config))),
+            ("key", Value::from(self.site.original_url(page))),
             ("language", Value::from(page.language.as_str())),
             ("language_name", Value::from(language::name(&page.language))),
             ("direction", Value::from(language::direction(&page.language).unwrap_or("ltr"))),
@@ -475,7 +472,7 @@ impl Shared<'_> {
     fn offers(&self, track: &Page) -> Vec<Offer> {
         let mut offers = Vec::new();
         for (module, document) in self.modules(track) {
-            let key = self.site.original_url(module, self.config);
+            let key = self.site.original_url(module);
             let url = relative_url(&track.url, &module.url);
             offers.extend(document.questions.iter().cloned().map(|Asked { name, text }| Offer {
                 page: key.to_owned(),
