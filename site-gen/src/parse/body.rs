@@ -196,7 +196,7 @@ pub(super) struct Walker<'a> {
     /// The site's macros as they are written, and all that the page has from its first formula on.
     definitions: &'a str,
     macros: Option<Macros>,
-    slugs: Slugs,
+    pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
     /// How many links are open.
     links: usize,
@@ -451,9 +451,28 @@ impl<'a> Walker<'a> {
             Some(id) => self.slugs.said(id),
             None => self.slugs.next(&text),
         };
+        let has_formula = inside.iter().any(|(event, _)| matches!(event, Event::InlineMath(_)));
+        let text = if has_formula { self.readable(inside) } else { text };
         let heading = Heading { level, text: text.trim().to_owned(), id: id.clone(), span };
         self.body.headings.push(heading);
         id
+    }
+
+    /// What a heading says, with its formulas in plain characters: for outlines and titles, which hold no markup.
+    fn readable(&mut self, inside: &[Located]) -> String {
+        let events = inside.iter().map(|(event, span)| {
+            let Event::InlineMath(tex) = event else { return event.clone() };
+            let behind = self.source.get(span.end..).unwrap_or_default();
+            if !math::is_marked(tex) && !math::is_formula(tex, behind, self.options.dialect) {
+                return Event::Text(format!("${tex}$").into());
+            }
+            let (tex, macros) =
+                (tex.trim_matches('`'), self.macros.get_or_insert_with(|| Macros::new(self.definitions)));
+            Event::Text(
+                math::mathml(tex, false, macros).map_or(tex.to_owned(), |mathml| math::plain(&mathml)).into(),
+            )
+        });
+        name(&events.collect::<Vec<_>>())
     }
 
     fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
@@ -588,6 +607,15 @@ impl<'a> Walker<'a> {
         match math::mathml(tex, is_block, self.macros.get_or_insert_with(|| Macros::new(self.definitions))) {
             Ok(mathml) if mathml.is_empty() => {}
             Ok(mathml) => self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block }),
+            // Without a command, and in a project without formulas, it was rather a line for a shell.
+            Err(_)
+                if !is_block
+                    && !self.options.dialect.has_formulas
+                    && tex.starts_with('{')
+                    && !tex.contains('\\') =>
+            {
+                self.piece(Piece::Markdown(Event::Text(format!("${tex}$").into())));
+            }
             Err(message) => {
                 let hint = match message.contains("Unknown command") {
                     true => {
@@ -686,6 +714,7 @@ impl<'a> Walker<'a> {
 
     fn finish(mut self) -> Body {
         self.close_html();
+        self.name_raw_headings();
         self.body
     }
 

@@ -27,12 +27,31 @@ pub(super) fn changes(
     {
         return (vec![(0..content.len(), String::new())], Vec::new());
     }
-    found.line(&page.source[line], page.is_mdx);
+    // A span of code may begin on the line before.
+    let has_open_span = |line: &str| line.bytes().filter(|byte| *byte == b'`').count() % 2 == 1;
+    let before = || page.source[..line.start].lines().next_back().unwrap_or_default();
+    let is_begun = page.is_mdx
+        && !is_first
+        && has_open_span(content)
+        && has_open_span(before())
+        && !before().contains("``");
+    let from = content.find('`').filter(|_| is_begun).map_or(0, |end| end + 1);
+    found.line(&page.source[line], from, page.is_mdx);
     (found.changes, found.problems)
 }
 
 /// Lines that ask for a list of the page's headings, which every page has beside it.
 const CONTENTS: [&str; 4] = ["[toc]", "[[toc]]", "[[_toc_]]", "{{< toc >}}"];
+
+/// Whether a line asks for a list of the pages in its folder, as Docusaurus and themes of Hugo let it.
+pub(super) fn asks_for_pages(line: &str) -> bool {
+    let line = line.trim();
+    let is_cards = line.starts_with("<DocCardList") && line.ends_with("/>") && !line.contains('[');
+    let names = ["children", "section", "section-index", "toc-tree"];
+    is_cards
+        || Shortcode::at(line)
+            .is_some_and(|shortcode| shortcode.written == line && names.contains(&shortcode.name))
+}
 
 struct Found<'a> {
     text: &'a str,
@@ -44,9 +63,13 @@ struct Found<'a> {
 }
 
 impl Found<'_> {
-    fn line(&mut self, line: &str, is_mdx: bool) {
+    /// `from` is where the text begins, behind code.
+    fn line(&mut self, line: &str, from: usize, is_mdx: bool) {
         let content = line.trim();
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
+            return self.change(0..line.trim_end().len(), String::new());
+        }
+        if self.page.lists_pages && asks_for_pages(content) {
             return self.change(0..line.trim_end().len(), String::new());
         }
         // What a browser's tab says, to mdBook, and where a column ends, to themes of Hugo.
@@ -82,8 +105,9 @@ impl Found<'_> {
         if !line.contains(signs) {
             return;
         }
-        let spans = code_spans(line);
-        let mut at = 0;
+        let spans: Vec<_> =
+            code_spans(&line[from..]).into_iter().map(|span| from + span.start..from + span.end).collect();
+        let mut at = from;
         while let Some(start) = line.get(at..).and_then(|rest| rest.find(signs)).map(|found| at + found) {
             let next_span = spans.get(spans.partition_point(|span| span.end <= start));
             at = match next_span.filter(|span| span.contains(&start)) {
@@ -169,6 +193,10 @@ impl Found<'_> {
         }
         let end = start + component(rest)?;
         let tag = &self.text[start..end];
+        if let Some(block) = code_block(tag).filter(|_| self.text[..start].is_empty()) {
+            self.change(start..end, block);
+            return Some(end);
+        }
         // On one line, or Markdown would find a quote in a `>` that begins one.
         let html = without_expressions(tag, self.page).replace(['\n', '\r'], " ");
         if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
@@ -248,6 +276,15 @@ impl Found<'_> {
         self.problems.push(Problem::warning("unsupported", range.clone(), message).hint(hint));
         self.changes.push((range, String::new()));
     }
+}
+
+/// Starlight's ``<Code code={`…`} lang="js" />`` as a block of code.
+fn code_block(tag: &str) -> Option<String> {
+    let (before, rest) = tag.strip_prefix("<Code")?.split_once("code={`")?;
+    let (code, behind) = rest.split_once("`}")?;
+    let label = super::attributes::value(before, "lang").or_else(|| super::attributes::value(behind, "lang"));
+    let label = label.and_then(|label| label.split_whitespace().next()).unwrap_or_default();
+    Some(fenced(label, &format!("{}\n", code.replace("\\`", "`").trim_start_matches('\n').trim_end())))
 }
 
 /// Whether a line is a tag such as `<div markdown>`, under which blocks of Markdown begin without a blank line.

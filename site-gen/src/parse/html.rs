@@ -259,16 +259,28 @@ const ATTRIBUTES: &[&str] = &[
 const UNMISSED: &[&str] = &[
     "allow",
     "allowfullscreen",
+    "clear",
     "crossorigin",
     "decoding",
+    "download",
+    "draggable",
     "fetchpriority",
     "frameborder",
+    "hreflang",
+    "hspace",
     "itemprop",
+    "key",
     "markdown",
     "referrerpolicy",
     "rel",
+    "sizes",
+    "slot",
+    "spellcheck",
+    "summary",
     "tabindex",
     "target",
+    "vspace",
+    "xmlns",
 ];
 
 /// What is done with an element of this name.
@@ -282,6 +294,26 @@ pub(super) fn verdict(name: &str) -> Verdict {
     } else {
         Verdict::Text
     }
+}
+
+/// Whether an element is about a whole page, and shows nothing.
+pub(super) fn is_unseen(name: &str) -> bool {
+    matches!(name, "body" | "head" | "html")
+}
+
+/// What an element or an attribute that is left out is one of; none for an element that is a kind of its own.
+pub(super) fn family(name: &str) -> Option<&'static str> {
+    match name {
+        "style" | "link" => Some("styles"),
+        _ if name == "script" || name.starts_with("on") => Some("scripts"),
+        "form" | "input" | "option" | "select" | "textarea" => Some("parts of forms"),
+        _ if DROPPED.contains(&name) => None,
+        _ => Some("such attributes"),
+    }
+}
+
+pub(super) fn is_heading(name: &str) -> bool {
+    matches!(name.as_bytes(), [b'h', b'1'..=b'6'])
 }
 
 pub(super) fn is_void(name: &str) -> bool {
@@ -300,6 +332,7 @@ pub(super) fn end_is_optional(name: &str) -> bool {
 pub(super) fn ends(beginning: &str, open: &str) -> bool {
     match beginning {
         "li" | "p" => open == beginning,
+        _ if is_heading(beginning) => is_heading(open),
         "dt" | "dd" => matches!(open, "dt" | "dd"),
         "rt" | "rp" => matches!(open, "rt" | "rp"),
         "td" | "th" => matches!(open, "td" | "th"),
@@ -331,11 +364,13 @@ pub(super) fn clean(tag: &Tag<'_>) -> (String, Vec<String>) {
 pub(super) fn harmless<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<String>) {
     let mut kept = Vec::new();
     let mut refused = Vec::new();
+    // GitHub lets links find these by their `name`.
+    let is_place = matches!(tag.name.as_str(), "a" | "div" | "p" | "span") || is_heading(&tag.name);
     for (name, value) in &tag.attributes {
         // Scripts of the page find its parts by ids and `data-` attributes, and a `name` takes the place of what `document` has.
         let (name, value) = match (tag.name.as_str(), name.as_str()) {
-            ("a", "name") if tag.attribute("id").is_some() => continue,
-            (_, "id") | ("a", "name") => ("id", authors_id(value)),
+            (_, "name") if is_place && tag.attribute("id").is_some() => continue,
+            (_, "id" | "name") if is_place || name == "id" => ("id", authors_id(value)),
             // Elsewhere it means nothing, and nobody would follow it to its file.
             (element, "src") if !matches!(element, "img" | "video" | "audio" | "source" | "track") => {
                 continue;

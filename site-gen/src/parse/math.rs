@@ -82,6 +82,60 @@ fn rewritten(mathml: &str) -> Option<String> {
     open.is_empty().then_some(written)
 }
 
+/// A formula in plain characters: `O(n²)`, `a_i`, `1/2`.
+pub(super) fn plain(mathml: &str) -> String {
+    let mut text = String::new();
+    // Each open element, and how many have begun in it.
+    let mut open: Vec<(String, usize)> = Vec::new();
+    for (token, _) in html::tokens(mathml) {
+        match token {
+            Token::Text(more) => text.push_str(more),
+            Token::Open(tag) => {
+                if let Some((around, count)) = open.last_mut() {
+                    *count += 1;
+                    text.push_str(match (around.as_str(), *count) {
+                        ("msup", 2) | ("msubsup" | "munderover", 3) => "^",
+                        ("msub" | "msubsup" | "munderover", 2) => "_",
+                        ("mfrac", 2) => "/",
+                        ("msqrt", 1) => "√",
+                        _ => "",
+                    });
+                }
+                // A group of several signs is one thing only between brackets.
+                let is_group = tag.name == "mrow" && text.ends_with(['^', '_', '/', '√'])
+                    || tag.name == "mrow" && open.last().is_some_and(|(around, _)| around == "mfrac");
+                text.push_str(if is_group {
+                    "("
+                } else if tag.name == "mspace" {
+                    " "
+                } else {
+                    ""
+                });
+                if !tag.source.ends_with("/>") {
+                    open.push((if is_group { "(".to_owned() } else { tag.name }, 0));
+                }
+            }
+            Token::Close(_) => match open.pop() {
+                Some((name, _)) if name == "(" => text.push(')'),
+                Some((name, _))
+                    if name == "msup"
+                        && let Some((_, raised)) =
+                            [("^2", '²'), ("^3", '³')].into_iter().find(|(end, _)| text.ends_with(end)) =>
+                {
+                    text.truncate(text.len() - 2);
+                    text.push(raised);
+                }
+                _ => {}
+            },
+            Token::Comment => {}
+        }
+    }
+    // U+2061 stands behind the name of a function.
+    [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"), ("\u{2061}", " "), (" (", "(")]
+        .iter()
+        .fold(text, |text, (from, to)| text.replace(from, to))
+}
+
 /// An attribute as a page may have it, behind a blank.
 fn attribute(name: &str, value: &str) -> Option<String> {
     let declared = |property: &str| value.strip_prefix(property)?.split(';').next();

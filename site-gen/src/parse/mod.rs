@@ -91,6 +91,8 @@ pub struct Document {
     pub words: usize,
     /// Whether another tool would add sections to it, whose anchors we can't know.
     pub is_incomplete: bool,
+    /// Whether the pages of its folder are listed under it.
+    pub lists_pages: bool,
     /// Whether it shows a formula.
     pub has_formula: bool,
     /// What stood above the Markdown.
@@ -340,7 +342,11 @@ pub fn parse_with(
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     let opening = front_page::markdown(&front_matter.extra);
-    let prepared = prepare::prepare(text, markdown_start, is_mdx, included, &opening, options.dialect);
+    // Hugo's page of a section often has nothing but a title.
+    let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
+    let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
+    let page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
+    let prepared = prepare::prepare(page, markdown_start, included, &opening);
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
     let has_raw_title = head.any(|line| line.starts_with("<h1"));
     let mut body = body::Body::parse(&prepared, options, has_raw_title || front_matter.title.is_some());
@@ -390,6 +396,7 @@ pub fn parse_with(
         summaries: body.summaries,
         words: body.words,
         is_incomplete: is_incomplete || body.is_incomplete,
+        lists_pages,
         front_matter,
         problems,
         text: Arc::clone(text),

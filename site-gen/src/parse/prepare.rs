@@ -5,6 +5,7 @@
 //! that only `raw_html` knows, and lose the indentation of what they hold. Fenced code and comments are left alone, and
 //! every offset can be traced back to the original.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -27,6 +28,8 @@ pub(super) struct Prepared<'a> {
     pub(super) boxes: Vec<(Box, String)>,
     /// Whether components and expressions are part of the text.
     pub(super) is_mdx: bool,
+    /// Whether the pages of its folder are listed under it.
+    pub(super) lists_pages: bool,
     /// The syntax that the project has switched on.
     pub(super) dialect: Dialect,
     /// The site's macros for formulas.
@@ -86,7 +89,12 @@ pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Box, String)]) {
     *text = written.into();
 }
 
-impl Prepared<'_> {
+impl<'a> Prepared<'a> {
+    /// A page that is still to be prepared.
+    pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
+        Self { source, is_mdx, lists_pages, dialect, ..Self::default() }
+    }
+
     /// The original offset of an offset in `text`; inside an insertion, where it was made.
     pub(super) fn original(&self, offset: usize) -> usize {
         let behind = self.stretches.partition_point(|stretch| stretch.text <= offset);
@@ -110,22 +118,16 @@ impl Prepared<'_> {
     }
 }
 
-/// Prepares the Markdown that begins at `start`.
+/// Prepares the Markdown that begins at `start` of a page, which has its source and says how that is read.
 pub(super) fn prepare<'a>(
-    source: &'a str,
+    page: Prepared<'a>,
     start: usize,
-    is_mdx: bool,
     included: &'a Included,
     opening: &str,
-    dialect: Dialect,
 ) -> Prepared<'a> {
-    let text = String::with_capacity((source.len() - start) * 65 / 64);
+    let text = String::with_capacity((page.source.len() - start) * 65 / 64);
     let macros = included.get(MACROS).map_or("", String::as_str);
-    let mut writer = Writer::new(
-        Prepared { source, text, is_mdx, dialect, macros, ..Prepared::default() },
-        start,
-        included,
-    );
+    let mut writer = Writer::new(Prepared { text, macros, ..page }, start, included);
     if !opening.is_empty() {
         writer.insert(opening);
     }
@@ -197,6 +199,8 @@ struct Writer<'a> {
     owes_blank: bool,
     /// Where the last line begins that can end a `:::` block.
     last_end: usize,
+    /// As [`spare_ends`], once a box in a box has asked.
+    spare_ends: OnceCell<Vec<(usize, usize)>>,
 }
 
 impl<'a> Writer<'a> {
@@ -228,6 +232,7 @@ impl<'a> Writer<'a> {
             last_was_blank: true,
             owes_blank: false,
             last_end,
+            spare_ends: OnceCell::new(),
         }
     }
 
@@ -265,8 +270,13 @@ impl<'a> Writer<'a> {
         }
         let Some(Open { end: End::Named(name), .. }) = self.open.last() else { return end };
         let closed = shortcode::end(line, name).or_else(|| line.find(&format!("</{name}>")));
-        let closed = closed.filter(|at| !line[..*at].trim().is_empty());
-        closed.map_or(end, |at| self.at + at)
+        let Some(at) = closed else { return end };
+        if !line[..at].trim().is_empty() {
+            return self.at + at;
+        }
+        let behind =
+            at + Shortcode::at(&line[at..]).map_or(name.len() + "</>".len(), |end| end.written.len());
+        if line.get(behind..).is_none_or(|rest| rest.trim().is_empty()) { end } else { self.at + behind }
     }
 
     /// Takes the author's text up to an offset.
@@ -502,6 +512,8 @@ impl<'a> Writer<'a> {
             .filter(|first| first.written == content && prefix.len() < super::DEPTH_MAX)
             .and_then(|first| {
                 let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
+                // Then it only lays out blocks of code.
+                (!rest[..length].trim_start().starts_with("```")).then_some(())?;
                 // Then the end is that one's.
                 let mut inner =
                     rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
@@ -661,9 +673,25 @@ impl<'a> Writer<'a> {
         for _ in ended + 1..self.open.len() {
             self.insert_end(prefix);
         }
+        let is_colons = |open: &Open| open.end == End::Line(":::");
+        let has_colons = is_colons(&self.open[ended]);
         self.open.truncate(ended);
         self.mark(end, prefix, Box::End);
+        // To VitePress and Docusaurus one line ends the outer boxes, too. So it does here, unless they have ends of their own.
+        while has_colons
+            && self.open.last().is_some_and(is_colons)
+            && self.open.iter().filter(|open| is_colons(open)).count() > self.spare_ends()
+        {
+            self.open.pop();
+            self.insert_end(prefix);
+        }
         true
+    }
+
+    /// How many of the lines `:::` that are still to come end a box that has begun already.
+    fn spare_ends(&self) -> usize {
+        let ends = self.spare_ends.get_or_init(|| spare_ends(self.prepared.source));
+        ends.get(ends.partition_point(|(start, _)| *start < self.at)).map_or(0, |(_, spare)| *spare)
     }
 
     /// Ends the boxes that a line isn't indented enough for.
@@ -752,7 +780,10 @@ impl<'a> Writer<'a> {
                     End::Line(signs) => (*signs).to_owned(),
                     End::Indented | End::NextTab => String::new(),
                 };
-                self.prepared.problems.push(problem.hint(&format!("close it with a line `{end}`")));
+                // Every tool ends it with the page. That was meant, unless it takes in a section.
+                let is_advice = !self.prepared.source[open.place.end..].contains("\n#");
+                let problem = problem.hint(&format!("close it with a line `{end}`"));
+                self.prepared.problems.push(Problem { is_advice, ..problem });
             }
         }
         self.prepared
@@ -791,6 +822,30 @@ fn last_end(source: &str) -> usize {
             source[*at..].lines().next().is_some_and(|line| line.trim().bytes().all(|byte| byte == b':'))
         })
         .unwrap_or(0)
+}
+
+/// Where each line with `:::` begins, and how many ends there are from there on for boxes that begin before it.
+fn spare_ends(source: &str) -> Vec<(usize, usize)> {
+    let (mut lines, mut at, mut fence) = (Vec::new(), 0, None);
+    for line in source.split_inclusive('\n') {
+        let content = line[prefix_length(line)..].trim_end();
+        match fence {
+            Some(State::Fence { mark, length }) => {
+                fence = fence.filter(|_| !closes_fence(content, mark, length))
+            }
+            _ if content.starts_with(":::") => {
+                lines.push((at, usize::from(content.bytes().all(|byte| byte == b':'))))
+            }
+            _ => fence = opens_fence(content),
+        }
+        at += line.len();
+    }
+    let mut spare = 0usize;
+    for (_, is_end) in lines.iter_mut().rev() {
+        spare = if *is_end == 1 { spare + 1 } else { spare.saturating_sub(1) };
+        *is_end = spare;
+    }
+    lines
 }
 
 /// The column of a line's first character.
@@ -929,7 +984,7 @@ mod tests {
     use super::*;
 
     fn prepared(text: &str) -> String {
-        prepare(text, 0, false, &Included::new(), "", Dialect::default()).text
+        prepare(Prepared::of(text, false, false, Dialect::default()), 0, &Included::new(), "").text
     }
 
     #[test]
@@ -972,7 +1027,7 @@ mod tests {
     /// A box's marks as `[` and `]`.
     fn boxed(text: &str) -> String {
         let included = Included::new();
-        let prepared = prepare(text, 0, false, &included, "", Dialect::default());
+        let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");
         let mut shown = prepared.text.clone();
         for (number, (meaning, _)) in prepared.boxes.iter().enumerate() {
             let sign = if *meaning == Box::End { "]" } else { "[" };
@@ -1002,7 +1057,8 @@ mod tests {
     fn components_are_indented_as_programs_are_and_hold_words_beside_their_tags() {
         let mdx = |text: &str| {
             let included = Included::new();
-            let mut text = prepare(text, 0, true, &included, "", Dialect::default()).text;
+            let mut text =
+                prepare(Prepared::of(text, true, false, Dialect::default()), 0, &included, "").text;
             for number in 0..9 {
                 text = text.replace(&format!("{MARK}{number}-->"), &number.to_string());
             }
@@ -1022,7 +1078,7 @@ mod tests {
     fn a_file_that_is_brought_in_is_code_in_code_and_else_markdown() {
         let included = Included::from([("a.md".to_owned(), "!!! tip\n    b\n".to_owned())]);
         let text = "```\n--8<-- 'a.md'\n```\n- --8<-- 'a.md'\n\n--8<-- 'b.md'\n\\{{#include a.md}}\n";
-        let prepared = prepare(text, 0, false, &included, "", Dialect::default());
+        let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");
         assert_eq!(
             prepared.text,
             format!("```\n!!! tip\n    b\n```\n- {MARK}0-->\n  b\n  {MARK}1-->\n\n\\{{{{#include a.md}}}}\n")
@@ -1033,7 +1089,8 @@ mod tests {
     #[test]
     fn a_box_that_is_never_closed_ends_with_the_page_and_is_told() {
         let included = Included::new();
-        let prepared = prepare("::: tip\na", 0, false, &included, "", Dialect::default());
+        let prepared =
+            prepare(Prepared::of("::: tip\na", false, false, Dialect::default()), 0, &included, "");
         assert_eq!(prepared.boxes.len(), 2);
         assert_eq!(prepared.problems[0].rule, "unbalanced-tag");
     }
@@ -1049,7 +1106,7 @@ mod tests {
         let original =
             "---\nx: 1\n---\n<details><summary>A</summary>b\n</details>\n!!! tip\n    in **「it」**x\nend\n";
         let included = Included::new();
-        let prepared = prepare(original, 13, false, &included, "", Dialect::default());
+        let prepared = prepare(Prepared::of(original, false, false, Dialect::default()), 13, &included, "");
         let written = |offset: usize| {
             let stretch = prepared.stretches.iter().rfind(|stretch| stretch.text <= offset);
             stretch.is_some_and(|stretch| stretch.is_written)

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use pulldown_cmark::Event;
+
 use super::body::{Walker, words};
 use super::boxes::BoxKind;
 use super::html::{self, Tag, Token, Verdict};
@@ -61,7 +63,9 @@ impl Walker<'_> {
             if !html::end_is_optional(&open.name) && !open.name.starts_with(BOX) {
                 let message = format!("`<{}>` is never closed here", open.name);
                 let problem = Problem::warning("unbalanced-tag", open.span.clone(), message);
-                self.body.problems.push(problem.hint("close it at the same indentation as it was opened"));
+                let problem = problem.hint("close it at the same indentation as it was opened");
+                // Browsers mend the others as we do, but a fold hides all that follows.
+                self.body.problems.push(if open.name == "details" { problem } else { problem.advice() });
             }
             self.body.pieces.extend(open.end);
         }
@@ -158,6 +162,34 @@ impl Walker<'_> {
         }
     }
 
+    /// Gives headings in HTML the ids that GitHub and mdBook give them, so that links find them.
+    pub(super) fn name_raw_headings(&mut self) {
+        let mut open: Option<(usize, String)> = None;
+        for place in 0..self.body.pieces.len() {
+            let level = |html: &str, start: &str| {
+                html.strip_prefix(start).and_then(|rest| rest.get(..2)).is_some_and(html::is_heading)
+            };
+            match (&self.body.pieces[place], &mut open) {
+                (Piece::Html(html), _) if level(html, "<") && !html.starts_with("<h1") => {
+                    open = (!html.contains(" id=")).then(|| (place, String::new()));
+                }
+                (Piece::Html(html), Some((start, text))) if level(html, "</") => {
+                    let (start, id) = (*start, self.slugs.next(text));
+                    if let Piece::Html(tag) = &mut self.body.pieces[start] {
+                        tag.insert_str("<h2".len(), &format!(" id=\"{id}\""));
+                    }
+                    self.body.ids.push(id);
+                    open = None;
+                }
+                (Piece::Html(html), Some((_, text))) if !html.starts_with('<') => text.push_str(html),
+                (Piece::Markdown(Event::Text(more) | Event::Code(more)), Some((_, text))) => {
+                    text.push_str(more)
+                }
+                _ => {}
+            }
+        }
+    }
+
     fn markdown_line(&mut self, text: &str, offset: usize) {
         let trimmed = text.trim();
         let lead = text.len() - text.trim_start().len();
@@ -195,18 +227,25 @@ impl Walker<'_> {
             Verdict::Text => {
                 self.unknown_tag(tag.source, span);
                 self.body.words += 1;
-                self.piece(Piece::Markdown(pulldown_cmark::Event::Text(tag.source.to_owned().into())));
+                self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
             }
+            // A slot of a component, whose text is shown like the rest of what that holds.
+            Verdict::Drop if tag.name == "template" && self.options.dialect.has_components => {}
             Verdict::Drop => self.drop(tag, span),
             Verdict::Keep => self.keep(tag, span),
             Verdict::Unwrap => {}
         }
     }
 
-    /// Whether a tag calls a part of the author's own site: a capital, and what no placeholder has.
+    /// Whether a tag calls a part of the author's own site: a capital or a dash, and what no placeholder has.
     fn is_component(&self, tag: &Tag<'_>) -> bool {
         let is_capital = tag.source[1..].starts_with(|first: char| first.is_ascii_uppercase());
-        is_capital && (self.is_mdx || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
+        let has_value = tag.attributes.iter().any(|(_, value)| !value.is_empty());
+        let is_custom = tag.name.contains('-')
+            && (has_value || self.options.dialect.has_components || tag.source.ends_with("/>"));
+        let is_sure =
+            self.is_mdx || self.options.dialect.has_components && tag.source.contains(char::is_lowercase);
+        is_custom || is_capital && (is_sure || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
     }
 
     /// What a component says in its attributes is shown, as far as it says something.
@@ -219,7 +258,8 @@ impl Walker<'_> {
             self.inline_fragment(&words, span.start);
             self.piece(Piece::Html(end.to_owned()));
         }
-        self.body.problems.extend(foreign::lost(tag, false, span));
+        let behind = self.source.get(span.end..).unwrap_or_default();
+        self.body.problems.extend(foreign::lost(tag, behind.trim_start().starts_with("</"), span));
     }
 
     fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {
@@ -228,7 +268,10 @@ impl Walker<'_> {
             tag.attribute("src").filter(|address| tag.name == "iframe" && address.starts_with("https://"));
         match address {
             Some(address) => self.link_to(address, tag.attribute("title"), &span),
-            None => self.refused(span, &format!("`<{}>` is left out", tag.name)),
+            // It only imports components, and those are told where they stand.
+            None if tag.name == "script" && tag.attribute("setup").is_some() => {}
+            None if html::is_unseen(&tag.name) => {}
+            None => self.refused(span, &format!("`<{}>` is left out", tag.name), html::family(&tag.name)),
         }
         if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") {
             self.html.swallowing = Some(tag.name.clone());
@@ -250,8 +293,12 @@ impl Walker<'_> {
         while let Some(open) = self.html.open.pop_if(is_ended) {
             self.body.pieces.extend(open.end);
         }
+        // A browser would end the outer one, and take its end for that of whatever lies around it.
+        if html::is_heading(&tag.name) && self.html.open.iter().any(|open| html::is_heading(&open.name)) {
+            return;
+        }
         if self.html.open.len() >= DEPTH_MAX {
-            return self.piece(Piece::Markdown(pulldown_cmark::Event::Text(tag.source.to_owned().into())));
+            return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
         }
         let (written, refused) = html::clean(tag);
         // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
@@ -259,6 +306,7 @@ impl Walker<'_> {
             self.refused(
                 span.clone(),
                 &format!("the attribute `{attribute}` of `<{}>` is left out", tag.name),
+                html::family(attribute),
             );
         }
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
@@ -340,7 +388,7 @@ impl Walker<'_> {
         match html::verdict(name) {
             Verdict::Text => {
                 if !self.html.components.contains(name) {
-                    self.piece(Piece::Markdown(pulldown_cmark::Event::Text(written.to_owned().into())));
+                    self.piece(Piece::Markdown(Event::Text(written.to_owned().into())));
                 }
                 return;
             }
@@ -357,7 +405,9 @@ impl Walker<'_> {
                     span,
                     format!("`</{name}>` closes nothing that is open here"),
                 );
-                self.body.problems.push(problem.hint("open and close a tag at the same indentation"));
+                self.body
+                    .problems
+                    .push(problem.hint("open and close a tag at the same indentation").advice());
             }
             return;
         }
@@ -371,11 +421,13 @@ impl Walker<'_> {
 
     fn unknown_tag(&mut self, written: &str, span: Range<usize>) {
         let problem = Problem::warning("unknown-tag", span, format!("`{written}` is not an HTML element"));
-        self.body.problems.push(problem.hint("it is shown as text; write it as `code` to say so"));
+        self.body
+            .problems
+            .push(problem.hint("it is shown as text; write it as `code` to say so").one_of("such tags"));
     }
 
-    fn refused(&mut self, span: Range<usize>, message: &str) {
-        let problem = Problem::warning("raw-html", span, message.to_owned());
+    fn refused(&mut self, span: Range<usize>, message: &str, cause: Option<&'static str>) {
+        let problem = Problem { cause, ..Problem::warning("raw-html", span, message.to_owned()) };
         self.body.problems.push(problem.hint("`trust_raw_html = true` in `site.toml` keeps it"));
     }
 }

@@ -44,6 +44,11 @@ impl<'a> Shortcode<'a> {
             "highlight" | "code" => Some(self.said(&["lang", "language", "type", ""]).unwrap_or_default()),
             "mermaid" => Some("mermaid"),
             "katex" => Some("math"),
+            // A theme's own, by its name and by the language that it is told.
+            name if name.to_ascii_lowercase().contains("code") || name.contains("highlight") => self
+                .said(&["lang", "language"])
+                .or((name.starts_with("code") && !name.contains("tab") && !name.contains("group"))
+                    .then_some("")),
             _ => None,
         }
     }
@@ -64,10 +69,12 @@ impl<'a> Shortcode<'a> {
             "badge" if self.said(&["value"]).is_none() => {
                 Some(self.words()).filter(|words| !words.is_empty())
             }
+            // Every page has its outline beside it, and no reader misses a picture beside a word.
+            "toc" | "table_of_contents" | "icon" => Some(String::new()),
             // They only load a script.
             "math" if self.arguments.is_empty() => Some(String::new()),
             "katex" if self.written.ends_with("/>}}") => Some(String::new()),
-            "ref" | "relref" => self.said(&["", "path"]).map(str::to_owned),
+            "ref" | "relref" | "absurl" | "relurl" => self.said(&["", "path"]).map(str::to_owned),
             // A part of a name, which only the theme can complete.
             "imgproc" if self.said(&[""]).is_some_and(|name| !name.contains('.')) => None,
             "figure" | "img" | "image" | "imgproc" => {

@@ -395,7 +395,10 @@ impl Shared<'_> {
             Some(document) if !document.title_id.is_empty() => pieces(&document.title_pieces),
             _ => escaped(&page.title),
         };
-        let html = document.map_or_else(|| self.listing(page), |document| pieces(&document.pieces()));
+        let mut html = document.map(|document| pieces(&document.pieces())).unwrap_or_default();
+        if document.is_none_or(|document| document.lists_pages) {
+            html += &self.listing(page);
+        }
         let source = document.map_or("", |document| document.path.as_str());
         let edit_url = self.config.edit_url.as_ref().filter(|_| document.is_some());
         let extra = document.map(|document| &document.front_matter.extra);
