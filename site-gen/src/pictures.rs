@@ -14,11 +14,9 @@ const GAPS: [char; 11] = [' ', '\n', '\r', '(', ')', '<', '>', '"', '\'', '#', '
 /// The most bytes of such a path.
 const PATH_MAX: usize = 512;
 
-/// How a link begins, and the folders that it then means: Docusaurus' and Astro's aliases, the root of the site, and for a relative link, Hugo's.
-const SHARED: [(&str, &[&str]); 5] = [
+/// How a link begins, and the folders that it then means: Docusaurus' alias, the root of the site, and for a relative link, Hugo's.
+const SHARED: [(&str, &[&str]); 3] = [
     ("@site/", &["", "website"]),
-    ("~/", &["src"]),
-    ("@/", &["src"]),
     ("/", &["static", "public", "assets", "website/static", "docs/public"]),
     ("", &["assets", "static"]),
 ];
@@ -40,6 +38,9 @@ pub(crate) fn shared_url(written: &str) -> String {
 
 /// The files that a link may mean by one of those folders, the likeliest first.
 pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
+    if let Some(aliased) = aliased(project, written).filter(|_| !written.starts_with("@site/")) {
+        return aliased.to_vec();
+    }
     let meant = SHARED.iter().find_map(|(start, folders)| Some((written.strip_prefix(start)?, *folders)));
     let Some((rest, folders)) = meant else { return Vec::new() };
     let path = linked_path("", rest);
@@ -53,6 +54,12 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
         .filter(|below| written.starts_with('/') && below.contains('/'));
     let paths = std::iter::once(path.as_str()).chain(below);
     paths.flat_map(|path| folders.iter().map(move |folder| project.join(folder).join(path))).collect()
+}
+
+/// The files that `@code/a.rs` or `~/code/a.rs` may mean: projects call a folder at their top or in `src/` so. None for other paths.
+pub(crate) fn aliased(project: &Path, written: &str) -> Option<[PathBuf; 2]> {
+    let path = linked_path("", written.strip_prefix(['@', '~'])?);
+    (!path.starts_with("..")).then(|| [project.join("src").join(&path), project.join(&path)])
 }
 
 /// Whatever looks like the path of a picture. The site forgets those that turn out to be no link.

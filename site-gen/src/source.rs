@@ -277,8 +277,9 @@ impl Project<'_> {
             }
             let beside = self.tool.on_disk(&self.content, page.folder());
             let places = [beside, self.content.clone(), self.root.clone(), self.root.join("website")];
-            let Some((file, text)) = places.iter().find_map(|place| self.text(&place.join(include.file)))
-            else {
+            let aliased = pictures::aliased(&self.root, include.file).into_iter().flatten();
+            let mut files = places.iter().map(|place| place.join(include.file)).chain(aliased);
+            let Some((file, text)) = files.find_map(|file| self.text(&file)) else {
                 continue;
             };
             included.insert(include.file.to_owned(), text);

@@ -19,6 +19,8 @@ const HUGO: &[&str] = &[
     "config.toml",
     "config/_default/config.toml",
     "config.yaml",
+    "config.yml",
+    "config/_default/config.yaml",
     "config/_default/hugo.toml",
     "config/_default/hugo.yaml",
     "config/_default/markup.toml",
@@ -71,6 +73,8 @@ pub(crate) struct Tool {
     pub(crate) scripts: Vec<Script>,
     /// What links from the root may begin with, in this order, though no folder of the content is called so.
     pub(crate) routes: Vec<String>,
+    /// Whether Hugo makes the addresses of pages by patterns, such as `/:year/:slug`.
+    pub(crate) has_permalinks: bool,
     /// Folders outside the content with the pages of a language, by its tag.
     pub(crate) translations: Vec<(String, PathBuf)>,
     mdbook: Settings,
@@ -103,7 +107,16 @@ impl Tool {
         let others = [(&mdbook, Kind::MdBook), (&mkdocs, Kind::MkDocs), (&hugo, Kind::Hugo)];
         kinds.extend(others.iter().filter(|(settings, _)| !settings.0.is_empty()).map(|(_, kind)| *kind));
         kinds.extend(options.beside("_config.yml").exists().then_some(Kind::Jekyll));
-        let tool = Self { kind: kinds.first().copied(), scripts, mdbook, mkdocs, hugo, ..Self::default() };
+        let has_permalinks = hugo.has(&["permalinks"]);
+        let tool = Self {
+            kind: kinds.first().copied(),
+            has_permalinks,
+            scripts,
+            mdbook,
+            mkdocs,
+            hugo,
+            ..Self::default()
+        };
         Self { routes: tool.routes(options, &content), translations: tool.translations(options), ..tool }
     }
 
@@ -195,6 +208,7 @@ impl Tool {
             has_macros: matches!(self.kind, Some(Kind::VitePress | Kind::Jekyll))
                 || mkdocs.has(&["macros", "hooks", "jinja", "markdownextradata"]),
             has_shared_references: mkdocs.has(&["mkdocstrings", "autorefs", "auto_append"]),
+            has_shortcodes: self.is(Kind::Hugo),
             has_components: matches!(self.kind, Some(Kind::VitePress | Kind::Docusaurus)),
         }
     }

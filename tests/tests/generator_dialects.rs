@@ -200,7 +200,7 @@ fn pictures_come_from_the_project_but_nothing_hidden_and_nothing_outside() {
     ]);
     assert!(page(&site, "").contains("src=\"_project/1/art/a.png\""));
     assert_eq!(site.output.files.keys().filter(|url| url.starts_with("_project")).count(), 1);
-    assert_eq!(rules(&site), ["dead-link"; 3]);
+    assert_eq!(Vec::from_iter(site.report.diagnostics.iter().map(|found| found.rule)), ["dead-link"; 3]);
 }
 
 #[test]
@@ -295,7 +295,7 @@ fn pages_in_another_markup_are_told_unless_they_are_downloads() {
 #[test]
 fn a_dead_link_that_translations_share_is_told_once_with_its_other_places() {
     let text = "[x](gone.md)";
-    let site = project(&[("a.md", text), ("a.uk.md", "[x](gone.md) [y](lost.md)"), ("b.md", text)]);
+    let site = project(&[("a.md", text), ("a.uk.md", "[x](gone.md) [y](lost.md)"), ("b.md", "[x](away.md)")]);
     assert_eq!(rules(&site), ["dead-link"; 3]);
     assert!(told(&site)[0].hint.as_ref().unwrap().ends_with("a.uk.md:1)"));
 }
@@ -350,7 +350,7 @@ fn a_tag_that_is_opened_in_the_head_of_a_page_ends_there() {
 #[test]
 fn programs_get_every_place_of_what_people_are_told_once() {
     let text = "{{< map >}} [x](gone.md) ![b](https://a.org/b.svg) <b style=\"x\">y</b>\n\n```zzzz\nz\n```\n";
-    let site = project(&[("a.md", text), ("a.uk.md", text)]);
+    let site = project(&[("site.toml", ""), ("content/a.md", text), ("content/a.uk.md", text)]);
     assert_eq!((site.report.diagnostics.len(), told(&site).len()), (10, 5));
     let json: String = site.report.diagnostics.iter().map(Diagnostic::to_json).collect();
     assert!(!json.contains("times") && !json.contains("also at"), "{json}");
@@ -513,8 +513,12 @@ fn drawings_and_long_navigations_speak_the_language_of_their_page() {
 
 #[test]
 fn a_skipped_level_is_one_mistake_whether_its_heading_is_translated_or_moved() {
-    let site =
-        project(&[("a.md", "# A\n### Log"), ("a.fr.md", "# A\n\n### Log"), ("a.uk.md", "# A\n### Журнал")]);
+    let site = project(&[
+        ("site.toml", ""),
+        ("content/a.md", "# A\n### Log"),
+        ("content/a.fr.md", "# A\n\n### Log"),
+        ("content/a.uk.md", "# A\n### Журнал"),
+    ]);
     assert_eq!(rules(&site), ["skipped-level"]);
 }
 
@@ -585,7 +589,8 @@ fn a_sidebar_that_is_written_out_is_the_navigation_and_other_pages_follow_it() {
             ("docs/z/01-b.md", "# B"),
             ("docs/z/c.md", "# C"),
         ]);
-        assert_eq!((shown.as_str(), rules(&site)), ("(H(Go(B C) A))", vec![]), "{script:?}");
+        let told = Vec::from_iter(script.1.contains("gone").then_some("dead-link"));
+        assert_eq!((shown.as_str(), rules(&site)), ("(H(Go(B C) A))", told), "{script:?}");
     }
 }
 
@@ -916,4 +921,268 @@ fn an_arrow_may_stand_in_the_corner_of_a_drawing() {
 #[test]
 fn only_a_link_has_an_address_to_follow() {
     check("<p href=a>b <b href=c>d</b></p>", &["<b>d"], &["href"], &[]);
+}
+
+#[test]
+fn matters_of_taste_are_told_to_tracks_and_to_whoever_asks_for_them() {
+    let page = ("content/index.md", "# A\n### B & C\n![](a.png) <b>[c](#b-c)\n\n```zzzz\nx\n```\n");
+    let rules_with = |files: &[(&str, &str)]| {
+        let site = project(&[files, &[page, ("content/a.png", "")]].concat());
+        rules(&site).join(" ")
+    };
+    let all = "skipped-level image-alternative unbalanced-tag dead-anchor unknown-language";
+    assert_eq!(rules_with(&[("site.toml", "")]), all);
+    assert!(rules_with(&[("content/module-1-a.md", "")]).starts_with(all));
+    assert_eq!(rules_with(&[]), "");
+    assert_eq!(
+        rules_with(&[("site.toml", "[rules]\nskipped-level = 'warning'"), ("hugo.toml", "")]),
+        "skipped-level"
+    );
+}
+
+#[test]
+fn what_has_one_cause_is_told_once() {
+    for (text, cause) in [
+        ("[a](../std/a.html) [b](../core/b.html)", "one of 2 links that lead out"),
+        ("[a](/api/x/a) [b](api/b.md)", "one of 2 dead links into `api/`"),
+        ("[a](d/k.md) [b](d/l.md) [c](d/m.md) [d](d/n.md)", "one of 4 dead links into `d/`"),
+        ("[a](gone.md) [b](gone.md#b)", "one of 2 links to `gone.md`"),
+        ("[a](#k) [b](#l) [c](#m) [d](#n)", "one of 4 links to headings"),
+        ("[a](.github/a.md) [b](code)", "one of 2 such links"),
+        ("![a](https://a.org/a.png) ![b](https://b.org/b.png)", "one of 2 images"),
+        ("<b style='a'>a</b> <i style='b'>b</i>\n\n<style></style>", "one of 3 styles"),
+        ("a <one> b <two>", "one of 2 such tags"),
+        ("a <mdi-one /> b <mdi-two class='b' />", "one of 2 icons"),
+        ("{{#include a.rs}}\n{{#include b.rs}}", "one of 2 files"),
+    ] {
+        let site = project(&[("index.md", text), ("d/index.md", ""), ("code/a.rs", "")]);
+        let [only] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+        assert!(only.message.contains(cause), "{only:?}");
+    }
+    assert_eq!(
+        rules(&project(&[("index.md", "[a](d/k.md) [b](d/l.md) [c](#m) [d](#n)"), ("d/index.md", "")])).len(),
+        4
+    );
+}
+
+#[test]
+fn a_hint_names_no_heading_or_page_that_is_only_a_little_alike() {
+    let site = project(&[
+        ("index.md", "## Server options\n[a](#client-options) [b](a/cli.md#run)"),
+        ("b/cli.md", ""),
+    ]);
+    assert!(told(&site).iter().all(|found| found.hint.as_ref().is_none_or(|hint| !hint.contains("mean"))));
+}
+
+#[test]
+fn links_lead_where_their_own_tool_takes_them() {
+    let docusaurus = ("docusaurus.config.js", "export default { plugins: [{ routeBasePath: 'more' }] }");
+    let hugo = ("hugo.toml", "baseURL = 'https://a.org/logs/'\n[permalinks]\nd = '/:year/:slug'");
+    let mkdocs = ("mkdocs.yml", "");
+    for (config, folder, link) in [
+        (docusaurus, "docs", "d/Far.md"),
+        (docusaurus, "docs", "@site/docs/d/Far.md"),
+        (docusaurus, "docs", "/docs/d/Far"),
+        (docusaurus, "docs", "../d/Far.mdx"),
+        (hugo, "content", "/logs/d/far/"),
+        (hugo, "content", "/old"),
+        (hugo, "content", "/own/"),
+        (hugo, "content", "/2020/Far.html"),
+        (mkdocs, "docs", "../../docs/d/Far.md"),
+        (mkdocs, "docs", "../../../../d/Far/"),
+    ] {
+        let site = project(&[
+            config,
+            (&format!("{folder}/a/b.md"), &format!("[x]({link})")),
+            (&format!("{folder}/d/Far.md"), "---\naliases: [old]\nurl: /own/\n---\n"),
+        ]);
+        assert!(page(&site, "a/b/").contains("d/Far/index.html") && rules(&site).is_empty(), "{link}");
+    }
+}
+
+#[test]
+fn files_are_found_from_a_pages_address_by_an_alias_and_among_what_is_static() {
+    let text =
+        "![a](../a.png) ![b](@art/b.png) [c](/c.pdf) ![d](../../d.png)\n\n```\n{{#include @code/e.rs}}\n```";
+    let files = ["content/d/a.png", "src/art/b.png", "static/c.pdf", "static/d.png", "code/e.rs"]
+        .map(|file| (file, "x"));
+    let site = project(&[&files[..], &[("hugo.toml", ""), ("content/d/p.md", text)]].concat());
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn what_is_brought_in_finds_its_pictures_and_pages_beside_itself() {
+    for (config, line) in [
+        ("docusaurus.config.js", "import P from './parts/_p.md'\n\n<P />"),
+        ("docs/.vitepress/config.ts", "<!--@include: ./parts/_p.md{2,}-->"),
+        ("mkdocs.yml", "{% include-markdown \"parts/_p.md\" %}"),
+    ] {
+        let part = ("docs/parts/_p.md", "\n![a](a.png) ![b](../../b.png) [c](c.md)");
+        let site = project(&[
+            (config, ""),
+            ("docs/index.md", line),
+            part,
+            ("docs/parts/a.png", ""),
+            ("b.png", ""),
+            ("docs/parts/c.md", ""),
+        ]);
+        assert_eq!(rules(&site), [""; 0], "{line}");
+        assert!(page(&site, "").contains("src=\"parts/a.png\""), "{line}");
+    }
+}
+
+#[test]
+fn headings_are_found_whatever_a_tool_makes_of_their_signs() {
+    let text = "# The Title\n## $id\n## Café: a/b\n## 选举\n\n<h3>In <b>HTML</b></h3>\n<p name=\"p\">p</p>\n\n\
+        [a](#$id) [b](#cafe_a_b) [c](#in-html) [d](#p) [e](#_top) [f](#user-content-p) [g](#_1)";
+    check(text, &["#id\">a", "#café-ab\">b", "id=\"in-html\"", "id=\"p\""], &[], &[]);
+    check("<Options of=\"a\" />\n\n[a](#made)", &[], &[], &["unsupported"]);
+}
+
+#[test]
+fn a_link_that_a_translator_left_finds_the_translated_heading() {
+    let site = project(&[("a.md", "# A\n## Log"), ("a.uk.md", "# А\n## Журнал\n[x](#log)")]);
+    assert!(page(&site, "uk/a/").contains("#журнал\">x") && rules(&site).is_empty());
+}
+
+#[test]
+fn an_entry_of_a_sidebar_may_name_a_heading_and_is_told_where_it_names_nothing() {
+    let script = "export default { sidebar: [{ text: 'A', link: '/a' }, { text: 'Size', link: '/a#log-size' },\n{ text: 'G', link: '/gone' }] }";
+    let (shown, site) = navigation(&[
+        ("docs/.vitepress/config.ts", script),
+        ("docs/index.md", "# H"),
+        ("docs/a.md", "## log.size"),
+    ]);
+    assert_eq!(shown, "(H(A Size))");
+    assert!(page(&site, "").contains("a/index.html#logsize"));
+    let [problem] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+    assert!(problem.message.contains("`/gone`") && problem.place.as_ref().unwrap().line == 2);
+}
+
+#[test]
+fn hidden_pages_are_published_and_not_listed() {
+    for said in ["bookHidden: true", "toc_hide: true", "build: { list: never }", "sidebar: { hidden: true }"]
+    {
+        let hidden = format!("---\n{said}\n---\n# B");
+        let next = ("templates/page.html", "{{ page.title }} {% if next %}{{ next.title }}{% endif %}");
+        let (shown, site) =
+            navigation(&[next, ("_index.md", "# H"), ("a.md", "# A"), ("b.md", &hidden), ("c.md", "# C")]);
+        assert_eq!(
+            (shown.as_str(), page(&site, "a/").trim(), page(&site, "b/").trim()),
+            ("(H(A C))", "A C", "B"),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn breadcrumbs_name_parts_that_have_no_page() {
+    let site = project(&[
+        ("templates/page.html", "{% for crumb in breadcrumbs %}{{ crumb.title }}/{% endfor %}"),
+        ("mkdocs.yml", "site_name: Book\nnav:\n- Begin:\n  - a.md\n  - misc/b.md"),
+        ("docs/a.md", ""),
+        ("docs/misc/b.md", ""),
+    ]);
+    assert_eq!(page(&site, "misc/b/").trim(), "Book/Begin/");
+}
+
+#[test]
+fn translations_of_docusaurus_are_pages_with_the_same_navigation() {
+    let folder = "i18n/uk/docusaurus-plugin-content-docs/current";
+    let site = project(&[
+        ("templates/page.html", "{{ nav | safe }}{{ page.html | safe }}"),
+        ("docusaurus.config.js", ""),
+        ("sidebars.js", "export default { docs: [{ Begin: ['b', 'a'] }] }"),
+        ("docs/a.md", "# A"),
+        ("docs/b.md", "# B"),
+        ("static/p.png", ""),
+        (&format!("{folder}/a.md"), "# Перша\n\n[b](/docs/b) ![p](../../../../static/p.png) [x](gone.md)"),
+    ]);
+    let html = page(&site, "uk/a/");
+    assert!(
+        html.contains("<span>Begin")
+            && html.contains(">Перша</a>")
+            && html.contains("\"../b/index.html\">b<"),
+        "{html}"
+    );
+    let [problem] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+    assert!(std::path::Path::new(&problem.file).ends_with(format!("{folder}/a.md")), "{problem:?}");
+}
+
+#[test]
+fn each_language_may_have_a_sidebar_of_its_own() {
+    let script = "export default { srcDir: 'src', a: { sidebar: [{ text: 'Begin', items: [{ link: '/a' }] }] },\n\
+        uk: { sidebar: [{ text: 'Початок', items: [{ link: '/uk/a' }] }] } }";
+    let nav = ("templates/page.html", "{{ nav | safe }}");
+    let site = project(&[nav, (".vitepress/config.ts", script), ("src/a.md", "# A"), ("src/uk/a.md", "# Б")]);
+    for (folder, own, other) in [("a/", "Begin", "Початок"), ("uk/a/", "Початок", "Begin")] {
+        assert!(
+            page(&site, folder).contains(own) && !page(&site, folder).contains(other),
+            "{}",
+            page(&site, folder)
+        );
+    }
+}
+
+#[test]
+fn an_outline_has_formulas_in_plain_characters() {
+    let outline = ("templates/index.html", "{% for entry in page.toc %}{{ entry.text | safe }};{% endfor %}");
+    let site = project(&[
+        outline,
+        ("index.md", "# A\n## In $O(n^2)$\n## $\\alpha_i \\le \\frac{1}{n+1}$\n## $5 or $6"),
+    ]);
+    assert_eq!(page(&site, "").trim(), "In O(n²);α_i≤1/(n+1);$5 or $6;");
+}
+
+#[test]
+fn one_line_ends_two_boxes_unless_the_outer_one_has_its_own() {
+    let boxes = "::: details\n::: tip\na\n:::\n";
+    check(&format!("{boxes}\n## After\n::: tip\nb\n:::\n"), &["</details>\n<h2"], &[], &[]);
+    check(&format!("{boxes}inside\n:::\n"), &["inside</p>\n</details>"], &[":::"], &[]);
+    let tabs = "::: tip\n::: tabs\n== A\n::: code-group\n```\na\n```\n== B\n::: code-group\n```\nb\n```\n:::\n\n## After";
+    check(tabs, &[">B</label>"], &["=="], &[]);
+    check("::: tip\na\n\n## Taken in", &[], &[], &["unbalanced-tag"]);
+    check("<Tabs>\n<TabItem label=\"A\">\na\n</TabItem></Tabs>\n\n## B", &["</div>\n<h2"], &[], &[]);
+}
+
+#[test]
+fn no_heading_in_html_lies_in_another() {
+    let html = page(&project(&[("index.md", "<h2><div><h2><h2>a\n\nb")]), "");
+    assert_eq!((html.matches("<h2").count(), html.matches("</h2").count()), (1, 1), "{html}");
+}
+
+#[test]
+fn what_a_component_of_vue_holds_is_shown() {
+    let text =
+        "<script setup>\nimport A from 'a'\n</script>\n\n<Team>\n<template #lead>Words</template>\n</Team>\n";
+    let site = project(&[("docs/.vitepress/config.ts", ""), ("docs/index.md", text), ("docs/README.md", "")]);
+    assert!(page(&site, "").contains("Words") && !page(&site, "").contains("Team"));
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn code_is_code_in_a_themes_shortcode_in_a_component_and_across_lines() {
+    check("{{< codeblock lang=\"sh\" >}}\n# a <b>\n{{< /codeblock >}}", &["<pre"], &["<h1"], &[]);
+    check(
+        "import A from 'a'\n\n<Code code={`a\nb`} lang=\"text\" />\n\n`c\n{d}` `{e}\nf` {}",
+        &["a\nb", "c {d}", "{e} f"],
+        &[],
+        &[],
+    );
+    assert_eq!(rules(&configured(("hugo.toml", ""), "```\nv{{< version >}}\n```")), ["unsupported"]);
+}
+
+#[test]
+fn a_page_of_a_folder_lists_its_pages_where_it_asks_for_that_or_says_nothing() {
+    for text in ["---\ntitle: H\n---\n", "Hi\n\n{{% children %}}", "import D from 'd'\n\n<DocCardList />"] {
+        let site = project(&[("index.md", text), ("a.md", "# A")]);
+        assert!(page(&site, "").contains("a/index.html\">A<") && rules(&site).is_empty(), "{text}");
+    }
+}
+
+#[test]
+fn posts_of_hugo_may_share_a_slug() {
+    let post = "---\nslug: report\n---\n";
+    let site = project(&[("hugo.toml", ""), ("content/2020.md", post), ("content/2021.md", post)]);
+    assert_eq!(rules(&site), [""; 0]);
 }

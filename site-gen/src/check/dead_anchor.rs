@@ -1,14 +1,16 @@
 //! `dead-anchor`: a link's `#part` names no heading of its page.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::MISSED_TOGETHER;
 use super::suggestions::Guesses;
 use crate::Diagnostic;
-use crate::model::{AnchorState, Site, Target};
+use crate::model::{Anchor, AnchorState, Page, Site, Target};
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     let mut guesses = Guesses::default();
+    let missed = missed(site);
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
         for (link, target) in document.links.iter().zip(&page.targets) {
@@ -38,11 +40,34 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             };
             let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
             let is_advice = anchor.state == AnchorState::OtherDialect;
-            let cause = format!("links to `#{written}` in `{}`", target.file());
+            let original = site.original_url(target);
+            let cause = match missed.get(original).map_or(0, BTreeSet::len) {
+                ..MISSED_TOGETHER => format!("links to `#{written}` in {}", name(site, target)),
+                _ => format!("links to headings that {} lacks", name(site, target)),
+            };
             found.push(Diagnostic { hint, is_advice, ..diagnostic.one_of(cause) });
         }
     }
     found
+}
+
+/// The anchors that are missed on each page and its translations, by the URL of the original.
+fn missed(site: &Site) -> BTreeMap<&str, BTreeSet<&str>> {
+    let mut missed: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for target in site.pages.iter().flat_map(|page| &page.targets) {
+        if let Target::Page { page, anchor: Some(Anchor { id, state: AnchorState::Dead }) } = target {
+            missed.entry(site.original_url(&site.pages[*page])).or_default().insert(id.as_str());
+        }
+    }
+    missed
+}
+
+/// The file of a page; of a translation, that of its original with a word that says so.
+fn name(site: &Site, page: &Page) -> String {
+    match site.original(page) {
+        Some(original) => format!("`{}` or a translation", site.pages[original].file()),
+        None => format!("`{}`", page.file()),
+    }
 }
 
 /// Whether one id is a slip for another, or has only more words. `client-options` is not `server-options`.

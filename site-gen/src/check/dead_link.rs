@@ -3,14 +3,15 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::MISSED_TOGETHER;
 use super::suggestions::Files;
 use crate::Diagnostic;
 use crate::model::{Site, Target, relative_url};
 use crate::parse::{Document, Link};
 use crate::source::SourcePath;
 
-/// Where so many files are missed in one folder, a program was to write them, or they have moved together.
-const MISSED_TOGETHER: usize = 4;
+/// So many anchors of a page are looked through for a hint.
+const ANCHORS_MAX: usize = 500;
 
 const ELSEWHERE: &str = "if it is published elsewhere, say where in `[external]` of `site.toml`";
 
@@ -29,8 +30,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     }
     let mut files = LazyCell::new(|| Files::of(site));
     let found = dead.into_iter().map(|(document, link, path)| {
-        let can_be_meant = |file: &&str| !(link.is_image && SourcePath::new(*file).is_markdown());
-        let nearest = files.nearest(path).filter(can_be_meant);
+        let nearest = files.nearest(path).filter(|file| can_be_meant(site, link, file));
         let (folder, is_there) = folder(site, path);
         let is_common =
             !folder.is_empty() && missed[folder].len() >= if is_there { MISSED_TOGETHER } else { 2 };
@@ -42,6 +42,20 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         }
     });
     found.collect()
+}
+
+/// Whether a file fits a link: no page is a picture, and a page without the heading that the link names is another one.
+fn can_be_meant(site: &Site, link: &Link, file: &str) -> bool {
+    let Some(page) = site.page_of(&SourcePath::new(file)) else { return true };
+    let part = link
+        .destination
+        .split_once('#')
+        .map(|(_, part)| part)
+        .filter(|part| part.is_ascii() && !part.contains('%'));
+    !link.is_image
+        && part.is_none_or(|part| {
+            site.pages[page].anchors().take(ANCHORS_MAX).any(|id| id.eq_ignore_ascii_case(part))
+        })
 }
 
 fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Option<&str>) -> Diagnostic {

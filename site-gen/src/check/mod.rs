@@ -83,6 +83,10 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         .collect()
 }
 
+/// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
+/// was to write them.
+const MISSED_TOGETHER: usize = 4;
+
 /// Rules of which every finding is a matter of taste.
 const ADVICE: [&str; 6] = [
     "duplicate-heading",

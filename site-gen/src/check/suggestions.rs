@@ -36,8 +36,9 @@ pub(super) struct Files<'a> {
     all: Vec<&'a str>,
     /// By path in lower case.
     by_letters: BTreeMap<String, &'a str>,
-    /// By the file's name alone.
-    by_name: BTreeMap<&'a str, &'a str>,
+    /// By the folder of their language, and the file's name alone.
+    by_name: BTreeMap<(&'a str, &'a str), &'a str>,
+    site: &'a Site,
     /// What was found for paths so far: one page that is gone is missed by many.
     known: BTreeMap<String, Option<&'a str>>,
     guesses: Guesses,
@@ -50,11 +51,11 @@ impl<'a> Files<'a> {
         let (mut by_letters, mut by_name) = (BTreeMap::new(), BTreeMap::new());
         for path in &all {
             by_letters.entry(path.to_lowercase()).or_insert(*path);
-            by_name.entry(name(path)).or_insert(*path);
+            by_name.entry((site.home(path), name(path))).or_insert(*path);
         }
         // Every folder has one.
-        by_name.retain(|name, _| !["README", "index", "_index"].contains(&stem(name)));
-        Self { all, by_letters, by_name, known: BTreeMap::new(), guesses: Guesses::default() }
+        by_name.retain(|(_, name), _| !["README", "index", "_index"].contains(&stem(name)));
+        Self { all, by_letters, by_name, site, known: BTreeMap::new(), guesses: Guesses::default() }
     }
 
     /// The file that a path may have meant: a page that was moved keeps its name; one that was renamed, its folder.
@@ -62,16 +63,17 @@ impl<'a> Files<'a> {
         if let Some(known) = self.known.get(path) {
             return *known;
         }
-        let found = self.by_letters.get(&path.to_lowercase()).or_else(|| self.by_name.get(name(path)));
+        let moved = self.by_name.get(&(self.site.home(path), name(path))).copied();
+        let found = self.by_letters.get(&path.to_lowercase()).copied().or(moved);
         // Else a long folder would make `cli.md` and `api.md` look alike.
         let is_alike = |other: &&str| {
             let is_beside = SourcePath::new(path).folder() == SourcePath::new(*other).folder();
             let is_slip =
                 strsim::normalized_damerau_levenshtein(without_ending(path), without_ending(other)) > 0.85;
-            (is_beside || is_slip) && strsim::normalized_damerau_levenshtein(stem(path), stem(other)) >= 0.7
+            (is_beside || is_slip && self.site.home(path) == self.site.home(other))
+                && strsim::normalized_damerau_levenshtein(stem(path), stem(other)) >= 0.7
         };
-        let found =
-            found.copied().or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_alike));
+        let found = found.or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_alike));
         self.known.insert(path.to_owned(), found);
         found
     }

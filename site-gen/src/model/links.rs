@@ -63,12 +63,15 @@ pub(super) struct Named<'a> {
     by_url: BTreeMap<String, PageIndex>,
     /// By the name of their file, or of the folder that they stand for.
     by_name: BTreeMap<&'a str, Vec<PageIndex>>,
+    /// Where Hugo makes addresses by a pattern: by the folder of their language and how theirs ends; none where several do so.
+    by_last_step: BTreeMap<(&'a str, &'a str), Option<PageIndex>>,
     /// Of each page that a link has asked about.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
 
 impl<'a> Named<'a> {
-    pub(super) fn of(site: &'a Site) -> Self {
+    pub(super) fn of(site: &'a Site, tool: &Tool) -> Self {
+        let mut by_last_step = BTreeMap::new();
         let (mut by_url, mut by_name) = (BTreeMap::new(), BTreeMap::<_, Vec<_>>::new());
         for (index, page) in site.pages.iter().enumerate() {
             by_name
@@ -81,6 +84,12 @@ impl<'a> Named<'a> {
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(without_numbers(&page.url)).or_insert(index);
             by_url.entry(as_served(&page.url)).or_insert(index);
+            by_url.entry(normal(&page.place, "index.html")).or_insert(index);
+            if let Some(name) = page.url.rsplit('/').nth(1).filter(|_| tool.has_permalinks) {
+                let undated = name.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-');
+                let entry = by_last_step.entry((site.home(&page.folder), undated));
+                entry.and_modify(|only| *only = None).or_insert(Some(index));
+            }
             for address in other_addresses(page) {
                 by_url
                     .entry(
@@ -89,7 +98,7 @@ impl<'a> Named<'a> {
                     .or_insert(index);
             }
         }
-        Self { by_url, by_name, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
+        Self { by_url, by_name, by_last_step, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
     }
 
     /// What a `#part` names on a page; none for its beginning.
@@ -98,7 +107,15 @@ impl<'a> Named<'a> {
         if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
             return None;
         }
-        let anchor = self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page])).find(fragment);
+        let anchors = |page: PageIndex| self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page]));
+        let mut anchor = anchors(page).find(fragment);
+        // Translators change headings, and leave links as they are.
+        if anchor.state == AnchorState::Dead
+            && let Some(original) = site.original(&site.pages[page]).map(anchors)
+            && let Some(id) = anchors(page).in_place_of(original, &original.find(fragment).id)
+        {
+            anchor = Anchor { id: id.to_owned(), state: AnchorState::OtherDialect };
+        }
         let is_title = || fragment == "readme" || letters(fragment) == letters(&site.pages[page].title);
         (anchor.state != AnchorState::Dead || !is_title()).then_some(anchor)
     }
@@ -244,7 +261,12 @@ impl Resolver<'_, '_> {
         let mut meant = self.other_meanings(&path, &written).into_iter();
         let found =
             meant.find_map(|path| self.at(&path, &fragment).or_else(|| self.untranslated(&path, &fragment)));
-        found.or_else(shared).unwrap_or(Target::Dead(path))
+        let by_pattern = || {
+            let name = path.rsplit('/').next()?.trim_end_matches(".html");
+            let page = self.named.by_last_step.get(&(self.site.home(&self.page.folder), name)).copied()??;
+            Some(self.in_page(page, &fragment))
+        };
+        found.or_else(shared).or_else(by_pattern).unwrap_or(Target::Dead(path))
     }
 
     /// The only page of this language whose path ends so, with or without `.md`.
@@ -304,10 +326,12 @@ impl Resolver<'_, '_> {
             .iter()
             .filter_map(|path| Some(path.strip_prefix(self.language)?.strip_prefix('/')?.to_owned()));
         let own: Vec<_> = own.collect();
+        // Where the site's own language has a folder, its addresses may lack it.
+        let own = [own, paths.iter().map(|path| normal(&self.site.own_home, path)).collect()].concat();
         // Docusaurus keeps a reader in their language.
         match self.tool.is(Kind::Docusaurus) {
             true => [translated, paths, own].concat(),
-            false => [paths, own, translated].concat(),
+            false => [paths, translated, own].concat(),
         }
     }
 
@@ -384,6 +408,8 @@ struct Anchors<'a> {
     vitepress: OnceLock<BTreeMap<String, &'a Heading>>,
     /// Likewise, ids by their letters alone: tools differ in what they make of all else.
     by_letters: OnceLock<BTreeMap<String, &'a str>>,
+    /// Likewise, by those of the page that it translates.
+    by_original: OnceLock<BTreeMap<&'a str, &'a str>>,
 }
 
 impl<'a> Anchors<'a> {
@@ -395,6 +421,7 @@ impl<'a> Anchors<'a> {
             python: OnceLock::new(),
             vitepress: OnceLock::new(),
             by_letters: OnceLock::new(),
+            by_original: OnceLock::new(),
         }
     }
 
@@ -423,6 +450,18 @@ impl<'a> Anchors<'a> {
                 },
             },
         }
+    }
+
+    /// The heading of a translation that stands where one of its original does, if both have the same outline.
+    fn in_place_of(&self, original: &Self, id: &str) -> Option<&'a str> {
+        let places = self.by_original.get_or_init(|| {
+            let levels =
+                |anchors: &Self| anchors.headings.iter().map(|heading| heading.level).collect::<Vec<_>>();
+            let pairs = original.headings.iter().zip(self.headings);
+            let pairs = pairs.map(|(theirs, ours)| (theirs.id.as_str(), ours.id.as_str()));
+            if levels(self) == levels(original) { pairs.collect() } else { BTreeMap::new() }
+        });
+        places.get(id).copied()
     }
 
     fn by_letters(&self) -> &BTreeMap<String, &'a str> {

@@ -225,9 +225,12 @@ impl Site {
         let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
         site.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
         site.homes = homes;
-        let mut shelves = shelve(placed, &mut problems);
+        let mut shelves = shelve(placed, config, &mut problems);
         problems.extend(site.take_categories(&mut shelves));
         site.add_folder("", config, &contents, &mut shelves);
+        if config.tool.is(Kind::Hugo) {
+            site.part_slugs();
+        }
         site.listed = contents.listed(&site);
         // That of another tool's configuration is no file of the content.
         if contents != config.contents {
@@ -265,6 +268,15 @@ impl Site {
             }
         }
         problems
+    }
+
+    /// Lets pages that have one slug keep the names of their files: Hugo tells them apart by their dates.
+    fn part_slugs(&mut self) {
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+        self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
+        for page in self.pages.iter_mut().filter(|page| !page.is_index() && counts[&page.url] > 1) {
+            page.url = join(&page.place, "index.html");
+        }
     }
 
     /// Puts the files of VitePress' `public/` at the root, too.
@@ -514,7 +526,7 @@ impl Site {
     }
 
     fn targets(&mut self, config: &Config) {
-        let named = links::Named::of(self);
+        let named = links::Named::of(self, &config.tool);
         let targets: Vec<Vec<Target>> =
             self.pages.par_iter().map(|page| links::targets(self, page, config, &named)).collect();
         let mut listed = self.listed.clone();
@@ -603,7 +615,7 @@ struct Shelf {
     category: serde_json::Value,
 }
 
-fn shelve(placed: Vec<Placed>, problems: &mut Vec<Diagnostic>) -> BTreeMap<String, Shelf> {
+fn shelve(placed: Vec<Placed>, config: &Config, problems: &mut Vec<Diagnostic>) -> BTreeMap<String, Shelf> {
     let mut shelves: BTreeMap<String, Shelf> = BTreeMap::new();
     for placed in placed {
         let mut folder = placed.place.folder().to_owned();
@@ -617,7 +629,12 @@ fn shelve(placed: Vec<Placed>, problems: &mut Vec<Diagnostic>) -> BTreeMap<Strin
             let left = &left.document.path;
             let message = format!("`{}` stands for this folder already", kept.document.path);
             let problem = Diagnostic::warning("same-url", left.as_str(), message);
-            problems.push(problem.hint("this page is left out; rename it to have both"));
+            // At the top of another tool's content, nobody meant it as a page.
+            let is_advice = config.tool.kind.is_some() && left.as_str().eq_ignore_ascii_case("readme.md");
+            problems.push(Diagnostic {
+                is_advice,
+                ..problem.hint("this page is left out; rename it to have both")
+            });
             shelf.also.push(left.clone());
             shelf.index = Some(kept);
         } else {

@@ -13,6 +13,8 @@ pub struct Dialect {
     pub has_shared_references: bool,
     /// Whether a tag that HTML doesn't know is a component on every page, and never a placeholder.
     pub has_components: bool,
+    /// Whether shortcodes are called in code, too.
+    pub has_shortcodes: bool,
 }
 
 /// The two ways to write TeX's brackets in Markdown.

@@ -27,17 +27,22 @@ pub(super) fn changes(
     {
         return (vec![(0..content.len(), String::new())], Vec::new());
     }
-    // A span of code may begin on the line before.
-    let has_open_span = |line: &str| line.bytes().filter(|byte| *byte == b'`').count() % 2 == 1;
-    let before = || page.source[..line.start].lines().next_back().unwrap_or_default();
-    let is_begun = page.is_mdx
-        && !is_first
-        && has_open_span(content)
-        && has_open_span(before())
-        && !before().contains("``");
-    let from = content.find('`').filter(|_| is_begun).map_or(0, |end| end + 1);
-    found.line(&page.source[line], from, page.is_mdx);
+    found.line(&page.source[line.clone()], prose(page, line, is_first), page.is_mdx);
     (found.changes, found.problems)
+}
+
+/// A line of MDX without the ends of spans of code that it shares with the line before, or with the next.
+fn prose(page: &Prepared<'_>, line: Range<usize>, is_first: bool) -> Range<usize> {
+    let text = &page.source[line.clone()];
+    let is_odd =
+        |line: &str| memchr::memchr_iter(b'`', line.as_bytes()).count() % 2 == 1 && !line.contains("``");
+    if !page.is_mdx || !text.contains('`') || !text.contains('{') || text.contains("{`") {
+        return 0..text.len();
+    }
+    let is_begun = !is_first && page.source[..line.start].lines().next_back().is_some_and(is_odd);
+    let from = text.find('`').filter(|_| is_begun).map_or(0, |end| end + 1);
+    let goes_on = is_odd(&text[from..]) && page.source[line.end..].lines().next().is_some_and(is_odd);
+    from..text.rfind('`').filter(|_| goes_on).unwrap_or(text.len())
 }
 
 /// Lines that ask for a list of the page's headings, which every page has beside it.
@@ -63,8 +68,7 @@ struct Found<'a> {
 }
 
 impl Found<'_> {
-    /// `from` is where the text begins, behind code.
-    fn line(&mut self, line: &str, from: usize, is_mdx: bool) {
+    fn line(&mut self, line: &str, prose: Range<usize>, is_mdx: bool) {
         let content = line.trim();
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
             return self.change(0..line.trim_end().len(), String::new());
@@ -105,6 +109,7 @@ impl Found<'_> {
         if !line.contains(signs) {
             return;
         }
+        let (line, from) = (&line[..prose.end], prose.start);
         let spans: Vec<_> =
             code_spans(&line[from..]).into_iter().map(|span| from + span.start..from + span.end).collect();
         let mut at = from;
@@ -173,7 +178,7 @@ impl Found<'_> {
             let quoted = ['\'', '"', '`']
                 .into_iter()
                 .find_map(|quote| inside.strip_prefix(quote)?.strip_suffix(quote));
-            match quoted {
+            match quoted.or(inside.is_empty().then_some("")) {
                 Some(text) if !text.contains("${") => self.change(start..end, text.to_owned()),
                 _ => self.unsupported(start..end, "{…}", "write what it should say"),
             }
@@ -303,7 +308,12 @@ pub(super) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<
     }
     let message =
         format!("`<{}>` is a component of another tool, and isn't shown", &tag.source[1..=tag.name.len()]);
-    Some(Problem::warning("unsupported", span, message).hint("write what it should show as Markdown"))
+    let problem =
+        Problem::warning("unsupported", span, message).hint("write what it should show as Markdown");
+    // Sets of icons have an element for each, such as `<mdi-check />`.
+    let is_icon = tag.name.contains('-')
+        && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty());
+    Some(if is_icon { problem.one_of("icons and the like") } else { problem })
 }
 
 /// What the attributes of a component say to a reader, as Markdown: a title with its address, a text, a caption.

@@ -364,8 +364,8 @@ pub(super) fn clean(tag: &Tag<'_>) -> (String, Vec<String>) {
 pub(super) fn harmless<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<String>) {
     let mut kept = Vec::new();
     let mut refused = Vec::new();
-    // GitHub lets links find these by their `name`.
-    let is_place = matches!(tag.name.as_str(), "a" | "div" | "p" | "span") || is_heading(&tag.name);
+    // GitHub lets links find elements by their `name`. For these it means something else.
+    let is_place = !matches!(tag.name.as_str(), "details" | "img" | "map");
     for (name, value) in &tag.attributes {
         // Scripts of the page find its parts by ids and `data-` attributes, and a `name` takes the place of what `document` has.
         let (name, value) = match (tag.name.as_str(), name.as_str()) {

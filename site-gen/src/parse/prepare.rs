@@ -377,12 +377,29 @@ impl<'a> Writer<'a> {
                 return;
             }
         }
+        self.tell_shortcode(self.at..end);
         // How mdBook's authors write what mdBook would follow.
         if content.starts_with("\\{{#") {
             self.copy(self.at + prefix.len());
             self.at += 1;
         }
         self.copy(end);
+    }
+
+    /// Warns of the first shortcode in some code, where Hugo would have called it.
+    fn tell_shortcode(&mut self, code: Range<usize>) {
+        let text = &self.prepared.source[code.clone()];
+        if !self.prepared.dialect.has_shortcodes {
+            return;
+        }
+        let mut calls = text
+            .match_indices("{{")
+            .filter(|(at, _)| text[at + 2..].starts_with(['<', '%']) && !text[at + 3..].starts_with("/*"));
+        if let Some((at, _)) = calls.next() {
+            let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
+            let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
+            self.prepared.problems.push(problem.hint("write what it should say"));
+        }
     }
 
     fn markdown(&mut self, end: usize, prefix: &str, content: &str) {
@@ -525,6 +542,7 @@ impl<'a> Writer<'a> {
                 ))
             });
         let Some((label, code, length)) = found else { return false };
+        self.tell_shortcode(end..end + code.len());
         // Or HTML on the line before would take it in.
         self.insert(&blank(prefix));
         let lines =
@@ -541,6 +559,14 @@ impl<'a> Writer<'a> {
     /// `== Title` in `:::tabs`, which ends the tab before it.
     fn next_tab<'b>(&mut self, prefix: &str, content: &'b str) -> Option<Opening<'b>> {
         let title = content.strip_prefix("==")?.trim_start_matches('=').strip_prefix(' ')?;
+        // A group of code blocks needs no end before the next tab.
+        if let [.., tab, group] = &self.open[..]
+            && tab.end == End::NextTab
+            && self.prepared.source[group.place.clone()].ends_with("code-group")
+        {
+            self.open.pop();
+            self.insert_end(prefix);
+        }
         self.open.last().filter(|open| open.holds_tabs || open.end == End::NextTab)?;
         if self.open.pop_if(|open| open.end == End::NextTab).is_some() {
             self.insert_end(prefix);
@@ -679,7 +705,7 @@ impl<'a> Writer<'a> {
         self.mark(end, prefix, Box::End);
         // To VitePress and Docusaurus one line ends the outer boxes, too. So it does here, unless they have ends of their own.
         while has_colons
-            && self.open.last().is_some_and(is_colons)
+            && self.open.last().is_some_and(|open| is_colons(open) || open.end == End::NextTab)
             && self.open.iter().filter(|open| is_colons(open)).count() > self.spare_ends()
         {
             self.open.pop();
