@@ -276,7 +276,8 @@ impl Project<'_> {
                 continue;
             }
             let beside = self.tool.on_disk(&self.content, page.folder());
-            let places = [beside, self.content.clone(), self.root.clone(), self.root.join("website")];
+            let shared = ["", "website", "static", "assets"].map(|folder| self.root.join(folder));
+            let places = [&[beside, self.content.clone()], &shared[..]].concat();
             let aliased = pictures::aliased(&self.root, include.file).into_iter().flatten();
             let mut files = places.iter().map(|place| place.join(include.file)).chain(aliased);
             let Some((file, text)) = files.find_map(|file| self.text(&file)) else {

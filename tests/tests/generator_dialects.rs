@@ -1181,8 +1181,65 @@ fn a_page_of_a_folder_lists_its_pages_where_it_asks_for_that_or_says_nothing() {
 }
 
 #[test]
-fn posts_of_hugo_may_share_a_slug() {
+fn pages_that_share_an_address_in_their_own_tool_are_all_published() {
     let post = "---\nslug: report\n---\n";
-    let site = project(&[("hugo.toml", ""), ("content/2020.md", post), ("content/2021.md", post)]);
+    let alias = ("content/a/_index.md", "---\naliases: [/2020]\n---\n");
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/2020.md", post),
+        ("content/2021.md", post),
+        ("content/a.md", "Leaf"),
+        alias,
+    ]);
     assert_eq!(rules(&site), [""; 0]);
+    assert!(page(&site, "a-2/").contains("Leaf"));
+}
+
+#[test]
+fn a_page_may_be_a_file_in_one_language_and_a_folder_in_another() {
+    let site = project(&[("en/a/index.md", "# A"), ("en/b.md", ""), ("uk/a.md", "# А"), ("uk/b.md", "")]);
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn a_themes_shortcode_brings_in_its_file_or_is_told() {
+    let text = "{{< include \"samples/a.txt\" >}}\n\n{{% readfile file=\"/part.md\" %}}\n\n{{< include \"gone.txt\" >}}";
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/_index.md", text),
+        ("static/samples/a.txt", "# raw"),
+        ("part.md", "*part*"),
+    ]);
+    assert!(page(&site, "").contains("># raw") && page(&site, "").contains("<em>part"));
+    assert_eq!(rules(&site), ["unsupported"]);
+}
+
+#[test]
+fn imports_classes_and_strings_leave_no_debris() {
+    check(
+        "import A from 'a'\n\n<!-- keep -->\nimport B from \"b\";\n\n{\"[{ x\"} and }",
+        &["[{ x and }"],
+        &["import"],
+        &[],
+    );
+    check("{.wide}\n\n![a](a.png) {#b}\n\n[b](#b)", &["id=\"b\""], &["{"], &[]);
+}
+
+#[test]
+fn a_part_without_a_name_puts_nothing_under_the_page_before_it() {
+    let (shown, _) = navigation(&[
+        ("mkdocs.yml", "site_name: H\nnav:\n- a.md\n- '':\n  - b.md"),
+        ("docs/a.md", ""),
+        ("docs/b.md", ""),
+    ]);
+    assert_eq!(shown, "(H(A B))");
+}
+
+#[test]
+fn a_table_under_the_title_loses_no_row_to_the_metadata() {
+    let glossary = "# A\n\n| Term | Means |\n|-|-|\n| lease | a promise |\n| lifetime | how long |\n| time to live | the same |";
+    check(glossary, &["<table", "a promise", "how long"], &[], &[]);
+    let facts = ("templates/index.html", "{% for field in page.metadata %}{{ field.label }};{% endfor %}");
+    let track = "# A\n\n| What | Is |\n|-|-|\n| Time | 5 min |\n| Level | low |\n| Needs | a shell |";
+    assert_eq!(page(&project(&[facts, ("index.md", track)]), "").trim(), "Time;Level;Needs;");
 }

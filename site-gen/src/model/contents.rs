@@ -204,6 +204,7 @@ impl Contents {
                 indent,
             ),
             Value::Array(items) => {
+                let name = name.filter(|name| !name.trim().is_empty());
                 if let Some(name) = name {
                     self.add(String::new(), Some(name.to_owned()), indent);
                 }

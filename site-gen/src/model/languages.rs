@@ -86,10 +86,10 @@ const LACKING_MAX: usize = 100;
 
 /// Adds what each language lacks: from the site's own, else from whichever has it.
 fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str) {
-    // An index is one, whatever it is called.
+    // An index is one, whatever it is called, and `a.md` is `a/index.md`.
     let key = |path: &SourcePath| match path.is_index() {
-        true => format!("{}/", path.folder()),
-        false => format!("{}/{}", path.folder(), path.stem()),
+        true => path.folder().to_owned(),
+        false => super::join(path.folder(), path.stem()),
     };
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =

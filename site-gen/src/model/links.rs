@@ -309,7 +309,7 @@ impl Resolver<'_, '_> {
         let mut paths = vec![path.to_owned()];
         if !written.starts_with('/') {
             paths.push(normal(self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder), written));
-            if self.tool.is(Kind::Docusaurus) {
+            if matches!(self.tool.kind, Some(Kind::Docusaurus | Kind::Hugo)) {
                 paths.push(normal("", written));
             }
         }

@@ -228,8 +228,8 @@ impl Site {
         let mut shelves = shelve(placed, config, &mut problems);
         problems.extend(site.take_categories(&mut shelves));
         site.add_folder("", config, &contents, &mut shelves);
-        if config.tool.is(Kind::Hugo) {
-            site.part_slugs();
+        if config.tool.kind.is_some() {
+            site.part_urls();
         }
         site.listed = contents.listed(&site);
         // That of another tool's configuration is no file of the content.
@@ -245,7 +245,9 @@ impl Site {
         problems.extend(site.same_urls());
         let (redirects, taken) = redirects::redirects(&site);
         site.redirects = redirects;
-        problems.extend(taken);
+        // In other tools, what is there wins over an alias.
+        let is_advice = config.tool.kind.is_some();
+        problems.extend(taken.into_iter().map(|problem| Diagnostic { is_advice, ..problem }));
         problems.extend(site.files_as_folders());
         (site, problems)
     }
@@ -270,12 +272,18 @@ impl Site {
         problems
     }
 
-    /// Lets pages that have one slug keep the names of their files: Hugo tells them apart by their dates.
-    fn part_slugs(&mut self) {
+    /// Gives pages that have one URL the names of their files, or numbers. Other tools tell them apart by dates or endings, or let one
+    /// win: that is no reason to refuse a project.
+    fn part_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
-        for page in self.pages.iter_mut().filter(|page| !page.is_index() && counts[&page.url] > 1) {
-            page.url = join(&page.place, "index.html");
+        for page in self.pages.iter_mut().filter(|page| !page.is_index()) {
+            if counts[&page.url] > 1 {
+                let count = counts.entry(join(&page.place, "index.html")).or_default();
+                let number = if *count == 0 { String::new() } else { format!("-{count}") };
+                *count += 1;
+                page.url = format!("{}{number}/index.html", page.place);
+            }
         }
     }
 

@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use linkify::{LinkFinder, LinkKind};
 
-/// Whether a paragraph is only a list of attributes for the one beside it, as kramdown and Python-Markdown have them.
+/// Whether a paragraph is only a list of attributes for the one beside it, as kramdown, Python-Markdown and Hugo have them.
 pub(super) fn is_list(paragraph: &str) -> bool {
     let paragraph = paragraph.trim();
-    paragraph.starts_with("{:") && length(paragraph) == paragraph.len()
+    (paragraph.starts_with("{:") || paragraph.starts_with("{.")) && length(paragraph) == paragraph.len()
 }
 
 /// The bytes of a list of attributes that a text begins with, as in `![a](b.png){ width="300" }`.

@@ -520,6 +520,9 @@ impl<'a> Walker<'a> {
         );
         let is_under =
             self.body.pieces.last() == Some(&Piece::Markdown(Event::SoftBreak)) && attributes::is_line(text);
+        // VitePress allows a blank before one that ends its line.
+        let text =
+            Some(text.trim_start()).filter(|list| is_behind && attributes::is_line(list)).unwrap_or(text);
         let taken = if is_behind || is_under { attributes::length(text) } else { 0 };
         if let Some(Piece::Image { attributes, .. }) = self.body.pieces.last_mut().filter(|_| taken > 0)
             && attributes.is_empty()

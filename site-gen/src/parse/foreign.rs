@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::Problem;
 use super::html::{self, Tag, Token};
-use super::include::fenced;
+use super::include::{fenced, import};
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::Shortcode;
 
@@ -88,6 +88,9 @@ impl Found<'_> {
             // Up to the next blank line, as MDX has it; a program isn't shown in any tool.
             let end = self.text.find("\n\n").unwrap_or(self.text.len());
             return self.change(0..end, String::new());
+        }
+        if is_mdx && import(line).is_some() && content.trim_end_matches(';').ends_with(['"', '\'']) {
+            return self.change(0..line.trim_end().len(), String::new());
         }
         // An id between the signs that some of VitePress's authors choose.
         if let Some((before, id)) =
@@ -347,6 +350,13 @@ fn is_ornament(name: &str) -> bool {
 
 /// The bytes of an expression in braces that a text begins with.
 fn braces(text: &str) -> Option<usize> {
+    // A string alone may hold any brace.
+    if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))
+        && let Some((inside, behind)) = text[2..text.floor_char_boundary(LONGEST)].split_once(quote)
+        && behind.starts_with('}')
+    {
+        return Some(inside.len() + "{''}".len());
+    }
     let mut depth = 0usize;
     for (at, byte) in text.bytes().enumerate().take(EXPRESSION_MAX) {
         match byte {

@@ -1,9 +1,12 @@
 //! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` and
-//! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, and the Markdown or raw text that MDX imports.
+//! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, shortcodes of Hugo's themes, and the Markdown or raw text that MDX imports.
 //!
 //! What this leaves out: files that are brought in by those that are brought in.
 
 use std::collections::BTreeMap;
+
+use super::shortcode::Shortcode;
+use crate::source::SourcePath;
 
 /// What a page's lines bring in, by the file's name as it is written there.
 pub type Included = BTreeMap<String, String>;
@@ -35,8 +38,7 @@ const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
 /// Every line that [`include()`] reads begins with one of these.
-pub(crate) const INCLUDING: [&str; 8] =
-    ["import ", "@include:", "include-markdown", "{{#", "--8<--", "<<<", "{*", "{!"];
+pub(crate) const INCLUDING: [&str; 8] = ["import ", "@include:", "{%", "{{", "--8<--", "<<<", "{*", "{!"];
 
 /// The file that a line brings in.
 pub(crate) fn include(line: &str) -> Option<Include<'_>> {
@@ -44,6 +46,10 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     let inside = |start: &str, end: &str| line.strip_prefix(start)?.strip_suffix(end).map(str::trim);
     if let Some((_, written)) = import(line) {
         return imported(written);
+    }
+    if let Some(shortcode) = Shortcode::at(line).filter(|shortcode| shortcode.written == line) {
+        let file = shortcode.file()?.trim_start_matches('/');
+        return Some(Include { file, part: "", is_block: !SourcePath::new(file).is_markdown() });
     }
     let (written, is_block) = if let Some(inside) = inside("{{#", "}}") {
         let (name, file) = inside.split_once(' ')?;

@@ -141,13 +141,15 @@ fn table(events: &[Located], start: usize) -> Option<(Vec<RawField>, Range<usize
             head.iter().zip(values).map(|(head, value)| named(label(head), value)).collect()
         }
         rows if rows.iter().all(|row| row.len() == 2) => {
-            let rows = rows.iter().filter(|row| is_known(&label(&row[0])));
-            rows.map(|row| named(label(&row[0]), &row[1])).collect()
+            // The head may only say what the columns are. Every other row is kept, or else the table is.
+            let rows = &rows[usize::from(!is_known(&label(&rows.first()?[0])))..];
+            rows.iter().map(|row| named(label(&row[0]), &row[1])).collect()
         }
         _ => return None,
     };
     // A list of modules has such columns, too; but it links them, and numbers or describes them.
-    let labels_known = fields.iter().all(|field| is_known(&field.label));
+    let known = fields.iter().filter(|field| is_known(&field.label)).count();
+    let labels_known = if rows.len() > 2 { known * 2 > fields.len() } else { known == fields.len() };
     let lists_modules = fields.iter().any(|field| {
         let is_link = |(event, _): &Located| matches!(event, Event::Start(Tag::Link { .. }));
         field.label.to_lowercase().contains("module") && field.value.iter().any(is_link)
@@ -222,19 +224,25 @@ fn field(segment: &Segment) -> Option<RawField> {
 fn accepted(fields: &[RawField]) -> bool {
     let length: usize = fields.iter().map(|field| text(&field.value).len()).sum();
     let decides = |field: &RawField| {
-        let label = field.label.to_lowercase();
         let value = text(&field.value).to_lowercase();
         let counts = value.contains(|c: char| c.is_ascii_digit())
             && ["module", "hour", "min"].iter().any(|unit| value.contains(unit))
             && value.len() < 40;
-        DECISIVE.iter().any(|family| label.contains(family)) || (label.is_empty() && counts)
+        has_word(&field.label, DECISIVE) || (field.label.is_empty() && counts)
     };
     length < LONGEST && fields.iter().any(decides)
 }
 
 fn is_known(label: &str) -> bool {
+    has_word(label, LABELS)
+}
+
+/// Whether a label has one of some words, or its plural. A lifetime is no time.
+fn has_word(label: &str, words: &[&str]) -> bool {
     let label = label.to_lowercase();
-    LABELS.iter().any(|family| label.contains(family))
+    label
+        .split(|c: char| !c.is_alphabetic())
+        .any(|word| words.contains(&word) || words.contains(&word.trim_end_matches('s')))
 }
 
 fn is_inline(tag: &Tag<'_>) -> bool {

@@ -462,6 +462,8 @@ impl<'a> Writer<'a> {
     fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let asked = include(content)
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
+            // A theme's shortcode may look elsewhere, and is told by its name then.
+            .filter(|asked| Shortcode::at(content).is_none() || self.included.contains_key(asked.file))
             // In code, a comment that names no file is an example.
             .filter(|asked| {
                 self.state == State::Markdown
@@ -806,8 +808,8 @@ impl<'a> Writer<'a> {
                     End::Line(signs) => (*signs).to_owned(),
                     End::Indented | End::NextTab => String::new(),
                 };
-                // Every tool ends it with the page. That was meant, unless it takes in a section.
-                let is_advice = !self.prepared.source[open.place.end..].contains("\n#");
+                // Every tool ends it with the page, or with its item of a list. That was meant, unless it takes in a section.
+                let is_advice = open.column > 0 || !self.prepared.source[open.place.end..].contains("\n#");
                 let problem = problem.hint(&format!("close it with a line `{end}`"));
                 self.prepared.problems.push(Problem { is_advice, ..problem });
             }

@@ -37,6 +37,14 @@ impl<'a> Shortcode<'a> {
         matches!(self.name, "filetree/folder" | "filetree/file")
     }
 
+    /// The file that it brings in. Every theme has its own name for that.
+    pub(super) fn file(&self) -> Option<&'a str> {
+        let name = self.name.to_ascii_lowercase();
+        let is_one = ["include", "readfile", "code", "snippet"].iter().any(|part| name.contains(part));
+        self.said(&["file", "path", "src", ""])
+            .filter(|file| is_one && file.contains('.') && !file.contains("://"))
+    }
+
     /// The language of what it holds, where that is code.
     pub(super) fn language(&self) -> Option<&'a str> {
         match self.name {
