@@ -1,0 +1,145 @@
+//! Lines that stand for other text: a file, or the code that a shortcode holds.
+
+use super::lines::{blank, continued, outdented};
+use super::{Box, Prepared, State, Writer};
+use crate::parse::include::{Include, Included, fenced, folder_of, import, imported, include};
+use crate::parse::shortcode::{self, Shortcode};
+use crate::parse::{DEPTH_MAX, Problem, foreign};
+
+/// The most bytes that a page may bring in.
+const BROUGHT_MAX: usize = 1 << 20;
+
+/// And the most that it may take them from.
+const READ_MAX: usize = 16 << 20;
+
+impl<'a> Writer<'a> {
+    /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
+    /// stays.
+    pub(super) fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        let asked = include(content)
+            .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
+            // A theme's shortcode may look elsewhere, and is told by its name then.
+            .filter(|asked| Shortcode::at(content).is_none() || self.included.contains_key(asked.file))
+            // In code, a comment that names no file is an example.
+            .filter(|asked| {
+                self.state == State::Markdown
+                    || !content.starts_with("<!--")
+                    || self.included.contains_key(asked.file)
+            });
+        let Some(include) = asked.or_else(|| self.uses_import(content)) else { return false };
+        let place = self.at + prefix.len()..end;
+        let file = self.included.get(include.file);
+        self.read += file.map_or(0, String::len);
+        let text = file
+            .filter(|_| self.read <= READ_MAX && self.brought <= BROUGHT_MAX)
+            .and_then(|file| include.text(file));
+        self.brought += text.as_ref().map_or(0, |text| text.len() + prefix.len() * text.lines().count());
+        let problem = match text {
+            _ if self.brought > BROUGHT_MAX || self.read > READ_MAX => {
+                "this page brings in more than a megabyte, and here it ends".to_owned()
+            }
+            Some(text) => {
+                let text = if self.state == State::Markdown { self.markdown_of(&text) } else { text };
+                let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
+                self.prepared.parts.extend(
+                    self.included.get(&folder_of(include.file)).map(|folder| (self.at, folder.as_str())),
+                );
+                self.insert(&format!("{prefix}{text}\n"));
+                self.at = end;
+                return true;
+            }
+            None if file.is_some() => format!("`{}` has no part of this name", include.file),
+            None => format!(
+                "`{}` can't be brought in: it is missing, hidden, or outside the project",
+                include.file
+            ),
+        };
+        let problem = Problem::warning("unsupported", place, problem).one_of("files that aren't brought in");
+        let hint = match file {
+            Some(_) => "bring in less, or a part that the file has",
+            None if include.file.starts_with("../") => {
+                "to reach above the project's folder, run from there with `--content`"
+            }
+            None => "if a program writes it, run that first",
+        };
+        self.prepared.problems.push(problem.hint(hint));
+        if self.state == State::Markdown {
+            self.at = end;
+            return true;
+        }
+        false
+    }
+
+    /// The imported file that a line shows: `<Part />`, `<Code code={name} />` or `<CodeBlock>{name}</CodeBlock>`.
+    fn uses_import(&self, content: &str) -> Option<Include<'a>> {
+        let is_whole = content.ends_with("</CodeBlock>")
+            || content.starts_with('<') && foreign::component(content) == Some(content.len());
+        let tag = content.strip_prefix('<').filter(|_| is_whole && self.state == State::Markdown)?;
+        let name = tag.split([' ', '/', '>']).next()?;
+        let names = if matches!(name, "Code" | "CodeBlock") { tag } else { name };
+        names.split(['{', '}', '(', ')']).find_map(|name| imported(self.prepared.imports.get(name)?))
+    }
+
+    /// The Markdown of another file as CommonMark. Its boxes get numbers of their own; what is wrong with it is told where it is a page.
+    fn markdown_of(&mut self, text: &str) -> String {
+        let behind_front_matter = text
+            .strip_prefix("---\n")
+            .filter(|rest| {
+                self.prepared.is_mdx || rest.lines().next().is_some_and(|line| line.contains(": "))
+            })
+            .and_then(|rest| rest.split_once("\n---\n"));
+        let text = behind_front_matter.map_or(text, |(_, text)| text);
+        let (known, none) = (self.prepared.boxes.len(), Included::new());
+        let boxes = std::mem::take(&mut self.prepared.boxes);
+        let Prepared { is_mdx, dialect, .. } = self.prepared;
+        let prepared = Prepared { source: text, is_mdx, dialect, boxes, ..Prepared::default() };
+        let prepared = Writer::new(prepared, 0, &none).run();
+        self.prepared.boxes = prepared.boxes;
+        if prepared.problems.iter().any(|problem| problem.rule == "unsupported") {
+            let message =
+                "what is brought in here has components or brings in files itself, and those aren't shown";
+            let problem = Problem::warning("unsupported", self.at..self.at, message.to_owned());
+            self.prepared.problems.push(problem.hint("write them as Markdown there"));
+        }
+        for new in &mut self.prepared.boxes[known..] {
+            if let (Box::Start { title_at, .. }, _) = new {
+                *title_at = self.at;
+            }
+        }
+        prepared.text
+    }
+
+    /// Makes a block of code of a shortcode that holds one.
+    pub(super) fn holds_code(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        let rest = &self.prepared.source[end..];
+        let found = Shortcode::at(content)
+            .filter(|first| first.written == content && prefix.len() < DEPTH_MAX)
+            .and_then(|first| {
+                let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
+                // Then it only lays out blocks of code.
+                (!rest[..length].trim_start().starts_with("```")).then_some(())?;
+                // Then the end is that one's.
+                let mut inner =
+                    rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
+                inner.all(|inner| inner.name != first.name).then_some(())?;
+                Some((
+                    label,
+                    rest[..length].trim_end(),
+                    length + Shortcode::at(&rest[length..])?.written.len(),
+                ))
+            });
+        let Some((label, code, length)) = found else { return false };
+        self.tell_shortcode(end..end + code.len());
+        // Or HTML on the line before would take it in.
+        self.insert(&blank(prefix));
+        let lines =
+            code.lines().map(|line| line[outdented(line, self.margin + prefix.len())..].to_owned() + "\n");
+        let block = fenced(label, &lines.collect::<String>());
+        self.insert(&format!(
+            "{prefix}{}\n",
+            block.trim_end().replace('\n', &format!("\n{}", continued(prefix)))
+        ));
+        self.at = end + length;
+        true
+    }
+}

@@ -1,0 +1,74 @@
+//! The blank lines that make Markdown of what `<details>` holds.
+
+use std::ops::Range;
+
+use super::Writer;
+use super::lines::{blank, closing_run, continued};
+
+impl Writer<'_> {
+    pub(super) fn details_line(&mut self, end: usize, prefix: &str) {
+        let start = self.at;
+        let line = &self.prepared.source[start..end];
+        let mut at = 0;
+        for (tag, range) in tags(line) {
+            let gap_before =
+                line[at..range.start].trim_start_matches(|c: char| c == '>' || c.is_whitespace());
+            let is_first = at == 0 && range.start <= prefix.len();
+            if tag == Tag::DetailsEnd && is_first && !self.last_was_blank {
+                self.insert(&blank(prefix));
+            }
+            self.copy(start + range.start);
+            if tag == Tag::DetailsEnd && !is_first && !gap_before.is_empty() {
+                self.insert(&format!("\n{}{}", blank(prefix), continued(prefix)));
+            }
+            self.copy(start + range.end);
+            at = range.end;
+            match tag {
+                Tag::Details => self.details += 1,
+                Tag::DetailsEnd => self.details = self.details.saturating_sub(1),
+                Tag::SummaryEnd => {}
+            }
+            let following = line[at..].trim();
+            let runs_on = tag == Tag::Details && following.starts_with("<summary");
+            if !following.is_empty() && !runs_on && !following.starts_with("</details") {
+                self.insert(&format!("\n{}{}", blank(prefix), continued(prefix)));
+            }
+            self.owes_blank = following.is_empty();
+        }
+        self.text(end, false);
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Tag {
+    Details,
+    DetailsEnd,
+    SummaryEnd,
+}
+
+/// The tags of one line that matter here, outside code spans.
+fn tags(line: &str) -> Vec<(Tag, Range<usize>)> {
+    let mut found = Vec::new();
+    let mut at = 0;
+    while let Some(next) = line[at..].find(['`', '<']).map(|next| at + next) {
+        let rest = &line[next..];
+        if rest.starts_with('`') {
+            let run = rest.len() - rest.trim_start_matches('`').len();
+            let after = &rest[run..];
+            at = next + run + closing_run(after, run).unwrap_or(0);
+            continue;
+        }
+        let tag =
+            [("<details", Tag::Details), ("</details", Tag::DetailsEnd), ("</summary", Tag::SummaryEnd)]
+                .into_iter()
+                .find(|(name, _)| rest.starts_with(name) && rest[name.len()..].starts_with(['>', ' ', '\t']));
+        match (tag, rest.find('>')) {
+            (Some((_, tag)), Some(end)) => {
+                at = next + end + 1;
+                found.push((tag, next..at));
+            }
+            _ => at = next + 1,
+        }
+    }
+    found
+}

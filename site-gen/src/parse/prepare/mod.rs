@@ -1,0 +1,499 @@
+//! What authors write for other tools, as CommonMark.
+//!
+//! CommonMark takes everything from `<details>` to the next blank line as raw HTML; authors mean Markdown. GitHub's
+//! readers learn to leave a blank line after `</summary>`; ours needn't. Boxes of every dialect (`boxes`) become comments
+//! that only `raw_html` knows, and lose the indentation of what they hold. Fenced code and comments are left alone, and
+//! every offset can be traced back to the original.
+
+mod brought;
+mod details;
+mod lines;
+mod nesting;
+#[cfg(test)]
+mod tests;
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use pulldown_cmark::CowStr;
+
+pub(super) use self::lines::code_spans;
+use self::lines::{
+    INDENTATION, blank, closes_fence, column, continued, opens_fence, outdented, prefix_length,
+};
+use self::nesting::last_end;
+use super::boxes::{self, BoxKind, End};
+use super::include::{Included, MACROS, import};
+use super::shortcode::{self, Shortcode};
+use super::{Dialect, Problem, emphasis, foreign};
+
+/// The text to parse, and the way back to the original.
+#[derive(Debug, Default)]
+pub(super) struct Prepared<'a> {
+    /// The file as it is.
+    pub(super) source: &'a str,
+    /// The Markdown as CommonMark has it.
+    pub(super) text: String,
+    /// What the marks in it stand for, by number, and the author's words in whose place they are.
+    pub(super) boxes: Vec<(Box, String)>,
+    /// Whether components and expressions are part of the text.
+    pub(super) is_mdx: bool,
+    /// Whether the pages of its folder are listed under it.
+    pub(super) lists_pages: bool,
+    /// The syntax that the project has switched on.
+    pub(super) dialect: Dialect,
+    /// The site's macros for formulas.
+    pub(super) macros: &'a str,
+    /// The files that MDX imports, by the names that it gives them.
+    pub(super) imports: BTreeMap<&'a str, &'a str>,
+    /// The folders of the Markdown that was brought in, by the offset of the line that asked for it.
+    pub(super) parts: BTreeMap<usize, &'a str>,
+    /// Whether it asks another tool to write sections.
+    pub(super) is_incomplete: bool,
+    /// What was found wrong.
+    pub(super) problems: Vec<Problem>,
+    /// Where the text changes between what the author wrote and what was put in.
+    stretches: Vec<Stretch>,
+}
+
+/// What a mark stands for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Box {
+    /// A box begins; its title is Markdown at an offset of the file.
+    Start { kind: BoxKind, title: String, title_at: usize },
+    /// The innermost one ends.
+    End,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Stretch {
+    text: usize,
+    source: usize,
+    /// Whether the author's words begin here, and not ours.
+    is_written: bool,
+}
+
+/// How a mark begins: no author writes a control character into a comment.
+const MARK: &str = "<!--\u{1}";
+
+/// The number of the box that a comment marks.
+pub(super) fn mark(comment: &str) -> Option<usize> {
+    comment.strip_prefix(MARK)?.strip_suffix("-->")?.parse().ok()
+}
+
+/// Puts the author's words back into a text, where what looked like a box is code.
+pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Box, String)]) {
+    if !text.contains(MARK) {
+        return;
+    }
+    let mut parts = text.split(MARK);
+    let mut written = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (number, rest) = part.split_once("-->").unwrap_or(("", part));
+        let marked = number.parse().ok().and_then(|number: usize| boxes.get(number));
+        let words = marked.map_or("", |(_, words)| words);
+        written.push_str(words);
+        // Where nobody wrote anything, there was no line.
+        written.push_str(rest.strip_prefix('\n').filter(|_| words.is_empty()).unwrap_or(rest));
+    }
+    *text = written.into();
+}
+
+impl<'a> Prepared<'a> {
+    /// A page that is still to be prepared.
+    pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
+        Self { source, is_mdx, lists_pages, dialect, ..Self::default() }
+    }
+
+    /// The original offset of an offset in `text`; inside an insertion, where it was made.
+    pub(super) fn original(&self, offset: usize) -> usize {
+        let behind = self.stretches.partition_point(|stretch| stretch.text <= offset);
+        let Some(stretch) = behind.checked_sub(1).map(|last| self.stretches[last]) else { return 0 };
+        if stretch.is_written { stretch.source + (offset - stretch.text) } else { stretch.source }
+    }
+
+    /// The original range of a range in `text`.
+    pub(super) fn original_range(&self, range: &Range<usize>) -> Range<usize> {
+        let start = self.original(range.start);
+        let Some(last) = range.end.checked_sub(1).filter(|last| *last >= range.start) else {
+            return start..start;
+        };
+        let behind = self.stretches.partition_point(|stretch| stretch.text <= last);
+        let end = match behind.checked_sub(1).map(|last| self.stretches[last]) {
+            Some(stretch) if stretch.is_written => stretch.source + (last - stretch.text) + 1,
+            Some(stretch) => stretch.source,
+            None => start,
+        };
+        start..end.max(start)
+    }
+}
+
+/// Prepares the Markdown that begins at `start` of a page, which has its source and says how that is read.
+pub(super) fn prepare<'a>(
+    page: Prepared<'a>,
+    start: usize,
+    included: &'a Included,
+    opening: &str,
+) -> Prepared<'a> {
+    let text = String::with_capacity((page.source.len() - start) * 65 / 64);
+    let macros = included.get(MACROS).map_or("", String::as_str);
+    let mut writer = Writer::new(Prepared { text, macros, ..page }, start, included);
+    if !opening.is_empty() {
+        writer.insert(opening);
+    }
+    writer.run()
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum State {
+    Markdown,
+    Fence { mark: char, length: usize },
+    Comment,
+}
+
+/// A box whose end is still to come.
+struct Open {
+    end: End,
+    /// The column that its line begins at.
+    column: usize,
+    /// Its line.
+    place: Range<usize>,
+    /// Whether it is `:::tabs`.
+    holds_tabs: bool,
+    /// The titles of its tabs, by their values.
+    labels: BTreeMap<String, String>,
+}
+
+struct Writer<'a> {
+    prepared: Prepared<'a>,
+    /// How far the source is read.
+    at: usize,
+    included: &'a Included,
+    /// Bytes that other files have brought in.
+    brought: usize,
+    /// Bytes of other files that were looked through for that.
+    read: usize,
+    /// In a fence whose comments are instructions to Twoslash: whether its lines are cut here.
+    twoslash: Option<bool>,
+    state: State,
+    /// What stands before each line of the open fence.
+    fence_prefix: String,
+    /// How many `<details>` are open.
+    details: usize,
+    open: Vec<Open>,
+    /// Whether indented lines may belong to a list.
+    is_in_list: bool,
+    /// In MDX, the column that the list, or else the line, begins at: components are indented as programs are.
+    margin: usize,
+    /// Where the outermost open shortcode ends: up to there lines are indented as in MDX.
+    shortcode_end: usize,
+    /// What stands before each further part of a line that is read in several.
+    line_prefix: String,
+    last_was_blank: bool,
+    /// The next line must be blank, or become so.
+    owes_blank: bool,
+    /// Where the last line begins that can end a `:::` block.
+    last_end: usize,
+    /// Where each line with `:::` begins, and how many ends are to spare from there on; once a box in a box has asked.
+    spare_ends: OnceCell<Vec<(usize, usize)>>,
+}
+
+impl<'a> Writer<'a> {
+    fn new(mut prepared: Prepared<'a>, start: usize, included: &'a Included) -> Self {
+        if prepared.is_mdx {
+            let mut is_example = false;
+            let own = prepared.source.lines().filter(|line| {
+                is_example ^= opens_fence(line).is_some();
+                !is_example
+            });
+            prepared.imports.extend(own.filter_map(import));
+        }
+        let last_end = last_end(prepared.source);
+        Self {
+            prepared,
+            at: start,
+            included,
+            brought: 0,
+            read: 0,
+            twoslash: None,
+            state: State::Markdown,
+            fence_prefix: String::new(),
+            details: 0,
+            open: Vec::new(),
+            is_in_list: false,
+            margin: 0,
+            shortcode_end: 0,
+            line_prefix: String::new(),
+            last_was_blank: true,
+            owes_blank: false,
+            last_end,
+            spare_ends: OnceCell::new(),
+        }
+    }
+
+    fn run(mut self) -> Prepared<'a> {
+        while self.at < self.prepared.source.len() {
+            self.line(self.next_end());
+            if self.at < self.prepared.source.len() && !self.prepared.text.ends_with('\n') {
+                self.insert("\n");
+            }
+        }
+        self.finish()
+    }
+
+    /// Where the next line ends, as it is read: the tag of a box may take several, and may have what it holds beside it.
+    fn next_end(&self) -> usize {
+        let source = self.prepared.source;
+        let line_end = |from: usize| source[from..].find('\n').map_or(source.len(), |end| from + end + 1);
+        let end = line_end(self.at);
+        let line = &source[self.at..end];
+        let is_code = column(line) >= INDENTATION && !self.is_in_list && !self.is_nested();
+        if self.state != State::Markdown || is_code {
+            return end;
+        }
+        let start = end - line.trim_start().len();
+        let length = match line.trim_start().starts_with('<') {
+            true => foreign::component(&source[start..]),
+            false => Shortcode::at(&source[start..]).map(|shortcode| shortcode.written.len()),
+        };
+        if let Some(length) = length.filter(|_| start < end)
+            && boxes::opening(&source[start..start + length]).is_some()
+        {
+            let behind = start + length;
+            let end = line_end(behind);
+            return if source[behind..end].trim().is_empty() { end } else { behind };
+        }
+        let Some(Open { end: End::Named(name), .. }) = self.open.last() else { return end };
+        let closed = shortcode::end(line, name).or_else(|| line.find(&format!("</{name}>")));
+        let Some(at) = closed else { return end };
+        if !line[..at].trim().is_empty() {
+            return self.at + at;
+        }
+        let behind =
+            at + Shortcode::at(&line[at..]).map_or(name.len() + "</>".len(), |end| end.written.len());
+        if line.get(behind..).is_none_or(|rest| rest.trim().is_empty()) { end } else { self.at + behind }
+    }
+
+    /// Takes the author's text up to an offset.
+    fn copy(&mut self, end: usize) {
+        if end <= self.at {
+            return;
+        }
+        let (text, source) = (self.prepared.text.len(), self.at);
+        let goes_on = |last: &Stretch| {
+            last.is_written && source - last.source == text - last.text && source >= last.source
+        };
+        if !self.prepared.stretches.last().is_some_and(goes_on) {
+            self.prepared.stretches.push(Stretch { text, source, is_written: true });
+        }
+        self.prepared.text.push_str(&self.prepared.source[self.at..end]);
+        self.at = end;
+    }
+
+    fn insert(&mut self, inserted: &str) {
+        let text = self.prepared.text.len();
+        self.prepared.stretches.push(Stretch { text, source: self.at, is_written: false });
+        self.prepared.text.push_str(inserted);
+    }
+
+    fn line(&mut self, end: usize) {
+        let line = &self.prepared.source[self.at..end];
+        if line.trim().is_empty() {
+            self.copy(end);
+            (self.last_was_blank, self.owes_blank) = (true, false);
+            return;
+        }
+        let is_whole = self.at == 0 || self.prepared.source[..self.at].ends_with('\n');
+        if is_whole {
+            if self.state == State::Markdown {
+                self.leave(column(line));
+            }
+            let margin = self.margin(column(line));
+            self.at += outdented(line, margin);
+        } else {
+            self.at += outdented(line, usize::MAX);
+            self.insert(&self.line_prefix.clone());
+        }
+        let line = &self.prepared.source[self.at..end];
+        let (prefix, rest) = line.split_at(prefix_length(line));
+        let content = rest.trim_end();
+        match self.state {
+            State::Fence { mark, length } => {
+                if !self.brings_in(end, prefix, content) {
+                    self.code(end, prefix, content, closes_fence(content, mark, length));
+                }
+            }
+            State::Comment => {
+                if content.contains("-->") {
+                    self.state = State::Markdown;
+                }
+                self.copy(end);
+            }
+            State::Markdown => {
+                if self.owes_blank && !content.starts_with("<summary") {
+                    self.insert(&blank(prefix));
+                }
+                self.owes_blank = false;
+                let rest = &self.prepared.source[self.at + prefix.len()..];
+                let shortcode = Shortcode::at(rest);
+                if let Some(length) =
+                    shortcode.as_ref().and_then(|shortcode| shortcode::end(rest, shortcode.name))
+                {
+                    self.shortcode_end = self.shortcode_end.max(self.at + prefix.len() + length);
+                }
+                if !self.brings_in(end, prefix, content) {
+                    self.markdown(end, prefix, content);
+                }
+                if is_whole {
+                    self.line_prefix = continued(prefix);
+                    self.is_in_list = prefix.contains(|mark: char| !mark.is_whitespace() && mark != '>')
+                        || (self.is_in_list && prefix.starts_with([' ', '\t']))
+                        || shortcode.is_some_and(|shortcode| shortcode.is_item());
+                }
+            }
+        }
+        self.last_was_blank = false;
+    }
+
+    fn code(&mut self, end: usize, prefix: &str, content: &str, is_closed: bool) {
+        if is_closed {
+            self.state = State::Markdown;
+        }
+        if let Some(is_cut) = self.twoslash.as_mut().filter(|_| !is_closed) {
+            let comment = content.strip_prefix("//").unwrap_or_default().trim();
+            let cut = comment.strip_prefix("---cut");
+            *is_cut = cut.map_or(*is_cut, |cut| matches!(cut, "-start---" | "-after---"));
+            if *is_cut
+                || cut.is_some()
+                || comment == "^?"
+                || comment.starts_with('@') && !comment.starts_with("@ts-")
+            {
+                self.at = end;
+                return;
+            }
+        }
+        self.tell_shortcode(self.at..end);
+        // How mdBook's authors write what mdBook would follow.
+        if content.starts_with("\\{{#") {
+            self.copy(self.at + prefix.len());
+            self.at += 1;
+        }
+        self.copy(end);
+    }
+
+    /// Warns of the first shortcode in some code, where Hugo would have called it.
+    fn tell_shortcode(&mut self, code: Range<usize>) {
+        let text = &self.prepared.source[code.clone()];
+        if !self.prepared.dialect.has_shortcodes {
+            return;
+        }
+        let mut calls = text
+            .match_indices("{{")
+            .filter(|(at, _)| text[at + 2..].starts_with(['<', '%']) && !text[at + 3..].starts_with("/*"));
+        if let Some((at, _)) = calls.next() {
+            let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
+            let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
+            self.prepared.problems.push(problem.hint("write what it should say"));
+        }
+    }
+
+    fn markdown(&mut self, end: usize, prefix: &str, content: &str) {
+        if let Some(fence) = opens_fence(content) {
+            self.state = fence;
+            let mut code =
+                self.prepared.source[end..].lines().take_while(|line| !line.contains(&content[..3]));
+            self.twoslash =
+                content.contains(" twoslash").then(|| code.any(|line| line.contains("---cut---")));
+            self.fence_prefix = continued(prefix);
+            return self.copy(end);
+        }
+        if content.starts_with("<!--") && !content.contains("-->") {
+            self.state = State::Comment;
+            return self.copy(end);
+        }
+        // Four columns are code, but not in a list, and not in MDX.
+        let is_code = column(prefix) >= INDENTATION && !self.is_in_list && !self.prepared.is_mdx;
+        if !is_code
+            && (self.asks_for_reference(end, prefix, content)
+                || self.holds_code(end, prefix, content)
+                || self.begins_box(end, prefix, content)
+                || self.ends_box(end, prefix, content))
+        {
+            return;
+        }
+        if self.details > 0 || content.starts_with("<details") {
+            return self.details_line(end, prefix);
+        }
+        self.text(end, is_code);
+    }
+
+    /// Copies a line of text, with what only other tools understand as they mean it.
+    fn text(&mut self, end: usize, is_code: bool) {
+        let line = &self.prepared.source[self.at..end];
+        let mut changes = if is_code { Vec::new() } else { emphasis::hinges(line) };
+        if !is_code {
+            let start = self.at;
+            let is_first = self.last_was_blank;
+            let (foreign, problems) = foreign::changes(&self.prepared, start..end, is_first);
+            let place = |range: Range<usize>| start + range.start..start + range.end;
+            self.prepared.problems.extend(
+                problems.into_iter().map(|problem| Problem { span: place(problem.span.clone()), ..problem }),
+            );
+            changes.retain(|(hinge, _)| !foreign.iter().any(|(range, _)| range.contains(&hinge.start)));
+            changes.extend(foreign);
+            changes.sort_by_key(|(range, _)| range.start);
+        }
+        let start = self.at;
+        for (range, inserted) in changes {
+            self.copy(start + range.start);
+            self.insert(&inserted);
+            self.at = self.at.max(start + range.end);
+        }
+        self.copy(end);
+    }
+
+    /// Whether indentation here shows what lies in what, as in a program, and makes no code.
+    fn is_nested(&self) -> bool {
+        self.prepared.is_mdx || self.at < self.shortcode_end
+    }
+
+    /// The columns before a line that say nothing.
+    fn margin(&mut self, column: usize) -> usize {
+        if !self.is_nested() {
+            self.margin = self.indentation();
+        } else if self.state == State::Markdown && !(self.is_in_list && column > self.margin) {
+            self.margin = column;
+        }
+        self.margin
+    }
+
+    /// The columns that boxes around here have put before every line.
+    fn indentation(&self) -> usize {
+        INDENTATION * self.open.iter().filter(|open| open.end == End::Indented).count()
+    }
+}
+
+/// Whether a page imports as MDX does, whatever its name: Docusaurus reads all of its pages so.
+pub(super) fn imports(markdown: &str) -> bool {
+    if !markdown.contains("import ") {
+        return false;
+    }
+    let mut fence = None;
+    for line in markdown.lines() {
+        let content = line[prefix_length(line)..].trim_end();
+        if let Some(State::Fence { mark, length }) = fence {
+            fence = fence.filter(|_| !closes_fence(content, mark, length));
+        } else if ["<script", "<pre", "{{"].iter().any(|code| content.starts_with(code)) {
+            return false;
+        } else if line.starts_with("import ")
+            && line.contains(" from ")
+            && content.trim_end_matches(';').ends_with(['"', '\''])
+        {
+            return true;
+        } else {
+            fence = opens_fence(content);
+        }
+    }
+    false
+}

@@ -1,0 +1,128 @@
+
+use super::*;
+
+fn prepared(text: &str) -> String {
+    prepare(Prepared::of(text, false, false, Dialect::default()), 0, &Included::new(), "").text
+}
+
+#[test]
+fn a_body_straight_after_the_summary_gets_its_blank_lines() {
+    assert_eq!(
+        prepared("<details>\n<summary>A</summary>\nIt is **x**.\n</details>\nText\n"),
+        "<details>\n<summary>A</summary>\n\nIt is **x**.\n\n</details>\n\nText\n"
+    );
+}
+
+#[test]
+fn a_body_on_the_line_of_the_summary_is_split_off_with_its_indentation() {
+    assert_eq!(
+        prepared("   <details><summary>A</summary>`x`</details>\n"),
+        "   <details><summary>A</summary>\n\n   `x`\n\n   </details>\n"
+    );
+}
+
+#[test]
+fn quotes_keep_their_marks() {
+    assert_eq!(prepared("> <details><summary>A</summary> b\n"), "> <details><summary>A</summary>\n>\n>  b\n");
+}
+
+#[test]
+fn well_kept_text_fences_comments_and_code_spans_are_left_alone() {
+    for text in [
+        "<details>\n<summary>A</summary>\n\nb\n\n</details>\n\nc\n",
+        "```\n<details>\n<summary>A</summary>\nb\n```\n",
+        "- ```html\n  <details>\n  </details>\n  x\n  ```\n",
+        "<!--\n<details>\nx\n-->\n",
+        "Write `<details>` and\ngo on\n",
+    ] {
+        assert_eq!(prepared(text), text);
+    }
+}
+
+/// A box's marks as `[` and `]`.
+fn boxed(text: &str) -> String {
+    let included = Included::new();
+    let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");
+    let mut shown = prepared.text.clone();
+    for (number, (meaning, _)) in prepared.boxes.iter().enumerate() {
+        let sign = if *meaning == Box::End { "]" } else { "[" };
+        shown = shown.replace(&format!("{MARK}{number}-->"), sign);
+    }
+    shown
+}
+
+#[test]
+fn a_box_ends_with_its_line_or_with_what_is_indented_under_it() {
+    assert_eq!(boxed("a\n:::note\nb\n:::\nc\n"), "a\n[\nb\n]\nc\n");
+    assert_eq!(boxed("!!! tip\n\n    a\n\n    ```\n    b\n    ```\nc\n"), "[\n\na\n\n```\nb\n```\n]\nc\n");
+    assert_eq!(boxed("??? a\n    x\n\n    !!! b\n\ty\n\n\t\tz\n"), "[\nx\n\n[\n]\ny\n\n\tz\n]\n");
+}
+
+#[test]
+fn a_box_in_a_list_stays_in_its_item_and_one_in_code_is_code() {
+    assert_eq!(boxed("- a\n\n    !!! tip\n        b\n- c\n"), "- a\n\n    [\n    b\n    ]\n- c\n");
+    let code = "a\n\n    !!! tip\n        b\n";
+    assert_eq!(boxed(code), code);
+}
+
+#[test]
+fn components_are_indented_as_programs_are_and_hold_words_beside_their_tags() {
+    let mdx = |text: &str| {
+        let included = Included::new();
+        let mut text = prepare(Prepared::of(text, true, false, Dialect::default()), 0, &included, "").text;
+        for number in 0..9 {
+            text = text.replace(&format!("{MARK}{number}-->"), &number.to_string());
+        }
+        text
+    };
+    assert_eq!(
+        mdx("<Tabs>\n\t<TabItem\n\t\tlabel=\"a\"\n\t>A *b*</TabItem>\n</Tabs>\n\n<Tip>\nc\n</Tip>\n"),
+        "0\n1\nA *b*\n2\n3\n\n4\nc\n5\n"
+    );
+    assert_eq!(
+        mdx("<Aside>\n    - x\n\n      ```sh\n      y\n      ```\n\n    z\n</Aside>\n"),
+        "0\n- x\n\n  ```sh\n  y\n  ```\n\nz\n1\n"
+    );
+}
+
+#[test]
+fn a_file_that_is_brought_in_is_code_in_code_and_else_markdown() {
+    let included = Included::from([("a.md".to_owned(), "!!! tip\n    b\n".to_owned())]);
+    let text = "```\n--8<-- 'a.md'\n```\n- --8<-- 'a.md'\n\n--8<-- 'b.md'\n\\{{#include a.md}}\n";
+    let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");
+    assert_eq!(
+        prepared.text,
+        format!("```\n!!! tip\n    b\n```\n- {MARK}0-->\n  b\n  {MARK}1-->\n\n\\{{{{#include a.md}}}}\n")
+    );
+    assert_eq!(prepared.problems.len(), 1);
+}
+
+#[test]
+fn a_box_that_is_never_closed_ends_with_the_page_and_is_told() {
+    let included = Included::new();
+    let prepared = prepare(Prepared::of("::: tip\na", false, false, Dialect::default()), 0, &included, "");
+    assert_eq!(prepared.boxes.len(), 2);
+    assert_eq!(prepared.problems[0].rule, "unbalanced-tag");
+}
+
+#[test]
+fn a_box_ends_behind_a_fence_that_nobody_has_closed() {
+    assert_eq!(boxed("::: tip\n```\na"), "[\n```\na\n```\n]\n");
+    assert_eq!(boxed("!!! tip\n    - ~~~~\n      a\n"), "[\n- ~~~~\n  a\n  ~~~~\n]\n");
+}
+
+#[test]
+fn every_offset_leads_back_to_the_same_character() {
+    let original =
+        "---\nx: 1\n---\n<details><summary>A</summary>b\n</details>\n!!! tip\n    in **「it」**x\nend\n";
+    let included = Included::new();
+    let prepared = prepare(Prepared::of(original, false, false, Dialect::default()), 13, &included, "");
+    let written = |offset: usize| {
+        let stretch = prepared.stretches.iter().rfind(|stretch| stretch.text <= offset);
+        stretch.is_some_and(|stretch| stretch.is_written)
+    };
+    for (offset, character) in prepared.text.char_indices().filter(|(offset, _)| written(*offset)) {
+        let back = prepared.original(offset);
+        assert!(original[back..].starts_with(character), "{offset} → {back}");
+    }
+}
