@@ -276,10 +276,7 @@ impl Project<'_> {
                 continue;
             }
             let beside = self.tool.on_disk(&self.content, page.folder());
-            let shared = ["", "website", "static", "assets"].map(|folder| self.root.join(folder));
-            let places = [&[beside, self.content.clone()], &shared[..]].concat();
-            let aliased = pictures::aliased(&self.root, include.file).into_iter().flatten();
-            let mut files = places.iter().map(|place| place.join(include.file)).chain(aliased);
+            let mut files = places_of(include.file, &beside, &self.content, &self.root);
             let Some((file, text)) = files.find_map(|file| self.text(&file)) else {
                 continue;
             };
@@ -338,6 +335,18 @@ impl Project<'_> {
         });
         found.collect()
     }
+}
+
+/// Where a file that is brought in may lie, the likeliest first: beside its page, in the content, or in the project.
+pub(crate) fn places_of(
+    file: &str,
+    beside: &Path,
+    content: &Path,
+    project: &Path,
+) -> impl Iterator<Item = PathBuf> + use<> {
+    let shared = ["", "website", "static", "assets"].map(|folder| project.join(folder).join(file));
+    let aliased = pictures::aliased(project, file).into_iter().flatten();
+    [beside.join(file), content.join(file)].into_iter().chain(shared).chain(aliased)
 }
 
 /// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.

@@ -237,9 +237,13 @@ impl Tool {
 
     /// Where a file or folder of the content lies: that of a translation may lie outside.
     pub(crate) fn on_disk(&self, content: &Path, path: &str) -> PathBuf {
+        self.translation(path).unwrap_or_else(|| content.join(path))
+    }
+
+    /// The same for one that does; none for the others.
+    pub(crate) fn translation(&self, path: &str) -> Option<PathBuf> {
         let (first, rest) = path.split_once('/').unwrap_or((path, ""));
-        let translation = self.translations.iter().find(|(tag, _)| tag == first);
-        translation.map_or_else(|| content.join(path), |(_, folder)| folder.join(rest))
+        self.translations.iter().find(|(tag, _)| tag == first).map(|(_, folder)| folder.join(rest))
     }
 
     /// Warnings for the pages that Docusaurus keeps outside the content folder.

@@ -83,8 +83,10 @@ impl<'a> Named<'a> {
         // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(without_numbers(&page.url)).or_insert(index);
-            by_url.entry(as_served(&page.url)).or_insert(index);
-            by_url.entry(normal(&page.place, "index.html")).or_insert(index);
+            if tool.kind.is_some() {
+                by_url.entry(as_served(&page.url)).or_insert(index);
+                by_url.entry(normal(&page.place, "index.html")).or_insert(index);
+            }
             if let Some(name) = page.url.rsplit('/').nth(1).filter(|_| tool.has_permalinks) {
                 let undated = name.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-');
                 let entry = by_last_step.entry((site.home(&page.folder), undated));

@@ -400,7 +400,11 @@ impl Shared<'_> {
             html += &self.listing(page);
         }
         let source = document.map_or("", |document| document.path.as_str());
-        let edit_url = self.config.edit_url.as_ref().filter(|_| document.is_some());
+        let edit_url = self
+            .config
+            .edit_url
+            .as_ref()
+            .filter(|_| document.is_some() && self.config.tool.translation(source).is_none());
         let extra = document.map(|document| &document.front_matter.extra);
         Value::from(BTreeMap::from([
             ("title", Value::from(page.title.as_str())),

@@ -14,6 +14,7 @@ use super::Event;
 use crate::model::linked_path;
 use crate::parse::include;
 use crate::pictures;
+use crate::source::places_of;
 use crate::source::{SourcePath, WELL_KNOWN};
 use crate::{BuildOptions, Error};
 
@@ -136,16 +137,18 @@ impl Sources {
     fn named_outside(&self, page: &Path) -> Vec<PathBuf> {
         let text = std::fs::read_to_string(page).unwrap_or_default();
         let beside = page.parent().unwrap_or(page);
-        let places = [beside, self.content.as_path(), self.root.as_path()];
-        let included =
-            text.lines().filter_map(include).flat_map(|line| places.map(|place| place.join(line.file)));
+        let included = text
+            .lines()
+            .filter_map(include)
+            .flat_map(|line| places_of(line.file, beside, &self.content, &self.root));
+        let shown = pictures::named_in(&text).chain(pictures::downloads_in(&text));
         let words = text.split(|c: char| c.is_whitespace() || "()<>\"'#?".contains(c));
         let above = words.filter(|word| word.contains("../")).map(|word| beside.join(linked_path("", word)));
         let files = included
             .chain(above)
             // The page itself may be a symbolic link.
             .chain(page.canonicalize())
-            .chain(pictures::named_in(&text).flat_map(|written| pictures::shared_files(&self.root, written)))
+            .chain(shown.flat_map(|written| pictures::shared_files(&self.root, written)))
             .filter_map(|file| Some(file.parent()?.canonicalize().ok()?.join(file.file_name()?)));
         let is_known =
             |file: &Path| self.folders.iter().chain([&self.out]).any(|folder| file.starts_with(folder));

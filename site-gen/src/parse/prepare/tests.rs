@@ -1,4 +1,3 @@
-
 use super::*;
 
 fn prepared(text: &str) -> String {
