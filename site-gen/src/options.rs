@@ -105,6 +105,9 @@ impl BuildOptions {
             ("website/docusaurus.config.ts", "docs"),
             ("website/docusaurus.config.js", "website/docs"),
             ("website/docusaurus.config.ts", "website/docs"),
+            ("docusaurus.config.mjs", "docs"),
+            ("website/docusaurus.config.mjs", "docs"),
+            ("website/docusaurus.config.mjs", "website/docs"),
             ("website/siteConfig.js", "docs"),
             ("docs/.vitepress", "docs"),
         ];

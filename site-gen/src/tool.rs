@@ -85,51 +85,42 @@ pub(crate) struct Tool {
 impl Tool {
     /// Reads the files beside the configuration.
     pub(crate) fn of(options: &BuildOptions) -> Self {
-        let content = options.content_dir();
         let [mdbook, mkdocs, mut hugo] = [MDBOOK, MKDOCS, HUGO].map(|names| Settings::of(options, names));
         // Many a program has a `config.toml`.
         if options.is_whole_project() && !hugo.has(&["baseURL", "baseurl"]) {
             hugo = Settings::default();
         }
-        let mut kinds = Vec::new();
-        let mut scripts = Vec::new();
+        let others = [(&mdbook, Kind::MdBook), (&mkdocs, Kind::MkDocs), (&hugo, Kind::Hugo)];
+        let other = others.iter().find(|(settings, _)| !settings.0.is_empty()).map(|(_, kind)| *kind);
+        let scripted = Self::of_scripts(options);
+        let kind = scripted
+            .kind
+            .or(other)
+            .or_else(|| options.beside("_config.yml").exists().then_some(Kind::Jekyll));
+        let tool = Self { kind, has_permalinks: hugo.has(&["permalinks"]), mdbook, mkdocs, hugo, ..scripted };
+        Self { routes: tool.routes(options, &options.content_dir()), ..tool }
+    }
+
+    /// As far as scripts configure it.
+    fn of_scripts(options: &BuildOptions) -> Self {
+        let mut tool = Self::default();
         for (name, kind, is_sidebar) in SCRIPTS {
             let files = ENDINGS.iter().map(|ending| options.beside(&format!("{name}.{ending}")));
             for script in files.filter_map(|file| Script::read(file, is_sidebar)) {
-                scripts.push(script);
-                kinds.push(kind);
+                tool.scripts.push(script);
+                tool.kind.get_or_insert(kind);
             }
         }
-        if let Some(folder) = vitepress_folder(options, &content) {
-            scripts.extend(vitepress_scripts(&folder));
-            kinds.push(Kind::VitePress);
+        if let Some(folder) = vitepress_folder(options, &options.content_dir()) {
+            tool.scripts.extend(vitepress_scripts(&folder));
+            tool.kind.get_or_insert(Kind::VitePress);
         }
-        let others = [(&mdbook, Kind::MdBook), (&mkdocs, Kind::MkDocs), (&hugo, Kind::Hugo)];
-        kinds.extend(others.iter().filter(|(settings, _)| !settings.0.is_empty()).map(|(_, kind)| *kind));
-        kinds.extend(options.beside("_config.yml").exists().then_some(Kind::Jekyll));
-        let has_permalinks = hugo.has(&["permalinks"]);
-        let tool = Self {
-            kind: kinds.first().copied(),
-            has_permalinks,
-            scripts,
-            mdbook,
-            mkdocs,
-            hugo,
-            ..Self::default()
-        };
-        Self { routes: tool.routes(options, &content), translations: tool.translations(options), ..tool }
+        Self { translations: tool.translations(options), ..tool }
     }
 
     /// Whether the project was written for this one.
     pub(crate) fn is(&self, kind: Kind) -> bool {
         self.kind == Some(kind)
-    }
-
-    /// All files that are read here; they needn't be there.
-    pub(crate) fn files(&self, options: &BuildOptions) -> Vec<PathBuf> {
-        let named = [MDBOOK, MKDOCS, HUGO].concat().into_iter().map(|name| options.beside(name));
-        let scripts = self.scripts.iter().map(|script| script.file.clone());
-        named.chain([self.macros(options)]).chain(scripts).collect()
     }
 
     /// The site's title: the first page is often only "Introduction" or "Home".
@@ -282,6 +273,14 @@ impl Tool {
         });
         unread.collect()
     }
+}
+
+/// All files that a [`Tool`] is read from, which needn't be there, and the folders of its translations.
+pub(crate) fn watched(options: &BuildOptions) -> (Vec<PathBuf>, Vec<PathBuf>) {
+    let tool = Tool { mdbook: Settings::of(options, MDBOOK), ..Tool::of_scripts(options) };
+    let named = [MDBOOK, MKDOCS, HUGO].concat().into_iter().map(|name| options.beside(name));
+    let files = named.chain([tool.macros(options)]).chain(tool.scripts.into_iter().map(|script| script.file));
+    (files.collect(), tool.translations.into_iter().map(|(_, folder)| folder).collect())
 }
 
 /// The folder of the Markdown, where the configuration names one.

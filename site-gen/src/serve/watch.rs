@@ -125,9 +125,9 @@ impl Sources {
         if let Ok(workspace) = crate::demos::workspace(&root) {
             folders.push(workspace.join("demos-wasm"));
         }
-        let tool = crate::tool::Tool::of(options);
-        folders.extend(tool.translations.iter().map(|(_, folder)| absolute(folder.clone())));
-        let outside = Arc::new(Mutex::new(tool.files(options).into_iter().map(absolute).collect()));
+        let (files, translations) = crate::tool::watched(options);
+        folders.extend(translations.into_iter().map(absolute));
+        let outside = Arc::new(Mutex::new(files.into_iter().map(absolute).collect()));
         let config = root.join(options.config.file_name().unwrap_or_default());
         Ok(Self { config, folders, content, outside, out: absolute(options.out_dir()), root })
     }
