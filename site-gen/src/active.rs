@@ -4,11 +4,8 @@
 //! with that. It is looked at as a browser would at its most lenient, and what can't be read for sure counts as script: this is
 //! no cleaner of HTML.
 
-use std::cell::LazyCell;
-use std::collections::BTreeSet;
-
 use crate::Diagnostic;
-use crate::source::{SourcePath, SourceTree};
+use crate::source::SourceTree;
 
 /// Endings of what browsers show as a document of its own, with its scripts.
 const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz", "xht", "xhtml", "xml"];
@@ -16,20 +13,14 @@ const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz",
 /// Elements that run script, or show what does.
 const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
 
-/// Takes the files away that could run script, and says so. Of a whole project only linked files are published anyway, so there
-/// nobody misses one that no page names.
-pub(crate) fn without_script(tree: &mut SourceTree, is_whole_project: bool) -> Vec<Diagnostic> {
+/// Takes the files away that could run script, and says so.
+pub(crate) fn without_script(tree: &mut SourceTree) -> Vec<Diagnostic> {
     let active = tree.files.extract_if(.., |path, bytes| {
         let ending = path.name().rsplit_once('.').map_or("", |(_, ending)| ending);
         (ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)) || is_xml(bytes))
             && runs_script(bytes)
     });
-    let is_gap = |c: char| !c.is_alphanumeric() && !"._-".contains(c);
-    let named: LazyCell<BTreeSet<&str>, _> = LazyCell::new(|| {
-        tree.pages.values().flat_map(|text| text.split(is_gap)).filter(|word| word.contains('.')).collect()
-    });
-    let is_named = |path: &SourcePath| path.name().contains(is_gap) || named.contains(path.name());
-    let told = active.filter(|(path, _)| !is_whole_project || is_named(path)).map(|(path, _)| {
+    let told = active.map(|(path, _)| {
         let message = "this file could run script on the site's address, and is left out";
         let diagnostic = Diagnostic::warning("raw-html", path.as_str(), message);
         diagnostic.hint("`trust_raw_html = true` in `site.toml` publishes it")

@@ -189,9 +189,7 @@ fn checked(
     cache: &Cache,
 ) -> Result<Checked, Error> {
     let Inputs { config, theme, mut tree, mut problems } = inputs;
-    if !config.trust_raw_html {
-        problems.content.extend(active::without_script(&mut tree, options.is_whole_project()));
-    }
+    let mut kept_back = if config.trust_raw_html { Vec::new() } else { active::without_script(&mut tree) };
 
     progress.stage("parsing");
     let silencing = check::silencing(&tree.pages);
@@ -205,7 +203,11 @@ fn checked(
     let (mut site, misplaced) = Site::new(documents, tree.files, &config);
     if options.is_whole_project() {
         site.keep_linked_files();
+        // Nobody misses a file that no page links to.
+        let missed = site.missed_files();
+        kept_back.retain(|problem| missed.contains(problem.file.as_str()));
     }
+    problems.content.extend(kept_back);
     problems
         .content
         .retain(|problem| problem.severity == Severity::Error || !site.has_left_out(&problem.file));

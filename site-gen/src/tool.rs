@@ -75,6 +75,8 @@ pub(crate) struct Tool {
     pub(crate) routes: Vec<String>,
     /// Whether Hugo makes the addresses of pages by patterns, such as `/:year/:slug`.
     pub(crate) has_permalinks: bool,
+    /// Whether VitePress gives pages other addresses than their files have.
+    pub(crate) has_rewrites: bool,
     /// Folders outside the content with the pages of a language, by its tag.
     pub(crate) translations: Vec<(String, PathBuf)>,
     mdbook: Settings,
@@ -114,6 +116,7 @@ impl Tool {
         if let Some(folder) = vitepress_folder(options, &options.content_dir()) {
             tool.scripts.extend(vitepress_scripts(&folder));
             tool.kind.get_or_insert(Kind::VitePress);
+            tool.has_rewrites = tool.scripts.iter().any(|script| script.text.contains("rewrites"));
         }
         Self { translations: tool.translations(options), ..tool }
     }

@@ -1243,3 +1243,27 @@ fn a_table_under_the_title_loses_no_row_to_the_metadata() {
     let track = "# A\n\n| What | Is |\n|-|-|\n| Time | 5 min |\n| Level | low |\n| Needs | a shell |";
     assert_eq!(page(&project(&[facts, ("index.md", track)]), "").trim(), "Time;Level;Needs;");
 }
+
+#[test]
+fn vitepress_may_publish_a_folder_at_the_root() {
+    let script = "export default { rewrites: { 'en/:a*': ':a*' }, sidebar: [{ text: 'Go', base: '/d/my-', items: [{ link: 'a' }] }] }";
+    let pages = [("en/d/my-a.md", "# A"), ("next/a.md", "[b](/b)"), ("next/b.md", "")];
+    assert_eq!(rules(&project(&[&pages[..], &[(".vitepress/config.ts", script)]].concat())), [""; 0]);
+}
+
+#[test]
+fn a_film_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
+    check(
+        "<LiteYouTube id=\"a1\" title=\"Talk\" />\n\n<TOCInline toc=\"a\" />",
+        &["youtu.be/a1", "Talk"],
+        &[],
+        &[],
+    );
+}
+
+#[test]
+fn a_file_with_script_in_a_project_is_told_only_where_a_link_misses_it() {
+    for (text, told) in [("Open `a.html`.", vec![]), ("[a](b/a.html)", vec!["dead-link", "raw-html"])] {
+        assert_eq!(rules(&project(&[("README.md", text), ("b/a.html", "<script></script>")])), told);
+    }
+}

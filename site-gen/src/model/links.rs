@@ -315,6 +315,10 @@ impl Resolver<'_, '_> {
                 paths.push(normal("", written));
             }
         }
+        // VitePress may publish a folder at the root.
+        if self.tool.has_rewrites && written.starts_with('/') {
+            paths.push(normal(self.source.folder().split('/').next().unwrap_or_default(), path));
+        }
         for path in paths.clone() {
             // In a browser no address leads above the root. Books lie beside each other.
             let is_clamped = self.tool.kind.is_some() && !self.tool.is(Kind::MdBook);

@@ -313,6 +313,16 @@ impl Site {
         unread.collect()
     }
 
+    /// The paths that dead links name.
+    pub(crate) fn missed_files(&self) -> BTreeSet<&str> {
+        let targets = self.pages.iter().flat_map(|page| &page.targets);
+        let dead = targets.filter_map(|target| match target {
+            Target::Dead(path) => Some(path.as_str()),
+            _ => None,
+        });
+        dead.collect()
+    }
+
     /// Forgets files that no page shows or links to.
     pub fn keep_linked_files(&mut self) {
         self.keep_linked_files_in("");
@@ -542,16 +552,14 @@ impl Site {
             *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
         }
         self.listed = listed;
-        for target in targets.iter().flatten() {
-            let Target::Dead(path) = target else { continue };
-            let inside = format!("{path}/");
-            if self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside)) {
-                self.only_files.insert(path.clone());
-            }
-        }
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }
+        let has_files = |path: &&str| {
+            let inside = format!("{path}/");
+            self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside))
+        };
+        self.only_files = self.missed_files().into_iter().filter(has_files).map(str::to_owned).collect();
     }
 
     /// Whether the path of a dead link is a folder with files, and without pages.

@@ -173,15 +173,15 @@ impl<'a> Reader<'a> {
             return address.to_owned();
         }
         let (written, part) = address.split_once('#').unwrap_or((address, ""));
-        let path = decoded(&normal("", &format!("{}/{written}", at.base))).to_lowercase();
-        let joined = normal("", &format!("{}{written}", at.base)).to_lowercase();
+        let path = decoded(&normal("", &format!("{}{written}", at.base))).to_lowercase();
         let routed =
             self.routes.iter().fold(Path::new(&path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
-        let meant =
-            [&joined, &path, &normal(&self.language.to_lowercase(), &path), &*routed.to_string_lossy()]
-                .map(str::to_owned);
+        let below = normal(at.base, written).to_lowercase();
+        let meant = [&path, &*routed.to_string_lossy(), &below]
+            .map(|path| [path.to_owned(), normal(&self.language.to_lowercase(), path)]);
         match meant
             .iter()
+            .flatten()
             .find_map(|path| self.pages.get(path.trim_end_matches(".md").trim_end_matches(".html")))
         {
             Some(page) if part.is_empty() => (*page).to_owned(),

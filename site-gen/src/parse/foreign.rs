@@ -302,10 +302,10 @@ fn holds_blocks(line: &str) -> bool {
         && matches!(html::tokens(line).as_slice(), [(Token::Open(tag), _)] if tag.holds_markdown() && tag.name != "figure")
 }
 
-/// The warning for a component that would have drawn something itself; none for a link, a label or an icon.
+/// The warning for a component that would have drawn something itself; none for a link, a label, an icon or an outline.
 /// `is_empty` says that its end follows at once.
 pub(super) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
-    let is_shown = tag.attribute("href").or_else(|| tag.attribute("text")).is_some();
+    let is_shown = address(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || is_ornament(&tag.source[1..]) {
         return None;
     }
@@ -329,8 +329,10 @@ pub(super) fn words(tag: &Tag<'_>) -> String {
         let name = tag.source[1..].split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
         words = format!("{name} {number}: {words}");
     }
-    if let Some(address) = said(&["href"]).filter(|address| html::is_harmless_address(address)) {
-        let shown = if words.is_empty() { address } else { &words };
+    if let Some(address) =
+        address(tag).filter(|address| !address.is_empty() && html::is_harmless_address(address))
+    {
+        let shown = if words.is_empty() { &address } else { &words };
         words = format!("[{shown}](<{address}>)");
     }
     if let Some(file) = said(&["file-name", "filename"]) {
@@ -340,6 +342,18 @@ pub(super) fn words(tag: &Tag<'_>) -> String {
         Some(description) if !words.is_empty() => format!("{words}: {description}"),
         _ => words,
     }
+}
+
+/// Where a component leads: to its `href`, or to the film that it would show.
+fn address(tag: &Tag<'_>) -> Option<String> {
+    let film = || {
+        let id = tag
+            .attribute("id")
+            .or_else(|| tag.attribute("videoid"))
+            .filter(|_| tag.name.contains("youtube"))?;
+        Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
+    };
+    tag.attribute("href").map(|address| address.trim().to_owned()).or_else(film)
 }
 
 /// Whether a component, by its name and what follows, only shows a picture beside words.
