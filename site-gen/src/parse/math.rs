@@ -102,8 +102,8 @@ pub(super) fn plain(mathml: &str) -> String {
                     });
                 }
                 // A group of several signs is one thing only between brackets.
-                let is_group = tag.name == "mrow" && text.ends_with(['^', '_', '/', '√'])
-                    || tag.name == "mrow" && open.last().is_some_and(|(around, _)| around == "mfrac");
+                let is_in_fraction = open.last().is_some_and(|(around, _)| around == "mfrac");
+                let is_group = tag.name == "mrow" && (is_in_fraction || text.ends_with(['^', '_', '√']));
                 text.push_str(if is_group {
                     "("
                 } else if tag.name == "mspace" {
