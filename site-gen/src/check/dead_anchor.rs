@@ -1,12 +1,16 @@
 //! `dead-anchor`: a link's `#part` names no heading of its page.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::MISSED_TOGETHER;
 use super::suggestions::Guesses;
 use crate::Diagnostic;
-use crate::model::{AnchorState, Site, Target};
+use crate::model::{Anchor, AnchorState, Page, Site, Target};
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     let mut guesses = Guesses::default();
+    let missed = missed(site);
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
         for (link, target) in document.links.iter().zip(&page.targets) {
@@ -25,7 +29,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     Some(format!("write `#{}`", anchor.id)),
                 ),
                 AnchorState::Dead => {
-                    let nearest = guesses.nearest(&anchor.id, target.anchors());
+                    let nearest = guesses
+                        .nearest(&anchor.id, target.anchors())
+                        .filter(|other| is_alike(&anchor.id, other));
                     (
                         format!("link to `#{written}` has no heading in `{title}`"),
                         nearest.map(|nearest| format!("did you mean `#{nearest}`?")),
@@ -33,8 +39,45 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 }
             };
             let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
-            found.push(Diagnostic { hint, ..diagnostic });
+            let is_advice = anchor.state == AnchorState::OtherDialect;
+            let original = site.original_url(target);
+            let cause = match missed.get(original).map_or(0, BTreeSet::len) {
+                ..MISSED_TOGETHER => format!("links to `#{written}` in {}", name(site, target)),
+                _ => format!("links to headings that {} lacks", name(site, target)),
+            };
+            found.push(Diagnostic { hint, is_advice, ..diagnostic.one_of(cause) });
         }
     }
     found
+}
+
+/// The anchors that are missed on each page and its translations, by the URL of the original.
+fn missed(site: &Site) -> BTreeMap<&str, BTreeSet<&str>> {
+    let mut missed: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for target in site.pages.iter().flat_map(|page| &page.targets) {
+        if let Target::Page { page, anchor: Some(Anchor { id, state: AnchorState::Dead }) } = target {
+            missed.entry(site.original_url(&site.pages[*page])).or_default().insert(id.as_str());
+        }
+    }
+    missed
+}
+
+/// The file of a page; of a translation, that of its original with a word that says so.
+fn name(site: &Site, page: &Page) -> String {
+    match site.original(page) {
+        Some(original) => format!("`{}` or a translation", site.pages[original].file()),
+        None => format!("`{}`", page.file()),
+    }
+}
+
+/// Whether one id is a slip for another, or has only more words. `client-options` is not `server-options`.
+fn is_alike(written: &str, other: &str) -> bool {
+    let has_all = |whole: &str, part: &str| {
+        let words: BTreeSet<&str> = whole.split('-').collect();
+        part.split('-').all(|word| words.contains(word))
+    };
+    let written = written.to_lowercase();
+    strsim::normalized_damerau_levenshtein(&written, other) >= 0.75
+        || has_all(&written, other)
+        || has_all(other, &written)
 }

@@ -31,6 +31,7 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     let paths: BTreeSet<&str> = documents.iter().map(|document| document.path.as_str()).collect();
     let mut folders = folders(&documents);
     folders.extend(paths.iter().filter_map(|path| hugo_language(path)).map(str::to_owned));
+    folders.extend(config.tool.translations.iter().map(|(tag, _)| tag.clone()));
     // Where each language has a folder, the site's own begins at the root: so its addresses need no prefix.
     let is_inside = |document: &Arc<Document>| {
         plain(&document.path).split_once('/').is_some_and(|(folder, _)| folders.contains(folder))
@@ -85,10 +86,10 @@ const LACKING_MAX: usize = 100;
 
 /// Adds what each language lacks: from the site's own, else from whichever has it.
 fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str) {
-    // An index is one, whatever it is called.
+    // An index is one, whatever it is called, and `a.md` is `a/index.md`.
     let key = |path: &SourcePath| match path.is_index() {
-        true => format!("{}/", path.folder()),
-        false => format!("{}/{}", path.folder(), path.stem()),
+        true => path.folder().to_owned(),
+        false => super::join(path.folder(), path.stem()),
     };
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =

@@ -1,6 +1,6 @@
 //! pulldown-cmark's events → [`Piece`]s.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Tag, TagEnd};
@@ -189,12 +189,14 @@ pub(super) struct Walker<'a> {
     pub(super) html: RawHtml,
     /// What the marks in the text stand for.
     pub(super) boxes: &'a [(prepare::Box, String)],
+    /// As in [`Prepared`].
+    parts: &'a BTreeMap<usize, &'a str>,
     /// Whether components are part of the text.
     pub(super) is_mdx: bool,
     /// The site's macros as they are written, and all that the page has from its first formula on.
     definitions: &'a str,
     macros: Option<Macros>,
-    slugs: Slugs,
+    pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
     /// How many links are open.
     links: usize,
@@ -207,6 +209,7 @@ impl<'a> Walker<'a> {
         Self {
             source: prepared.source,
             boxes: &prepared.boxes,
+            parts: &prepared.parts,
             is_mdx: prepared.is_mdx,
             options,
             body: Body::default(),
@@ -416,7 +419,10 @@ impl<'a> Walker<'a> {
                 let start = whole.start + found;
                 start..start + destination.len()
             });
-        let link = Link { destination: destination.to_owned(), title: title.to_owned(), is_image, span };
+        let folder =
+            self.parts.get(&whole.start).filter(|_| whole.is_empty()).map(|folder| (*folder).to_owned());
+        let link =
+            Link { destination: destination.to_owned(), title: title.to_owned(), is_image, span, folder };
         self.body.links.push(link);
         self.body.links.len() - 1
     }
@@ -445,9 +451,28 @@ impl<'a> Walker<'a> {
             Some(id) => self.slugs.said(id),
             None => self.slugs.next(&text),
         };
+        let has_formula = inside.iter().any(|(event, _)| matches!(event, Event::InlineMath(_)));
+        let text = if has_formula { self.readable(inside) } else { text };
         let heading = Heading { level, text: text.trim().to_owned(), id: id.clone(), span };
         self.body.headings.push(heading);
         id
+    }
+
+    /// What a heading says, with its formulas in plain characters: for outlines and titles, which hold no markup.
+    fn readable(&mut self, inside: &[Located]) -> String {
+        let events = inside.iter().map(|(event, span)| {
+            let Event::InlineMath(tex) = event else { return event.clone() };
+            let behind = self.source.get(span.end..).unwrap_or_default();
+            if !math::is_marked(tex) && !math::is_formula(tex, behind, self.options.dialect) {
+                return Event::Text(format!("${tex}$").into());
+            }
+            let (tex, macros) =
+                (tex.trim_matches('`'), self.macros.get_or_insert_with(|| Macros::new(self.definitions)));
+            Event::Text(
+                math::mathml(tex, false, macros).map_or(tex.to_owned(), |mathml| math::plain(&mathml)).into(),
+            )
+        });
+        name(&events.collect::<Vec<_>>())
     }
 
     fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
@@ -495,6 +520,9 @@ impl<'a> Walker<'a> {
         );
         let is_under =
             self.body.pieces.last() == Some(&Piece::Markdown(Event::SoftBreak)) && attributes::is_line(text);
+        // VitePress allows a blank before one that ends its line.
+        let text =
+            Some(text.trim_start()).filter(|list| is_behind && attributes::is_line(list)).unwrap_or(text);
         let taken = if is_behind || is_under { attributes::length(text) } else { 0 };
         if let Some(Piece::Image { attributes, .. }) = self.body.pieces.last_mut().filter(|_| taken > 0)
             && attributes.is_empty()
@@ -582,6 +610,15 @@ impl<'a> Walker<'a> {
         match math::mathml(tex, is_block, self.macros.get_or_insert_with(|| Macros::new(self.definitions))) {
             Ok(mathml) if mathml.is_empty() => {}
             Ok(mathml) => self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block }),
+            // Without a command, and in a project without formulas, it was rather a line for a shell.
+            Err(_)
+                if !is_block
+                    && !self.options.dialect.has_formulas
+                    && tex.starts_with('{')
+                    && !tex.contains('\\') =>
+            {
+                self.piece(Piece::Markdown(Event::Text(format!("${tex}$").into())));
+            }
             Err(message) => {
                 let hint = match message.contains("Unknown command") {
                     true => {
@@ -680,6 +717,7 @@ impl<'a> Walker<'a> {
 
     fn finish(mut self) -> Body {
         self.close_html();
+        self.name_raw_headings();
         self.body
     }
 

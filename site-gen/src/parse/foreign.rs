@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::Problem;
 use super::html::{self, Tag, Token};
-use super::include::fenced;
+use super::include::{fenced, import};
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::Shortcode;
 
@@ -27,12 +27,36 @@ pub(super) fn changes(
     {
         return (vec![(0..content.len(), String::new())], Vec::new());
     }
-    found.line(&page.source[line], page.is_mdx);
+    found.line(&page.source[line.clone()], prose(page, line, is_first), page.is_mdx);
     (found.changes, found.problems)
+}
+
+/// A line of MDX without the ends of spans of code that it shares with the line before, or with the next.
+fn prose(page: &Prepared<'_>, line: Range<usize>, is_first: bool) -> Range<usize> {
+    let text = &page.source[line.clone()];
+    let is_odd =
+        |line: &str| memchr::memchr_iter(b'`', line.as_bytes()).count() % 2 == 1 && !line.contains("``");
+    if !page.is_mdx || !text.contains('`') || !text.contains('{') || text.contains("{`") {
+        return 0..text.len();
+    }
+    let is_begun = !is_first && page.source[..line.start].lines().next_back().is_some_and(is_odd);
+    let from = text.find('`').filter(|_| is_begun).map_or(0, |end| end + 1);
+    let goes_on = is_odd(&text[from..]) && page.source[line.end..].lines().next().is_some_and(is_odd);
+    from..text.rfind('`').filter(|_| goes_on).unwrap_or(text.len())
 }
 
 /// Lines that ask for a list of the page's headings, which every page has beside it.
 const CONTENTS: [&str; 4] = ["[toc]", "[[toc]]", "[[_toc_]]", "{{< toc >}}"];
+
+/// Whether a line asks for a list of the pages in its folder, as Docusaurus and themes of Hugo let it.
+pub(super) fn asks_for_pages(line: &str) -> bool {
+    let line = line.trim();
+    let is_cards = line.starts_with("<DocCardList") && line.ends_with("/>") && !line.contains('[');
+    let names = ["children", "section", "section-index", "toc-tree"];
+    is_cards
+        || Shortcode::at(line)
+            .is_some_and(|shortcode| shortcode.written == line && names.contains(&shortcode.name))
+}
 
 struct Found<'a> {
     text: &'a str,
@@ -44,9 +68,12 @@ struct Found<'a> {
 }
 
 impl Found<'_> {
-    fn line(&mut self, line: &str, is_mdx: bool) {
+    fn line(&mut self, line: &str, prose: Range<usize>, is_mdx: bool) {
         let content = line.trim();
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
+            return self.change(0..line.trim_end().len(), String::new());
+        }
+        if self.page.lists_pages && asks_for_pages(content) {
             return self.change(0..line.trim_end().len(), String::new());
         }
         // What a browser's tab says, to mdBook, and where a column ends, to themes of Hugo.
@@ -61,6 +88,9 @@ impl Found<'_> {
             // Up to the next blank line, as MDX has it; a program isn't shown in any tool.
             let end = self.text.find("\n\n").unwrap_or(self.text.len());
             return self.change(0..end, String::new());
+        }
+        if is_mdx && import(line).is_some() && content.trim_end_matches(';').ends_with(['"', '\'']) {
+            return self.change(0..line.trim_end().len(), String::new());
         }
         // An id between the signs that some of VitePress's authors choose.
         if let Some((before, id)) =
@@ -82,8 +112,10 @@ impl Found<'_> {
         if !line.contains(signs) {
             return;
         }
-        let spans = code_spans(line);
-        let mut at = 0;
+        let (line, from) = (&line[..prose.end], prose.start);
+        let spans: Vec<_> =
+            code_spans(&line[from..]).into_iter().map(|span| from + span.start..from + span.end).collect();
+        let mut at = from;
         while let Some(start) = line.get(at..).and_then(|rest| rest.find(signs)).map(|found| at + found) {
             let next_span = spans.get(spans.partition_point(|span| span.end <= start));
             at = match next_span.filter(|span| span.contains(&start)) {
@@ -149,7 +181,7 @@ impl Found<'_> {
             let quoted = ['\'', '"', '`']
                 .into_iter()
                 .find_map(|quote| inside.strip_prefix(quote)?.strip_suffix(quote));
-            match quoted {
+            match quoted.or(inside.is_empty().then_some("")) {
                 Some(text) if !text.contains("${") => self.change(start..end, text.to_owned()),
                 _ => self.unsupported(start..end, "{…}", "write what it should say"),
             }
@@ -169,6 +201,10 @@ impl Found<'_> {
         }
         let end = start + component(rest)?;
         let tag = &self.text[start..end];
+        if let Some(block) = code_block(tag).filter(|_| self.text[..start].is_empty()) {
+            self.change(start..end, block);
+            return Some(end);
+        }
         // On one line, or Markdown would find a quote in a `>` that begins one.
         let html = without_expressions(tag, self.page).replace(['\n', '\r'], " ");
         if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
@@ -250,6 +286,15 @@ impl Found<'_> {
     }
 }
 
+/// Starlight's ``<Code code={`…`} lang="js" />`` as a block of code.
+fn code_block(tag: &str) -> Option<String> {
+    let (before, rest) = tag.strip_prefix("<Code")?.split_once("code={`")?;
+    let (code, behind) = rest.split_once("`}")?;
+    let label = super::attributes::value(before, "lang").or_else(|| super::attributes::value(behind, "lang"));
+    let label = label.and_then(|label| label.split_whitespace().next()).unwrap_or_default();
+    Some(fenced(label, &format!("{}\n", code.replace("\\`", "`").trim_start_matches('\n').trim_end())))
+}
+
 /// Whether a line is a tag such as `<div markdown>`, under which blocks of Markdown begin without a blank line.
 fn holds_blocks(line: &str) -> bool {
     line.starts_with('<')
@@ -257,16 +302,21 @@ fn holds_blocks(line: &str) -> bool {
         && matches!(html::tokens(line).as_slice(), [(Token::Open(tag), _)] if tag.holds_markdown() && tag.name != "figure")
 }
 
-/// The warning for a component that would have drawn something itself; none for a link, a label or an icon.
+/// The warning for a component that would have drawn something itself; none for a link, a label, an icon or an outline.
 /// `is_empty` says that its end follows at once.
 pub(super) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
-    let is_shown = tag.attribute("href").or_else(|| tag.attribute("text")).is_some();
+    let is_shown = address(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
     if is_shown || !(is_empty || tag.source.ends_with("/>")) || is_ornament(&tag.source[1..]) {
         return None;
     }
     let message =
         format!("`<{}>` is a component of another tool, and isn't shown", &tag.source[1..=tag.name.len()]);
-    Some(Problem::warning("unsupported", span, message).hint("write what it should show as Markdown"))
+    let problem =
+        Problem::warning("unsupported", span, message).hint("write what it should show as Markdown");
+    // Sets of icons have an element for each, such as `<mdi-check />`.
+    let is_icon = tag.name.contains('-')
+        && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty());
+    Some(if is_icon { problem.one_of("icons and the like") } else { problem })
 }
 
 /// What the attributes of a component say to a reader, as Markdown: a title with its address, a text, a caption.
@@ -279,8 +329,10 @@ pub(super) fn words(tag: &Tag<'_>) -> String {
         let name = tag.source[1..].split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
         words = format!("{name} {number}: {words}");
     }
-    if let Some(address) = said(&["href"]).filter(|address| html::is_harmless_address(address)) {
-        let shown = if words.is_empty() { address } else { &words };
+    if let Some(address) =
+        address(tag).filter(|address| !address.is_empty() && html::is_harmless_address(address))
+    {
+        let shown = if words.is_empty() { &address } else { &words };
         words = format!("[{shown}](<{address}>)");
     }
     if let Some(file) = said(&["file-name", "filename"]) {
@@ -292,6 +344,18 @@ pub(super) fn words(tag: &Tag<'_>) -> String {
     }
 }
 
+/// Where a component leads: to its `href`, or to the film that it would show.
+fn address(tag: &Tag<'_>) -> Option<String> {
+    let film = || {
+        let id = tag
+            .attribute("id")
+            .or_else(|| tag.attribute("videoid"))
+            .filter(|_| tag.name.contains("youtube"))?;
+        Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
+    };
+    tag.attribute("href").map(|address| address.trim().to_owned()).or_else(film)
+}
+
 /// Whether a component, by its name and what follows, only shows a picture beside words.
 fn is_ornament(name: &str) -> bool {
     let rest = name.strip_prefix("Icon").or_else(|| name.strip_prefix("br"));
@@ -300,6 +364,13 @@ fn is_ornament(name: &str) -> bool {
 
 /// The bytes of an expression in braces that a text begins with.
 fn braces(text: &str) -> Option<usize> {
+    // A string alone may hold any brace.
+    if let Some(quote) = text[1..].chars().next().filter(|first| matches!(first, '"' | '\''))
+        && let Some((inside, behind)) = text[2..text.floor_char_boundary(LONGEST)].split_once(quote)
+        && behind.starts_with('}')
+    {
+        return Some(inside.len() + "{''}".len());
+    }
     let mut depth = 0usize;
     for (at, byte) in text.bytes().enumerate().take(EXPRESSION_MAX) {
         match byte {

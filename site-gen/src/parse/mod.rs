@@ -46,7 +46,7 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use html::is_harmless_address;
 pub use include::Included;
-pub(crate) use include::{INCLUDING, MACROS, include};
+pub(crate) use include::{INCLUDING, MACROS, folder_of, include};
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 
@@ -91,6 +91,8 @@ pub struct Document {
     pub words: usize,
     /// Whether another tool would add sections to it, whose anchors we can't know.
     pub is_incomplete: bool,
+    /// Whether the pages of its folder are listed under it.
+    pub lists_pages: bool,
     /// Whether it shows a formula.
     pub has_formula: bool,
     /// What stood above the Markdown.
@@ -297,6 +299,8 @@ pub struct Link {
     pub is_image: bool,
     /// Where its destination stands.
     pub span: Range<usize>,
+    /// The folder of the file that it was brought in with, from the content folder; none for the page's own.
+    pub folder: Option<String>,
 }
 
 /// One field of a page's metadata.
@@ -338,7 +342,11 @@ pub fn parse_with(
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     let opening = front_page::markdown(&front_matter.extra);
-    let prepared = prepare::prepare(text, markdown_start, is_mdx, included, &opening, options.dialect);
+    // Hugo's page of a section often has nothing but a title.
+    let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
+    let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
+    let page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
+    let prepared = prepare::prepare(page, markdown_start, included, &opening);
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
     let has_raw_title = head.any(|line| line.starts_with("<h1"));
     let mut body = body::Body::parse(&prepared, options, has_raw_title || front_matter.title.is_some());
@@ -348,6 +356,14 @@ pub fn parse_with(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
+    // What stands on a line of its own and isn't shown may stand for whole sections.
+    let is_block = |problem: &Problem| {
+        let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
+        let is_call = text.get(problem.span.start..).is_some_and(|rest| rest.starts_with(['<', '{', '-']));
+        problem.rule == "unsupported" && is_call && (before.is_empty() || before.ends_with('\n'))
+    };
+    let is_incomplete =
+        prepared.is_incomplete || prepared.problems.iter().chain(&body.problems).any(is_block);
     let written = body
         .title()
         .filter(|_| !has_raw_title)
@@ -379,7 +395,8 @@ pub fn parse_with(
         ids: body.ids,
         summaries: body.summaries,
         words: body.words,
-        is_incomplete: prepared.is_incomplete || body.is_incomplete,
+        is_incomplete: is_incomplete || body.is_incomplete,
+        lists_pages,
         front_matter,
         problems,
         text: Arc::clone(text),
@@ -409,11 +426,22 @@ struct Problem {
     span: Range<usize>,
     message: String,
     hint: Option<String>,
+    /// As in a [`Diagnostic`].
+    cause: Option<&'static str>,
+    is_advice: bool,
 }
 
 impl Problem {
     fn warning(rule: &'static str, span: Range<usize>, message: String) -> Self {
-        Self { severity: Severity::Warning, rule, span, message, hint: None }
+        Self { severity: Severity::Warning, rule, span, message, hint: None, cause: None, is_advice: false }
+    }
+
+    fn one_of(self, cause: &'static str) -> Self {
+        Self { cause: Some(cause), ..self }
+    }
+
+    fn advice(self) -> Self {
+        Self { is_advice: true, ..self }
     }
 
     fn hint(self, hint: &str) -> Self {
@@ -424,6 +452,8 @@ impl Problem {
         Diagnostic {
             severity: self.severity,
             hint: self.hint.clone(),
+            cause: self.cause.map(str::to_owned),
+            is_advice: self.is_advice,
             ..Diagnostic::error(self.rule, path.as_str(), &self.message).in_place(place(self.span.clone()))
         }
     }

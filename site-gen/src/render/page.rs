@@ -139,12 +139,9 @@ impl Shared<'_> {
         context.insert_value("page", self.page_values(page, card));
         context.insert("languages", &self.translations(page));
         let link = |index: PageIndex| self.link(page, index);
-        let ancestors = self.site.ancestors(page);
-        let crumb = |index: PageIndex| {
-            let Page { label, title, .. } = &self.site.pages[index];
-            LinkTo { title: label.as_ref().unwrap_or(title), ..link(index) }
-        };
-        context.insert("breadcrumbs", &ancestors.into_iter().map(crumb).collect::<Vec<_>>());
+        let crumbs =
+            self.site.breadcrumbs(page).into_iter().map(|(index, title)| LinkTo { title, ..link(index) });
+        context.insert("breadcrumbs", &crumbs.collect::<Vec<_>>());
         // Each language is read by itself.
         let home = self.site.home(&page.folder);
         let goes_on = |index: &PageIndex| self.site.home(&self.site.pages[*index].folder) == home;
@@ -396,9 +393,16 @@ impl Shared<'_> {
             Some(document) if !document.title_id.is_empty() => pieces(&document.title_pieces),
             _ => escaped(&page.title),
         };
-        let html = document.map_or_else(|| self.listing(page), |document| pieces(&document.pieces()));
+        let mut html = document.map(|document| pieces(&document.pieces())).unwrap_or_default();
+        if document.is_none_or(|document| document.lists_pages) {
+            html += &self.listing(page);
+        }
         let source = document.map_or("", |document| document.path.as_str());
-        let edit_url = self.config.edit_url.as_ref().filter(|_| document.is_some());
+        let edit_url = self
+            .config
+            .edit_url
+            .as_ref()
+            .filter(|_| document.is_some() && self.config.tool.translation(source).is_none());
         let extra = document.map(|document| &document.front_matter.extra);
         object(vec![
             ("title", Value::from(page.title.as_str())),
@@ -407,7 +411,7 @@ impl Shared<'_> {
             ("id", Value::from(document.map_or("", |document| document.title_id.as_str()))),
             ("description", Value::from(self.description(page))),
             ("url", Value::from(page.url.as_str())),
-            ("key", Value::from(self.site.original_url(page, self.config))),
+            ("key", Value::from(self.site.original_url(page))),
             ("language", Value::from(page.language.as_str())),
             ("language_name", Value::from(language::name(&page.language))),
             ("direction", Value::from(language::direction(&page.language).unwrap_or("ltr"))),
@@ -473,7 +477,7 @@ impl Shared<'_> {
     fn offers(&self, track: &Page) -> Vec<Offer> {
         let mut offers = Vec::new();
         for (module, document) in self.modules(track) {
-            let key = self.site.original_url(module, self.config);
+            let key = self.site.original_url(module);
             let url = relative_url(&track.url, &module.url);
             offers.extend(document.questions.iter().cloned().map(|Asked { name, text }| Offer {
                 page: key.to_owned(),
