@@ -186,7 +186,9 @@ impl Config {
             let is_readme = path.stem().eq_ignore_ascii_case("readme");
             (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
         });
-        let title = first.map_or("Documentation", |document| without_slogan(&document.title)).to_owned();
+        // What a front page without a title is called is no name for a site.
+        let named = first.filter(|document| document.title != crate::parse::title_of_name(""));
+        let title = named.map_or("Documentation", |document| without_slogan(&document.title)).to_owned();
         Self { title, ..self }
     }
 

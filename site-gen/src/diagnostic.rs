@@ -1,10 +1,11 @@
 //! What is wrong with the content: `Diagnostic`, where it is (`Place`), how bad (`Severity`), and how it is shown.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
+use foldhash::HashSet;
 use serde::{Deserialize, Serialize};
 
 /// How bad it is: an error fails the build, a warning only with `--strict`.
@@ -293,7 +294,7 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
 
 /// The first findings that say something else than those before, then others; in their own order.
 fn various<'a>(found: &[&'a Diagnostic], count: usize) -> Vec<&'a Diagnostic> {
-    let mut said = BTreeSet::new();
+    let mut said = HashSet::default();
     let (new, same): (Vec<usize>, Vec<usize>) =
         (0..found.len()).partition(|index| said.insert((&found[*index].message, &found[*index].hint)));
     let mut shown: Vec<usize> = new.into_iter().chain(same).take(count).collect();

@@ -361,7 +361,7 @@ fn settings(scripts: &[Script], key: &str) -> impl Iterator<Item = String> {
 fn values(scripts: &[Script], key: &str) -> impl Iterator<Item = Vec<Option<String>>> {
     scripts.iter().filter(move |script| script.is_main() && script.text.contains(key)).map(move |script| {
         let file = script::parse(&script.text);
-        let declared: std::collections::BTreeMap<_, _> = script::declarations(&file).collect();
+        let declared: foldhash::HashMap<_, _> = script::declarations(&file).collect();
         let values = script::objects(&file).filter_map(|object| script::property(object, key));
         let texts = values.map(|mut value| {
             if let [script::Node::Name(name)] = value {

@@ -1,6 +1,6 @@
 //! `dead-anchor`: a link's `#part` names no heading of its page.
 
-use std::collections::{BTreeMap, BTreeSet};
+use foldhash::{HashMap, HashSet};
 
 use super::MISSED_TOGETHER;
 use super::suggestions::Guesses;
@@ -41,7 +41,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
             let is_advice = anchor.state == AnchorState::OtherDialect;
             let original = site.original_url(target);
-            let cause = match missed.get(original).map_or(0, BTreeSet::len) {
+            let cause = match missed.get(original).map_or(0, HashSet::len) {
                 ..MISSED_TOGETHER => format!("links to `#{written}` in {}", name(site, target)),
                 _ => format!("links to headings that {} lacks", name(site, target)),
             };
@@ -52,8 +52,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 }
 
 /// The anchors that are missed on each page and its translations, by the URL of the original.
-fn missed(site: &Site) -> BTreeMap<&str, BTreeSet<&str>> {
-    let mut missed: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+fn missed(site: &Site) -> HashMap<&str, HashSet<&str>> {
+    let mut missed: HashMap<_, HashSet<_>> = HashMap::default();
     for target in site.pages.iter().flat_map(|page| &page.targets) {
         if let Target::Page { page, anchor: Some(Anchor { id, state: AnchorState::Dead }) } = target {
             missed.entry(site.original_url(&site.pages[*page])).or_default().insert(id.as_str());
@@ -73,7 +73,7 @@ fn name(site: &Site, page: &Page) -> String {
 /// Whether one id is a slip for another, or has only more words. `client-options` is not `server-options`.
 fn is_alike(written: &str, other: &str) -> bool {
     let has_all = |whole: &str, part: &str| {
-        let words: BTreeSet<&str> = whole.split('-').collect();
+        let words: HashSet<&str> = whole.split('-').collect();
         part.split('-').all(|word| words.contains(word))
     };
     let written = written.to_lowercase();

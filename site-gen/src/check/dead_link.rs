@@ -1,7 +1,8 @@
 //! `dead-link`: a link or image leads to nothing.
 
 use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
+
+use foldhash::{HashMap, HashSet};
 
 use super::MISSED_TOGETHER;
 use super::suggestions::Files;
@@ -24,7 +25,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             _ => None,
         }));
     }
-    let mut missed: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut missed: HashMap<&str, HashSet<&str>> = HashMap::default();
     for (_, _, path) in &dead {
         missed.entry(folder(site, path).0).or_default().insert(untranslated(site, path));
     }

@@ -21,6 +21,8 @@ use std::collections::BTreeMap;
 pub use promised_time::{ModuleTime, times};
 pub use silence::{silencing, unsilenced};
 
+use foldhash::HashMap;
+
 use crate::cache::Cache;
 use crate::config::Level;
 use crate::model::Site;
@@ -125,7 +127,7 @@ pub fn with_levels(
 pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
     let all: Vec<Diagnostic> = diagnostics.into_iter().cloned().collect();
     // How many there are of each kind, and whether all say the same.
-    let mut kinds: BTreeMap<_, (usize, bool, &str)> = BTreeMap::new();
+    let mut kinds: HashMap<_, (usize, bool, &str)> = HashMap::default();
     for (found, kind) in all.iter().filter_map(|found| Some((found, kind(found)?))) {
         let (count, is_same, first) = kinds.entry(kind).or_insert((0, true, &found.message));
         *count += 1;

@@ -1,6 +1,6 @@
 //! What an author may have meant by a name that isn't there.
 
-use std::collections::BTreeMap;
+use foldhash::HashMap;
 
 use crate::diagnostic::nearest;
 use crate::model::Site;
@@ -35,12 +35,12 @@ impl Guesses {
 pub(super) struct Files<'a> {
     all: Vec<&'a str>,
     /// By path in lower case.
-    by_letters: BTreeMap<String, &'a str>,
+    by_letters: HashMap<String, &'a str>,
     /// By the folder of their language, and the file's name alone.
-    by_name: BTreeMap<(&'a str, &'a str), &'a str>,
+    by_name: HashMap<(&'a str, &'a str), &'a str>,
     site: &'a Site,
     /// What was found for paths so far: one page that is gone is missed by many.
-    known: BTreeMap<String, Option<&'a str>>,
+    known: HashMap<String, Option<&'a str>>,
     guesses: Guesses,
 }
 
@@ -48,14 +48,14 @@ impl<'a> Files<'a> {
     pub(super) fn of(site: &'a Site) -> Self {
         let all: Vec<&str> =
             site.sources().map(SourcePath::as_str).chain(site.files.keys().map(String::as_str)).collect();
-        let (mut by_letters, mut by_name) = (BTreeMap::new(), BTreeMap::new());
+        let (mut by_letters, mut by_name) = (HashMap::default(), HashMap::default());
         for path in &all {
             by_letters.entry(path.to_lowercase()).or_insert(*path);
             by_name.entry((site.home(path), name(path))).or_insert(*path);
         }
         // Every folder has one.
         by_name.retain(|(_, name), _| !["README", "index", "_index"].contains(&stem(name)));
-        Self { all, by_letters, by_name, site, known: BTreeMap::new(), guesses: Guesses::default() }
+        Self { all, by_letters, by_name, site, known: HashMap::default(), guesses: Guesses::default() }
     }
 
     /// The file that a path may have meant: a page that was moved keeps its name; one that was renamed, its folder.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::OnceLock;
 
+use foldhash::{HashMap, HashSet};
 use unicode_normalization::UnicodeNormalization as _;
 
 use super::{Page, PageIndex, Site};
@@ -60,19 +61,19 @@ pub enum AnchorState {
 
 /// What links can name, found once for all of them.
 pub(super) struct Named<'a> {
-    by_url: BTreeMap<String, PageIndex>,
+    by_url: HashMap<String, PageIndex>,
     /// By the name of their file, or of the folder that they stand for.
-    by_name: BTreeMap<&'a str, Vec<PageIndex>>,
+    by_name: HashMap<&'a str, Vec<PageIndex>>,
     /// Where Hugo makes addresses by a pattern: by the folder of their language and how theirs ends; none where several do so.
-    by_last_step: BTreeMap<(&'a str, &'a str), Option<PageIndex>>,
+    by_last_step: HashMap<(&'a str, &'a str), Option<PageIndex>>,
     /// Of each page that a link has asked about.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
 
 impl<'a> Named<'a> {
     pub(super) fn of(site: &'a Site, tool: &Tool) -> Self {
-        let mut by_last_step = BTreeMap::new();
-        let (mut by_url, mut by_name) = (BTreeMap::new(), BTreeMap::<_, Vec<_>>::new());
+        let mut by_last_step = HashMap::default();
+        let (mut by_url, mut by_name) = (HashMap::default(), HashMap::<_, Vec<_>>::default());
         for (index, page) in site.pages.iter().enumerate() {
             by_name
                 .entry(page.place.trim_end_matches('/').rsplit('/').next().unwrap_or_default())
@@ -162,7 +163,7 @@ pub(super) fn targets<'a>(
         named,
     };
     // Hugo looks for what `ref` and `relref` name from the root, too, and then anywhere.
-    let refs = LazyCell::new(|| -> BTreeSet<&str> {
+    let refs = LazyCell::new(|| -> HashSet<&str> {
         document.text.split("ref \"").skip(1).filter_map(|rest| rest.split(['"', '#']).next()).collect()
     });
     // What was brought in names files as its own file does, or else as the page does.
@@ -407,13 +408,13 @@ struct Anchors<'a> {
     ids: BTreeSet<&'a str>,
     headings: &'a [Heading],
     /// Headings by what Python-Markdown calls them, once somebody has written one that isn't there.
-    python: OnceLock<BTreeMap<String, &'a Heading>>,
+    python: OnceLock<HashMap<String, &'a Heading>>,
     /// Likewise, by what VitePress calls them.
-    vitepress: OnceLock<BTreeMap<String, &'a Heading>>,
+    vitepress: OnceLock<HashMap<String, &'a Heading>>,
     /// Likewise, ids by their letters alone: tools differ in what they make of all else.
-    by_letters: OnceLock<BTreeMap<String, &'a str>>,
+    by_letters: OnceLock<HashMap<String, &'a str>>,
     /// Likewise, by those of the page that it translates.
-    by_original: OnceLock<BTreeMap<&'a str, &'a str>>,
+    by_original: OnceLock<HashMap<&'a str, &'a str>>,
 }
 
 impl<'a> Anchors<'a> {
@@ -463,12 +464,12 @@ impl<'a> Anchors<'a> {
                 |anchors: &Self| anchors.headings.iter().map(|heading| heading.level).collect::<Vec<_>>();
             let pairs = original.headings.iter().zip(self.headings);
             let pairs = pairs.map(|(theirs, ours)| (theirs.id.as_str(), ours.id.as_str()));
-            if levels(self) == levels(original) { pairs.collect() } else { BTreeMap::new() }
+            if levels(self) == levels(original) { pairs.collect() } else { HashMap::default() }
         });
         places.get(id).copied()
     }
 
-    fn by_letters(&self) -> &BTreeMap<String, &'a str> {
+    fn by_letters(&self) -> &HashMap<String, &'a str> {
         self.by_letters.get_or_init(|| {
             let texts =
                 self.headings.iter().rev().map(|heading| (letters(&heading.text), heading.id.as_str()));
@@ -477,7 +478,7 @@ impl<'a> Anchors<'a> {
         })
     }
 
-    fn vitepress(&self) -> &BTreeMap<String, &'a Heading> {
+    fn vitepress(&self) -> &HashMap<String, &'a Heading> {
         // Backwards, so that the first of a name stays.
         let slugs = self.headings.iter().rev().map(|heading| (vitepress_slug(&heading.text), heading));
         self.vitepress.get_or_init(|| slugs.collect())
@@ -507,10 +508,10 @@ fn python_slug(text: &str) -> String {
 }
 
 /// Headings by what Python-Markdown calls them: repeats are numbered `_1`, `_2`.
-fn python_slugs(headings: &[Heading]) -> BTreeMap<String, &Heading> {
-    let mut slugs = BTreeMap::new();
+fn python_slugs(headings: &[Heading]) -> HashMap<String, &Heading> {
+    let mut slugs = HashMap::default();
     // What the last heading of each name was called.
-    let mut last: BTreeMap<String, String> = BTreeMap::new();
+    let mut last: HashMap<String, String> = HashMap::default();
     for heading in headings {
         let slug = last.entry(python_slug(&heading.text)).or_insert_with_key(String::clone);
         while slug.is_empty() || slugs.contains_key(slug) {

@@ -1,8 +1,9 @@
 //! The sidebars of Docusaurus, VitePress and Starlight, as far as they are written out and not computed.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
+
+use foldhash::HashMap;
 
 use super::Contents;
 use super::contents::{BESIDE_MAX, ENTRIES, UNWRITTEN};
@@ -61,8 +62,8 @@ fn missing(Script { file, text, .. }: &Script, address: &str) -> Diagnostic {
 }
 
 /// The path of each page by all that these tools call it, in lower case.
-fn by_address(documents: &[Arc<Document>]) -> BTreeMap<String, &str> {
-    let mut pages = BTreeMap::new();
+fn by_address(documents: &[Arc<Document>]) -> HashMap<String, &str> {
+    let mut pages = HashMap::default();
     for Document { path, front_matter, .. } in documents.iter().map(Arc::as_ref) {
         let id = front_matter.extra.get("id").and_then(|id| id.as_str());
         let names = [Some(path.stem()), id, path.is_index().then_some("")];
@@ -77,8 +78,8 @@ fn by_address(documents: &[Arc<Document>]) -> BTreeMap<String, &str> {
 
 struct Reader<'a> {
     /// By file. Each is taken out when it is read, so that nothing leads in a circle.
-    declared: Vec<BTreeMap<&'a str, &'a [Node]>>,
-    pages: BTreeMap<String, &'a str>,
+    declared: Vec<HashMap<&'a str, &'a [Node]>>,
+    pages: HashMap<String, &'a str>,
     language: &'a str,
     routes: &'a [String],
     contents: Contents,

@@ -1,8 +1,9 @@
 //! pulldown-cmark's events → [`Piece`]s.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
+use foldhash::HashSet;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Tag, TagEnd};
 
 use super::attributes;
@@ -201,7 +202,7 @@ pub(super) struct Walker<'a> {
     /// How many links are open.
     links: usize,
     /// Labels of the footnotes so far, in lower case.
-    notes: BTreeSet<String>,
+    notes: HashSet<String>,
 }
 
 impl<'a> Walker<'a> {
@@ -219,7 +220,7 @@ impl<'a> Walker<'a> {
             slugs: Slugs::default(),
             quotes: Vec::new(),
             links: 0,
-            notes: BTreeSet::new(),
+            notes: HashSet::default(),
         }
     }
 

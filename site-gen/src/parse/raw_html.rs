@@ -1,8 +1,8 @@
 //! Raw HTML in a body: cleaned, balanced, and with Markdown where authors mean Markdown.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
+use foldhash::HashSet;
 use pulldown_cmark::Event;
 
 use super::body::{Walker, words};
@@ -27,7 +27,7 @@ pub(super) struct RawHtml {
     /// The dropped element whose contents are left out.
     swallowing: Option<String>,
     /// Components that were left out: their ends are, too.
-    components: BTreeSet<String>,
+    components: HashSet<String>,
     /// Whether a `<p>` that begins here holds paragraphs of its own, which HTML doesn't allow.
     holds_paragraphs: bool,
     /// Whether a tag of this block has said that its text is Markdown.
