@@ -22,6 +22,7 @@ use demos::demos::{FAMILIES, Family};
 use self::kept::{Kept, Modules};
 use crate::render::assets::hashed_name;
 use crate::render::slim;
+use crate::tool::Tool;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The version of `wasm-bindgen` on both sides of the page; `Cargo.toml` pins it.
@@ -410,6 +411,7 @@ pub(crate) fn state(options: &BuildOptions) -> Option<String> {
 fn loader(options: &BuildOptions) -> Result<Vec<u8>, Error> {
     let path = options.beside("static/demo-loader.js");
     match fs::read(&path) {
+        Ok(_) if Tool::of(options).owns_static() => Ok(LOADER.as_bytes().to_vec()),
         Ok(bytes) => Ok(bytes),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(LOADER.as_bytes().to_vec()),
         Err(error) => Err(Error::io("read", &path)(error)),

@@ -212,15 +212,20 @@ impl Diagnostic {
             Severity::Error => Level::ERROR,
             Severity::Warning => Level::WARNING,
         };
-        let title = level.primary_title(&self.message).id(self.rule);
-        let origin = Origin::path(&self.file);
+        // What an author has written begins no line of a log. Only a template's mistake takes several.
+        let line = |text: &str| {
+            if self.rule == "template" { text.to_owned() } else { text.replace(['\n', '\r'], " ") }
+        };
+        let file = line(&self.file);
+        let title = level.primary_title(line(&self.message)).id(self.rule);
+        let origin = Origin::path(&file);
         let mut group = match &self.place {
             Some(place) => {
                 let snippet = Snippet::source(&place.text)
                     .line_start(place.line)
                     .annotation(AnnotationKind::Primary.span(place.bytes()));
                 match place.cut {
-                    0 => title.element(snippet.path(&self.file)),
+                    0 => title.element(snippet.path(&file)),
                     // The column in what is shown isn't the one in the file.
                     _ => title
                         .element(origin.line(place.line).char_column(place.column))
@@ -230,7 +235,7 @@ impl Diagnostic {
             None => title.element(origin),
         };
         if let Some(hint) = &self.hint {
-            group = group.element(Level::HELP.message(hint));
+            group = group.element(Level::HELP.message(line(hint)));
         }
         let renderer = if color { Renderer::styled() } else { Renderer::plain() };
         renderer.decor_style(DecorStyle::Ascii).render(&[group])
@@ -328,7 +333,7 @@ impl Place {
 /// The name closest to what was written, if one is close enough to be meant.
 #[must_use]
 pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let written = written.to_lowercase();
+    let written = (written.len() <= COMPARED_BYTES_MAX).then(|| written.to_lowercase())?;
     let letters = Letters::of(&written);
     let mut best: Option<(f64, &str)> = None;
     for name in names {
@@ -347,6 +352,9 @@ pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> O
     }
     best.map(|(_, name)| name)
 }
+
+/// Nobody has mistyped what is longer, and comparing takes as long as the square of it.
+const COMPARED_BYTES_MAX: usize = 300;
 
 /// Of 1, for the same.
 const LIKE_ENOUGH: f64 = 0.6;

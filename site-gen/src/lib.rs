@@ -31,7 +31,7 @@ pub mod typography;
 pub mod words;
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use again::Record;
@@ -269,7 +269,10 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
     let (config, misconfigured) = configuration(options)?;
     let mut config = config.with(options);
     let themes = [""].into_iter().chain(config.theme.as_deref()).map(|folder| options.beside(folder));
-    let themes: Vec<_> = themes.map(|folder| (folder.join("templates"), folder.join("static"))).collect();
+    let mut themes: Vec<_> = themes.map(|folder| (folder.join("templates"), folder.join("static"))).collect();
+    if config.tool.owns_static() {
+        themes[0].1 = PathBuf::new();
+    }
     let mut theme = Theme::read_all(&themes)?;
     let mut tree = SourceTree::read(&options.content_dir(), &options.not_content())?;
     for (tag, folder) in &config.tool.translations {

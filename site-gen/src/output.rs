@@ -390,6 +390,20 @@ mod tests {
         assert_eq!(fs::metadata(out.join("a.html")).unwrap().nlink(), 1);
     }
 
+    #[cfg(unix)]
+    #[test]
+    fn no_file_of_a_site_is_one_with_a_file_elsewhere() {
+        let around = tempfile::tempdir().unwrap();
+        let (out, other) = (around.path().join("dist"), around.path().join("other"));
+        let site = output(&[("a/b.html", "same")]);
+        site.write(&out).unwrap();
+        fs::rename(out.join("a"), &other).unwrap();
+        std::os::unix::fs::symlink(&other, out.join("a")).unwrap();
+        site.write(&out).unwrap();
+        fs::write(other.join("b.html"), "changed").unwrap();
+        assert_eq!(fs::read_to_string(out.join("a/b.html")).unwrap(), "same");
+    }
+
     #[test]
     fn a_site_that_is_given_up_leaves_the_old_one_as_it_was_and_nothing_beside_it() {
         let around = tempfile::tempdir().unwrap();

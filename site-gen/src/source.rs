@@ -29,6 +29,12 @@ static BUILT_IN_STATIC: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../static");
 /// The bytes of a file that pages can bring in, at most.
 const INCLUDED_MAX: u64 = 1 << 20;
 
+/// The bytes of all that one page brings in, and one file more: a file has any number of names.
+const ALL_INCLUDED_MAX: usize = 8 << 20;
+
+/// So many symbolic links to folders are followed. Two in each of a few folders would double the site with each.
+const LINKED_FOLDERS_MAX: usize = 100;
+
 /// How the names of templates end.
 const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];
 
@@ -126,20 +132,18 @@ impl SourceTree {
         };
         let walk = WalkDir::new(&root).follow_links(true).sort_by_file_name().into_iter();
         let mut walk = walk.filter_entry(|entry| entry.depth() == 0 || is_content(entry));
-        let mut files = Vec::new();
+        let (mut files, mut folders) = (Vec::new(), 0);
         while let Some(entry) = walk.next() {
             match entry {
                 Err(problem) => tree.problems.push(unwalkable(&root, &problem)),
-                Ok(entry) if entry.path_is_symlink() && leaves(&root, entry.path()) => {
-                    let path = relative(&root, entry.path());
-                    tree.problems.push(
-                        Diagnostic::warning(
-                            "symlink",
-                            path,
-                            "this symbolic link leads out of the content folder",
-                        )
-                        .hint("it isn't followed; copy what it points to, or remove it"),
-                    );
+                Ok(entry)
+                    if entry.path_is_symlink()
+                        && let Some(why) = refused(&root, &entry, &mut folders) =>
+                {
+                    let message = format!("this symbolic link {why}");
+                    let problem = Diagnostic::warning("symlink", relative(&root, entry.path()), message);
+                    tree.problems
+                        .push(problem.hint("it isn't followed; copy what it points to, or remove it"));
                     if entry.file_type().is_dir() {
                         walk.skip_current_dir();
                     }
@@ -164,7 +168,13 @@ impl SourceTree {
     /// Takes in the pages of a language that lie elsewhere, as if they were in its folder.
     pub(crate) fn add_language(&mut self, tag: &str, other: Self) {
         let moved = |path: SourcePath| SourcePath(format!("{tag}/{path}"));
-        self.pages.extend(other.pages.into_iter().map(|(path, text)| (moved(path), text)));
+        for (path, text) in other.pages.into_iter().map(|(path, text)| (moved(path), text)) {
+            if self.pages.insert(path.clone(), text).is_some() {
+                let message = format!("this page is shown in the place of `{path}` in the content folder");
+                self.problems
+                    .push(Diagnostic::warning("same-url", path.as_str(), message).hint("remove one of them"));
+            }
+        }
         self.files.extend(other.files.into_iter().map(|(path, bytes)| (moved(path), bytes)));
         let problems = other.problems.into_iter();
         self.problems
@@ -271,9 +281,9 @@ impl Project<'_> {
 
     /// What a page brings in.
     fn included(&self, page: &SourcePath, text: &str) -> Included {
-        let mut included = Included::new();
+        let (mut included, mut bytes) = (Included::new(), 0);
         for include in INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include) {
-            if included.contains_key(include.file) {
+            if included.contains_key(include.file) || bytes > ALL_INCLUDED_MAX {
                 continue;
             }
             let beside = self.tool.on_disk(&self.content, page.folder());
@@ -281,6 +291,7 @@ impl Project<'_> {
             let Some((file, text)) = files.find_map(|file| self.text(&file)) else {
                 continue;
             };
+            bytes += text.len();
             included.insert(include.file.to_owned(), text);
             let path = self.path_of(&file);
             if path.is_markdown() {
@@ -378,8 +389,22 @@ fn relative(root: &Path, path: &Path) -> String {
     parts.join("/")
 }
 
-fn leaves(root: &Path, link: &Path) -> bool {
-    fs::canonicalize(link).is_ok_and(|target| !target.starts_with(root))
+/// Why a symbolic link isn't followed. `folders` counts those to folders that were.
+fn refused(root: &Path, link: &DirEntry, folders: &mut usize) -> Option<&'static str> {
+    let target = fs::canonicalize(link.path()).ok()?;
+    if !target.starts_with(root) {
+        return Some("leads out of the content folder");
+    }
+    if !is_open(root, &target) && !is_open(&root.join(WELL_KNOWN), &target) {
+        return Some("leads to what is hidden");
+    }
+    *folders += usize::from(link.file_type().is_dir());
+    (link.file_type().is_dir() && *folders > LINKED_FOLDERS_MAX).then_some("is one to a folder too many")
+}
+
+/// Whether something lies in a folder and isn't hidden there, as a secret would be. Both paths are canonical.
+pub(crate) fn is_open(folder: &Path, path: &Path) -> bool {
+    path.strip_prefix(folder).is_ok_and(|inside| !inside.iter().any(is_hidden))
 }
 
 fn unwalkable(root: &Path, problem: &walkdir::Error) -> Diagnostic {
@@ -553,6 +578,18 @@ mod tests {
             fs::write(path, bytes).unwrap();
         }
         folder
+    }
+
+    #[test]
+    fn a_file_is_not_read_again_for_each_of_its_names() {
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("b.txt"), "line\n".repeat(200_000)).unwrap();
+        let lines = (1..100).map(|slashes| format!("{{{{#include .{}b.txt:1}}}}\n", "/".repeat(slashes)));
+        fs::write(folder.path().join("a.md"), lines.collect::<String>()).unwrap();
+        let mut tree = SourceTree::read(folder.path(), &[]).unwrap();
+        tree.include(folder.path(), folder.path(), Path::new("none"), &Tool::default());
+        let bytes: usize = tree.included[&SourcePath::new("a.md")].values().map(String::len).sum();
+        assert!((1_000_000..10_000_000).contains(&bytes), "{bytes}");
     }
 
     #[test]

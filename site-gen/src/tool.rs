@@ -6,7 +6,7 @@ use walkdir::WalkDir;
 
 use crate::model::Contents;
 use crate::parse::{Brackets, Dialect, is_plain};
-use crate::source::SourcePath;
+use crate::source::{SourcePath, is_open};
 use crate::{BuildOptions, Diagnostic, language, script};
 
 const MDBOOK: &[&str] = &["book.toml"];
@@ -126,6 +126,11 @@ impl Tool {
         self.kind == Some(kind)
     }
 
+    /// Whether `static/` is where its authors put their files, and so nothing that may change our look or run in our pages.
+    pub(crate) fn owns_static(&self) -> bool {
+        matches!(self.kind, Some(Kind::Docusaurus | Kind::Hugo))
+    }
+
     /// The site's title: the first page is often only "Introduction" or "Home".
     pub(crate) fn title(&self) -> Option<String> {
         let said = self.mdbook.value("title").or_else(|| self.mkdocs.value("site_name"));
@@ -221,7 +226,7 @@ impl Tool {
         let own = setting(&self.scripts, "defaultLocale").unwrap_or_else(|| "en".to_owned());
         let found = all.flatten().filter_map(|entry| {
             let (tag, folder) = (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED));
-            let is_inside = folder.canonicalize().ok()?.starts_with(options.root().canonicalize().ok()?);
+            let is_inside = is_open(&options.root().canonicalize().ok()?, &folder.canonicalize().ok()?);
             (is_inside && language::is_tag(&tag) && tag != own && has_pages(&folder)).then_some((tag, folder))
         });
         let mut found: Vec<_> = found.collect();

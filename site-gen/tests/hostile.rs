@@ -297,3 +297,91 @@ fn what_is_imported_once_and_used_often_stays_small() {
         assert!(file != "p.md" || rules(&site).contains(&"unsupported"));
     }
 }
+
+/// A project without a configuration of ours, from its files and its symbolic links.
+#[cfg(unix)]
+fn project(files: &[(&str, &str)], links: &[(&str, &str)]) -> Generated {
+    let folder = TempDir::new().unwrap();
+    let place = |name: &str| {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        path
+    };
+    files.iter().for_each(|(name, text)| fs::write(place(name), text).unwrap());
+    links.iter().for_each(|(name, target)| std::os::unix::fs::symlink(target, place(name)).unwrap());
+    let options = BuildOptions::new(folder.path().join("site.toml"));
+    generate(&BuildOptions { demos: DemoMode::None, config_required: false, ..options }, &Silent).unwrap()
+}
+
+fn holds(generated: &Generated, word: &str) -> bool {
+    generated.output.files.values().any(|bytes| String::from_utf8_lossy(bytes).contains(word))
+}
+
+#[test]
+fn no_file_of_an_author_takes_the_place_of_one_that_pages_load() {
+    let plain = built(&[("README.md", "# A")]);
+    let html = page(&plain, "index.html");
+    let loaded = plain.output.files.keys().filter(|name| html.contains(*name));
+    let loaded: Vec<_> =
+        loaded.filter(|name| name.starts_with("assets/")).map(|name| (name.as_str(), "theirs()")).collect();
+    let site = built(&[&[("README.md", "# A")], loaded.as_slice()].concat());
+    assert!(loaded.len() > 5 && !holds(&site, "theirs()"));
+    assert_eq!((site.report.errors(), rules(&site)), (loaded.len(), vec!["same-url"; loaded.len()]));
+}
+
+#[cfg(unix)]
+#[test]
+fn where_another_tool_has_its_authors_files_nothing_is_trusted() {
+    for (config, page) in [("docusaurus.config.js", "docs/index.md"), ("hugo.toml", "content/_index.md")] {
+        let theirs = ["static/site.js", "static/style.css", "static/x.html"]
+            .map(|name| (name, "<script>theirs()</script>"));
+        let site = project(&[&[(config, ""), (page, "# A\n\n[x](/x.html)")], &theirs[..]].concat(), &[]);
+        assert!(!holds(&site, "theirs()"), "{config}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn no_symbolic_link_leads_to_what_is_hidden() {
+    let text = "# A\n\n[x](a.txt) [y](g/config) [z](b.md)";
+    let files =
+        [("README.md", text), (".env", "hush-hush"), (".git/config", "hush-hush"), (".x/b.md", "hush-hush")];
+    let site = project(&files, &[("a.txt", ".env"), ("g", ".git"), ("b.md", ".x/b.md")]);
+    assert!(!holds(&site, "hush-hush") && rules(&site).contains(&"symlink"));
+    let files = [("docusaurus.config.js", ""), ("docs/a.md", "# A"), (".private/current/a.md", "hush-hush")];
+    assert!(!holds(
+        &project(&files, &[("i18n/uk/docusaurus-plugin-content-docs", "../../.private")]),
+        "hush-hush"
+    ));
+}
+
+#[cfg(unix)]
+#[test]
+fn folders_that_link_each_other_twice_do_not_double_the_site() {
+    let links =
+        (0..11).flat_map(|n| ["a", "b"].map(|name| (format!("d{n}/{name}"), format!("../d{}", n + 1))));
+    let links: Vec<_> = links.collect();
+    let links: Vec<_> = links.iter().map(|(name, target)| (name.as_str(), target.as_str())).collect();
+    let site = project(&[("README.md", "# A"), ("d11/x.md", "# X")], &links);
+    assert!(site.report.pages < 300 && rules(&site).contains(&"symlink"), "{}", site.report.pages);
+}
+
+#[test]
+fn names_that_would_take_long_to_compare_get_no_guess() {
+    let guesses = |length: usize| {
+        let name = "a".repeat(length);
+        let text = format!("## {name}\n\n[x](#{name}b)\n");
+        built(&[("README.md", &text)]).report.diagnostics.iter().filter(|found| found.hint.is_some()).count()
+    };
+    assert_eq!((guesses(100), guesses(2_000)), (1, 0));
+}
+
+#[test]
+fn nothing_that_an_author_writes_begins_a_line_of_the_report() {
+    let site = built(&[("README.md", "# A\n\n[x](a%0A::error::b.md) [y](../c%0A::error::d/e.md)")]);
+    let report = site_gen::diagnostic::for_people(&site.report.diagnostics, false).join("\n");
+    assert!(
+        report.contains("::error::") && !report.lines().any(|line| line.trim().starts_with("::")),
+        "{report}"
+    );
+}

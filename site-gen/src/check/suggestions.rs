@@ -6,7 +6,7 @@ use crate::diagnostic::nearest;
 use crate::model::Site;
 use crate::source::SourcePath;
 
-/// How many names are compared letter by letter for one rule. A folder that was moved leaves thousands of dead links, and
+/// How many short names are compared letter by letter for one rule. A folder that was moved leaves thousands of dead links, and
 /// nobody reads thousands of guesses: past this, only what can be looked up is suggested.
 const COMPARED_MAX: usize = 1_000_000;
 
@@ -23,10 +23,12 @@ impl Guesses {
         written: &str,
         names: impl IntoIterator<Item = &'a str>,
     ) -> Option<&'a str> {
-        let left = COMPARED_MAX.saturating_sub(self.compared);
+        // Comparing takes as long as the square of the length.
+        let cost = 1 + written.len().saturating_pow(2) / 2_048;
+        let left = COMPARED_MAX.saturating_sub(self.compared) / cost;
         // All of them or none, so that what is suggested is the nearest.
         let names: Vec<&str> = names.into_iter().take(left + 1).collect();
-        self.compared += names.len();
+        self.compared += if left == 0 { 0 } else { names.len() * cost };
         if names.len() > left { None } else { nearest(written, names) }
     }
 }

@@ -174,10 +174,12 @@ impl Destination for Staged {
     }
 }
 
-/// Whether a file, and no link to one, holds these bytes.
+/// Whether a file, with no symbolic link on the way to it, holds these bytes.
 fn is_same(path: &Path, bytes: &[u8]) -> bool {
     let is_candidate = |meta: fs::Metadata| meta.is_file() && meta.len() == bytes.len() as u64;
-    fs::symlink_metadata(path).is_ok_and(is_candidate) && fs::read(path).is_ok_and(|known| known == bytes)
+    fs::symlink_metadata(path).is_ok_and(is_candidate)
+        && fs::read(path).is_ok_and(|known| known == bytes)
+        && fs::canonicalize(path).is_ok_and(|real| real == path)
 }
 
 #[cfg(test)]

@@ -17,6 +17,8 @@ const TITLE_WIDTH: f32 = 660.0;
 const LINES_MAX: usize = 4;
 /// Sizes of a title, the largest that fits is taken.
 const TITLE_SIZES: [f32; 4] = [84.0, 74.0, 64.0, 54.0];
+/// More bytes of a title never fit.
+const TITLE_MAX: usize = 400;
 const LEADING: f32 = 1.14;
 
 /// What stands on a card.
@@ -77,8 +79,8 @@ impl Painter {
         }
         let title_width = if self.has_cluster { TITLE_WIDTH } else { f32::from(WIDTH) - 2.0 * LEFT };
         let (serif, sans) = (Letters::new(&self.serif, 650.0)?, Letters::new(&self.sans, 600.0)?);
-        let (number, title) =
-            numbered([words.title, words.site].into_iter().find(|text| serif.can_write(text))?);
+        let title = [words.title, words.site].into_iter().find(|text| serif.can_write(text))?;
+        let (number, title) = numbered(&title[..title.floor_char_boundary(TITLE_MAX)]);
         let mut top = 118.0;
         if title != words.site && sans.can_write(words.site) {
             sheet.fill(sans.line(words.site, LEFT, top, 34.0), Ink::Soft);

@@ -69,12 +69,12 @@ pub(crate) fn render(
     for (name, bytes) in bundle.into_iter().flat_map(|bundle| &bundle.files) {
         output.files.insert(format!("assets/{name}"), bytes.clone().into());
     }
-    output.files.extend(site.files.clone());
+    let taken = add_files(site, &mut output);
     let languages = site.pages.iter().map(|page| site.language(page)).chain([config.language.as_str()]);
     let is_wanted = |name: &str| name != WHOLE || config.one_page;
     let templates = match Templates::compile(theme, templates, is_wanted, languages) {
         Ok(templates) => templates,
-        Err(templates) => return Mistakes { templates, ..Mistakes::default() },
+        Err(templates) => return Mistakes { templates, content: taken },
     };
     let navigation = Navigation::new(site, &theme.words);
     let tokens = tokens_of(theme);
@@ -119,7 +119,24 @@ pub(crate) fn render(
     rendered.extend(own_pages(&shared, theme, &templates, destination));
     // The search needs the room.
     highlight::forget();
-    mistakes(rendered)
+    let mut mistakes = mistakes(rendered);
+    mistakes.content.extend(taken);
+    mistakes
+}
+
+/// Adds the authors' files. One that is called as a script or a style sheet of ours would run in every page: it is an error.
+fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
+    let mut taken = Vec::new();
+    for (name, bytes) in &site.files {
+        if output.files.contains_key(name) || name == search::INDEX {
+            let problem =
+                Diagnostic::error("same-url", name, "the site has a file of its own at this address");
+            taken.push(problem.hint("rename it"));
+        } else {
+            output.files.insert(name.clone(), bytes.clone());
+        }
+    }
+    taken
 }
 
 /// The pages that nobody wrote: each track as a whole, the one for missing addresses, and each demo alone.
