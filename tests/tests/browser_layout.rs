@@ -557,3 +557,31 @@ fn on_a_phone_no_word_about_a_picture_hides_it() {
         assert!(left.is_empty(), "no page shows {left:?}");
     });
 }
+
+#[test]
+fn long_names_break_in_navigation_contents_and_breadcrumbs() {
+    let folder = tempfile::tempdir().unwrap();
+    let (name, words) = ("a_long_identifier".repeat(4), "A title of many words ".repeat(4));
+    std::fs::create_dir_all(folder.path().join("content/a")).unwrap();
+    let pages = [
+        ("site.toml", String::new()),
+        ("content/README.md", format!("# {words}")),
+        ("content/a/README.md", "# A".to_owned()),
+        ("content/a/b.md", format!("# {name}\n\n## {name}\n\n## Other")),
+    ];
+    pages.iter().for_each(|(file, text)| std::fs::write(folder.path().join(file), text).unwrap());
+    let options = site_gen::BuildOptions::new(folder.path().join("site.toml"));
+    let server =
+        served(&site_gen::generate(&options, &site_gen::Silent).unwrap().output, Mount::untouched(""));
+    in_browser(|browser| async move {
+        browser.resize(1_440, 900).await;
+        browser.open(&format!("{}a/b/index.html", server.url())).await;
+        let fits = "return ['.toc', '.site-nav'].map((part) => document.querySelector(part))
+            .map((part) => part.clientWidth > 0 && part.scrollWidth <= part.clientWidth)";
+        assert_eq!(browser.script(fits).await, serde_json::json!([true, true]));
+        browser.become_phone(390, 844).await;
+        let below = "const link = document.querySelector('.breadcrumbs a');
+            return link.parentElement.offsetHeight - link.offsetHeight";
+        assert_eq!(browser.script(below).await, 0, "the slash stands on a line of its own");
+    });
+}
