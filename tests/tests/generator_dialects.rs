@@ -1267,3 +1267,40 @@ fn a_file_with_script_in_a_project_is_told_only_where_a_link_misses_it() {
         assert_eq!(rules(&project(&[("README.md", text), ("b/a.html", "<script></script>")])), told);
     }
 }
+
+#[test]
+fn what_hugo_withholds_is_not_published() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/_index.md", "![Logo](parts/logo.png)"),
+        ("content/never.md", "---\nbuild: {render: never}\n---\nhush"),
+        ("content/older.md", "+++\n[_build]\nrender = false\n+++\nhush"),
+        ("content/parts/index.md", "---\nheadless: true\n---\nhush"),
+        ("content/parts/logo.png", "shown"),
+        ("content/plan/index.md", "---\ndraft: true\n---\nhush"),
+        ("content/plan/notes.md", "hush"),
+        ("content/plan/data/costs.csv", "hush"),
+        ("content/next/_index.md", "---\ncascade: {draft: true}\n---\nhush"),
+        ("content/next/deep/a.md", "hush"),
+        ("content/next/ready.md", "---\ndraft: false\n---\nReady"),
+    ]);
+    for (name, bytes) in &site.output.files {
+        assert!(!String::from_utf8_lossy(bytes).contains("hush"), "{name}");
+    }
+    assert!(page(&site, "next/ready/").contains("Ready") && site.output.files.contains_key("parts/logo.png"));
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn hugos_pages_in_html_are_left_out_and_told_once() {
+    let html = "---\ntitle: T\n---\n<p id=\"dates\">x</p>";
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/_index.html", html),
+        ("content/team.html", html),
+        ("content/plain.html", "<p>x</p>"),
+        ("content/a.md", "[when](/#dates)"),
+    ]);
+    let there = ["_index.html", "team.html", "plain.html"].map(|name| site.output.files.contains_key(name));
+    assert_eq!((there, rules(&site)), ([false, false, true], vec!["unsupported"]));
+}

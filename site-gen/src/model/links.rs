@@ -110,6 +110,10 @@ impl<'a> Named<'a> {
         if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
             return None;
         }
+        // The cause is told, once.
+        if site.stands_in(&site.pages[page]) {
+            return None;
+        }
         let anchors = |page: PageIndex| self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page]));
         let mut anchor = anchors(page).find(fragment);
         // Translators change headings, and leave links as they are.

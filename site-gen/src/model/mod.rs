@@ -7,6 +7,7 @@ mod order;
 mod redirects;
 mod sidebar;
 mod time;
+mod withheld;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -62,6 +63,8 @@ pub struct Site {
     own_home: String,
     /// Folders without pages that links lead to.
     only_files: BTreeSet<String>,
+    /// Folders whose own page is in HTML, and left out.
+    unread_indexes: BTreeSet<String>,
     /// Pages that the author's navigation names; all, where it can't be read.
     pub in_navigation: BTreeSet<PageIndex>,
     /// Pages by the path of their Markdown.
@@ -186,7 +189,10 @@ impl Site {
         files: BTreeMap<SourcePath, Vec<u8>>,
         config: &Config,
     ) -> (Self, Vec<Diagnostic>) {
-        let mut documents = documents;
+        let (mut documents, bundles) = match config.tool.is(Kind::Hugo) && !config.drafts {
+            true => withheld::published(&documents),
+            false => (documents, withheld::Bundles::default()),
+        };
         documents.retain(|document| config.drafts || !document.front_matter.draft);
         // For addresses that lead nowhere the site has a page already, which other tools take from `404.md`. Beside `403.md` it's a
         // page like any other.
@@ -221,6 +227,9 @@ impl Site {
         if config.tool.is(Kind::VitePress) {
             site.lift_public();
         }
+        if config.tool.is(Kind::Hugo) {
+            problems.extend(site.take_html_pages());
+        }
         let (placed, homes) = languages::placed(documents, config);
         let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
         site.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
@@ -241,6 +250,7 @@ impl Site {
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
         site.targets(config);
         site.keep_linked_files_in(OUTSIDE);
+        site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
         problems.extend(site.same_urls());
         let (redirects, taken) = redirects::redirects(&site);

@@ -21,6 +21,8 @@ pub struct FrontMatter {
     pub label: Option<String>,
     /// Left out of the site.
     pub draft: bool,
+    /// Whether that is said either way, and so holds against what Hugo's sections hand down.
+    pub says_draft: bool,
     /// Left out of the navigation only.
     pub is_hidden: bool,
     /// The language of the text, where it isn't that of the pages around it.
@@ -198,6 +200,7 @@ impl Reader<'_> {
             order: self.take(&mut values, "order", "a number", Value::as_f64),
             label: None,
             is_hidden: false,
+            says_draft: values.get("draft").is_some_and(Value::is_boolean),
             draft: self.take(&mut values, "draft", "`true` or `false`", Value::as_bool).unwrap_or_default(),
             language: ["lang", "language", "locale"]
                 .into_iter()
