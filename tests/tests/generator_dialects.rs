@@ -1304,3 +1304,52 @@ fn hugos_pages_in_html_are_left_out_and_told_once() {
     let there = ["_index.html", "team.html", "plain.html"].map(|name| site.output.files.contains_key(name));
     assert_eq!((there, rules(&site)), ([false, false, true], vec!["unsupported"]));
 }
+
+#[test]
+fn a_relative_alias_of_hugo_lies_beside_its_page() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/news/x.md", "---\naliases: [first, ../second, /third]\n---\n"),
+        ("content/news/y/index.md", "---\naliases: [fourth]\n---\n[x](/news/first/)"),
+    ]);
+    for folder in ["news/first/", "second/", "third/", "news/fourth/"] {
+        assert!(site.output.files.contains_key(&format!("{folder}index.html")), "{folder}");
+    }
+    assert!(!site.output.files.contains_key("first/index.html") && rules(&site).is_empty());
+}
+
+#[test]
+fn a_link_by_hugos_pattern_finds_its_page_by_date_and_slug_or_title() {
+    for (link, folder) in [
+        ("/news/2023/05/launch/", "2023-05-01-x"),
+        ("/news/2021/06/whats-new/", "b"),
+        ("/news/2022/06/whats-new/", "c"),
+    ] {
+        let site = project(&[
+            ("hugo.toml", "[permalinks]\nnews = '/:section/:year/:month/:slug/'"),
+            ("content/a.md", &format!("[x]({link})")),
+            ("content/news/2023-05-01-x/index.md", "---\nslug: launch\n---\n"),
+            ("content/news/b.md", "---\ntitle: What's New\ndate: 2021-06-02\n---\n"),
+            ("content/news/c.md", "+++\ntitle = \"What's New\"\ndate = 2022-06-02\n+++\n"),
+        ]);
+        assert!(page(&site, "a/").contains(&format!("news/{folder}/index.html")), "{link}");
+    }
+}
+
+#[test]
+fn a_link_to_a_file_that_the_build_writes_is_not_dead() {
+    for (config, file, is_there) in [
+        ("", "llms.txt", true),
+        ("", "llms-full.txt", true),
+        ("", "b/index.md", true),
+        ("", "c/index.md", false),
+        ("", "sitemap.xml", false),
+        ("base_url = 'https://a.org/'", "sitemap.xml", true),
+    ] {
+        let text = format!("[x](/{file})");
+        let site = project(&[("site.toml", config), ("content/a.md", &text), ("content/b.md", "# B")]);
+        assert_eq!(site.output.files.contains_key(file), is_there, "{file}");
+        assert_eq!(page(&site, "a/").contains(&format!("href=\"../{file}\"")), is_there, "{file}");
+        assert_eq!(rules(&site).contains(&"dead-link"), !is_there, "{file}");
+    }
+}

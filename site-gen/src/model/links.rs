@@ -8,7 +8,8 @@ use std::sync::OnceLock;
 use foldhash::{HashMap, HashSet};
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::{Page, PageIndex, Site};
+use super::permalinks::Permalinks;
+use super::{Page, PageIndex, Site, redirects};
 use crate::config::Config;
 use crate::parse::{FrontMatter, Heading, Link, authors_id, is_harmless_address, slug};
 use crate::pictures::{outside_url, shared_url};
@@ -25,7 +26,7 @@ pub enum Target {
         /// The anchor on it; none for its beginning.
         anchor: Option<Anchor>,
     },
-    /// A file that is copied, by its URL from the root.
+    /// A file that is copied, or written for programs, by its URL from the root.
     File(String),
     /// An address outside the site, written by the author or found in `[external]`.
     External(String),
@@ -64,15 +65,15 @@ pub(super) struct Named<'a> {
     by_url: HashMap<String, PageIndex>,
     /// By the name of their file, or of the folder that they stand for.
     by_name: HashMap<&'a str, Vec<PageIndex>>,
-    /// Where Hugo makes addresses by a pattern: by the folder of their language and how theirs ends; none where several do so.
-    by_last_step: HashMap<(&'a str, &'a str), Option<PageIndex>>,
+    /// Empty unless Hugo makes addresses by a pattern.
+    permalinks: Permalinks<'a>,
     /// Of each page that a link has asked about.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
 
 impl<'a> Named<'a> {
     pub(super) fn of(site: &'a Site, tool: &Tool) -> Self {
-        let mut by_last_step = HashMap::default();
+        let permalinks = if tool.has_permalinks { Permalinks::of(site) } else { Permalinks::default() };
         let (mut by_url, mut by_name) = (HashMap::default(), HashMap::<_, Vec<_>>::default());
         for (index, page) in site.pages.iter().enumerate() {
             by_name
@@ -88,12 +89,7 @@ impl<'a> Named<'a> {
                 by_url.entry(as_served(&page.url)).or_insert(index);
                 by_url.entry(normal(&page.place, "index.html")).or_insert(index);
             }
-            if let Some(name) = page.url.rsplit('/').nth(1).filter(|_| tool.has_permalinks) {
-                let undated = name.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-');
-                let entry = by_last_step.entry((site.home(&page.folder), undated));
-                entry.and_modify(|only| *only = None).or_insert(Some(index));
-            }
-            for address in other_addresses(page) {
+            for address in other_addresses(page, tool) {
                 by_url
                     .entry(
                         site.in_language(page, &format!("{}/index.html", address.trim_end_matches(".html"))),
@@ -101,7 +97,7 @@ impl<'a> Named<'a> {
                     .or_insert(index);
             }
         }
-        Self { by_url, by_name, by_last_step, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
+        Self { by_url, by_name, permalinks, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
     }
 
     /// What a `#part` names on a page; none for its beginning.
@@ -129,7 +125,7 @@ impl<'a> Named<'a> {
 }
 
 /// Where other tools publish a page, by what its front matter says.
-fn other_addresses(page: &Page) -> Vec<String> {
+fn other_addresses(page: &Page, tool: &Tool) -> Vec<String> {
     // Docusaurus' page for a folder without one.
     let category =
         page.is_index().then(|| format!("category/{}", slug(page.label.as_ref().unwrap_or(&page.title))));
@@ -139,7 +135,8 @@ fn other_addresses(page: &Page) -> Vec<String> {
     let beside = said("id").into_iter().chain(slug.as_deref()).map(|name| normal(&page.folder, name));
     let from_root = said("url").into_iter().chain(said("permalink")).chain(slug.as_deref());
     let from_root = from_root.chain(aliases.iter().map(String::as_str)).map(|address| normal("", address));
-    beside.chain(from_root).chain(category).collect()
+    let moved = aliases.iter().map(|alias| normal("", &redirects::from_root(page, alias, tool)));
+    beside.chain(moved).chain(from_root).chain(category).collect()
 }
 
 /// An address as Hugo and Astro make it of a file's name.
@@ -163,6 +160,7 @@ pub(super) fn targets<'a>(
         folder: document.path.folder(),
         external: &config.external,
         tool: &config.tool,
+        has_base_url: config.base_url.is_some(),
         language,
         named,
     };
@@ -224,6 +222,7 @@ struct Resolver<'a, 'n> {
     /// The site's own, whose folder the addresses of its pages may leave out.
     language: &'a str,
     tool: &'a Tool,
+    has_base_url: bool,
     named: &'n Named<'a>,
 }
 
@@ -263,15 +262,29 @@ impl Resolver<'_, '_> {
             return target;
         }
         let shared = || Some(Target::File(self.site.file_of(&shared_url(&written))?.to_owned()));
-        let mut meant = self.other_meanings(&path, &written).into_iter();
-        let found =
-            meant.find_map(|path| self.at(&path, &fragment).or_else(|| self.untranslated(&path, &fragment)));
+        let meant = self.other_meanings(&path, &written);
+        let found = meant
+            .iter()
+            .find_map(|path| self.at(path, &fragment).or_else(|| self.untranslated(path, &fragment)));
+        let ours = || meant.iter().find(|path| self.is_ours(path)).cloned().map(Target::File);
         let by_pattern = || {
-            let name = path.rsplit('/').next()?.trim_end_matches(".html");
-            let page = self.named.by_last_step.get(&(self.site.home(&self.page.folder), name)).copied()??;
+            let page = self.named.permalinks.find(self.site.home(&self.page.folder), &path)?;
             Some(self.in_page(page, &fragment))
         };
-        found.or_else(shared).or_else(by_pattern).unwrap_or(Target::Dead(path))
+        found.or_else(shared).or_else(ours).or_else(by_pattern).unwrap_or(Target::Dead(path))
+    }
+
+    /// Whether a build writes this file for programs that read the site.
+    fn is_ours(&self, path: &str) -> bool {
+        match path {
+            "llms.txt" | "llms-full.txt" => true,
+            "sitemap.xml" | "robots.txt" => self.has_base_url,
+            _ => path.strip_suffix(".md").is_some_and(|stem| {
+                let url = format!("{stem}.html");
+                let page = self.named.by_url.get(&url).map(|index| &self.site.pages[*index]);
+                page.is_some_and(|page| page.url == url && page.document.is_some() && !page.is_borrowed)
+            }),
+        }
     }
 
     /// The only page of this language whose path ends so, with or without `.md`.

@@ -4,6 +4,7 @@ mod contents;
 mod languages;
 mod links;
 mod order;
+mod permalinks;
 mod redirects;
 mod sidebar;
 mod time;
@@ -253,7 +254,7 @@ impl Site {
         site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
         problems.extend(site.same_urls());
-        let (redirects, taken) = redirects::redirects(&site);
+        let (redirects, taken) = redirects::redirects(&site, &config.tool);
         site.redirects = redirects;
         // In other tools, what is there wins over an alias.
         let is_advice = config.tool.kind.is_some();

@@ -4,23 +4,24 @@ use std::collections::BTreeMap;
 
 use foldhash::HashMap;
 
-use super::{Page, PageIndex, Site};
+use super::{Page, PageIndex, Site, links};
 use crate::Diagnostic;
 use crate::parse::{Document, is_plain};
 use crate::render::EMBEDDED;
+use crate::tool::{Kind, Tool};
 
 /// Files that a build makes beside the pages.
 const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
 /// Every alias that is free, by its URL; and what is wrong with the others.
-pub(super) fn redirects(site: &Site) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
+pub(super) fn redirects(site: &Site, tool: &Tool) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
     let mut problems = Vec::new();
     for (index, page) in site.pages.iter().enumerate() {
         let Some(document) = page.document.as_ref().filter(|_| !page.is_borrowed) else { continue };
         for alias in &document.front_matter.aliases {
-            let Some(url) = url(alias) else {
+            let Some(url) = url(&from_root(page, alias, tool)) else {
                 let message = format!("the alias `{alias}` is no path from the site's root");
                 let problem = problem(document, alias, "front-matter", message);
                 problems.push(problem.hint("write it as `old/place/` or `old/place.html`"));
@@ -53,6 +54,15 @@ pub(super) fn redirects(site: &Site) -> (BTreeMap<String, PageIndex>, Vec<Diagno
         }
     }
     (redirects, problems)
+}
+
+/// An alias as a path from the root. To Hugo, one without a slash before it lies beside its page.
+pub(super) fn from_root(page: &Page, alias: &str, tool: &Tool) -> String {
+    let alias = alias.trim();
+    if !tool.is(Kind::Hugo) || alias.is_empty() || alias.starts_with('/') {
+        return alias.to_owned();
+    }
+    links::normal(page.url.rsplitn(3, '/').nth(2).unwrap_or_default(), alias)
 }
 
 fn problem(document: &Document, alias: &str, rule: &'static str, message: String) -> Diagnostic {

@@ -1,0 +1,66 @@
+//! Addresses that Hugo makes by a pattern such as `/:section/:year/:month/:slug/`, known by how they end.
+
+use foldhash::HashMap;
+use serde_json::Value;
+
+use super::{Page, PageIndex, Site};
+
+/// Year, month, day and name.
+const STEPS_MAX: usize = 4;
+
+/// Pages by the folder of their language and the last steps of such an address; none where several have them.
+#[derive(Default)]
+pub(super) struct Permalinks<'a>(HashMap<(&'a str, String), Option<PageIndex>>);
+
+impl<'a> Permalinks<'a> {
+    pub(super) fn of(site: &'a Site) -> Self {
+        let mut pages = HashMap::default();
+        for (index, page) in site.pages.iter().enumerate() {
+            let home = site.home(&page.folder);
+            for ending in endings(page, home) {
+                let only = pages.entry((home, ending)).or_insert(Some(index));
+                *only = only.filter(|only| *only == index);
+            }
+        }
+        Self(pages)
+    }
+
+    /// The page that most of a path's end fits.
+    pub(super) fn find(&self, home: &'a str, path: &str) -> Option<PageIndex> {
+        let steps: Vec<_> = path.trim_end_matches(".html").split('/').collect();
+        let mut starts = steps.len().saturating_sub(STEPS_MAX)..steps.len();
+        starts.find_map(|start| *self.0.get(&(home, steps[start..].join("/")))?)
+    }
+}
+
+/// How a page's address may end. Without a slug, Hugo takes the title: that says too little without a date or a section before it.
+fn endings(page: &Page, home: &str) -> Vec<String> {
+    let Some(name) = page.url.rsplit('/').nth(1) else { return Vec::new() };
+    let mut names = vec![name.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-').to_owned()];
+    let Some(document) = &page.document else { return names };
+    let said = &document.front_matter;
+    names.extend(said.slug.clone());
+    let mut endings = names.clone();
+    names.extend(said.title.as_deref().filter(|_| said.slug.is_none()).map(urlized));
+    // A date of TOML comes as a table with one text.
+    let date = said.extra.get("date").and_then(|date| match date {
+        Value::Object(table) => table.values().next()?.as_str(),
+        other => other.as_str(),
+    });
+    let date = date.unwrap_or(name);
+    let dates = ["yyyy", "yyyy-mm", "yyyy-mm-dd"].into_iter().filter_map(|form| date.get(..form.len()));
+    let dates = dates.filter(|date| date.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-'));
+    let section = page.folder[home.len()..].split('/').find(|step| !step.is_empty());
+    for before in dates.map(|date| date.replace('-', "/")).chain(section.map(str::to_owned)) {
+        endings.extend(names.iter().map(|name| format!("{before}/{name}")));
+    }
+    endings
+}
+
+/// A title as Hugo has it in an address.
+fn urlized(title: &str) -> String {
+    let mut kept = title.to_lowercase();
+    kept.retain(|c| c.is_alphanumeric() || c.is_whitespace() || "._-+~@".contains(c));
+    let words = kept.split(|c: char| c.is_whitespace() || c == '-').filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-")
+}
