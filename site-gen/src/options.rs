@@ -143,7 +143,8 @@ impl BuildOptions {
     #[must_use]
     pub fn not_content(&self) -> Vec<PathBuf> {
         let ours = [self.out_dir(), self.config.clone(), self.beside("templates"), self.beside("static")];
-        ours.into_iter().chain(self.theme_dir()).chain(tool::templates(self)).collect()
+        let theirs = [tool::templates(self), tool::old_versions(self)];
+        ours.into_iter().chain(self.theme_dir()).chain(theirs.into_iter().flatten()).collect()
     }
 
     /// A path beside the configuration, without a leading `./`.

@@ -77,6 +77,8 @@ pub(crate) struct Tool {
     pub(crate) has_permalinks: bool,
     /// Whether VitePress gives pages other addresses than their files have.
     pub(crate) has_rewrites: bool,
+    /// Whether Docusaurus has its pages above the folder that we run in, where they aren't read.
+    pub(crate) lacks_docs: bool,
     /// Folders outside the content with the pages of a language, by its tag.
     pub(crate) translations: Vec<(String, PathBuf)>,
     mdbook: Settings,
@@ -100,7 +102,9 @@ impl Tool {
             .or(other)
             .or_else(|| options.beside("_config.yml").exists().then_some(Kind::Jekyll));
         let tool = Self { kind, has_permalinks: hugo.has(&["permalinks"]), mdbook, mkdocs, hugo, ..scripted };
-        Self { routes: tool.routes(options, &options.content_dir()), ..tool }
+        let lacks_docs =
+            tool.docusaurus().is_some() && options.is_whole_project() && options.beside("../docs").is_dir();
+        Self { lacks_docs, routes: tool.routes(options, &options.content_dir()), ..tool }
     }
 
     /// As far as scripts configure it.
@@ -248,7 +252,7 @@ impl Tool {
         if options.is_whole_project() {
             let problem = warning(config, "`../docs/` lies outside the project, and isn't read".to_owned());
             let problem = problem.hint("run `site-gen` one folder further up, or say `--content ../docs`");
-            return Vec::from_iter(options.beside("../docs").is_dir().then_some(problem));
+            return Vec::from_iter(self.lacks_docs.then_some(problem));
         }
         let moved = "move it into the content folder";
         let mut folders = vec![
@@ -302,6 +306,11 @@ pub(crate) fn content(options: &BuildOptions) -> Option<PathBuf> {
 /// The folder of MkDocs' templates, which may lie among the pages.
 pub(crate) fn templates(options: &BuildOptions) -> Option<PathBuf> {
     Some(options.beside(&Settings::of(options, MKDOCS).value("custom_dir")?))
+}
+
+/// Docusaurus' old versions, where they would be taken for the site.
+pub(crate) fn old_versions(options: &BuildOptions) -> Option<PathBuf> {
+    Some(options.beside("versioned_docs")).filter(|folder| folder.is_dir() && Tool::of(options).lacks_docs)
 }
 
 /// Whether there is Markdown in a folder, at any depth.

@@ -1353,3 +1353,36 @@ fn a_link_to_a_file_that_the_build_writes_is_not_dead() {
         assert_eq!(rules(&site).contains(&"dead-link"), !is_there, "{file}");
     }
 }
+
+#[test]
+fn a_summary_in_a_folder_of_another_tool_is_no_navigation() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/old/SUMMARY.md", "- [A](a.md)\n- [Gone](gone.md)"),
+        ("content/old/a.md", "# A"),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn a_page_that_links_and_the_navigation_miss_is_told_once() {
+    for list in
+        [("mkdocs.yml", "nav:\n- a.md\n- gone.md"), ("docs/SUMMARY.md", "- [A](a.md)\n- [G](gone.md)")]
+    {
+        let site = project(&[("mkdocs.yml", ""), list, ("docs/a.md", "[g](gone.md)")]);
+        assert_eq!((site.report.diagnostics.len(), rules(&site)), (2, vec!["dead-link"]));
+    }
+}
+
+#[test]
+fn docusaurus_without_its_docs_is_only_told_where_to_run() {
+    let site = project(&[
+        ("docusaurus.config.js", "export default {}"),
+        ("sidebars.js", "export default { docs: ['a'] }"),
+        ("../docs/a.md", "# A"),
+        ("versioned_docs/version-1/a.md", "[gone](gone.md)"),
+    ]);
+    let [problem] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+    assert!(problem.message.contains("`../docs/`"));
+    assert!(!site.output.files.keys().any(|name| name.starts_with("versioned_docs")));
+}

@@ -2,12 +2,9 @@
 
 use std::cell::LazyCell;
 
-use foldhash::{HashMap, HashSet};
-
-use super::MISSED_TOGETHER;
 use super::suggestions::Files;
 use crate::Diagnostic;
-use crate::model::{Site, Target, relative_url};
+use crate::model::{Missed, Site, Target, relative_url};
 use crate::parse::{Document, Link};
 use crate::source::SourcePath;
 
@@ -25,21 +22,14 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             _ => None,
         }));
     }
-    let mut missed: HashMap<&str, HashSet<&str>> = HashMap::default();
-    for (_, _, path) in &dead {
-        missed.entry(folder(site, path).0).or_default().insert(untranslated(site, path));
-    }
+    let missed = Missed::of(site);
     let mut files = LazyCell::new(|| Files::of(site));
     let found = dead.into_iter().map(|(document, link, path)| {
         let nearest = files.nearest(path).filter(|file| can_be_meant(site, link, file));
-        let (folder, is_there) = folder(site, path);
-        let is_common =
-            !folder.is_empty() && missed[folder].len() >= if is_there { MISSED_TOGETHER } else { 2 };
         let problem = told(site, document, link, path, nearest);
         match problem.cause {
             Some(_) => problem,
-            None if is_common => problem.one_of(format!("dead links into `{folder}/`")),
-            None => problem.one_of(format!("links to `{}`", untranslated(site, path))),
+            None => problem.one_of(missed.cause(path)),
         }
     });
     found.collect()
@@ -83,16 +73,4 @@ fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Opti
     }
     warning(&format!("leads nowhere: there is no `{path}`"))
         .hint(guess.unwrap_or_else(|| ELSEWHERE.to_owned()))
-}
-
-/// A path without the folder of its language.
-fn untranslated<'a>(site: &Site, path: &'a str) -> &'a str {
-    path[site.home(path).len()..].trim_start_matches('/')
-}
-
-/// The outermost folder of a path that has no pages, or else its own; and whether it has pages.
-fn folder<'a>(site: &Site, path: &'a str) -> (&'a str, bool) {
-    let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
-    let missing = folders.clone().find(|folder| !site.folders.contains_key(*folder));
-    (untranslated(site, missing.or_else(|| folders.next_back()).unwrap_or_default()), missing.is_none())
 }

@@ -25,7 +25,7 @@ use foldhash::HashMap;
 
 use crate::cache::Cache;
 use crate::config::Level;
-use crate::model::Site;
+use crate::model::{MISSED_TOGETHER, Site};
 use crate::parallel;
 use crate::{Diagnostic, Severity};
 
@@ -83,10 +83,6 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         .chain(unknown_language::check(site, cache))
         .collect()
 }
-
-/// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
-/// was to write them.
-const MISSED_TOGETHER: usize = 4;
 
 /// Rules of which every finding is a matter of taste.
 const ADVICE: [&str; 6] = [

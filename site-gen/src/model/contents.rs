@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::Value;
 
-use super::{PageIndex, Site, join, links};
+use super::{Missed, PageIndex, Site, join, links};
 use crate::Diagnostic;
 use crate::config::is_address;
 use crate::parse::{Document, Piece};
@@ -161,6 +161,7 @@ impl Contents {
         let missing = paths.filter(|path| {
             listed_page(site, path.as_str()).is_none() && site.homes.is_empty() && path.name() != "SUMMARY.md"
         });
+        let missed = std::cell::LazyCell::new(|| Missed::of(site));
         let told = missing.take(BESIDE_MAX).map(|path| {
             let problem = Diagnostic::warning(
                 "dead-link",
@@ -168,7 +169,9 @@ impl Contents {
                 format!("the navigation lists `{path}`, and there is no such page"),
             );
             let place = text.find(path.as_str()).map(|start| start..start + path.as_str().len());
-            problem.at(text, place.unwrap_or_default()).hint(UNWRITTEN).one_of(ENTRIES)
+            let cause =
+                if missed.has(path.as_str()) { missed.cause(path.as_str()) } else { ENTRIES.to_owned() };
+            problem.at(text, place.unwrap_or_default()).hint(UNWRITTEN).one_of(cause)
         });
         told.collect()
     }

@@ -3,6 +3,7 @@
 mod contents;
 mod languages;
 mod links;
+mod missed;
 mod order;
 mod permalinks;
 mod redirects;
@@ -20,6 +21,7 @@ pub use contents::{Contents, Listed};
 pub use languages::Homes;
 pub(crate) use links::linked_path;
 pub use links::{Anchor, AnchorState, Target, relative_url};
+pub(crate) use missed::{MISSED_TOGETHER, Missed};
 pub use order::module_number;
 pub(crate) use sidebar::sidebar;
 pub use time::Time;
@@ -182,6 +184,26 @@ fn linked_files(pages: &[Page]) -> BTreeSet<&str> {
         .collect()
 }
 
+/// The navigation that the author wrote. A `SUMMARY.md` is no page.
+fn take_contents(documents: &mut Vec<Arc<Document>>, config: &Config) -> Contents {
+    let list_page = config.tool.list_page();
+    let list = documents.iter().find(|document| list_page.as_deref() == Some(document.path.as_str()));
+    let mut contents =
+        list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
+    documents.retain(|document| match Contents::of_summary(document) {
+        Some(summary) => {
+            // Elsewhere, one in a folder came with pages from another project.
+            let is_read = matches!(config.tool.kind, None | Some(Kind::MdBook | Kind::MkDocs));
+            if is_read || document.path.folder().is_empty() {
+                contents = summary;
+            }
+            false
+        }
+        None => true,
+    });
+    contents
+}
+
 impl Site {
     /// Places documents in a site and resolves their links.
     #[must_use]
@@ -209,17 +231,7 @@ impl Site {
         documents.retain(|document| {
             !has_parts || !document.path.as_str().split('/').any(|name| name.starts_with('_'))
         });
-        let list_page = config.tool.list_page();
-        let list = documents.iter().find(|document| list_page.as_deref() == Some(document.path.as_str()));
-        let mut contents =
-            list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
-        documents.retain(|document| match Contents::of_summary(document) {
-            Some(summary) => {
-                contents = summary;
-                false
-            }
-            None => true,
-        });
+        let contents = take_contents(&mut documents, config);
         let mut site = Self {
             files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
             ..Self::default()
@@ -242,14 +254,14 @@ impl Site {
             site.part_urls();
         }
         site.listed = contents.listed(&site);
-        // That of another tool's configuration is no file of the content.
-        if contents != config.contents {
-            problems.extend(contents.missing(&site));
-        }
         let has_sidebar = config.tool.sidebar_file().is_some();
         let is_named = |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
         site.targets(config);
+        // That of another tool's configuration is no file of the content.
+        if contents != config.contents {
+            problems.extend(contents.missing(&site));
+        }
         site.keep_linked_files_in(OUTSIDE);
         site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
