@@ -130,6 +130,13 @@ impl Tool {
         self.kind == Some(kind)
     }
 
+    /// Whether a README beside an index is a page, too: not where the configuration may exclude it.
+    pub(crate) fn has_readme_pages(&self) -> bool {
+        let excludes = |script: &Script| script.text.contains("srcExclude") && script.text.contains("README");
+        let ignores = self.hugo.has(&["ignoreFiles", "excludeFiles"]) && self.hugo.has(&["README"]);
+        self.is(Kind::Hugo) && !ignores || self.is(Kind::VitePress) && !self.scripts.iter().any(excludes)
+    }
+
     /// The site's title: the first page is often only "Introduction" or "Home".
     pub(crate) fn title(&self) -> Option<String> {
         let said = self.mdbook.value("title").or_else(|| self.mkdocs.value("site_name"));

@@ -1386,3 +1386,39 @@ fn docusaurus_without_its_docs_is_only_told_where_to_run() {
     assert!(problem.message.contains("`../docs/`"));
     assert!(!site.output.files.keys().any(|name| name.starts_with("versioned_docs")));
 }
+
+#[test]
+fn a_readme_beside_an_index_is_a_page_where_its_tool_makes_one() {
+    for (config, folder, is_page) in [
+        (("hugo.toml", ""), "content", true),
+        (("docs/.vitepress/config.ts", ""), "docs", true),
+        (("docs/.vitepress/config.ts", "export default { srcExclude: ['README.md'] }"), "docs", false),
+        (("mkdocs.yml", ""), "docs", false),
+    ] {
+        let site = project(&[
+            config,
+            (&format!("{folder}/index.md"), "Front [a](README.md) [b](./README)"),
+            (&format!("{folder}/README.md"), "Notes"),
+        ]);
+        assert_eq!(site.output.files.contains_key("readme/index.html"), is_page, "{config:?}");
+        assert_eq!(page(&site, "").matches("readme/index.html").count(), if is_page { 2 } else { 0 });
+        assert!(page(&site, "").contains("Front") && rules(&site).is_empty(), "{config:?}");
+    }
+}
+
+#[test]
+fn a_numbered_address_is_one_that_no_page_has() {
+    let [shared, numbered, plain] =
+        ["x", "a-1", "a"].map(|slug| format!("---\nslug: {slug}\n---\nAt {slug}."));
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/a.md", &shared),
+        ("content/b.md", &shared),
+        ("content/c.md", &numbered),
+        ("content/d.md", &plain),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+    for (folder, text) in [("a-2/", "At x."), ("b/", "At x."), ("a-1/", "At a-1."), ("a/", "At a.")] {
+        assert!(page(&site, folder).contains(text), "{folder}");
+    }
+}

@@ -23,6 +23,12 @@ pub(super) struct Placed {
     pub(super) borrowed: Option<String>,
 }
 
+impl Placed {
+    pub(super) fn is_readme(&self) -> bool {
+        self.place.stem().eq_ignore_ascii_case("readme")
+    }
+}
+
 /// The languages of a site that has several: the folder that each begins at, empty for the content itself → its tag.
 pub type Homes = BTreeMap<String, String>;
 
@@ -94,7 +100,8 @@ fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str) {
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =
         placed.iter().map(|placed| (home_of(homes, placed.place.folder()), placed.clone())).collect();
-    originals.sort_by_key(|(home, _)| *home != own);
+    // An index comes before the README beside it.
+    originals.sort_by_key(|(home, placed)| (*home != own, placed.is_readme()));
     let count = |folder: &str| originals.iter().filter(|(home, _)| *home == folder).count();
     let has_hardly_begun = |folder: &str| count(own) > (10 * count(folder)).max(count(folder) + LACKING_MAX);
     for folder in homes.keys().filter(|folder| !has_hardly_begun(folder)) {

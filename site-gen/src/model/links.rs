@@ -389,7 +389,8 @@ impl Resolver<'_, '_> {
             "index.html",
         );
         let served = || self.tool.kind.and_then(|_| self.named.by_url.get(&as_served(&url)));
-        self.named.by_url.get(&url).or_else(served).copied()
+        let readme = (name == "README").then(|| self.named.by_url.get(&normal(folder, "readme/index.html")));
+        readme.flatten().or_else(|| self.named.by_url.get(&url)).or_else(served).copied()
     }
 
     /// A page, in the language of this one where a link can't have meant another: its text lies beside the original's, or is it.

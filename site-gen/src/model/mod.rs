@@ -300,13 +300,15 @@ impl Site {
     fn part_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
-        for page in self.pages.iter_mut().filter(|page| !page.is_index()) {
-            if counts[&page.url] > 1 {
-                let count = counts.entry(join(&page.place, "index.html")).or_default();
-                let number = if *count == 0 { String::new() } else { format!("-{count}") };
-                *count += 1;
-                page.url = format!("{}{number}/index.html", page.place);
+        let mut given = BTreeSet::new();
+        for page in self.pages.iter_mut().filter(|page| !page.is_index() && counts[&page.url] > 1) {
+            let mut url = join(&page.place, "index.html");
+            let mut number = counts.get(&url).copied().unwrap_or(1);
+            while counts.contains_key(&url) || self.files.contains_key(&url) || !given.insert(url.clone()) {
+                url = format!("{}-{number}/index.html", page.place);
+                number += 1;
             }
+            page.url = url;
         }
     }
 
@@ -656,25 +658,22 @@ struct Shelf {
 
 fn shelve(placed: Vec<Placed>, config: &Config, problems: &mut Vec<Diagnostic>) -> BTreeMap<String, Shelf> {
     let mut shelves: BTreeMap<String, Shelf> = BTreeMap::new();
+    // Elsewhere a README beside an index is for those who read the repository.
+    let has_readme_pages = config.tool.has_readme_pages();
     for placed in placed {
         let mut folder = placed.place.folder().to_owned();
         let shelf = shelves.entry(folder.clone()).or_default();
         if !placed.place.is_index() {
             shelf.pages.insert(placed.place.name().to_owned(), placed);
         } else if let Some(first) = shelf.index.take() {
-            // A README beside an index is for those who read the repository.
-            let is_readme = |placed: &Placed| placed.place.stem().eq_ignore_ascii_case("readme");
-            let (kept, left) = if is_readme(&first) { (placed, first) } else { (first, placed) };
-            let left = &left.document.path;
-            let message = format!("`{}` stands for this folder already", kept.document.path);
-            let problem = Diagnostic::warning("same-url", left.as_str(), message);
-            // At the top of another tool's content, nobody meant it as a page.
-            let is_advice = config.tool.kind.is_some() && left.as_str().eq_ignore_ascii_case("readme.md");
-            problems.push(Diagnostic {
-                is_advice,
-                ..problem.hint("this page is left out; rename it to have both")
-            });
-            shelf.also.push(left.clone());
+            let (kept, left) = if first.is_readme() { (placed, first) } else { (first, placed) };
+            if has_readme_pages && left.is_readme() && !kept.is_readme() {
+                let place = SourcePath::new(join(&folder, "readme.md"));
+                shelf.pages.insert(left.place.name().to_owned(), Placed { place, ..left });
+            } else {
+                problems.push(left_out(&left.document.path, &kept.document.path, config));
+                shelf.also.push(left.document.path.clone());
+            }
             shelf.index = Some(kept);
         } else {
             shelf.index = Some(placed);
@@ -691,6 +690,15 @@ fn shelve(placed: Vec<Placed>, config: &Config, problems: &mut Vec<Diagnostic>) 
         root.index = asking.next().map(|(_, placed)| placed);
     }
     shelves
+}
+
+/// The warning for a second index of a folder.
+fn left_out(left: &SourcePath, kept: &SourcePath, config: &Config) -> Diagnostic {
+    let problem =
+        Diagnostic::warning("same-url", left.as_str(), format!("`{kept}` stands for this folder already"));
+    // At the top of another tool's content, nobody meant it as a page.
+    let is_advice = config.tool.kind.is_some() && left.as_str().eq_ignore_ascii_case("readme.md");
+    Diagnostic { is_advice, ..problem.hint("this page is left out; rename it to have both") }
 }
 
 /// Lets `guide.md` stand for the folder `guide` beside it, as its address does, unless a page in there does.
