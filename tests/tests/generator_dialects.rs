@@ -1267,3 +1267,158 @@ fn a_file_with_script_in_a_project_is_told_only_where_a_link_misses_it() {
         assert_eq!(rules(&project(&[("README.md", text), ("b/a.html", "<script></script>")])), told);
     }
 }
+
+#[test]
+fn what_hugo_withholds_is_not_published() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/_index.md", "![Logo](parts/logo.png)"),
+        ("content/never.md", "---\nbuild: {render: never}\n---\nhush"),
+        ("content/older.md", "+++\n[_build]\nrender = false\n+++\nhush"),
+        ("content/parts/index.md", "---\nheadless: true\n---\nhush"),
+        ("content/parts/logo.png", "shown"),
+        ("content/plan/index.md", "---\ndraft: true\n---\nhush"),
+        ("content/plan/notes.md", "hush"),
+        ("content/plan/data/costs.csv", "hush"),
+        ("content/next/_index.md", "---\ncascade: {draft: true}\n---\nhush"),
+        ("content/next/deep/a.md", "hush"),
+        ("content/next/ready.md", "---\ndraft: false\n---\nReady"),
+    ]);
+    for (name, bytes) in &site.output.files {
+        assert!(!String::from_utf8_lossy(bytes).contains("hush"), "{name}");
+    }
+    assert!(page(&site, "next/ready/").contains("Ready") && site.output.files.contains_key("parts/logo.png"));
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn hugos_pages_in_html_are_left_out_and_told_once() {
+    let html = "---\ntitle: T\n---\n<p id=\"dates\">x</p>";
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/_index.html", html),
+        ("content/team.html", html),
+        ("content/plain.html", "<p>x</p>"),
+        ("content/a.md", "[when](/#dates)"),
+    ]);
+    let there = ["_index.html", "team.html", "plain.html"].map(|name| site.output.files.contains_key(name));
+    assert_eq!((there, rules(&site)), ([false, false, true], vec!["unsupported"]));
+}
+
+#[test]
+fn a_relative_alias_of_hugo_lies_beside_its_page() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/news/x.md", "---\naliases: [first, ../second, /third]\n---\n"),
+        ("content/news/y/index.md", "---\naliases: [fourth]\n---\n[x](/news/first/)"),
+    ]);
+    for folder in ["news/first/", "second/", "third/", "news/fourth/"] {
+        assert!(site.output.files.contains_key(&format!("{folder}index.html")), "{folder}");
+    }
+    assert!(!site.output.files.contains_key("first/index.html") && rules(&site).is_empty());
+}
+
+#[test]
+fn a_link_by_hugos_pattern_finds_its_page_by_date_and_slug_or_title() {
+    for (link, folder) in [
+        ("/news/2023/05/launch/", "2023-05-01-x"),
+        ("/news/2021/06/whats-new/", "b"),
+        ("/news/2022/06/whats-new/", "c"),
+    ] {
+        let site = project(&[
+            ("hugo.toml", "[permalinks]\nnews = '/:section/:year/:month/:slug/'"),
+            ("content/a.md", &format!("[x]({link})")),
+            ("content/news/2023-05-01-x/index.md", "---\nslug: launch\n---\n"),
+            ("content/news/b.md", "---\ntitle: What's New\ndate: 2021-06-02\n---\n"),
+            ("content/news/c.md", "+++\ntitle = \"What's New\"\ndate = 2022-06-02\n+++\n"),
+        ]);
+        assert!(page(&site, "a/").contains(&format!("news/{folder}/index.html")), "{link}");
+    }
+}
+
+#[test]
+fn a_link_to_a_file_that_the_build_writes_is_not_dead() {
+    for (config, file, is_there) in [
+        ("", "llms.txt", true),
+        ("", "llms-full.txt", true),
+        ("", "b/index.md", true),
+        ("", "c/index.md", false),
+        ("", "sitemap.xml", false),
+        ("base_url = 'https://a.org/'", "sitemap.xml", true),
+    ] {
+        let text = format!("[x](/{file})");
+        let site = project(&[("site.toml", config), ("content/a.md", &text), ("content/b.md", "# B")]);
+        assert_eq!(site.output.files.contains_key(file), is_there, "{file}");
+        assert_eq!(page(&site, "a/").contains(&format!("href=\"../{file}\"")), is_there, "{file}");
+        assert_eq!(rules(&site).contains(&"dead-link"), !is_there, "{file}");
+    }
+}
+
+#[test]
+fn a_summary_in_a_folder_of_another_tool_is_no_navigation() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/old/SUMMARY.md", "- [A](a.md)\n- [Gone](gone.md)"),
+        ("content/old/a.md", "# A"),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn a_page_that_links_and_the_navigation_miss_is_told_once() {
+    for list in
+        [("mkdocs.yml", "nav:\n- a.md\n- gone.md"), ("docs/SUMMARY.md", "- [A](a.md)\n- [G](gone.md)")]
+    {
+        let site = project(&[("mkdocs.yml", ""), list, ("docs/a.md", "[g](gone.md)")]);
+        assert_eq!((site.report.diagnostics.len(), rules(&site)), (2, vec!["dead-link"]));
+    }
+}
+
+#[test]
+fn docusaurus_without_its_docs_is_only_told_where_to_run() {
+    let site = project(&[
+        ("docusaurus.config.js", "export default {}"),
+        ("sidebars.js", "export default { docs: ['a'] }"),
+        ("../docs/a.md", "# A"),
+        ("versioned_docs/version-1/a.md", "[gone](gone.md)"),
+    ]);
+    let [problem] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+    assert!(problem.message.contains("`../docs/`"));
+    assert!(!site.output.files.keys().any(|name| name.starts_with("versioned_docs")));
+}
+
+#[test]
+fn a_readme_beside_an_index_is_a_page_where_its_tool_makes_one() {
+    for (config, folder, is_page) in [
+        (("hugo.toml", ""), "content", true),
+        (("docs/.vitepress/config.ts", ""), "docs", true),
+        (("docs/.vitepress/config.ts", "export default { srcExclude: ['README.md'] }"), "docs", false),
+        (("mkdocs.yml", ""), "docs", false),
+    ] {
+        let site = project(&[
+            config,
+            (&format!("{folder}/index.md"), "Front [a](README.md) [b](./README)"),
+            (&format!("{folder}/README.md"), "Notes"),
+        ]);
+        assert_eq!(site.output.files.contains_key("readme/index.html"), is_page, "{config:?}");
+        assert_eq!(page(&site, "").matches("readme/index.html").count(), if is_page { 2 } else { 0 });
+        assert!(page(&site, "").contains("Front") && rules(&site).is_empty(), "{config:?}");
+    }
+}
+
+#[test]
+fn a_numbered_address_is_one_that_no_page_has() {
+    let [shared, numbered, plain] =
+        ["x", "a-1", "a"].map(|slug| format!("---\nslug: {slug}\n---\nAt {slug}."));
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/a.md", &shared),
+        ("content/b.md", &shared),
+        ("content/c.md", &numbered),
+        ("content/d.md", &plain),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+    for (folder, text) in [("a-2/", "At x."), ("b/", "At x."), ("a-1/", "At a-1."), ("a/", "At a.")] {
+        assert!(page(&site, folder).contains(text), "{folder}");
+    }
+}

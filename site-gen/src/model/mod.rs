@@ -3,10 +3,13 @@
 mod contents;
 mod languages;
 mod links;
+mod missed;
 mod order;
+mod permalinks;
 mod redirects;
 mod sidebar;
 mod time;
+mod withheld;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,6 +21,7 @@ pub use contents::{Contents, Listed};
 pub use languages::Homes;
 pub(crate) use links::linked_path;
 pub use links::{Anchor, AnchorState, Target, relative_url};
+pub(crate) use missed::{MISSED_TOGETHER, Missed};
 pub use order::module_number;
 pub(crate) use sidebar::sidebar;
 pub use time::Time;
@@ -62,6 +66,8 @@ pub struct Site {
     own_home: String,
     /// Folders without pages that links lead to.
     only_files: BTreeSet<String>,
+    /// Folders whose own page is in HTML, and left out.
+    unread_indexes: BTreeSet<String>,
     /// Pages that the author's navigation names; all, where it can't be read.
     pub in_navigation: BTreeSet<PageIndex>,
     /// Pages by the path of their Markdown.
@@ -178,6 +184,26 @@ fn linked_files(pages: &[Page]) -> BTreeSet<&str> {
         .collect()
 }
 
+/// The navigation that the author wrote. A `SUMMARY.md` is no page.
+fn take_contents(documents: &mut Vec<Arc<Document>>, config: &Config) -> Contents {
+    let list_page = config.tool.list_page();
+    let list = documents.iter().find(|document| list_page.as_deref() == Some(document.path.as_str()));
+    let mut contents =
+        list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
+    documents.retain(|document| match Contents::of_summary(document) {
+        Some(summary) => {
+            // Elsewhere, one in a folder came with pages from another project.
+            let is_read = matches!(config.tool.kind, None | Some(Kind::MdBook | Kind::MkDocs));
+            if is_read || document.path.folder().is_empty() {
+                contents = summary;
+            }
+            false
+        }
+        None => true,
+    });
+    contents
+}
+
 impl Site {
     /// Places documents in a site and resolves their links.
     #[must_use]
@@ -186,7 +212,10 @@ impl Site {
         files: BTreeMap<SourcePath, Vec<u8>>,
         config: &Config,
     ) -> (Self, Vec<Diagnostic>) {
-        let mut documents = documents;
+        let (mut documents, bundles) = match config.tool.is(Kind::Hugo) && !config.drafts {
+            true => withheld::published(&documents),
+            false => (documents, withheld::Bundles::default()),
+        };
         documents.retain(|document| config.drafts || !document.front_matter.draft);
         // For addresses that lead nowhere the site has a page already, which other tools take from `404.md`. Beside `403.md` it's a
         // page like any other.
@@ -202,17 +231,7 @@ impl Site {
         documents.retain(|document| {
             !has_parts || !document.path.as_str().split('/').any(|name| name.starts_with('_'))
         });
-        let list_page = config.tool.list_page();
-        let list = documents.iter().find(|document| list_page.as_deref() == Some(document.path.as_str()));
-        let mut contents =
-            list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
-        documents.retain(|document| match Contents::of_summary(document) {
-            Some(summary) => {
-                contents = summary;
-                false
-            }
-            None => true,
-        });
+        let contents = take_contents(&mut documents, config);
         let mut site = Self {
             files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
             ..Self::default()
@@ -220,6 +239,9 @@ impl Site {
         let mut problems = Vec::new();
         if config.tool.is(Kind::VitePress) {
             site.lift_public();
+        }
+        if config.tool.is(Kind::Hugo) {
+            problems.extend(site.take_html_pages());
         }
         let (placed, homes) = languages::placed(documents, config);
         let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
@@ -232,18 +254,19 @@ impl Site {
             site.part_urls();
         }
         site.listed = contents.listed(&site);
-        // That of another tool's configuration is no file of the content.
-        if contents != config.contents {
-            problems.extend(contents.missing(&site));
-        }
         let has_sidebar = config.tool.sidebar_file().is_some();
         let is_named = |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
         site.targets(config);
+        // That of another tool's configuration is no file of the content.
+        if contents != config.contents {
+            problems.extend(contents.missing(&site));
+        }
         site.keep_linked_files_in(OUTSIDE);
+        site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
         problems.extend(site.same_urls());
-        let (redirects, taken) = redirects::redirects(&site);
+        let (redirects, taken) = redirects::redirects(&site, &config.tool);
         site.redirects = redirects;
         // In other tools, what is there wins over an alias.
         let is_advice = config.tool.kind.is_some();
@@ -277,13 +300,15 @@ impl Site {
     fn part_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
-        for page in self.pages.iter_mut().filter(|page| !page.is_index()) {
-            if counts[&page.url] > 1 {
-                let count = counts.entry(join(&page.place, "index.html")).or_default();
-                let number = if *count == 0 { String::new() } else { format!("-{count}") };
-                *count += 1;
-                page.url = format!("{}{number}/index.html", page.place);
+        let mut given = BTreeSet::new();
+        for page in self.pages.iter_mut().filter(|page| !page.is_index() && counts[&page.url] > 1) {
+            let mut url = join(&page.place, "index.html");
+            let mut number = counts.get(&url).copied().unwrap_or(1);
+            while counts.contains_key(&url) || self.files.contains_key(&url) || !given.insert(url.clone()) {
+                url = format!("{}-{number}/index.html", page.place);
+                number += 1;
             }
+            page.url = url;
         }
     }
 
@@ -633,25 +658,22 @@ struct Shelf {
 
 fn shelve(placed: Vec<Placed>, config: &Config, problems: &mut Vec<Diagnostic>) -> BTreeMap<String, Shelf> {
     let mut shelves: BTreeMap<String, Shelf> = BTreeMap::new();
+    // Elsewhere a README beside an index is for those who read the repository.
+    let has_readme_pages = config.tool.has_readme_pages();
     for placed in placed {
         let mut folder = placed.place.folder().to_owned();
         let shelf = shelves.entry(folder.clone()).or_default();
         if !placed.place.is_index() {
             shelf.pages.insert(placed.place.name().to_owned(), placed);
         } else if let Some(first) = shelf.index.take() {
-            // A README beside an index is for those who read the repository.
-            let is_readme = |placed: &Placed| placed.place.stem().eq_ignore_ascii_case("readme");
-            let (kept, left) = if is_readme(&first) { (placed, first) } else { (first, placed) };
-            let left = &left.document.path;
-            let message = format!("`{}` stands for this folder already", kept.document.path);
-            let problem = Diagnostic::warning("same-url", left.as_str(), message);
-            // At the top of another tool's content, nobody meant it as a page.
-            let is_advice = config.tool.kind.is_some() && left.as_str().eq_ignore_ascii_case("readme.md");
-            problems.push(Diagnostic {
-                is_advice,
-                ..problem.hint("this page is left out; rename it to have both")
-            });
-            shelf.also.push(left.clone());
+            let (kept, left) = if first.is_readme() { (placed, first) } else { (first, placed) };
+            if has_readme_pages && left.is_readme() && !kept.is_readme() {
+                let place = SourcePath::new(join(&folder, "readme.md"));
+                shelf.pages.insert(left.place.name().to_owned(), Placed { place, ..left });
+            } else {
+                problems.push(left_out(&left.document.path, &kept.document.path, config));
+                shelf.also.push(left.document.path.clone());
+            }
             shelf.index = Some(kept);
         } else {
             shelf.index = Some(placed);
@@ -668,6 +690,15 @@ fn shelve(placed: Vec<Placed>, config: &Config, problems: &mut Vec<Diagnostic>) 
         root.index = asking.next().map(|(_, placed)| placed);
     }
     shelves
+}
+
+/// The warning for a second index of a folder.
+fn left_out(left: &SourcePath, kept: &SourcePath, config: &Config) -> Diagnostic {
+    let problem =
+        Diagnostic::warning("same-url", left.as_str(), format!("`{kept}` stands for this folder already"));
+    // At the top of another tool's content, nobody meant it as a page.
+    let is_advice = config.tool.kind.is_some() && left.as_str().eq_ignore_ascii_case("readme.md");
+    Diagnostic { is_advice, ..problem.hint("this page is left out; rename it to have both") }
 }
 
 /// Lets `guide.md` stand for the folder `guide` beside it, as its address does, unless a page in there does.
