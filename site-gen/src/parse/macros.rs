@@ -14,7 +14,8 @@ const BUILT_IN: &str = r"
 \def\boxed#1{\begin{array}{|c|}\hline\displaystyle #1\\\hline\end{array}}
 \def\substack#1{\begin{subarray}{c}#1\end{subarray}}
 \def\cr{\\} \def\mbox{\text} \def\class#1#2{{#2}} \def\require#1{}
-\def\textnormal{\textrm} \def\smash#1{{#1}}";
+\def\textnormal{\textrm} \def\smash#1{{#1}}
+\def\TeX{\text{TeX}} \def\LaTeX{\text{LaTeX}} \def\KaTeX{\text{KaTeX}}";
 
 /// What is defined so far on a page.
 #[derive(Debug)]
@@ -43,7 +44,17 @@ impl Macros {
     pub(super) fn expanded(&mut self, tex: &str) -> Option<String> {
         let (mut input, mut plain) = (Input(tex.chars().rev().collect()), String::new());
         let least = self.left.saturating_sub(FORMULA_MAX);
-        while let Some(token) = input.token() {
+        let (mut labels, has_rows) = (String::new(), tex.contains(r"\begin"));
+        while let Some(token) = input.token().or_else(|| input.go_on_with(&std::mem::take(&mut labels))) {
+            // A label without brackets stands behind the formula, or behind the row that it ends.
+            if token == r"\tag" && input.0.pop_if(|next| *next == '*').is_some() {
+                let label = format!("\n\\qquad\\text{{{}}}", input.argument());
+                match has_rows && !plain.trim().is_empty() {
+                    true => input.0.extend(label.chars().rev()),
+                    false => labels += &label,
+                }
+                continue;
+            }
             let Some(meaning) = self.meaning(&token, &mut input) else {
                 append(&mut plain, &self.command(token, &mut input));
                 continue;
@@ -174,6 +185,12 @@ impl Input {
             token.extend(std::iter::from_fn(|| self.0.pop_if(|next| is_word && next.is_ascii_alphabetic())));
         }
         Some(token)
+    }
+
+    /// The first token of some more TeX, whose rest is read next.
+    fn go_on_with(&mut self, tex: &str) -> Option<String> {
+        self.0.extend(tex.chars().rev());
+        self.token()
     }
 
     /// A token, or what stands in a pair of braces.

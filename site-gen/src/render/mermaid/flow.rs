@@ -280,6 +280,11 @@ impl<'a> Reader<'a> {
         let mut from = self.nodes()?;
         loop {
             self.blanks();
+            // An edge may begin on the next line: no statement begins as it does.
+            let next = self.rest().trim_start();
+            if ["--", "==", "-."].iter().any(|line| next.trim_start_matches('<').starts_with(line)) {
+                self.at = self.source.len() - next.len();
+            }
             let Some(link) = self.link()? else { return Ok(()) };
             // The next node may stand on the next line.
             let rest = self.rest();

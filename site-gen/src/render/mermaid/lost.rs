@@ -8,10 +8,11 @@ use rusty_mermaid_diagrams::sequence::ir::SequenceItem;
 use rusty_mermaid_diagrams::{DiagramKind, class, er, sequence, state};
 
 use super::names::Names;
+use super::participants::BLANK;
 use super::{Fault, LINES_MAX, PARTS_MAX};
 
 /// What a line of a sequence diagram can begin with, but for messages.
-const SEQUENCE_WORDS: [&str; 16] = [
+pub(super) const SEQUENCE_WORDS: [&str; 16] = [
     "sequenceDiagram",
     "title",
     "title:",
@@ -66,7 +67,8 @@ pub(super) fn check(kind: DiagramKind, text: &str, names: &Names<'_>) -> Result<
             _ => true,
         };
         if !is_kept {
-            let message = format!("`{written}` isn't understood in this kind of diagram");
+            let message =
+                format!("`{}` isn't understood in this kind of diagram", written.replace(BLANK, " "));
             return Err(Fault { at: place, message });
         }
     }

@@ -9,11 +9,13 @@
 //! | `flow.rs` | the source of a flowchart → what is laid out, or the first place that isn't understood |
 //! | `lost.rs` | what the library would leave out of the other kinds, or never end with |
 //! | `names.rs` | names that the library can't read, as names that it can |
+//! | `participants.rs` | names of several words in a sequence diagram, as one word each |
 //! | `words.rs` | labels as they are read, and what stands in a source for others than readers |
 
 mod flow;
 mod lost;
 mod names;
+mod participants;
 mod words;
 
 use std::fmt::Write as _;
@@ -85,6 +87,7 @@ pub(super) fn figure(source: &str) -> Result<String, Fault> {
             };
             Fault { at: start..start + word.len(), message }
         })?;
+    let text = if kind == DiagramKind::Sequence { participants::joined(&text) } else { text };
     let names = if kind == DiagramKind::Flowchart { Names::default() } else { Names::of(&text) };
     let scene = scene(kind, &text, &names)?;
     let mut pen = Pen { kind: Some(kind), names, svg: String::new(), words: Vec::new() };

@@ -6,6 +6,8 @@
 use foldhash::HashMap;
 use unicode_width::UnicodeWidthStr;
 
+use super::participants::BLANK;
+
 /// The words of a diagram that have stand-ins.
 #[derive(Debug, Default)]
 pub(super) struct Names<'a> {
@@ -21,13 +23,13 @@ impl<'a> Names<'a> {
     /// Gives a stand-in to every word of a diagram that needs one.
     pub(super) fn of(text: &'a str) -> Self {
         let mut names = Self { prefix: "w".to_owned(), ..Self::default() };
-        if text.is_ascii() {
+        if is_readable(text) {
             return names;
         }
         // One letter more than the longest run of it.
         let run = text.split(|letter| letter != 'w').map(str::len).max().unwrap_or_default();
         names.prefix = "w".repeat(run + 1);
-        for word in text.split(is_between).filter(|word| !word.is_ascii()) {
+        for word in text.split(is_between).filter(|word| !is_readable(word)) {
             if !names.known.contains_key(word) {
                 let number = names.words.len();
                 // Ends in a letter that no number has, so that none is the beginning of another.
@@ -65,7 +67,7 @@ impl<'a> Names<'a> {
             let digits = part.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(part.len());
             match part[..digits].parse().ok().and_then(|number: usize| self.words.get(number)) {
                 Some(word) => {
-                    written.push_str(word);
+                    written.push_str(&word.replace(BLANK, " "));
                     written.push_str(part[digits..].trim_start_matches('_'));
                 }
                 None => {
@@ -76,6 +78,10 @@ impl<'a> Names<'a> {
         }
         written
     }
+}
+
+fn is_readable(text: &str) -> bool {
+    text.is_ascii() && !text.contains(BLANK)
 }
 
 /// Whether a letter stands between words: blanks and ASCII signs do.
