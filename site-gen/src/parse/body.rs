@@ -10,6 +10,7 @@ use super::attributes;
 use super::boxes::{self, BoxKind};
 use super::emphasis::unhinged;
 use super::fence;
+use super::foreign::GAP;
 use super::macros::Macros;
 use super::math;
 use super::metadata::{self, Located, RawField};
@@ -325,6 +326,11 @@ impl<'a> Walker<'a> {
                     }
                 }
                 self.raw_html(&raw, true);
+            }
+            // Nobody knows where it leads, and that is told already.
+            Tag::Link { dest_url, .. } if dest_url.contains(GAP) => self.walk(inside),
+            Tag::Image { dest_url, .. } if dest_url.contains(GAP) => {
+                self.plain(&plain_text(inside.iter().map(|(event, _)| event)));
             }
             Tag::Image { dest_url, title, .. } => {
                 let alternative = plain_text(inside.iter().map(|(event, _)| event));

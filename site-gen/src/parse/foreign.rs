@@ -6,7 +6,10 @@ use super::Problem;
 use super::html::{self, Tag, Token};
 use super::include::{fenced, import};
 use super::prepare::{Prepared, code_spans};
-use super::shortcode::Shortcode;
+use super::shortcode::{self, Shortcode};
+
+/// Stands in an address for a part that only another tool knows. It can't be seen, should the address turn out to be text.
+pub(super) const GAP: char = '\u{2063}';
 
 /// A range of a text and what stands there instead.
 pub(super) type Change = (Range<usize>, String);
@@ -146,12 +149,17 @@ impl Found<'_> {
             return Some(start + length);
         }
         if let Some(shortcode) = Shortcode::at(rest) {
-            if let Some((length, meant)) = shortcode.pair(rest) {
+            let whole = self.comment(start, &shortcode).or_else(|| self.parameter(&shortcode));
+            if let Some((length, meant)) = whole.or_else(|| shortcode.pair(rest)) {
                 self.change(start..start + length, meant);
                 return Some(start + length);
             }
             self.shortcode(start, &shortcode);
             return Some(start + shortcode.written.len());
+        }
+        if let Some((length, value)) = self.interpolation(rest) {
+            self.change(start..start + length, value);
+            return Some(start + length);
         }
         if !is_mdx || rest.starts_with("{#") {
             return None;
@@ -258,15 +266,55 @@ impl Found<'_> {
         self.change(range, if is_bare { member.to_owned() } else { words });
     }
 
+    /// The bytes of a comment with all that it holds, and the nothing that is shown of it.
+    fn comment(&self, start: usize, first: &Shortcode<'_>) -> Option<(usize, String)> {
+        if first.name != "comment" || first.written.ends_with("/>}}") {
+            return None;
+        }
+        let (source, rest) = (self.page.source, &self.text[start..]);
+        // A comment may be of any length, but those that never end must not each read the whole page.
+        let last = (*self.page.last_comment_end.get_or_init(|| shortcode::ends(source, "comment").last()))?;
+        let end = (source.len() - rest.len() < last).then(|| shortcode::ends(rest, "comment").next())??;
+        Some((end + Shortcode::at(&rest[end..]).map_or(0, |last| last.written.len()), String::new()))
+    }
+
+    /// The bytes of Hugo's `{{< param name >}}` and its value, if the page has one. Between `%` signs that is Markdown.
+    fn parameter(&self, shortcode: &Shortcode<'_>) -> Option<(usize, String)> {
+        let name = (shortcode.name == "param").then(|| shortcode.said(&[""]))??;
+        let value = self.page.front_matter?.shown(name)?;
+        Some((
+            shortcode.written.len(),
+            if shortcode.written.starts_with("{{%") { value } else { literal(&value) },
+        ))
+    }
+
+    /// Likewise for VitePress' `{{ $frontmatter.name }}`.
+    fn interpolation(&self, text: &str) -> Option<(usize, String)> {
+        let inside = text.strip_prefix("{{").filter(|_| self.page.dialect.has_macros)?;
+        let path = inside.trim_start().strip_prefix("$frontmatter.")?;
+        let (name, behind) = path.split_at(path.find(|c: char| !c.is_alphanumeric() && !"._".contains(c))?);
+        let behind = behind.trim_start().strip_prefix("}}")?;
+        Some((text.len() - behind.len(), literal(&self.page.front_matter?.shown(name)?)))
+    }
+
+    /// What is shown of a shortcode that only the author's theme knows, with a warning unless nothing is lost.
+    fn unknown_shortcode(&mut self, range: Range<usize>, shortcode: &Shortcode<'_>) -> String {
+        let holds_text = shortcode.holds(&self.text[range.end..]);
+        if holds_text && shortcode.is_layout() {
+            return String::new();
+        }
+        let words = shortcode.words();
+        let fate =
+            if holds_text || !words.is_empty() { ": only its text is shown" } else { ", and isn't shown" };
+        let message = format!("the shortcode `{}` is for another tool{fate}", shortcode.name);
+        let problem = Problem::warning("unsupported", range.clone(), message);
+        self.problems.push(problem.hint("write what it should show as Markdown"));
+        if is_in_address(&self.text[..range.start]) { GAP.to_string() } else { words }
+    }
+
     fn shortcode(&mut self, start: usize, shortcode: &Shortcode<'_>) {
         let range = start..start + shortcode.written.len();
-        let meant = shortcode.meant().unwrap_or_else(|| {
-            let message =
-                format!("the shortcode `{}` is for another tool: only its text is shown", shortcode.name);
-            let problem = Problem::warning("unsupported", range.clone(), message);
-            self.problems.push(problem.hint("write what it should show as Markdown"));
-            shortcode.words()
-        });
+        let meant = shortcode.meant().unwrap_or_else(|| self.unknown_shortcode(range.clone(), shortcode));
         let before = &self.text[..start];
         let is_alone = before.trim().is_empty()
             && self.text[range.end..].lines().next().is_none_or(|rest| rest.trim().is_empty());
@@ -284,6 +332,30 @@ impl Found<'_> {
         self.problems.push(Problem::warning("unsupported", range.clone(), message).hint(hint));
         self.changes.push((range, String::new()));
     }
+}
+
+/// A text in which neither Markdown nor HTML finds markup.
+fn literal(text: &str) -> String {
+    let shown = |c: char| match c {
+        '&' => "&amp;".to_owned(),
+        '<' | '*' | '[' | '`' | '\\' | '"' | '$' | '{' => format!("&#{};", u32::from(c)),
+        _ => c.to_string(),
+    };
+    text.chars().map(shown).collect()
+}
+
+/// Whether the beginning of a line ends within the address of a link, of its definition, or of a tag.
+fn is_in_address(line: &str) -> bool {
+    const ADDRESS_MAX: usize = 512;
+    let line = line[line.floor_char_boundary(line.len().saturating_sub(ADDRESS_MAX))..].trim_start();
+    let word = line.rsplit(char::is_whitespace).next().unwrap_or_default();
+    let is_open =
+        |start: &str, end: char| word.rsplit_once(start).is_some_and(|(_, rest)| !rest.contains(end));
+    let defined = line.split_once("]:").filter(|(name, _)| name.starts_with('[') && !name.starts_with("[^"));
+    is_open("](", ')')
+        || is_open("href=\"", '"')
+        || is_open("src=\"", '"')
+        || defined.is_some_and(|(_, address)| !address.trim_start().contains(char::is_whitespace))
 }
 
 /// Starlight's ``<Code code={`…`} lang="js" />`` as a block of code.

@@ -35,7 +35,35 @@ pub struct FrontMatter {
     pub extra: BTreeMap<String, Value>,
 }
 
+/// The most bytes of a value that a page's text can show: it may do so thousands of times.
+const SHOWN_MAX: usize = 1_024;
+
 impl FrontMatter {
+    /// The value of a key such as `title` or `author.name` on one line; none for a list or a table.
+    pub(super) fn shown(&self, key: &str) -> Option<String> {
+        let on_one_line = |text: &str| {
+            (text.len() <= SHOWN_MAX).then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
+        };
+        let within = |table| {
+            let mut keys = key.split('.');
+            let first = match table {
+                Some(table) => self.extra.get(table)?.get(keys.next()?),
+                None => self.extra.get(keys.next()?),
+            };
+            keys.try_fold(first?, |value, key| value.get(key))
+        };
+        match key {
+            "title" => on_one_line(self.title.as_ref()?),
+            "description" => on_one_line(self.description.as_ref()?),
+            // Hugo keeps an author's own keys in a table.
+            _ => match within(None::<&str>).or_else(|| within(Some("params")))? {
+                Value::String(text) => on_one_line(text),
+                value @ (Value::Number(_) | Value::Bool(_)) => Some(value.to_string()),
+                Value::Null | Value::Array(_) | Value::Object(_) => None,
+            },
+        }
+    }
+
     /// What the authors of other tools say of a page's place in the navigation.
     fn read_sidebar(&mut self) {
         let said = |keys: &[&str]| {

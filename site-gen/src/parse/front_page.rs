@@ -12,7 +12,11 @@ const ICON_WIDTH: usize = 24;
 pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
     let mut text = String::new();
     let hero = extra.get("hero").filter(|hero| hero.is_object());
-    for key in ["title", "text", "tagline"] {
+    // In Starlight it stands over the page, which keeps its title everywhere else.
+    if let Some(title) = hero.and_then(|hero| said(hero, "title")) {
+        text.push_str(&format!("# {title}\n\n"));
+    }
+    for key in ["text", "tagline"] {
         if let Some(said) = hero.and_then(|hero| said(hero, key)) {
             let mark = if key == "tagline" { "" } else { "**" };
             text.push_str(&format!("{mark}{said}{mark}\n\n"));

@@ -312,6 +312,13 @@ pub(super) fn family(name: &str) -> Option<&'static str> {
     }
 }
 
+/// An attribute's value without the entities that HTML asks for in it, for what is escaped again when it is written.
+pub(super) fn unescaped(value: &str) -> String {
+    let entities =
+        [("&quot;", "\""), ("&#39;", "'"), ("&lt;", "<"), ("&gt;", ">"), ("&#38;", "&amp;"), ("&amp;", "&")];
+    entities.iter().fold(value.to_owned(), |value, (entity, sign)| value.replace(entity, sign))
+}
+
 pub(super) fn is_heading(name: &str) -> bool {
     matches!(name.as_bytes(), [b'h', b'1'..=b'6'])
 }

@@ -345,7 +345,8 @@ pub fn parse_with(
     // Hugo's page of a section often has nothing but a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
     let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
-    let page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
+    let mut page = prepare::Prepared::of(text, is_mdx, lists_pages, options.dialect);
+    page.front_matter = Some(&front_matter);
     let prepared = prepare::prepare(page, markdown_start, included, &opening);
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
     let has_raw_title = head.any(|line| line.starts_with("<h1"));

@@ -271,7 +271,12 @@ impl Walker<'_> {
             // It only imports components, and those are told where they stand.
             None if tag.name == "script" && tag.attribute("setup").is_some() => {}
             None if html::is_unseen(&tag.name) => {}
-            None => self.refused(span, &format!("`<{}>` is left out", tag.name), html::family(&tag.name)),
+            None => {
+                let problem =
+                    refusal(span, &format!("`<{}>` is left out", tag.name), html::family(&tag.name));
+                // No reader misses a word for it.
+                self.body.problems.push(if tag.name == "style" { problem.advice() } else { problem });
+            }
         }
         if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") {
             self.html.swallowing = Some(tag.name.clone());
@@ -279,11 +284,10 @@ impl Walker<'_> {
     }
 
     fn link_to(&mut self, address: &str, words: Option<&str>, span: &Range<usize>) {
-        let link = self.link(address, "", false, span);
+        let link = self.link(&html::unescaped(address), "", false, span);
         self.piece(Piece::LinkStart(link));
-        self.piece(Piece::Address(
-            words.filter(|words| !words.trim().is_empty()).unwrap_or(address).to_owned(),
-        ));
+        let words = words.filter(|words| !words.trim().is_empty()).unwrap_or(address);
+        self.piece(Piece::Address(html::unescaped(words)));
         self.piece(Piece::LinkEnd);
     }
 
@@ -303,24 +307,27 @@ impl Walker<'_> {
         let (written, refused) = html::clean(tag);
         // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
-            self.refused(
-                span.clone(),
-                &format!("the attribute `{attribute}` of `<{}>` is left out", tag.name),
-                html::family(attribute),
-            );
+            let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
+            self.body.problems.push(refusal(span.clone(), &message, html::family(attribute)));
         }
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
         let address =
             tag.attribute("href").or_else(|| tag.attribute("src")).filter(|at| html::is_harmless_address(at));
         let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
         match (tag.name.as_str(), address) {
+            // Nobody knows where it leads, and that is told already.
+            ("a" | "img", Some(address)) if address.contains(foreign::GAP) => {
+                let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
+                self.piece(Piece::Markdown(Event::Text(alternative.into())));
+                end.clear();
+            }
             ("a", Some(address)) => {
-                let link = self.link(address, tag.attribute("title").unwrap_or_default(), false, &span);
+                let link = self.link_of(tag, address, &span);
                 self.piece(Piece::LinkStart(link));
                 end = vec![Piece::LinkEnd];
             }
             ("img", Some(address)) => {
-                let link = self.link(address, tag.attribute("title").unwrap_or_default(), true, &span);
+                let link = self.link_of(tag, address, &span);
                 let alternative = tag.attribute("alt").unwrap_or_default().to_owned();
                 let sizes = ["width", "height"].into_iter().filter_map(|name| {
                     let digits = tag.attribute(name)?.trim_end_matches("px");
@@ -361,6 +368,12 @@ impl Walker<'_> {
         } else if !html::is_void(&tag.name) {
             self.html.open.push(Open { name: tag.name.clone(), depth: self.html.depth, span, end });
         }
+    }
+
+    /// The link of an `<a>` or an `<img>`.
+    fn link_of(&mut self, tag: &Tag<'_>, address: &str, span: &Range<usize>) -> usize {
+        let title = html::unescaped(tag.attribute("title").unwrap_or_default());
+        self.link(&html::unescaped(address), &title, tag.name == "img", span)
     }
 
     /// An element with files of its own, which are links like any other.
@@ -425,9 +438,9 @@ impl Walker<'_> {
             .problems
             .push(problem.hint("it is shown as text; write it as `code` to say so").one_of("such tags"));
     }
+}
 
-    fn refused(&mut self, span: Range<usize>, message: &str, cause: Option<&'static str>) {
-        let problem = Problem { cause, ..Problem::warning("raw-html", span, message.to_owned()) };
-        self.body.problems.push(problem.hint("`trust_raw_html = true` in `site.toml` keeps it"));
-    }
+fn refusal(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {
+    let problem = Problem { cause, ..Problem::warning("raw-html", span, message.to_owned()) };
+    problem.hint("`trust_raw_html = true` in `site.toml` keeps it")
 }

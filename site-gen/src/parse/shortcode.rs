@@ -6,6 +6,28 @@ use crate::pictures::is_picture;
 /// The most bytes of a shortcode, and between it and its end: a page may have thousands that never end.
 const LONGEST: usize = 8_192;
 
+/// The keys of arguments that say how something looks, and nothing to read.
+const LAYOUT: [&str; 13] = [
+    "align", "class", "color", "cols", "columns", "gap", "height", "justify", "margin", "padding", "size",
+    "style", "width",
+];
+
+/// What a box says of the tabs in it, as Docsy's `tabpane` does.
+#[derive(Debug)]
+pub(super) enum Pane {
+    /// Nothing: each tab speaks for itself.
+    Silent,
+    /// They hold text, whatever their language.
+    Text,
+    /// They hold code, in this language unless they name another.
+    Code(String),
+    /// They hold code in the language of their title.
+    CodeByTitle,
+}
+
+/// The most bytes of a language's name, which every tab of a pane repeats.
+const LANGUAGE_MAX: usize = 40;
+
 /// One shortcode.
 pub(super) struct Shortcode<'a> {
     /// All of it, with its braces.
@@ -61,6 +83,49 @@ impl<'a> Shortcode<'a> {
         }
     }
 
+    /// What it says of the tabs that it holds.
+    pub(super) fn pane(&self) -> Pane {
+        match self.said(&["lang"]) {
+            _ if self.name != "tabpane" => Pane::Silent,
+            _ if self.holds_text() == Some(true) => Pane::Text,
+            _ if self.said(&["langEqualsHeader"]) == Some("true") => Pane::CodeByTitle,
+            Some(language) => Pane::Code(language.to_owned()),
+            None => Pane::Silent,
+        }
+    }
+
+    /// Whether a tab or a pane holds text and not code, if it says so.
+    fn holds_text(&self) -> Option<bool> {
+        let text = self.said(&["text"]).map(|text| text == "true");
+        text.or_else(|| self.said(&["code"]).map(|code| code == "false"))
+    }
+
+    /// The language of a tab that holds code. Between `%` signs it holds Markdown.
+    pub(super) fn tab_language(&self, pane: &Pane, title: &str) -> Option<String> {
+        let holds_text = self.holds_text().unwrap_or(matches!(pane, Pane::Text));
+        if self.name != "tab" || holds_text || !self.written.starts_with("{{<") {
+            return None;
+        }
+        let language = self.said(&["lang", "codelang"]).or(match pane {
+            Pane::Code(language) => Some(language),
+            Pane::CodeByTitle => Some(title),
+            Pane::Silent | Pane::Text => None,
+        })?;
+        let language = &language[..language.floor_char_boundary(LANGUAGE_MAX)];
+        Some(language.split_whitespace().next().unwrap_or_default().to_lowercase())
+    }
+
+    /// Whether it holds some of the text that follows it.
+    pub(super) fn holds(&self, following: &str) -> bool {
+        !self.written.ends_with("/>}}")
+            && end(following, self.name).is_some_and(|end| !following[..end].trim().is_empty())
+    }
+
+    /// Whether its arguments, if it has any, only say how it looks.
+    pub(super) fn is_layout(&self) -> bool {
+        arguments(self.arguments).iter().all(|(key, _)| LAYOUT.contains(key))
+    }
+
     /// The same as Markdown; none where only the author's theme knows.
     pub(super) fn meant(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {
@@ -78,7 +143,9 @@ impl<'a> Shortcode<'a> {
                 Some(self.words()).filter(|words| !words.is_empty())
             }
             // Every page has its outline beside it, and no reader misses a picture beside a word.
-            "toc" | "table_of_contents" | "icon" => Some(String::new()),
+            "toc" | "table_of_contents" | "icon" | "blocks/link-down" => Some(String::new()),
+            // A tab that holds nothing is a label for the others.
+            "tab" if self.written.ends_with("/>}}") => self.said(&["header"]).map(str::to_owned),
             // They only load a script.
             "math" if self.arguments.is_empty() => Some(String::new()),
             "katex" if self.written.ends_with("/>}}") => Some(String::new()),
@@ -133,10 +200,15 @@ impl<'a> Shortcode<'a> {
 
 /// Where the first shortcode begins that ends one of this name.
 pub(super) fn end(text: &str, name: &str) -> Option<usize> {
-    let text = &text[..text.floor_char_boundary(LONGEST)];
-    text.match_indices(&format!("/{name}")).find_map(|(at, found)| {
+    ends(&text[..text.floor_char_boundary(LONGEST)], name).next()
+}
+
+/// Where each shortcode begins that ends one of this name, however far away.
+pub(super) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
+    text.match_indices('/').filter_map(move |(at, _)| {
+        let behind = text[at + 1..].strip_prefix(name)?;
         let before = text[..at].trim_end().strip_suffix(['<', '%'])?.strip_suffix("{{")?;
-        text[at + found.len()..].starts_with([' ', '>', '%']).then_some(before.len())
+        behind.starts_with([' ', '>', '%']).then_some(before.len())
     })
 }
 

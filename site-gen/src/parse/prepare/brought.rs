@@ -1,9 +1,9 @@
 //! Lines that stand for other text: a file, or the code that a shortcode holds.
 
-use super::lines::{blank, continued, outdented};
+use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::{Box, Prepared, State, Writer};
 use crate::parse::include::{Include, Included, fenced, folder_of, import, imported, include};
-use crate::parse::shortcode::{self, Shortcode};
+use crate::parse::shortcode::{self, Pane, Shortcode};
 use crate::parse::{DEPTH_MAX, Problem, foreign};
 
 /// The most bytes that a page may bring in.
@@ -91,8 +91,8 @@ impl<'a> Writer<'a> {
         let text = behind_front_matter.map_or(text, |(_, text)| text);
         let (known, none) = (self.prepared.boxes.len(), Included::new());
         let boxes = std::mem::take(&mut self.prepared.boxes);
-        let Prepared { is_mdx, dialect, .. } = self.prepared;
-        let prepared = Prepared { source: text, is_mdx, dialect, boxes, ..Prepared::default() };
+        let Prepared { is_mdx, dialect, front_matter, .. } = self.prepared;
+        let prepared = Prepared { source: text, is_mdx, dialect, front_matter, boxes, ..Prepared::default() };
         let prepared = Writer::new(prepared, 0, &none).run();
         self.prepared.boxes = prepared.boxes;
         if prepared.problems.iter().any(|problem| problem.rule == "unsupported") {
@@ -132,14 +132,36 @@ impl<'a> Writer<'a> {
         self.tell_shortcode(end..end + code.len());
         // Or HTML on the line before would take it in.
         self.insert(&blank(prefix));
-        let lines =
-            code.lines().map(|line| line[outdented(line, self.margin + prefix.len())..].to_owned() + "\n");
+        self.insert_code(prefix, label, code, self.margin + prefix.len());
+        self.at = end + length;
+        true
+    }
+
+    /// Makes a block of code of what the tab holds that has just begun, if that is code.
+    pub(super) fn tab_of_code(&mut self, prefix: &str, tab: &Shortcode<'_>, title: &str) {
+        let pane = self.open.last().map_or(&Pane::Silent, |open| &open.pane);
+        let Some(label) = tab.tab_language(pane, title).filter(|_| prefix.len() < DEPTH_MAX) else { return };
+        let rest = &self.prepared.source[self.at..];
+        let Some(length) = shortcode::end(rest, tab.name) else { return };
+        let code = rest[..length].trim_end().trim_start_matches(['\r', '\n']);
+        let first = code.trim_start().lines().next().unwrap_or_default();
+        // Then it has its code in a block, or from a file.
+        if first.is_empty() || opens_fence(first).is_some() || include(first).is_some() {
+            return;
+        }
+        self.tell_shortcode(self.at..self.at + length);
+        let margin = code.lines().filter(|line| !line.trim().is_empty()).map(column).min();
+        self.insert_code(&continued(prefix), &label, code, margin.unwrap_or_default());
+        self.at += length;
+    }
+
+    /// Puts in a block of code, without the columns of its margin.
+    fn insert_code(&mut self, prefix: &str, label: &str, code: &str, margin: usize) {
+        let lines = code.lines().map(|line| line[outdented(line, margin)..].to_owned() + "\n");
         let block = fenced(label, &lines.collect::<String>());
         self.insert(&format!(
             "{prefix}{}\n",
             block.trim_end().replace('\n', &format!("\n{}", continued(prefix)))
         ));
-        self.at = end + length;
-        true
     }
 }

@@ -25,8 +25,8 @@ use self::lines::{
 use self::nesting::last_end;
 use super::boxes::{self, BoxKind, End};
 use super::include::{Included, MACROS, import};
-use super::shortcode::{self, Shortcode};
-use super::{Dialect, Problem, emphasis, foreign};
+use super::shortcode::{self, Pane, Shortcode};
+use super::{Dialect, FrontMatter, Problem, emphasis, foreign, html};
 
 /// The text to parse, and the way back to the original.
 #[derive(Debug, Default)]
@@ -43,6 +43,10 @@ pub(super) struct Prepared<'a> {
     pub(super) lists_pages: bool,
     /// The syntax that the project has switched on.
     pub(super) dialect: Dialect,
+    /// What stands above the page, whose values its text may ask for.
+    pub(super) front_matter: Option<&'a FrontMatter>,
+    /// Where the last shortcode begins that ends a comment, once a comment has asked.
+    pub(super) last_comment_end: OnceCell<Option<usize>>,
     /// The site's macros for formulas.
     pub(super) macros: &'a str,
     /// The files that MDX imports, by the names that it gives them.
@@ -163,6 +167,8 @@ struct Open {
     holds_tabs: bool,
     /// The titles of its tabs, by their values.
     labels: BTreeMap<String, String>,
+    /// What it says of the code in its tabs.
+    pane: Pane,
 }
 
 struct Writer<'a> {
@@ -399,7 +405,12 @@ impl<'a> Writer<'a> {
     }
 
     fn markdown(&mut self, end: usize, prefix: &str, content: &str) {
+        // Four columns are code, but not in a list, and not in MDX.
+        let is_code = column(prefix) >= INDENTATION && !self.is_in_list && !self.prepared.is_mdx;
         if let Some(fence) = opens_fence(content) {
+            if !is_code && self.is_under_tag() {
+                self.insert(&blank(prefix));
+            }
             self.state = fence;
             let mut code =
                 self.prepared.source[end..].lines().take_while(|line| !line.contains(&content[..3]));
@@ -412,8 +423,6 @@ impl<'a> Writer<'a> {
             self.state = State::Comment;
             return self.copy(end);
         }
-        // Four columns are code, but not in a list, and not in MDX.
-        let is_code = column(prefix) >= INDENTATION && !self.is_in_list && !self.prepared.is_mdx;
         if !is_code
             && (self.asks_for_reference(end, prefix, content)
                 || self.holds_code(end, prefix, content)
@@ -426,6 +435,22 @@ impl<'a> Writer<'a> {
             return self.details_line(end, prefix);
         }
         self.text(end, is_code);
+    }
+
+    /// Whether the line before begins an element, or only ends one. To CommonMark a fence under it is more HTML, which no author means.
+    fn is_under_tag(&self) -> bool {
+        let line = self.prepared.text.lines().next_back().unwrap_or_default();
+        let line = line[prefix_length(line)..].trim_end();
+        if !line.starts_with('<') {
+            return false;
+        }
+        let tokens = html::tokens(line);
+        let name = match tokens.as_slice() {
+            [.., (html::Token::Open(tag), _)] => &tag.name,
+            [(html::Token::Close(name), _)] => name,
+            _ => return false,
+        };
+        html::verdict(name) == html::Verdict::Keep && !matches!(name.as_str(), "pre" | "code")
     }
 
     /// Copies a line of text, with what only other tools understand as they mean it.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::lines::{INDENTATION, closes_fence, column, continued, opens_fence, prefix_length};
 use super::{Box, MARK, Open, Prepared, State, Writer};
 use crate::parse::boxes::{self, BoxKind, End, Opening};
+use crate::parse::shortcode::{Pane, Shortcode};
 use crate::parse::{DEPTH_MAX, Problem};
 use crate::script;
 
@@ -28,6 +29,10 @@ impl<'a> Writer<'a> {
             prefix,
             Box::Start { kind, title: label.unwrap_or_else(|| title.to_owned()), title_at },
         );
+        let shortcode = Shortcode::at(content);
+        if let Some(shortcode) = &shortcode {
+            self.tab_of_code(prefix, shortcode, title);
+        }
         let column = column(prefix).max(prefix.len()) + self.indentation();
         self.open.push(Open {
             end: ends,
@@ -35,6 +40,7 @@ impl<'a> Writer<'a> {
             place,
             holds_tabs: content.trim_start_matches([':', ' ']).starts_with("tabs"),
             labels: labels(content),
+            pane: shortcode.map_or(Pane::Silent, |shortcode| shortcode.pane()),
         });
         true
     }
