@@ -142,8 +142,7 @@ fn diagrams_may_have_names_of_several_words_and_edges_on_the_next_line() {
     let sequence = "```mermaid\nsequenceDiagram\nparticipant Old leader\nOld leader->>+Log store: x y\n\
                     Note over Old leader, Log store: z\ndeactivate Log store\n```\n";
     check(MKDOCS, sequence, &[">Old leader</text>", ">Log store</text>", ">x y</text>"], &["\u{1}"], &[]);
-    let lost =
-        "```mermaid\nsequenceDiagram\nactor A as The voter\nloop a b\nA-x New leader : no vote\nend\n```\n";
+    let lost = "```mermaid\nsequenceDiagram\nactor A as The voter\nloop a b\nA-x New leader : no vote\nA--xNew leader: again\nA--xJörg: too\nend\n```\n";
     check(MKDOCS, lost, &[">The voter</text>", ">New leader</text>", ">no vote</text>"], &["\u{1}"], &[]);
     check(MKDOCS, "```mermaid\nflowchart TB\na\n--> b\n  -.-> c\n```\n", &[">c</text>"], &[], &[]);
 }

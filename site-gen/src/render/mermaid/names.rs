@@ -29,7 +29,9 @@ impl<'a> Names<'a> {
         // One letter more than the longest run of it.
         let run = text.split(|letter| letter != 'w').map(str::len).max().unwrap_or_default();
         names.prefix = "w".repeat(run + 1);
-        for word in text.split(is_between).filter(|word| !is_readable(word)) {
+        for word in
+            parts(text).map(|part| part.trim_end_matches(is_between)).filter(|word| !is_readable(word))
+        {
             if !names.known.contains_key(word) {
                 let number = names.words.len();
                 // Ends in a letter that no number has, so that none is the beginning of another.
@@ -48,7 +50,7 @@ impl<'a> Names<'a> {
             return text.to_owned();
         }
         let mut plain = String::with_capacity(text.len());
-        for part in text.split_inclusive(is_between) {
+        for part in parts(text) {
             let word = part.trim_end_matches(is_between);
             plain.push_str(self.known.get(word).map_or(word, String::as_str));
             plain.push_str(&part[word.len()..]);
@@ -78,6 +80,16 @@ impl<'a> Names<'a> {
         }
         written
     }
+}
+
+/// Each word with the sign behind it. The `x` of an arrow such as `A--xB` is no part of the name.
+fn parts(text: &str) -> impl Iterator<Item = &str> {
+    let mut is_behind_line = false;
+    text.split_inclusive(is_between).flat_map(move |part| {
+        let (cross, word) = part.split_at(usize::from(is_behind_line && part.starts_with('x')));
+        is_behind_line = part.ends_with('-');
+        [cross, word]
+    })
 }
 
 fn is_readable(text: &str) -> bool {
