@@ -105,6 +105,7 @@ fn a_page_shows_the_values_of_its_front_matter() {
 fn a_link_with_an_unknown_part_is_text_and_told_once() {
     for link in [
         "[*source*][s]\n\n[s]: <{{% param repo %}}/tree/x>",
+        "[*source*][s]\n\n[s]:\n  <{{% param repo %}}/tree/x>",
         "[*source*]({{< repo >}}/tree/x)",
         "The <a href=\"{{< repo >}}/tree/x\">*source*</a>",
     ] {

@@ -654,7 +654,7 @@ mod tests {
         let heading =
             |text: &str, id: &str| Heading { level: 2, text: text.to_owned(), id: id.to_owned(), span: 0..0 };
         let headings = [heading("Quiz", "quiz"), heading("Quiz", "quiz-1"), heading("Quiz", "quiz-2")];
-        let slugs = python_slugs(&headings);
+        let slugs = BTreeMap::from_iter(python_slugs(&headings));
         let ids: Vec<_> = slugs.iter().map(|(slug, heading)| (slug.as_str(), heading.id.as_str())).collect();
         assert_eq!(ids, [("quiz", "quiz"), ("quiz_1", "quiz-1"), ("quiz_2", "quiz-2")]);
     }

@@ -308,8 +308,12 @@ impl Found<'_> {
             if holds_text || !words.is_empty() { ": only its text is shown" } else { ", and isn't shown" };
         let message = format!("the shortcode `{}` is for another tool{fate}", shortcode.name);
         let problem = Problem::warning("unsupported", range.clone(), message);
+        let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
         self.problems.push(problem.hint("write what it should show as Markdown"));
-        if is_in_address(&self.text[..range.start]) { GAP.to_string() } else { words }
+        // A definition may have its address on the next line.
+        let is_below_name = matches!(self.text[..range.start].trim_start(), "" | "<")
+            && self.page.source[..self.page.source.len() - self.text.len()].trim_end().ends_with("]:");
+        if is_below_name || is_in_address(&self.text[..range.start]) { GAP.to_string() } else { words }
     }
 
     fn shortcode(&mut self, start: usize, shortcode: &Shortcode<'_>) {

@@ -428,7 +428,7 @@ struct Problem {
     message: String,
     hint: Option<String>,
     /// As in a [`Diagnostic`].
-    cause: Option<&'static str>,
+    cause: Option<String>,
     is_advice: bool,
 }
 
@@ -437,8 +437,8 @@ impl Problem {
         Self { severity: Severity::Warning, rule, span, message, hint: None, cause: None, is_advice: false }
     }
 
-    fn one_of(self, cause: &'static str) -> Self {
-        Self { cause: Some(cause), ..self }
+    fn one_of(self, cause: &str) -> Self {
+        Self { cause: Some(cause.to_owned()), ..self }
     }
 
     fn advice(self) -> Self {
@@ -453,7 +453,7 @@ impl Problem {
         Diagnostic {
             severity: self.severity,
             hint: self.hint.clone(),
-            cause: self.cause.map(str::to_owned),
+            cause: self.cause.clone(),
             is_advice: self.is_advice,
             ..Diagnostic::error(self.rule, path.as_str(), &self.message).in_place(place(self.span.clone()))
         }

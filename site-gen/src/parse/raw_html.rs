@@ -441,6 +441,7 @@ impl Walker<'_> {
 }
 
 fn refusal(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {
-    let problem = Problem { cause, ..Problem::warning("raw-html", span, message.to_owned()) };
+    let problem =
+        Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
     problem.hint("`trust_raw_html = true` in `site.toml` keeps it")
 }
