@@ -61,7 +61,7 @@ globalThis.bookSay = (english, values = {}) => {
     let current;
     const follow = () => {
       const line = innerHeight * 0.3;
-      let here = headings.findLast((heading) => heading.getBoundingClientRect().top < line);
+      let here = headings.findLast((heading) => heading.offsetHeight && heading.getBoundingClientRect().top < line);
       const isAtEnd = innerHeight + scrollY >= root.scrollHeight - 2;
       if (isAtEnd) here = headings.at(-1);
       // What was jumped to, for as long as it is near where the jump has left it.

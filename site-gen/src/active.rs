@@ -49,6 +49,10 @@ fn runs_script(bytes: &[u8]) -> bool {
         return true;
     }
     let squeezed: String = text.chars().filter(|c| !c.is_whitespace() && !c.is_control()).collect();
+    // Drawing programs put their fonts into the file.
+    let fonts = ["font-woff;", "font-woff2;", "x-font-woff;", "x-font-ttf;"];
+    let squeezed =
+        fonts.iter().fold(squeezed, |text, font| text.replace(&format!("data:application/{font}"), " "));
     let schemes = ["javascript:", "vbscript:", "data:text/html", "data:image/svg", "data:application"];
     schemes.iter().any(|scheme| squeezed.contains(scheme)) || has_element(&text) || has_handler(&text)
 }
@@ -117,6 +121,19 @@ fn with_characters(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_font_in_a_drawing_is_no_script() {
+        let drawing = |kind: &str| {
+            format!("<svg><style>@font-face{{src:url(data:application/{kind};base64,AA)}}</style></svg>")
+        };
+        assert!(
+            !runs_script(drawing("font-woff2").as_bytes()) && !runs_script(drawing("x-font-ttf").as_bytes())
+        );
+        assert!(
+            runs_script(drawing("font-woff+xml").as_bytes()) && runs_script(drawing("xhtml+xml").as_bytes())
+        );
+    }
 
     #[test]
     fn whatever_runs_script_is_known() {

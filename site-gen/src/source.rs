@@ -559,8 +559,9 @@ impl Theme {
         let told = unused.map(|(name, _)| {
             let file = place(name);
             let built_in = BUILT_IN_TEMPLATES.files().filter_map(|file| file.path().to_str());
-            Diagnostic::warning("template", file, format!("no template uses `{name}`"))
-                .did_you_mean(name, built_in)
+            let problem = Diagnostic::warning("template", file, format!("no template uses `{name}`"));
+            // In another tool's project, the folder is mostly that project's own.
+            Diagnostic { is_advice: true, ..problem.did_you_mean(name, built_in) }
         });
         told.collect()
     }

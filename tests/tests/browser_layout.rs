@@ -567,7 +567,13 @@ fn long_names_break_in_navigation_contents_and_breadcrumbs() {
         ("site.toml", String::new()),
         ("content/README.md", format!("# {words}")),
         ("content/a/README.md", "# A".to_owned()),
-        ("content/a/b.md", format!("# {name}\n\n## {name}\n\n## Other")),
+        (
+            "content/a/b.md",
+            format!(
+                "# {name}\n\n## {name}\n\n=== \"A\"\n\n    {}\n\n=== \"B\"\n\n    ## Hidden",
+                words.repeat(99)
+            ),
+        ),
     ];
     pages.iter().for_each(|(file, text)| std::fs::write(folder.path().join(file), text).unwrap());
     let options = site_gen::BuildOptions::new(folder.path().join("site.toml"));
@@ -579,6 +585,8 @@ fn long_names_break_in_navigation_contents_and_breadcrumbs() {
         let fits = "return ['.toc', '.site-nav'].map((part) => document.querySelector(part))
             .map((part) => part.clientWidth > 0 && part.scrollWidth <= part.clientWidth)";
         assert_eq!(browser.script(fits).await, serde_json::json!([true, true]));
+        let marked = browser.script("return document.querySelector('.toc [aria-current]')?.hash").await;
+        assert_ne!(marked, "#hidden", "a heading in a tab that isn't shown");
         browser.become_phone(390, 844).await;
         let below = "const link = document.querySelector('.breadcrumbs a');
             return link.parentElement.offsetHeight - link.offsetHeight";

@@ -950,7 +950,7 @@ fn what_has_one_cause_is_told_once() {
         ("[a](#k) [b](#l) [c](#m) [d](#n)", "one of 4 links to headings"),
         ("[a](.github/a.md) [b](code)", "one of 2 such links"),
         ("![a](https://a.org/a.png) ![b](https://b.org/b.png)", "one of 2 images"),
-        ("<b style='a'>a</b> <i style='b'>b</i>\n\n<link rel='stylesheet'>", "one of 3 styles"),
+        ("<b style='a'>a</b> <i style='b'>b</i>\n\n<style></style>", "one of 3 styles"),
         ("a <one> b <two>", "one of 2 such tags"),
         ("a <mdi-one /> b <mdi-two class='b' />", "one of 2 icons"),
         ("{{#include a.rs}}\n{{#include b.rs}}", "one of 2 files"),

@@ -115,7 +115,7 @@ fn a_link_with_an_unknown_part_is_text_and_told_once() {
 
 #[test]
 fn nothing_is_told_where_nothing_is_lost() {
-    check(HUGO, "{{< row gap=2 >}}\nwords\n{{< /row >}}\n\n<style>p {}</style>\n", &["words"], &["row"], &[]);
+    check(HUGO, "{{< row gap=2 >}}\nwords\n{{< /row >}}\n", &["words"], &["row"], &[]);
     check(HUGO, "{{< row who=Ann >}}\nwords\n{{< /row >}}\n", &["words"], &[], &["only its text"]);
     check(HUGO, "Version {{< newest >}}\n", &[], &[], &["isn't shown"]);
 }
@@ -153,4 +153,26 @@ fn formulas_may_have_bare_labels_and_the_names_of_tex() {
     check(MKDOCS, r"$$\tag*{A1} x$$", &["<mtext>A1</mtext></"], &[], &[]);
     check(MKDOCS, r"$$\begin{aligned} x &= 1 \tag*{A1} \\ y &= 2 \end{aligned}$$", &["<mtext>A1<"], &[], &[]);
     check(MKDOCS, r"$$\TeX \LaTeX \KaTeX$$", &[">TeX<", ">LaTeX<", ">KaTeX<"], &[], &[]);
+}
+
+#[test]
+fn one_cause_is_told_to_people_once() {
+    let around = tempfile::tempdir().unwrap();
+    let root = around.path().join("project");
+    for (name, text) in [
+        ("mkdocs.yml", "site_name: Site\nplugins: [macros]\nnav:\n  - index.md\n  - cli/README.md\n"),
+        ("templates/starter/index.html", "What the project hands to its own users."),
+        (
+            "docs/index.md",
+            "# A\n\n[a](cli/a.md) [b](cli/b.md) [c](cli/)\n\n<a href=\"{{ s.url }}\">{{ s.name }}</a>\n",
+        ),
+    ] {
+        fs::create_dir_all(root.join(name).parent().unwrap()).unwrap();
+        fs::write(root.join(name), text).unwrap();
+    }
+    let options = BuildOptions { config_required: false, ..BuildOptions::new(root.join("site.toml")) };
+    let told = site_gen::check::once_a_kind(&generate(&options, &Silent).unwrap().report.diagnostics);
+    let mut rules: Vec<_> = told.iter().map(|problem| problem.rule).collect();
+    rules.sort_unstable();
+    assert_eq!(rules, ["dead-link", "unsupported"], "{told:#?}");
 }

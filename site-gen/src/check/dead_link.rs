@@ -26,7 +26,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut files = LazyCell::new(|| Files::of(site));
     let found = dead.into_iter().map(|(document, link, path)| {
         let nearest = files.nearest(path).filter(|file| can_be_meant(site, link, file));
-        let problem = told(site, document, link, path, nearest);
+        // The macro in it is told.
+        let is_advice = link.destination.contains("{{");
+        let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
         match problem.cause {
             Some(_) => problem,
             None => problem.one_of(missed.cause(path)),

@@ -25,20 +25,26 @@ impl<'a> Missed<'a> {
         Self { site, by_folder }
     }
 
-    /// Whether a link misses this path.
+    /// Whether links miss this path, or much in its folder.
     pub(super) fn has(&self, path: &str) -> bool {
         let paths = self.by_folder.get(folder(self.site, path).0);
-        paths.is_some_and(|paths| paths.contains(untranslated(self.site, path)))
+        self.common(path).is_some()
+            || paths.is_some_and(|paths| paths.contains(untranslated(self.site, path)))
     }
 
     /// What a link to it is one of.
     pub(crate) fn cause(&self, path: &str) -> String {
-        let (folder, is_there) = folder(self.site, path);
-        let count = self.by_folder.get(folder).map_or(0, HashSet::len);
-        match !folder.is_empty() && count >= if is_there { MISSED_TOGETHER } else { 2 } {
-            true => format!("dead links into `{folder}/`"),
-            false => format!("links to `{}`", untranslated(self.site, path)),
+        match self.common(path).or_else(|| self.common(&format!("{path}/"))) {
+            Some(folder) => format!("dead links into `{folder}/`"),
+            None => format!("links to `{}`", untranslated(self.site, path)),
         }
+    }
+
+    /// The folder of a path, where so much is missed in it that this has one cause.
+    fn common(&self, path: &str) -> Option<&'a str> {
+        let (folder, is_there) = folder(self.site, path);
+        let (folder, paths) = self.by_folder.get_key_value(folder)?;
+        (!folder.is_empty() && paths.len() >= if is_there { MISSED_TOGETHER } else { 2 }).then_some(*folder)
     }
 }
 

@@ -27,11 +27,14 @@ const NAME_MAX: usize = 255;
 pub(crate) struct Include<'a> {
     /// The file, as its author names it.
     pub(crate) file: &'a str,
-    /// A part of it: its name, or a first and a last line; empty for all.
+    /// A part of it: its name, a first and a last line, or stretches as in `ln[1:3,7` and `ln:1-3,7`; empty for all.
     part: &'a str,
     /// Whether it stands for a block of code, and not only for what is in one.
     pub(super) is_block: bool,
 }
+
+/// So many stretches of a file one line can bring in.
+const STRETCHES_MAX: usize = 32;
 
 /// How the lines begin and end that part a file, each before the part's name.
 const MARKS: [(&str, &str); 3] =
@@ -79,9 +82,18 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             false,
         )
     } else if let Some(file) = inside("{*", "*}") {
-        (file.split(' ').next()?, true)
+        let part = file.find(" ln[").and_then(|at| file[at + 1..].split(']').next()).unwrap_or_default();
+        return Some(Include {
+            file: file.split(' ').next().filter(|file| !file.is_empty())?,
+            part,
+            is_block: true,
+        });
     } else {
-        (inside("{!", "!}")?.trim_start_matches('>').trim(), false)
+        let file = inside("{!", "!}")?.trim_start_matches('>').trim();
+        if let Some((file, part)) = file.strip_suffix(']').and_then(|file| file.split_once('[')) {
+            return Some(Include { file, part, is_block: false });
+        }
+        (file, false)
     };
     let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
     (!file.is_empty() && !written.contains("://")).then_some(Include { file, part, is_block })
@@ -116,7 +128,7 @@ impl Include<'_> {
     /// What stands in the place of the line; none where the file has no such part.
     pub(super) fn text(&self, file: &str) -> Option<String> {
         let lines: Vec<&str> = file.lines().collect();
-        let chosen = self.chosen(&lines)?;
+        let chosen = self.stretches(&lines).or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
         // The marks of other parts are for the tool.
         let may_have_marks = MARKS.iter().any(|(start, end)| file.contains(start) || file.contains(end));
         let is_mark = |line: &str| {
@@ -136,6 +148,19 @@ impl Include<'_> {
         }
         let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
         Some(fenced(ending, &text))
+    }
+
+    /// The lines of several stretches, each once and in the order of the file; none for a part of another kind.
+    fn stretches<'t>(&self, lines: &[&'t str]) -> Option<Vec<&'t str>> {
+        let stretch = |written: &str| {
+            let (first, last) = written.split_once([':', '-']).unwrap_or((written, written));
+            Some(first.trim().parse().ok()?..=last.trim().parse().unwrap_or(usize::MAX))
+        };
+        let written = self.part.strip_prefix("ln")?.strip_prefix(['[', ':'])?.split(',');
+        let stretches: Vec<_> = written.take(STRETCHES_MAX).map(stretch).collect::<Option<_>>()?;
+        let kept =
+            (1..).zip(lines).filter(|(number, _)| stretches.iter().any(|stretch| stretch.contains(number)));
+        Some(kept.map(|(_, line)| *line).collect())
     }
 
     fn chosen<'t>(&self, lines: &'t [&'t str]) -> Option<&'t [&'t str]> {
@@ -185,6 +210,8 @@ mod tests {
         assert_eq!(text("{{#include a/x.rs:main}}"), "fn main() {\n    run();\n}\n");
         assert_eq!(text("--8<-- \"a/x.rs:4:4\""), "run();\n");
         assert_eq!(text("  {{#rustdoc_include a/x.rs:4}}"), "run();\n");
+        assert_eq!(text("{* a/x.rs ln[1,4:5] hl[4] *}"), "~~~rs\nuse x;\n        run();\n    }\n~~~\n");
+        assert_eq!(text("{!a/x.rs[ln:3-4]!}"), "fn main() {\n    run();\n");
         assert_eq!(
             text("{* a/x.rs hl[1] *}"),
             "~~~rs\nuse x;\n    fn main() {\n        run();\n    }\n~~~\n"

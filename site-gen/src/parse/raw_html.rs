@@ -272,10 +272,8 @@ impl Walker<'_> {
             None if tag.name == "script" && tag.attribute("setup").is_some() => {}
             None if html::is_unseen(&tag.name) => {}
             None => {
-                let problem =
-                    refusal(span, &format!("`<{}>` is left out", tag.name), html::family(&tag.name));
-                // No reader misses a word for it.
-                self.body.problems.push(if tag.name == "style" { problem.advice() } else { problem });
+                let message = format!("`<{}>` is left out", tag.name);
+                self.body.problems.push(refusal(span, &message, html::family(&tag.name)));
             }
         }
         if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") {
