@@ -137,10 +137,8 @@ globalThis.bookSay = (english, values = {}) => {
   for (const box of all('.code')) {
     const button = document.createElement('button');
     const label = document.createElement('span');
-    // What is short would lie under the button; what is long may go on on the next sheet.
-    const lines = box.textContent.trimEnd().split('\n').length;
-    if (lines < 4) box.classList.add('short');
-    if (lines > 25) box.classList.add('long');
+    // What is long may go on on the next sheet.
+    if (box.textContent.trimEnd().split('\n').length > 25) box.classList.add('long');
     button.className = 'copy';
     button.type = 'button';
     label.textContent = word('Copy');

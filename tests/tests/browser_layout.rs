@@ -301,36 +301,30 @@ fn the_contents_open_where_the_reader_is_on_a_phone() {
 }
 
 #[test]
-fn the_button_that_copies_leaves_code_of_a_line_or_two_in_sight_on_a_phone() {
+fn the_button_that_copies_covers_no_code_on_a_phone() {
     in_browser(|browser| async move {
         let server = serve();
         take(&browser, Screen::Phone).await;
-        let mut few = 0;
         for page in ["module-5.1-what-makes-systems-distributed", "module-5.2-consensus-and-coordination"] {
             open(&browser, &format!("{}{page}/index.html", server.url()), "").await;
             let covered = browser
                 .script(
-                    "return [...document.querySelectorAll('.code')].map((box) => {
-                       const lines = box.querySelector('code').textContent.trimEnd().split('\\n').length;
-                       const button = box.querySelector('.copy').getBoundingClientRect();
-                       const code = box.querySelector('pre');
-                       code.scrollLeft = 100000;
+                    "document.querySelectorAll('details').forEach((fold) => { fold.open = true; });
+                     return [...document.querySelectorAll('.code')].map((box) => {
+                       const button = box.querySelector('.copy');
                        const range = document.createRange();
-                       range.selectNodeContents(code);
-                       const edge = code.getBoundingClientRect();
-                       const ends = [...range.getClientRects()].map(({ right }) => Math.min(right, edge.right));
-                       return { lines, beyond: Math.round(Math.max(...ends) - button.left), pressed: button.width };
+                       range.selectNodeContents(box.querySelector('pre'));
+                       const over = button.firstChild.getBoundingClientRect().bottom - range.getBoundingClientRect().top;
+                       return { over, pressed: button.getBoundingClientRect().width };
                      })",
                 )
                 .await;
+            assert!(!covered.as_array().unwrap().is_empty(), "{page}");
             for code in covered.as_array().unwrap() {
-                few += u32::from(code["lines"].as_u64().unwrap() < 3);
-                // Of longer code, what lies under it can be scrolled from there.
-                assert!(code["beyond"].as_i64().unwrap() <= 6, "{page}: {code}");
+                assert!(code["over"].as_f64().unwrap() <= 1.0, "{page}: {code}");
                 assert!(code["pressed"].as_f64().unwrap() >= 43.5, "{page}: {code}");
             }
         }
-        assert!(few > 0, "the book has none");
     });
 }
 
