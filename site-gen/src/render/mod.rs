@@ -80,6 +80,7 @@ pub(crate) fn render(
     let tokens = tokens_of(theme);
     let shared = Shared {
         site,
+        has_modules: site.pages.iter().any(|page| page.kind == PageKind::Module),
         config,
         assets: &assets,
         navigation: &navigation,

@@ -47,6 +47,8 @@ pub(super) struct Shared<'a> {
     pub(super) bundle: Option<&'a Bundle>,
     /// Blocks that were made before.
     pub(super) cache: &'a Cache,
+    /// Whether there is anything that a reader could finish.
+    pub(super) has_modules: bool,
     /// What the style sheet declares.
     pub(super) tokens: &'a Tokens,
     /// The interface's words.
@@ -109,7 +111,7 @@ impl Shared<'_> {
         parts.add(surroundings).add(nav).add(format!("{card:?}{:?}", self.whole_url(page)));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
-        parts.add(format!("{:?}", self.offers(page)));
+        parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
         let translations = site.homes.keys().map(|home| site.translation(page, home));
         let above = site.ancestors(page).into_iter().map(Some);
@@ -349,6 +351,7 @@ impl Shared<'_> {
                 ("home", Value::from(format!("{root}{}", self.home_url(language)))),
                 ("base_url", config.base_url.as_deref().map_or_else(Value::none, Value::from)),
                 ("footer", Value::from(config.footer.as_str())),
+                ("has_modules", Value::from(self.has_modules)),
                 ("csp", Value::from(policy)),
             ]),
         );
