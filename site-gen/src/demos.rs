@@ -409,9 +409,9 @@ pub(crate) fn state(options: &BuildOptions) -> Option<String> {
 
 /// The site's own loader, else the one that came with the program.
 fn loader(options: &BuildOptions) -> Result<Vec<u8>, Error> {
-    let path = options.beside("static/demo-loader.js");
+    let [_, Some(statics)] = options.look() else { return Ok(LOADER.as_bytes().to_vec()) };
+    let path = statics.join("demo-loader.js");
     match fs::read(&path) {
-        Ok(_) if Tool::of(options).owns_static() => Ok(LOADER.as_bytes().to_vec()),
         Ok(bytes) => Ok(bytes),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(LOADER.as_bytes().to_vec()),
         Err(error) => Err(Error::io("read", &path)(error)),

@@ -268,11 +268,9 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
     progress.stage("reading content");
     let (config, misconfigured) = configuration(options)?;
     let mut config = config.with(options);
-    let themes = [""].into_iter().chain(config.theme.as_deref()).map(|folder| options.beside(folder));
-    let mut themes: Vec<_> = themes.map(|folder| (folder.join("templates"), folder.join("static"))).collect();
-    if config.tool.owns_static() {
-        themes[0].1 = PathBuf::new();
-    }
+    let [templates, statics] = options.look().map(Option::unwrap_or_default);
+    let own = options.theme_dir().map(|folder| (folder.join("templates"), folder.join("static")));
+    let themes: Vec<_> = [(templates, statics)].into_iter().chain(own).collect();
     let mut theme = Theme::read_all(&themes)?;
     let mut tree = SourceTree::read(&options.content_dir(), &options.not_content())?;
     for (tag, folder) in &config.tool.translations {

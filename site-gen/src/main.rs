@@ -91,6 +91,9 @@ struct SourceArguments {
     /// Folder of the Markdown [default: what the configuration says, or `content` beside it]
     #[arg(long, value_name = "DIR")]
     content: Option<PathBuf>,
+    /// Folder with `templates/` and `static/` [default: `theme` of the configuration]
+    #[arg(long, value_name = "DIR")]
+    theme: Option<PathBuf>,
     /// Let warnings fail, too
     #[arg(long)]
     strict: bool,
@@ -288,6 +291,7 @@ impl SourceArguments {
         BuildOptions {
             config_required: self.config.is_some(),
             content: self.content.clone(),
+            theme: self.theme.clone(),
             demos: DemoMode::None,
             strict: self.strict,
             ..BuildOptions::new(config)

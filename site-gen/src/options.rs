@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::config::Config;
-use crate::tool;
+use crate::tool::{self, Tool};
 
 /// How the demos' bundle is made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -28,6 +28,8 @@ pub struct BuildOptions {
     pub config_required: bool,
     /// The Markdown; what the configuration says when none, or the usual folder beside it.
     pub content: Option<PathBuf>,
+    /// A folder with `templates/` and `static/`, in place of the one that the configuration names.
+    pub theme: Option<PathBuf>,
     /// The output folder; `dist` beside the configuration when none.
     pub out: Option<PathBuf>,
     /// How the demos' bundle is made.
@@ -50,6 +52,7 @@ impl BuildOptions {
             config: config.into(),
             config_required: true,
             content: None,
+            theme: None,
             out: None,
             demos: DemoMode::default(),
             strict: false,
@@ -79,10 +82,19 @@ impl BuildOptions {
             .unwrap_or_else(|| self.usual_content())
     }
 
-    /// The folder of the site's own look, which the configuration names.
+    /// The folder of the site's own look: what was asked for, or what the configuration names.
     #[must_use]
     pub fn theme_dir(&self) -> Option<PathBuf> {
-        Some(self.beside(&self.said()?.theme?))
+        self.theme.clone().or_else(|| Some(self.beside(&self.said()?.theme?)))
+    }
+
+    /// `templates/` and `static/` beside the configuration, each where it is meant for us. A web application has folders of these
+    /// names, and so have other generators: without a `site.toml` they are the project's own.
+    pub(crate) fn look(&self) -> [Option<PathBuf>; 2] {
+        let tool = Tool::of(self);
+        let is_ours = self.config.exists() || tool.kind.is_none() && !self.is_whole_project();
+        [("templates", is_ours), ("static", is_ours && !tool.owns_static())]
+            .map(|(name, is_ours)| is_ours.then(|| self.beside(name)))
     }
 
     fn said(&self) -> Option<Config> {
@@ -142,9 +154,9 @@ impl BuildOptions {
     /// What isn't content wherever it lies.
     #[must_use]
     pub fn not_content(&self) -> Vec<PathBuf> {
-        let ours = [self.out_dir(), self.config.clone(), self.beside("templates"), self.beside("static")];
-        let theirs = [tool::templates(self), tool::old_versions(self)];
-        ours.into_iter().chain(self.theme_dir()).chain(theirs.into_iter().flatten()).collect()
+        let others = [self.theme_dir(), tool::templates(self), tool::old_versions(self)];
+        let others = others.into_iter().chain(self.look()).flatten();
+        [self.out_dir(), self.config.clone()].into_iter().chain(others).collect()
     }
 
     /// A path beside the configuration, without a leading `./`.

@@ -25,7 +25,6 @@ mod counts;
 mod fuzz;
 mod generator_bad_input;
 mod generator_dialects;
-mod generator_foreign;
 mod generator_markdown;
 mod generator_site;
 mod search;

@@ -1,0 +1,237 @@
+//! Boxes, tabs, code, components and shortcodes.
+
+use super::*;
+
+#[test]
+fn a_definition_needs_a_blank_behind_its_colon() {
+    check("Hi\n\n:tada: Done\n\nTerm\n: Meaning\n", &["<p>Hi</p>", "<p>🎉 Done</p>", "<dt>Term"], &[], &[]);
+}
+
+#[test]
+fn a_code_block_shows_its_title() {
+    for info in ["js title=\"a.js\"", "js [a.js]", "js {hl_lines=[9],filename=a.js}"] {
+        check(&format!("```{info}\nx\n```\n"), &["code-title\">a.js<"], &[], &[]);
+    }
+    let nested = "=== \"A\"\n    ```js tab=\"a.js\"\n    x\n    ```\n=== \"B\"\n    b\n";
+    check(nested, &["_tab-2-1\">a.js<", "_tab-1-2\">B<"], &["code-title"], &[]);
+    check("```no_run\n# hidden\nrun();\n```\n", &["\"rust\""], &["hidden"], &[]);
+}
+
+#[test]
+fn lines_of_code_are_marked_by_number_or_by_comment() {
+    for block in [
+        "{2}\na\nb",
+        "text hl_lines=\"2\"\na\nb",
+        "\na\n// highlight-next-line\nb",
+        "\na\n# highlight-start\nb\n# highlight-end",
+        "\na\nb <!-- [!code focus] -->",
+    ] {
+        check(&format!("```{block}\nc\n```\n"), &[">a\n<mark class=\"line\">b</mark>\nc\n<"], &[], &[]);
+    }
+    check("```text ins={2-99999999999}\na // [!code --]\nb\n```\n", &[">a</del>", ">b</ins>"], &[], &[]);
+    check("```c {2}\n/* a\nb\n*/\n```\n", &["line\"><span class=\"c\">b</span></mark>"], &[], &[]);
+}
+
+#[test]
+fn shortcodes_may_share_a_line_and_be_indented() {
+    let tabs = "  {{< tabs >}}\n    {{< tab name=\"A\" >}}*a*{{< /tab >}}\n    {{< tab name=\"B\" >}}b{{< /tab >}}\n  {{< /tabs >}}\n";
+    check(tabs, &["_tab-1-2\">B<", "<em>a</em>"], &["<pre"], &[]);
+    check(&format!("- x\n\n{tabs}"), &["_tab-1-2\">B<", "</div>\n</li>"], &["<pre"], &[]);
+    let cards = "{{< grid >}}\n\n    {{< card\n  link=\"https://a.org\" title=\"X\" >}}\n\n    words\n{{< /grid >}}\n\n    code\n";
+    check(cards, &[">X</a>", "<p>words", "<code>code"], &[], &[]);
+    check("`{{</* x */>}}`\n\n```\n{{%/* y */%}}\n```\n", &["{{&lt; x &gt;}}", "{{% y %}}"], &[], &[]);
+}
+
+#[test]
+fn html_that_says_so_holds_markdown() {
+    check(
+        "<figure markdown>\n    ![a](a.png)\n</figure>\n\n<div markdown=\"1\">\n- b\n</div>\n\n<p>*c*</p>",
+        &["<img", "<li>b", "*c*"],
+        &[],
+        &[],
+    );
+}
+
+#[test]
+fn headings_are_read_through_the_tricks_of_other_tools() {
+    check(
+        "---\ntitle: S\n---\n\n&nbsp;\n\n# Long\n\n## X %{#y}%\n\n[x](#y) [x](#x)",
+        &["id=\"y\">X<"],
+        &["<h1"],
+        &[],
+    );
+}
+
+#[test]
+fn a_tag_that_is_opened_in_the_head_of_a_page_ends_there() {
+    for head in ["# A <b>title", "# <div>", "# A\n\n> **Complexity**: <b>low\n>\n> **Track**: one"] {
+        let html = page(&project(&[("README.md", &format!("{head}\n\nText.\n"))]), "");
+        assert!(html.trim_end().ends_with("<p>Text.</p>"), "{head}: {html}");
+    }
+}
+
+#[test]
+fn tabs_have_their_titles_wherever_those_are_written() {
+    let titles = ["One</label>", "Two</label>"];
+    check(
+        "::::tabs\n=== One\n:::tabs\n== Two\na\n== Three\nb\n:::\n=== Four\nc\n::::\n",
+        &titles,
+        &["=="],
+        &[],
+    );
+    check(
+        "<Tabs values={[{ label: 'One', value: 'a' }]}>\n<TabItem value=\"a\">\na\n</TabItem>\n<TabItem value=\"Two\">\nb\n</TabItem>\n</Tabs>\n",
+        &titles,
+        &[],
+        &[],
+    );
+    check("== One\n", &["== One"], &[], &[]);
+}
+
+#[test]
+fn what_shortcodes_hold_as_code_is_no_markdown() {
+    for (name, more, code, shown) in [
+        ("highlight", "sh", "# a", "<pre"),
+        ("mermaid", "", "graph TD\nA-->B", "<svg"),
+        ("katex", "display", "a\\,b", "<mspace"),
+    ] {
+        check(
+            &format!("{{{{< {name} {more} >}}}}\n{code}\n{{{{< /{name} >}}}}\n\n*after*"),
+            &[shown, "<em>after"],
+            &["{{"],
+            &[],
+        );
+    }
+}
+
+#[test]
+fn code_stays_as_it_is_written_but_for_instructions_to_twoslash() {
+    check(
+        "```text twoslash\ngone\n// ---cut---\nkept\n//---cut-start---\ngone\n// ---cut-end---\ntoo\n```",
+        &["kept\ntoo"],
+        &["gone"],
+        &[],
+    );
+    check("import A from 'a'\n\n<A>\n  {`f('a');\ni--;`.trim()}\n</A>", &["<pre", "i--;"], &["‘"], &[]);
+    check("```md\n<<< @/a.png\n```\n", &["@/a.png"], &["~~~"], &[]);
+    check("```text twoslash\n// @noErrors\na\n```\n```text\n// @kept\n```", &["@kept"], &["noErrors"], &[]);
+    check("{{< highlight text >}}\n~~~~~~~~\n{{< /highlight >}}\n\n*a*", &["~~~~~~~~", "<em>a"], &[], &[]);
+    check(
+        "{{< code a >}}\n\n*a*\n\n{{< code text >}}\nb\n{{< /code >}}",
+        &["<em>a", "<pre"],
+        &[],
+        &["unsupported"],
+    );
+}
+
+#[test]
+fn tags_end_as_their_own_tools_let_them() {
+    check("<div style=\"text-align: center;\">a</div>", &["align=\"center"], &[], &[]);
+    check(
+        "{{<hint info>}}\na\n{{</hint>}}\n\n<div v-pre />\n\n## B { data-toc-label=\"<b>k</b>\" }",
+        &["id=\"b\""],
+        &["{"],
+        &[],
+    );
+    check("import A from 'a'\n\n<A b={\"{\"}>\n\nkept\n\n<A b={\"}\"}>", &["kept"], &[], &[]);
+}
+
+#[test]
+fn one_line_ends_two_boxes_unless_the_outer_one_has_its_own() {
+    let boxes = "::: details\n::: tip\na\n:::\n";
+    check(&format!("{boxes}\n## After\n::: tip\nb\n:::\n"), &["</details>\n<h2"], &[], &[]);
+    check(&format!("{boxes}inside\n:::\n"), &["inside</p>\n</details>"], &[":::"], &[]);
+    let tabs = "::: tip\n::: tabs\n== A\n::: code-group\n```\na\n```\n== B\n::: code-group\n```\nb\n```\n:::\n\n## After";
+    check(tabs, &[">B</label>"], &["=="], &[]);
+    check("::: tip\na\n\n## Taken in", &[], &[], &["unbalanced-tag"]);
+    check("<Tabs>\n<TabItem label=\"A\">\na\n</TabItem></Tabs>\n\n## B", &["</div>\n<h2"], &[], &[]);
+}
+
+#[test]
+fn no_heading_in_html_lies_in_another() {
+    let html = page(&project(&[("index.md", "<h2><div><h2><h2>a\n\nb")]), "");
+    assert_eq!((html.matches("<h2").count(), html.matches("</h2").count()), (1, 1), "{html}");
+}
+
+#[test]
+fn what_a_component_of_vue_holds_is_shown() {
+    let text =
+        "<script setup>\nimport A from 'a'\n</script>\n\n<Team>\n<template #lead>Words</template>\n</Team>\n";
+    let site = project(&[("docs/.vitepress/config.ts", ""), ("docs/index.md", text), ("docs/README.md", "")]);
+    assert!(page(&site, "").contains("Words") && !page(&site, "").contains("Team"));
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn code_is_code_in_a_themes_shortcode_in_a_component_and_across_lines() {
+    check("{{< codeblock lang=\"sh\" >}}\n# a <b>\n{{< /codeblock >}}", &["<pre"], &["<h1"], &[]);
+    check(
+        "import A from 'a'\n\n<Code code={`a\nb`} lang=\"text\" />\n\n`c\n{d}` `{e}\nf` {}",
+        &["a\nb", "c {d}", "{e} f"],
+        &[],
+        &[],
+    );
+    assert_eq!(rules(&configured(("hugo.toml", ""), "```\nv{{< version >}}\n```")), ["unsupported"]);
+}
+
+#[test]
+fn imports_classes_and_strings_leave_no_debris() {
+    check(
+        "import A from 'a'\n\n<!-- keep -->\nimport B from \"b\";\n\n{\"[{ x\"} and }",
+        &["[{ x and }"],
+        &["import"],
+        &[],
+    );
+    check("{.wide}\n\n![a](a.png) {#b}\n\n[b](#b)", &["id=\"b\""], &["{"], &[]);
+}
+
+#[test]
+fn a_table_under_the_title_loses_no_row_to_the_metadata() {
+    let glossary = "# A\n\n| Term | Means |\n|-|-|\n| lease | a promise |\n| lifetime | how long |\n| time to live | the same |";
+    check(glossary, &["<table", "a promise", "how long"], &[], &[]);
+    let facts = (INDEX, "{% for field in page.metadata %}{{ field.label }};{% endfor %}");
+    let track = "# A\n\n| What | Is |\n|-|-|\n| Time | 5 min |\n| Level | low |\n| Needs | a shell |";
+    assert_eq!(page(&project(&[facts, ("index.md", track)]), "").trim(), "Time;Level;Needs;");
+}
+
+#[test]
+fn a_fence_right_under_a_tag_is_a_fence() {
+    let drawn = "<center>\n```mermaid\ngraph LR\nA-->B\n```\n</center>\n";
+    check_in(MKDOCS, drawn, &["<svg", "</center>"], &["```"], &[]);
+    let in_tab = format!("=== \"One\"\n\n    {}", drawn.replace('\n', "\n    "));
+    check_in(MKDOCS, &in_tab, &["<svg"], &["```"], &[]);
+    check_in(MKDOCS, "<pre>\n```\nas written\n```\n</pre>\n", &["```\nas written"], &[], &[]);
+}
+
+#[test]
+fn a_comment_is_never_published() {
+    let long = "hidden\n\n```\nhidden\n```\n".repeat(1_000);
+    for inside in ["hidden", &long] {
+        let text = format!("before {{{{< comment >}}}}{inside}{{{{< /comment >}}}} after\n");
+        check_in(HUGO, &text, &["before", "after"], &["hidden"], &[]);
+    }
+}
+
+#[test]
+fn a_page_shows_the_values_of_its_front_matter() {
+    let head = "---\ntitle: Votes\ndescription: A *few* <b>\nparams: {nodes: {most: 5}}\n---\n";
+    let text = format!("{head}{{{{< param description >}}}} of {{{{% param \"nodes.most\" %}}}}\n");
+    check_in(HUGO, &text, &["A *few* &lt;b&gt; of 5"], &[], &[]);
+    check_in(
+        HUGO,
+        "Of {{% param nodes %}}\n",
+        &[],
+        &["param"],
+        &["`param` is for another tool, and isn't shown"],
+    );
+    check_in(VITEPRESS, &format!("{head}On {{{{ $frontmatter.title }}}}.\n"), &["On Votes."], &[], &[]);
+    assert!(heading(&format!("{head}# {{{{ $frontmatter.title }}}}\n"), true).0.contains("Votes"));
+}
+
+#[test]
+fn the_title_of_a_hero_stands_over_its_page() {
+    let text = "---\ntitle: Relay\nhero:\n  title: Messages arrive\n  tagline: Even late\n---\n";
+    let (over, title) = heading(text, false);
+    assert!(over.contains("Messages arrive") && title == "Relay", "{over} {title}");
+    check_in(MKDOCS, text, &["Even late"], &["<strong>"], &[]);
+}

@@ -1,0 +1,327 @@
+//! Where links lead, and where pictures are found.
+
+use super::*;
+
+#[test]
+fn links_find_pages_by_their_id_and_refs_from_the_root() {
+    let links = "[a](../d/short) [b]({{% relref \"d/long\" %}}#Part) [dead](d/long.md)";
+    let site = project(&[("b/x.md", links), ("d/long.md", "---\nid: short\n---\n## Part")]);
+    assert_eq!(page(&site, "b/x/").matches("d/long/index.html").count(), 2);
+    assert_eq!(rules(&site), ["dead-link"]);
+}
+
+#[test]
+fn pictures_come_from_the_project_but_nothing_hidden_and_nothing_outside() {
+    let text = "![a](../art/a.png) ![b](../.b/b.png) ![c](../../c.png) [d](../d.txt) `(../e.png)`";
+    let site = project(&[
+        ("content/index.md", text),
+        ("art/a.png", "a"),
+        (".b/b.png", "no"),
+        ("../c.png", "no"),
+        ("d.txt", "no"),
+        ("e.png", "no"),
+    ]);
+    assert!(page(&site, "").contains("src=\"_project/1/art/a.png\""));
+    assert_eq!(site.output.files.keys().filter(|url| url.starts_with("_project")).count(), 1);
+    assert_eq!(Vec::from_iter(site.report.diagnostics.iter().map(|found| found.rule)), ["dead-link"; 3]);
+}
+
+#[test]
+fn links_find_headings_by_the_names_that_vitepress_gives_them() {
+    let text = "# A\n## log.size\n## 2. Élection\n[a](#log-size) [b](#_2-election) [dead](#log-sizes)";
+    let site = project(&[("index.md", text)]);
+    assert!(page(&site, "").contains("#logsize\">a</a>"));
+    assert_eq!(rules(&site), ["dead-anchor"]);
+}
+
+#[test]
+fn pictures_are_found_where_other_tools_keep_them() {
+    for (written, file) in [
+        ("@site/static/a.png", "static/a.png"),
+        ("/img/a.png", "website/static/img/a.png"),
+        ("/relay/img/a.png", "static/img/a.png"),
+        ("/a%20b.png", "public/a b.png"),
+        ("~/assets/a.png", "src/assets/a.png"),
+        ("img/a.png", "assets/img/a.png"),
+    ] {
+        let site =
+            project(&[("content/b/c.md", &format!("![a]({written})")), (file, "a"), ("hugo.toml", "")]);
+        assert!(page(&site, "b/c/").contains("src=\"../../_project/"), "{written}");
+        assert_eq!(rules(&site), [""; 0]);
+    }
+    let text = "![a](@site/../a.png) ![b](@site/.b/b.png) ![c](@site/c.txt)";
+    let site = project(&[("content/index.md", text), ("../a.png", ""), (".b/b.png", ""), ("c.txt", "")]);
+    assert_eq!(rules(&site), ["dead-link"; 3]);
+}
+
+#[test]
+fn paragraphs_and_empty_links_may_have_ids() {
+    check(
+        "[](){#one}\n\n- Text\n{ #two .wide }\n\n[a](#one) [b](#two)\n{x=1}",
+        &["<p><span id=\"one\">", "id=\"two\"", "{x=1}"],
+        &["wide"],
+        &[],
+    );
+}
+
+#[test]
+fn copies_in_markdown_link_only_to_files_that_are_there() {
+    let site = project(&[("index.md", "# A\n\n[all](b/) [one](b/c.md)"), ("b/c.md", "# C")]);
+    assert!(site.output.files["index.md"].ends_with(b"[all](b/index.html) [one](b/c/index.md)\n"));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_symbolic_link_is_followed_to_a_page_of_the_project_and_to_nothing_else() {
+    for (target, is_followed) in
+        [("README.md", true), (".notes.md", false), ("key.txt", false), ("../other.md", false)]
+    {
+        let around = tempfile::tempdir().unwrap();
+        let root = around.path().join("project");
+        fs::create_dir_all(root.join("content")).unwrap();
+        for (name, text) in [("site.toml", ""), ("content/a.md", "# A"), (target, "# Linked")] {
+            fs::write(root.join(name), text).unwrap();
+        }
+        std::os::unix::fs::symlink(root.join(target), root.join("content/index.md")).unwrap();
+        let site = generate(&BuildOptions::new(root.join("site.toml")), &Silent).unwrap();
+        assert_eq!(page(&site, "").contains("Linked"), is_followed, "{target}");
+        assert_eq!(rules(&site).contains(&"symlink"), !is_followed, "{target}");
+    }
+}
+
+#[test]
+fn imported_pages_code_and_pictures_are_shown() {
+    let text = "import P from './_p.mdx'\nimport c from '!!raw-loader!./c.txt'\nimport a from './a.png'\n\n<P />\n\n\
+        <CodeBlock>{c}</CodeBlock>\n\n<Image src={a} alt=\"a\" />\n\n<video src={useBaseUrl('/v.mp4')}></video>\n";
+    let site = project(&[
+        ("docusaurus.config.js", ""),
+        ("docs/index.mdx", text),
+        ("docs/_p.mdx", "*part*"),
+        ("docs/c.txt", "# raw"),
+        ("docs/a.png", ""),
+        ("static/v.mp4", ""),
+    ]);
+    assert_eq!((site.report.pages, rules(&site)), (1, vec![]));
+    for part in ["<em>part</em>", "># raw", "src=\"a.png\"", "_project/v.mp4"] {
+        assert!(page(&site, "").contains(part), "{part}: {}", page(&site, ""));
+    }
+}
+
+#[test]
+fn no_folder_that_is_found_by_its_name_leads_out_of_the_project() {
+    for link in ["content/en", "docs/.vitepress"] {
+        let (root, outside) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        fs::write(outside.path().join("config.json"), r#"{ "title": "s3cret" }"#).unwrap();
+        fs::create_dir(root.path().join(link).parent().unwrap()).unwrap();
+        std::os::unix::fs::symlink(&outside, root.path().join(link)).unwrap();
+        let options =
+            BuildOptions { config_required: false, ..BuildOptions::new(root.path().join("site.toml")) };
+        let files = generate(&options, &Silent).unwrap().output.files;
+        assert!(files.values().all(|bytes| !String::from_utf8_lossy(bytes).contains("s3cret")), "{link}");
+    }
+}
+
+#[test]
+fn a_ref_finds_the_only_page_whose_path_ends_so() {
+    for (written, is_found) in [
+        ("b", true),
+        ("d/b.md", true),
+        ("/c/d/b", true),
+        ("e/_index.md", true),
+        ("x/b", false),
+        ("twice", false),
+    ] {
+        let site = project(&[
+            ("_index.md", &format!("[a]({{{{< relref \"{written}\" >}}}})")),
+            ("c/d/b.md", "---\nslug: s\n---\n"),
+            ("c/e/_index.md", ""),
+            ("c/twice.md", ""),
+            ("c/d/twice.md", ""),
+        ]);
+        assert_eq!(rules(&site).is_empty(), is_found, "{written}");
+    }
+}
+
+#[test]
+fn a_title_in_html_classes_of_a_table_and_a_picture_in_any_shortcode_are_what_they_seem() {
+    check("<h1 align=\"center\">Name</h1>\n\ntext\n\n# Later", &["Name|", "Later"], &[], &[]);
+    check("|a|\n|-|\n|b|\n{.wide}\n\n{{< own \"a.png\" alt=\"A\" >}}", &["<img"], &["wide"], &[]);
+}
+
+#[test]
+fn only_a_link_has_an_address_to_follow() {
+    check("<p href=a>b <b href=c>d</b></p>", &["<b>d"], &["href"], &[]);
+}
+
+#[test]
+fn links_lead_where_their_own_tool_takes_them() {
+    let docusaurus = ("docusaurus.config.js", "export default { plugins: [{ routeBasePath: 'more' }] }");
+    let hugo = ("hugo.toml", "baseURL = 'https://a.org/logs/'\n[permalinks]\nd = '/:year/:slug'");
+    let mkdocs = ("mkdocs.yml", "");
+    for (config, folder, link) in [
+        (docusaurus, "docs", "d/Far.md"),
+        (docusaurus, "docs", "@site/docs/d/Far.md"),
+        (docusaurus, "docs", "/docs/d/Far"),
+        (docusaurus, "docs", "../d/Far.mdx"),
+        (hugo, "content", "/logs/d/far/"),
+        (hugo, "content", "/old"),
+        (hugo, "content", "/own/"),
+        (hugo, "content", "/2020/Far.html"),
+        (mkdocs, "docs", "../../docs/d/Far.md"),
+        (mkdocs, "docs", "../../../../d/Far/"),
+    ] {
+        let site = project(&[
+            config,
+            (&format!("{folder}/a/b.md"), &format!("[x]({link})")),
+            (&format!("{folder}/d/Far.md"), "---\naliases: [old]\nurl: /own/\n---\n"),
+        ]);
+        assert!(page(&site, "a/b/").contains("d/Far/index.html") && rules(&site).is_empty(), "{link}");
+    }
+}
+
+#[test]
+fn files_are_found_from_a_pages_address_by_an_alias_and_among_what_is_static() {
+    let text =
+        "![a](../a.png) ![b](@art/b.png) [c](/c.pdf) ![d](../../d.png)\n\n```\n{{#include @code/e.rs}}\n```";
+    let files = ["content/d/a.png", "src/art/b.png", "static/c.pdf", "static/d.png", "code/e.rs"]
+        .map(|file| (file, "x"));
+    let site = project(&[&files[..], &[("hugo.toml", ""), ("content/d/p.md", text)]].concat());
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn what_is_brought_in_finds_its_pictures_and_pages_beside_itself() {
+    for (config, line) in [
+        ("docusaurus.config.js", "import P from './parts/_p.md'\n\n<P />"),
+        ("docs/.vitepress/config.ts", "<!--@include: ./parts/_p.md{2,}-->"),
+        ("mkdocs.yml", "{% include-markdown \"parts/_p.md\" %}"),
+    ] {
+        let part = ("docs/parts/_p.md", "\n![a](a.png) ![b](../../b.png) [c](c.md)");
+        let site = project(&[
+            (config, ""),
+            ("docs/index.md", line),
+            part,
+            ("docs/parts/a.png", ""),
+            ("b.png", ""),
+            ("docs/parts/c.md", ""),
+        ]);
+        assert_eq!(rules(&site), [""; 0], "{line}");
+        assert!(page(&site, "").contains("src=\"parts/a.png\""), "{line}");
+    }
+}
+
+#[test]
+fn headings_are_found_whatever_a_tool_makes_of_their_signs() {
+    let text = "# The Title\n## $id\n## Café: a/b\n## 选举\n\n<h3>In <b>HTML</b></h3>\n<p name=\"p\">p</p>\n\n\
+        [a](#$id) [b](#cafe_a_b) [c](#in-html) [d](#p) [e](#_top) [f](#user-content-p) [g](#_1)";
+    check(text, &["#id\">a", "#café-ab\">b", "id=\"in-html\"", "id=\"p\""], &[], &[]);
+    check("<Options of=\"a\" />\n\n[a](#made)", &[], &[], &["unsupported"]);
+}
+
+#[test]
+fn pages_that_share_an_address_in_their_own_tool_are_all_published() {
+    let post = "---\nslug: report\n---\n";
+    let alias = ("content/a/_index.md", "---\naliases: [/2020]\n---\n");
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/2020.md", post),
+        ("content/2021.md", post),
+        ("content/a.md", "Leaf"),
+        alias,
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+    assert!(page(&site, "a-2/").contains("Leaf"));
+}
+
+#[test]
+fn vitepress_may_publish_a_folder_at_the_root() {
+    let script = "export default { rewrites: { 'en/:a*': ':a*' }, sidebar: [{ text: 'Go', base: '/d/my-', items: [{ link: 'a' }] }] }";
+    let pages = [("en/d/my-a.md", "# A"), ("next/a.md", "[b](/b)"), ("next/b.md", "")];
+    assert_eq!(rules(&project(&[&pages[..], &[(".vitepress/config.ts", script)]].concat())), [""; 0]);
+}
+
+#[test]
+fn a_film_in_a_component_is_a_link_and_an_outline_is_there_anyway() {
+    check(
+        "<LiteYouTube id=\"a1\" title=\"Talk\" />\n\n<TOCInline toc=\"a\" />",
+        &["youtu.be/a1", "Talk"],
+        &[],
+        &[],
+    );
+}
+
+#[test]
+fn a_relative_alias_of_hugo_lies_beside_its_page() {
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/news/x.md", "---\naliases: [first, ../second, /third]\n---\n"),
+        ("content/news/y/index.md", "---\naliases: [fourth]\n---\n[x](/news/first/)"),
+    ]);
+    for folder in ["news/first/", "second/", "third/", "news/fourth/"] {
+        assert!(site.output.files.contains_key(&format!("{folder}index.html")), "{folder}");
+    }
+    assert!(!site.output.files.contains_key("first/index.html") && rules(&site).is_empty());
+}
+
+#[test]
+fn a_link_by_hugos_pattern_finds_its_page_by_date_and_slug_or_title() {
+    for (link, folder) in [
+        ("/news/2023/05/launch/", "2023-05-01-x"),
+        ("/news/2021/06/whats-new/", "b"),
+        ("/news/2022/06/whats-new/", "c"),
+    ] {
+        let site = project(&[
+            ("hugo.toml", "[permalinks]\nnews = '/:section/:year/:month/:slug/'"),
+            ("content/a.md", &format!("[x]({link})")),
+            ("content/news/2023-05-01-x/index.md", "---\nslug: launch\n---\n"),
+            ("content/news/b.md", "---\ntitle: What's New\ndate: 2021-06-02\n---\n"),
+            ("content/news/c.md", "+++\ntitle = \"What's New\"\ndate = 2022-06-02\n+++\n"),
+        ]);
+        assert!(page(&site, "a/").contains(&format!("news/{folder}/index.html")), "{link}");
+    }
+}
+
+#[test]
+fn a_link_to_a_file_that_the_build_writes_is_not_dead() {
+    for (config, file, is_there) in [
+        ("", "llms.txt", true),
+        ("", "llms-full.txt", true),
+        ("", "b/index.md", true),
+        ("", "c/index.md", false),
+        ("", "sitemap.xml", false),
+        ("base_url = 'https://a.org/'", "sitemap.xml", true),
+    ] {
+        let text = format!("[x](/{file})");
+        let site = project(&[("site.toml", config), ("content/a.md", &text), ("content/b.md", "# B")]);
+        assert_eq!(site.output.files.contains_key(file), is_there, "{file}");
+        assert_eq!(page(&site, "a/").contains(&format!("href=\"../{file}\"")), is_there, "{file}");
+        assert_eq!(rules(&site).contains(&"dead-link"), !is_there, "{file}");
+    }
+}
+
+#[test]
+fn a_numbered_address_is_one_that_no_page_has() {
+    let [shared, numbered, plain] =
+        ["x", "a-1", "a"].map(|slug| format!("---\nslug: {slug}\n---\nAt {slug}."));
+    let site = project(&[
+        ("hugo.toml", ""),
+        ("content/a.md", &shared),
+        ("content/b.md", &shared),
+        ("content/c.md", &numbered),
+        ("content/d.md", &plain),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+    for (folder, text) in [("a-2/", "At x."), ("b/", "At x."), ("a-1/", "At a-1."), ("a/", "At a.")] {
+        assert!(page(&site, folder).contains(text), "{folder}");
+    }
+}
+
+#[test]
+fn an_address_in_html_is_escaped_once() {
+    for tag in [
+        "<iframe src=\"https://a.org/?b=1&amp;c=2\"></iframe>",
+        "<a href=\"https://a.org/?b=1&amp;c=2\">a</a>",
+    ] {
+        check_in(MKDOCS, tag, &["href=\"https://a.org/?b=1&amp;c=2\""], &["&amp;amp;"], &[]);
+    }
+}

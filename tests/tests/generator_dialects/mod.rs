@@ -1,0 +1,100 @@
+//! Projects that were written for other tools, unedited: what is shown, and what is told.
+
+mod blocks;
+mod files;
+mod formulas;
+mod languages;
+mod links;
+mod navigation;
+mod told;
+
+use std::fs;
+
+use site_gen::{BuildOptions, DemoMode, Diagnostic, Generated, Silent, generate};
+
+/// A tool's configuration, its text, and where the tool has a page.
+const HUGO: (&str, &str, &str) = ("hugo.toml", "title = 'Site'\n", "content/page.md");
+const MKDOCS: (&str, &str, &str) = ("mkdocs.yml", "site_name: Site\n", "docs/page.md");
+const VITEPRESS: (&str, &str, &str) = ("docs/.vitepress/config.js", "export default {}\n", "docs/page.md");
+
+/// The templates of a [`project`].
+const PAGE: &str = "../theme/templates/page.html";
+const INDEX: &str = "../theme/templates/index.html";
+
+/// A project without a `site.toml`. Its pages are the site's title and their body.
+fn project(files: &[(&str, &str)]) -> Generated {
+    let around = tempfile::tempdir().unwrap();
+    let root = around.path().join("project");
+    fs::create_dir(&root).unwrap();
+    let template = "{{ site.title }}|{{ page.html | safe }}";
+    for (name, text) in [(PAGE, template), (INDEX, template)].iter().chain(files) {
+        let path = root.join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    let options = BuildOptions {
+        demos: DemoMode::None,
+        config_required: false,
+        theme: Some(root.join("../theme/")),
+        ..BuildOptions::new(root.join("site.toml"))
+    };
+    generate(&options, &Silent).unwrap()
+}
+
+fn page(site: &Generated, folder: &str) -> String {
+    String::from_utf8(site.output.files[&format!("{folder}index.html")].to_vec()).unwrap()
+}
+
+/// The diagnostics as people get them.
+fn told(site: &Generated) -> Vec<Diagnostic> {
+    site_gen::check::once_a_kind(&site.report.diagnostics)
+}
+
+fn rules(site: &Generated) -> Vec<&str> {
+    told(site).iter().map(|diagnostic| diagnostic.rule).collect()
+}
+
+/// Builds one page: what its HTML has, what it hasn't, and the rules of what is told.
+#[track_caller]
+fn check(markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
+    let site = project(&[("index.md", markdown), ("a.png", "")]);
+    let html = page(&site, "");
+    has.iter().for_each(|part| assert!(html.contains(part), "no {part} in {html}"));
+    lacks.iter().for_each(|part| assert!(!html.contains(part), "{part} in {html}"));
+    assert_eq!(rules(&site), told, "{:?}", site.report.diagnostics);
+}
+
+/// A project of one page, beside the configuration of another tool.
+fn configured(config: (&str, &str), markdown: &str) -> Generated {
+    project(&[config, ("content/index.md", markdown)])
+}
+
+/// The navigation of the first page, with what stands under an entry in brackets.
+fn navigation(files: &[(&str, &str)]) -> (String, Generated) {
+    let site = project(&[files, &[(INDEX, "{{ nav | safe }}")]].concat());
+    let html = page(&site, "").replace("<ul>", "(").replace("</ul>", ")").replace("</li><li>", " ");
+    (html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect(), site)
+}
+
+/// Builds a page of a tool's project: what its HTML has, what it hasn't, and a part of each message.
+#[track_caller]
+fn check_in(tool: (&str, &str, &str), markdown: &str, has: &[&str], lacks: &[&str], told: &[&str]) {
+    let site = project(&[(tool.0, tool.1), (tool.2, markdown)]);
+    let html = page(&site, "page/");
+    has.iter().for_each(|part| assert!(html.contains(part), "no {part} in {html}"));
+    lacks.iter().for_each(|part| assert!(!html.contains(part), "{part} in {html}"));
+    let messages: Vec<&str> =
+        site.report.diagnostics.iter().map(|problem| problem.message.as_str()).collect();
+    let is_told =
+        messages.len() == told.len() && messages.iter().zip(told).all(|(said, part)| said.contains(part));
+    assert!(is_told, "{messages:?}");
+}
+
+/// The heading that stands over a page, as the pieces of its document, and its title.
+fn heading(markdown: &str, has_macros: bool) -> (String, String) {
+    use site_gen::parse::{Dialect, ParseOptions, parse};
+    let options =
+        ParseOptions { dialect: Dialect { has_macros, ..Dialect::default() }, ..ParseOptions::default() };
+    let document = parse(&site_gen::source::SourcePath::new("page.md"), markdown, options);
+    (format!("{:?}", document.title_pieces), document.title)
+}
