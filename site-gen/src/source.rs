@@ -2,8 +2,9 @@
 //!
 //! Symbolic links are followed as long as they stay inside the tree and come to an end; the others are reported.
 
-use std::collections::BTreeMap;
+use std::borrow::Cow;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -31,6 +32,10 @@ const INCLUDED_MAX: u64 = 1 << 20;
 
 /// The bytes of all that one page brings in, and one file more: a file has any number of names.
 const ALL_INCLUDED_MAX: usize = 8 << 20;
+
+/// So many files can stand between a page and one that it brings in, and so many lines of theirs are followed: they may lead in a circle.
+const NESTING_MAX: usize = 4;
+const NESTED_MAX: usize = 1_000;
 
 /// So many symbolic links to folders are followed. Two in each of a few folders would double the site with each.
 const LINKED_FOLDERS_MAX: usize = 100;
@@ -279,23 +284,34 @@ impl Project<'_> {
         fs::read_to_string(&file).ok().map(|text| (file, text))
     }
 
-    /// What a page brings in.
+    /// What a page brings in, and what that does.
     fn included(&self, page: &SourcePath, text: &str) -> Included {
-        let (mut included, mut bytes) = (Included::new(), 0);
-        for include in INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include) {
-            if included.contains_key(include.file) || bytes > ALL_INCLUDED_MAX {
-                continue;
-            }
-            let beside = self.tool.on_disk(&self.content, page.folder());
-            let mut files = places_of(include.file, &beside, &self.content, &self.root);
-            let Some((file, text)) = files.find_map(|file| self.text(&file)) else {
-                continue;
-            };
-            bytes += text.len();
-            included.insert(include.file.to_owned(), text);
-            let path = self.path_of(&file);
-            if path.is_markdown() {
-                included.insert(folder_of(include.file), path.folder().to_owned());
+        let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
+        let home = self.tool.on_disk(&self.content, page.folder());
+        let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
+        while let Some((scope, beside, text)) = waiting.pop_front() {
+            for include in INCLUDING.iter().flat_map(|sign| lines_with(&text, sign)).filter_map(include) {
+                let name = format!("{scope}{}", include.file);
+                nested += usize::from(!scope.is_empty());
+                if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
+                    continue;
+                }
+                let places = places_of(include.file, &beside, &self.content, &self.root);
+                let mut files = places.chain([home.join(include.file)]);
+                let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
+                bytes += text.len();
+                let path = self.path_of(&file);
+                if path.is_markdown() {
+                    included.insert(folder_of(&name), path.folder().to_owned());
+                    if scope.matches('\n').count() < NESTING_MAX {
+                        waiting.push_back((
+                            format!("{name}\n"),
+                            file.with_file_name(""),
+                            text.clone().into(),
+                        ));
+                    }
+                }
+                included.insert(name, text);
             }
         }
         included

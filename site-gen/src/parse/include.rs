@@ -1,14 +1,13 @@
 //! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` and
 //! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, shortcodes of Hugo's themes, and the Markdown or raw text that MDX imports.
-//!
-//! What this leaves out: files that are brought in by those that are brought in.
 
 use std::collections::BTreeMap;
 
 use super::shortcode::Shortcode;
 use crate::source::SourcePath;
 
-/// What a page's lines bring in, by the file's name as it is written there.
+/// What a page's lines bring in, by the file's name as it is written there. What such a file brings in itself has that file's name and
+/// a line break before its own.
 pub type Included = BTreeMap<String, String>;
 
 /// The name there of the site's macros for formulas. No file can be asked for by it.

@@ -1,8 +1,12 @@
 //! Lines that stand for other text: a file, or the code that a shortcode holds.
 
+use std::ops::Range;
+
+use foldhash::HashSet;
+
 use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::{Box, Prepared, State, Writer};
-use crate::parse::include::{Include, Included, fenced, folder_of, import, imported, include};
+use crate::parse::include::{Include, fenced, folder_of, import, imported, include};
 use crate::parse::shortcode::{self, Pane, Shortcode};
 use crate::parse::{DEPTH_MAX, Problem, foreign};
 
@@ -19,16 +23,16 @@ impl<'a> Writer<'a> {
         let asked = include(content)
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
             // A theme's shortcode may look elsewhere, and is told by its name then.
-            .filter(|asked| Shortcode::at(content).is_none() || self.included.contains_key(asked.file))
+            .filter(|asked| Shortcode::at(content).is_none() || self.file(asked.file).is_some())
             // In code, a comment that names no file is an example.
             .filter(|asked| {
                 self.state == State::Markdown
                     || !content.starts_with("<!--")
-                    || self.included.contains_key(asked.file)
+                    || self.file(asked.file).is_some()
             });
         let Some(include) = asked.or_else(|| self.uses_import(content)) else { return false };
         let place = self.at + prefix.len()..end;
-        let file = self.included.get(include.file);
+        let file = self.file(include.file);
         self.read += file.map_or(0, String::len);
         let text = file
             .filter(|_| self.read <= READ_MAX && self.brought <= BROUGHT_MAX)
@@ -39,7 +43,11 @@ impl<'a> Writer<'a> {
                 "this page brings in more than a megabyte, and here it ends".to_owned()
             }
             Some(text) => {
-                let text = if self.state == State::Markdown { self.markdown_of(&text) } else { text };
+                let text = if self.state == State::Markdown {
+                    self.markdown_of(include.file, &text, &place)
+                } else {
+                    text
+                };
                 let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
                 self.prepared.parts.extend(
                     self.included.get(&folder_of(include.file)).map(|folder| (self.at, folder.as_str())),
@@ -70,6 +78,11 @@ impl<'a> Writer<'a> {
         false
     }
 
+    /// The text of a file, by its name in what is being read.
+    fn file(&self, name: &str) -> Option<&'a String> {
+        self.included.get(&format!("{}{name}", self.scope))
+    }
+
     /// The imported file that a line shows: `<Part />`, `<Code code={name} />` or `<CodeBlock>{name}</CodeBlock>`.
     fn uses_import(&self, content: &str) -> Option<Include<'a>> {
         let is_whole = content.ends_with("</CodeBlock>")
@@ -80,8 +93,8 @@ impl<'a> Writer<'a> {
         names.split(['{', '}', '(', ')']).find_map(|name| imported(self.prepared.imports.get(name)?))
     }
 
-    /// The Markdown of another file as CommonMark. Its boxes get numbers of their own; what is wrong with it is told where it is a page.
-    fn markdown_of(&mut self, text: &str) -> String {
+    /// The Markdown of another file as CommonMark. Its boxes get numbers of their own; what it loses is told at the line that asks for it.
+    fn markdown_of(&mut self, file: &str, text: &str, place: &Range<usize>) -> String {
         let behind_front_matter = text
             .strip_prefix("---\n")
             .filter(|rest| {
@@ -89,18 +102,26 @@ impl<'a> Writer<'a> {
             })
             .and_then(|rest| rest.split_once("\n---\n"));
         let text = behind_front_matter.map_or(text, |(_, text)| text);
-        let (known, none) = (self.prepared.boxes.len(), Included::new());
+        let known = self.prepared.boxes.len();
         let boxes = std::mem::take(&mut self.prepared.boxes);
         let Prepared { is_mdx, dialect, front_matter, .. } = self.prepared;
+        let is_mdx = is_mdx || file.ends_with(".mdx");
         let prepared = Prepared { source: text, is_mdx, dialect, front_matter, boxes, ..Prepared::default() };
-        let prepared = Writer::new(prepared, 0, &none).run();
+        let (scope, brought, read) = (format!("{}{file}\n", self.scope), self.brought, self.read);
+        let mut inner = Writer { scope, brought, read, ..Writer::new(prepared, 0, self.included) };
+        inner.read_all();
+        (self.brought, self.read) = (inner.brought, inner.read);
+        let prepared = inner.finish();
         self.prepared.boxes = prepared.boxes;
-        if prepared.problems.iter().any(|problem| problem.rule == "unsupported") {
-            let message =
-                "what is brought in here has components or brings in files itself, and those aren't shown";
-            let problem = Problem::warning("unsupported", self.at..self.at, message.to_owned());
-            self.prepared.problems.push(problem.hint("write them as Markdown there"));
-        }
+        self.prepared.is_incomplete |= prepared.is_incomplete;
+        let mut said = HashSet::default();
+        let lost = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
+        self.prepared.problems.extend(lost.filter(|problem| said.insert(problem.message.clone())).map(
+            |problem| {
+                let hint = format!("it stands in `{file}`; {}", problem.hint.as_deref().unwrap_or_default());
+                Problem { span: place.clone(), ..problem.hint(&hint) }
+            },
+        ));
         for new in &mut self.prepared.boxes[known..] {
             if let (Box::Start { title_at, .. }, _) = new {
                 *title_at = self.at;

@@ -146,7 +146,8 @@ pub(super) fn prepare<'a>(
     if !opening.is_empty() {
         writer.insert(opening);
     }
-    writer.run()
+    writer.read_all();
+    writer.finish()
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -176,6 +177,8 @@ struct Writer<'a> {
     /// How far the source is read.
     at: usize,
     included: &'a Included,
+    /// What stands there before the names of this text's files; empty for a page.
+    scope: String,
     /// Bytes that other files have brought in.
     brought: usize,
     /// Bytes of other files that were looked through for that.
@@ -220,6 +223,7 @@ impl<'a> Writer<'a> {
             prepared,
             at: start,
             included,
+            scope: String::new(),
             brought: 0,
             read: 0,
             twoslash: None,
@@ -238,14 +242,13 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn run(mut self) -> Prepared<'a> {
+    fn read_all(&mut self) {
         while self.at < self.prepared.source.len() {
             self.line(self.next_end());
             if self.at < self.prepared.source.len() && !self.prepared.text.ends_with('\n') {
                 self.insert("\n");
             }
         }
-        self.finish()
     }
 
     /// Where the next line ends, as it is read: the tag of a box may take several, and may have what it holds beside it.
