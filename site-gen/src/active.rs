@@ -43,7 +43,8 @@ fn is_xml(bytes: &[u8]) -> bool {
 /// Whether a document may run script, whatever way it is written.
 fn runs_script(bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else { return true };
-    let text = with_characters(&text.to_lowercase());
+    let written = text.to_lowercase();
+    let text = with_characters(&written);
     // What hides the rest: entities of its own, another encoding, a transformation.
     if text.contains("<!entity") || text.contains("<?xml-stylesheet") || has_odd_encoding(&text) {
         return true;
@@ -54,7 +55,7 @@ fn runs_script(bytes: &[u8]) -> bool {
     let squeezed =
         fonts.iter().fold(squeezed, |text, font| text.replace(&format!("data:application/{font}"), " "));
     let schemes = ["javascript:", "vbscript:", "data:text/html", "data:image/svg", "data:application"];
-    schemes.iter().any(|scheme| squeezed.contains(scheme)) || has_element(&text) || has_handler(&text)
+    schemes.iter().any(|scheme| squeezed.contains(scheme)) || has_element(&text) || has_handler(&written)
 }
 
 fn has_element(text: &str) -> bool {
@@ -68,13 +69,17 @@ fn has_element(text: &str) -> bool {
     })
 }
 
-/// Whether something may be an attribute such as `onload`.
+/// Whether something may be an attribute such as `onload`. Behind a `>` there is none until a `<` or a quote: if it didn't end its tag,
+/// it stood in quotes, and those have to end first.
 fn has_handler(text: &str) -> bool {
-    text.match_indices("on").any(|(at, _)| {
-        let before = text[..at].chars().next_back();
-        let is_start = before.is_some_and(|c| c.is_whitespace() || matches!(c, '/' | '"' | '\'' | ':'));
-        let rest = text[at + 2..].trim_start_matches(|c: char| c.is_ascii_lowercase());
-        is_start && rest.len() < text.len() - at - 2 && rest.trim_start().starts_with('=')
+    let mut tags = text.split('>').filter_map(|part| part.get(part.find(['<', '"', '\''])?..));
+    tags.any(|text| {
+        text.match_indices("on").any(|(at, _)| {
+            let before = text[..at].chars().next_back();
+            let is_start = before.is_some_and(|c| c.is_whitespace() || matches!(c, '/' | '"' | '\'' | ':'));
+            let rest = text[at + 2..].trim_start_matches(|c: char| c.is_ascii_lowercase());
+            is_start && rest.len() < text.len() - at - 2 && rest.trim_start().starts_with('=')
+        })
     })
 }
 
@@ -143,6 +148,9 @@ mod tests {
             "<svg onload=\"x\">",
             "<svg/onload = x>",
             "<svg a='b'onload='x'>",
+            "<svg a='<b>' onload=x>",
+            "<svg a=&#62; onload=x>",
+            "<textarea><a b='</textarea><img c='>' onerror=x>",
             "<a href='java&#10;script:x'>",
             "<a href='&#x6A;avascript&colon;x'>",
             "<set attributeName=href to=javascript:x>",
@@ -161,6 +169,7 @@ mod tests {
         for text in [
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?><svg><text>Based on = it&#160;&amp; more</text></svg>",
             "<svg><foreignObject><div style='color:red'>one</div></foreignObject><image href='data:image/png;base64,x'/></svg>",
+            "<pre class='code'>int OneofIndex = 7</pre>",
             "google-site-verification: google0123.html",
             "<!doctype html><meta charset=\"utf-8\"><title>Not found</title><p><a href=\"/\">Home</a> on a <button>b</button>",
         ] {
