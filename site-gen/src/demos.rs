@@ -22,7 +22,6 @@ use demos::demos::{FAMILIES, Family};
 use self::kept::{Kept, Modules};
 use crate::render::assets::hashed_name;
 use crate::render::slim;
-use crate::tool::Tool;
 use crate::{BuildOptions, DemoMode, Error, Progress};
 
 /// The version of `wasm-bindgen` on both sides of the page; `Cargo.toml` pins it.

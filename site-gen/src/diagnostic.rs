@@ -5,17 +5,18 @@ use std::fmt::Write as _;
 use std::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
-use foldhash::HashSet;
 use serde::{Deserialize, Serialize};
 
 /// How bad it is: an error fails the build, a warning only with `--strict`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
     /// The output would be wrong: nothing is written.
     Error,
     /// The output is usable, but the author will want to know.
     Warning,
+    /// A style, an icon or the like is left out; the page says the same without it. To a track that is a warning.
+    Note,
 }
 
 /// A stretch of one line of a text file, with that line, so that it can be shown without the file.
@@ -211,6 +212,7 @@ impl Diagnostic {
         let level = match self.severity {
             Severity::Error => Level::ERROR,
             Severity::Warning => Level::WARNING,
+            Severity::Note => Level::NOTE,
         };
         // What an author has written begins no line of a log. Only a template's mistake takes several.
         let line = |text: &str| {
@@ -266,8 +268,12 @@ const KINDS_LISTED: usize = 30;
 /// A report for people, each finding a text of its own: by rule, a few of each, errors last, where a terminal stays.
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
-    let diagnostics = crate::check::once_a_kind(diagnostics);
-    let mut texts = Vec::new();
+    let diagnostics = crate::check::commonest_first(diagnostics);
+    let notes = listed(diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note));
+    let mut texts = Vec::from_iter(
+        (!notes.is_empty())
+            .then(|| format!("note: small things that are left out, or shown otherwise:{notes}")),
+    );
     for (severity, shown) in SHOWN {
         let mut by_rule: BTreeMap<&str, Vec<&Diagnostic>> = BTreeMap::new();
         for diagnostic in diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity) {
@@ -277,34 +283,24 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
         let mut rules: Vec<_> = by_rule.into_iter().collect();
         rules.sort_by_key(|(_, found)| std::cmp::Reverse(found.len()));
         for (rule, found) in rules {
-            texts.extend(various(&found, shown).into_iter().map(|diagnostic| diagnostic.to_text(color)));
-            let more = found.len().saturating_sub(shown);
-            if more > 0 {
-                let mut text = format!("… and {} more like it ({rule})", thousands(more));
-                if rule == "unsupported" {
-                    for Diagnostic { file, place, message, .. } in found.iter().skip(shown).take(KINDS_LISTED)
-                    {
-                        let line = place.as_ref().map_or(String::new(), |place| format!(":{}", place.line));
-                        // Authors' text must not steer the terminal.
-                        let entry = format!("{file}{line}: {message}").replace(char::is_control, " ");
-                        text.push_str(&format!("\n  {entry}"));
-                    }
-                }
-                texts.push(text);
+            texts.extend(found.iter().take(shown).map(|diagnostic| diagnostic.to_text(color)));
+            if let Some(more) = found.get(shown..).filter(|more| !more.is_empty()) {
+                let kinds = listed(more.iter().copied().filter(|_| rule == "unsupported"));
+                texts.push(format!("… and {} more like it ({rule}){kinds}", thousands(more.len())));
             }
         }
     }
     texts
 }
 
-/// The first findings that say something else than those before, then others; in their own order.
-fn various<'a>(found: &[&'a Diagnostic], count: usize) -> Vec<&'a Diagnostic> {
-    let mut said = HashSet::default();
-    let (new, same): (Vec<usize>, Vec<usize>) =
-        (0..found.len()).partition(|index| said.insert((&found[*index].message, &found[*index].hint)));
-    let mut shown: Vec<usize> = new.into_iter().chain(same).take(count).collect();
-    shown.sort_unstable();
-    shown.into_iter().map(|index| found[index]).collect()
+/// A line for each, with a line break before it.
+fn listed<'a>(found: impl Iterator<Item = &'a Diagnostic>) -> String {
+    let lines = found.take(KINDS_LISTED).map(|Diagnostic { file, place, message, .. }| {
+        let line = place.as_ref().map_or(String::new(), |place| format!(":{}", place.line));
+        // Authors' text must not steer the terminal.
+        format!("\n  {}", format!("{file}{line}: {message}").replace(char::is_control, " "))
+    });
+    lines.collect()
 }
 
 /// `4438` → `4,438`.

@@ -16,7 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
 use crate::parallel;
-use crate::parse::{INCLUDING, Included, MACROS, folder_of, include};
+use crate::parse::{Included, MACROS, folder_of, includes};
 use crate::pictures::{self, is_picture, outside_url, shared_files, shared_url};
 use crate::tool::{Kind, Tool};
 use crate::words::Tables;
@@ -290,7 +290,7 @@ impl Project<'_> {
         let home = self.tool.on_disk(&self.content, page.folder());
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
-            for include in INCLUDING.iter().flat_map(|sign| lines_with(&text, sign)).filter_map(include) {
+            for include in includes(&text) {
                 let name = format!("{scope}{}", include.file);
                 nested += usize::from(!scope.is_empty());
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
@@ -375,17 +375,6 @@ pub(crate) fn places_of(
     let shared = ["", "website", "static", "assets"].map(|folder| project.join(folder).join(file));
     let aliased = pictures::aliased(project, file).into_iter().flatten();
     [beside.join(file), content.join(file)].into_iter().chain(shared).chain(aliased)
-}
-
-/// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.
-fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
-    std::iter::from_fn(move || {
-        let at = memchr::memmem::find(text.as_bytes(), sign.as_bytes())?;
-        let from_its_line = &text[text[..at].rfind('\n').map_or(0, |end| end + 1)..];
-        let line = from_its_line.lines().next()?;
-        text = &from_its_line[line.len()..];
-        Some(line)
-    })
 }
 
 /// Whether a folder is made by a program: installed packages, a compiler's cache, or an earlier output of ours.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
 use crate::model::Contents;
-use crate::parse::{Brackets, Dialect, is_plain};
+use crate::parse::{Brackets, Dialect, MARKS, is_plain};
 use crate::source::{SourcePath, is_open};
 use crate::{BuildOptions, Diagnostic, language, script};
 
@@ -44,7 +44,7 @@ const TRANSLATED: &str = "docusaurus-plugin-content-docs/current";
 
 /// The tools whose projects are known by their configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub enum Kind {
     Docusaurus,
     Hugo,
     Jekyll,
@@ -210,6 +210,8 @@ impl Tool {
         };
         let loads_math = |text: &str| text.contains("remark-math") || text.contains("math: true");
         Dialect {
+            tool: self.kind,
+            marks: MARKS.map(|mark| mkdocs.has(&[mark.extension])),
             brackets,
             has_formulas: mkdocs.has(&["arithmatex"])
                 || mdbook.has(&["katex"])

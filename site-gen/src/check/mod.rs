@@ -16,18 +16,19 @@ mod translations;
 mod unknown_language;
 mod unlisted_module;
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 pub use promised_time::{ModuleTime, times};
 pub use silence::{silencing, unsilenced};
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use crate::cache::Cache;
 use crate::config::Level;
 use crate::model::{MISSED_TOGETHER, Site};
 use crate::parallel;
-use crate::{Diagnostic, Severity};
+use crate::{Diagnostic, Severity, language};
 
 /// Every rule's name, as `site.toml` and reports know it.
 pub const RULES: &[&str] = &[
@@ -107,6 +108,7 @@ pub fn with_levels(
             None if !wants_advice && (diagnostic.is_advice || ADVICE.contains(&diagnostic.rule)) => {
                 return None;
             }
+            None if wants_advice => diagnostic.severity.min(Severity::Warning),
             None => diagnostic.severity,
             Some(Level::Error) => Severity::Error,
             Some(Level::Warning) => Severity::Warning,
@@ -121,7 +123,27 @@ pub fn with_levels(
 /// mistake that translations share. Reports keep them all.
 #[must_use]
 pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
-    let all: Vec<Diagnostic> = diagnostics.into_iter().cloned().collect();
+    counted(diagnostics.into_iter().cloned().collect()).into_iter().map(|(first, _)| first).collect()
+}
+
+/// The same in the order for people: what a site has most of, then whatever says something new. An original speaks for its translations.
+pub(crate) fn commonest_first<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
+    let mut all: Vec<Diagnostic> = diagnostics.into_iter().cloned().collect();
+    all.sort_by_cached_key(|found| {
+        found.file.split(['/', '\\', '.']).filter(|part| language::is_tag(part)).count()
+    });
+    let mut said = HashSet::default();
+    let told = counted(all).into_iter().map(|(first, count)| {
+        let is_new = said.insert((first.message.clone(), first.hint.clone()));
+        (Reverse((count, is_new)), first)
+    });
+    let mut told: Vec<_> = told.collect();
+    told.sort_by_key(|(rank, _)| *rank);
+    told.into_iter().map(|(_, first)| first).collect()
+}
+
+/// The first of each kind, and how many it stands for.
+fn counted(all: Vec<Diagnostic>) -> Vec<(Diagnostic, usize)> {
     // How many there are of each kind, and whether all say the same.
     let mut kinds: HashMap<_, (usize, bool, &str)> = HashMap::default();
     for (found, kind) in all.iter().filter_map(|found| Some((found, kind(found)?))) {
@@ -130,24 +152,27 @@ pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) ->
         *is_same &= *first == found.message;
     }
     let firsts = translations::told_once(all.clone()).into_iter().filter_map(|mut first| {
-        if let Some(kind) = kind(&first) {
-            let (count, is_same, _) = kinds.remove(&kind)?;
-            match count {
-                1 => {}
-                _ if is_same => first.message += &format!(" ({count} times in the site)"),
-                _ => first.message += &format!(" (one of {count} {})", kind.1),
-            }
+        let Some(kind) = kind(&first) else { return Some((first, 1)) };
+        let (count, is_same, _) = kinds.remove(&kind)?;
+        match count {
+            1 => {}
+            _ if is_same => first.message += &format!(" ({count} times in the site)"),
+            _ => first.message += &format!(" (one of {count} {})", kind.1),
         }
-        Some(first)
+        Some((first, count))
     });
     firsts.collect()
 }
 
 /// What diagnostics with one cause share; none where each has its own.
-fn kind(found: &Diagnostic) -> Option<(&'static str, String)> {
+fn kind(found: &Diagnostic) -> Option<(&'static str, String, Severity)> {
     let repeats = ["diagram", "duplicate-id", "math", "raw-html", "unknown-language", "unsupported"]
         .contains(&found.rule);
-    Some((found.rule, found.cause.clone().or_else(|| repeats.then(|| found.message.clone()))?))
+    Some((
+        found.rule,
+        found.cause.clone().or_else(|| repeats.then(|| found.message.clone()))?,
+        found.severity,
+    ))
 }
 
 #[cfg(test)]

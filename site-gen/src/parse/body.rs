@@ -1,17 +1,19 @@
 //! pulldown-cmark's events → [`Piece`]s.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Tag, TagEnd};
 
 use super::attributes;
 use super::boxes::{self, BoxKind};
 use super::emphasis::unhinged;
 use super::fence;
-use super::foreign::GAP;
+use super::foreign::{self, GAP};
 use super::macros::Macros;
+use super::marks::with_marks;
 use super::math;
 use super::metadata::{self, Located, RawField};
 use super::prepare::{self, Prepared};
@@ -21,10 +23,11 @@ use super::signs;
 use super::slug::Slugs;
 use super::stretched::Stretched;
 use super::{
-    AlertKind, DEPTH_MAX, Dialect, Fence, Field, Heading, Link, ParseOptions, Piece, Problem, name,
-    plain_text,
+    AlertKind, DEPTH_MAX, Dialect, Fence, Field, Heading, Link, ParseOptions, Piece, Problem, authors_id,
+    name, plain_text, slug,
 };
 use crate::language::{is_ideograph, is_letter};
+use crate::tool::Kind;
 
 /// Everything a page's Markdown holds.
 #[derive(Debug, Default)]
@@ -108,9 +111,10 @@ fn events(markdown: &str, dialect: Dialect, place: impl Fn(Range<usize>) -> Rang
         // The library parts a text where a sign might have meant something.
         if let Event::Text(text) = &mut event {
             let mut rest = String::new();
-            while let Some((Event::Text(more), next)) =
-                read.next_if(|(event, next)| matches!(event, Event::Text(_)) && next.start == range.end)
-            {
+            // A backslash before `_` only keeps it from emphasis.
+            while let Some((Event::Text(more), next)) = read.next_if(|(event, next)| {
+                matches!(event, Event::Text(more) if next.start == range.end + usize::from(more.starts_with('_')) || next.start == range.end)
+            }) {
                 rest.push_str(&more);
                 range.end = next.end;
             }
@@ -120,7 +124,7 @@ fn events(markdown: &str, dialect: Dialect, place: impl Fn(Range<usize>) -> Rang
         }
         events.push((event, range));
     }
-    events
+    with_marks(events, dialect)
 }
 
 fn title_events(events: &[Located], has_title: bool) -> Option<Range<usize>> {
@@ -204,6 +208,10 @@ pub(super) struct Walker<'a> {
     links: usize,
     /// Labels of the footnotes so far, in lower case.
     notes: HashSet<String>,
+    /// Where each `{% raw %}` and each of their ends stands, once a macro has asked.
+    raw_edges: OnceCell<Vec<usize>>,
+    /// The lines that define links, by their names in lower case, once a fragment has asked.
+    defined: OnceCell<HashMap<String, &'a str>>,
 }
 
 impl<'a> Walker<'a> {
@@ -222,6 +230,8 @@ impl<'a> Walker<'a> {
             quotes: Vec::new(),
             links: 0,
             notes: HashSet::default(),
+            raw_edges: OnceCell::new(),
+            defined: OnceCell::new(),
         }
     }
 
@@ -284,7 +294,13 @@ impl<'a> Walker<'a> {
             Event::DisplayMath(tex) => self.math(tex, true, span),
             Event::Code(code) => {
                 self.body.words += words(code);
-                self.piece(Piece::Markdown(event.clone()));
+                // In MkDocs, `#!python x` names its language.
+                let named = code.strip_prefix("#!").and_then(|rest| rest.split_once(' '));
+                let named = named.filter(|(name, _)| {
+                    self.options.dialect.is(Kind::MkDocs) && name.chars().all(char::is_alphanumeric)
+                });
+                let code = named.map_or_else(|| code.clone(), |(_, code)| code.to_owned().into());
+                self.piece(Piece::Markdown(Event::Code(code)));
             }
             Event::InlineHtml(html) | Event::Html(html) => {
                 let mut raw = Stretched::default();
@@ -426,6 +442,9 @@ impl<'a> Walker<'a> {
                 let start = whole.start + found;
                 start..start + destination.len()
             });
+        if destination.contains("{{") && !self.is_raw(whole.start) {
+            self.body.problems.push(foreign::unfilled("{{ … }}", span.clone()));
+        }
         let folder =
             self.parts.get(&whole.start).filter(|_| whole.is_empty()).map(|folder| (*folder).to_owned());
         let link =
@@ -541,12 +560,7 @@ impl<'a> Walker<'a> {
         }
         let without_icons = attributes::without_icons(&text[taken..]);
         if without_icons.is_some() {
-            let problem = Problem::warning(
-                "unsupported",
-                span.clone(),
-                "icons of another tool aren't shown".to_owned(),
-            );
-            self.body.problems.push(problem.hint("where one says something, write a word or an emoji"));
+            self.body.problems.push(foreign::icon(span.clone()));
         }
         let text = without_icons.as_deref().unwrap_or(&text[taken..]);
         if self.links > 0 || self.is_inside("a") {
@@ -578,11 +592,23 @@ impl<'a> Walker<'a> {
     /// Warns where some prose has a macro.
     pub(super) fn tell_macro(&mut self, text: &str, span: &Range<usize>) {
         let Some((found, kind)) = self.options.dialect.first_macro(text) else { return };
+        if self.is_raw(span.start) {
+            return;
+        }
         self.body.is_incomplete |= found == text.trim();
         let start = span.start + self.written(span).find(found).unwrap_or(0);
-        let message = format!("a macro `{kind}` is for another tool, and is shown as it is written");
-        let problem = Problem::warning("unsupported", start..start + found.len(), message);
-        self.body.problems.push(problem.hint("write what it should say, or write it as `code`"));
+        let problem = foreign::unfilled(kind, start..start + found.len());
+        // This one is as often a placeholder for the reader.
+        self.body.problems.push(if found.starts_with('<') { problem.note() } else { problem });
+    }
+
+    /// Whether a place lies between `{% raw %}` and its end, where braces are meant as they are.
+    fn is_raw(&self, at: usize) -> bool {
+        let edges = self.raw_edges.get_or_init(|| {
+            let starts = self.source.match_indices("{%").map(|(start, _)| start);
+            starts.filter(|start| foreign::raw_edge(&self.source[*start..]).is_some()).collect()
+        });
+        edges.partition_point(|edge| *edge <= at) % 2 == 1
     }
 
     fn undefined_link(&mut self, inside: &[Located], span: &Range<usize>) {
@@ -725,7 +751,31 @@ impl<'a> Walker<'a> {
     fn finish(mut self) -> Body {
         self.close_html();
         self.name_raw_headings();
+        if self.options.dialect.is(Kind::MkDocs) || self.options.dialect.is(Kind::MdBook) {
+            self.name_tabs_and_terms();
+        }
         self.body
+    }
+
+    /// Gives tabs and defined terms the ids that MkDocs and mdBook give them, where no heading has that id.
+    fn name_tabs_and_terms(&mut self) {
+        let pieces = std::mem::take(&mut self.body.pieces);
+        let mut taken: HashSet<String> = self.body.ids.iter().cloned().collect();
+        for (place, piece) in pieces.iter().enumerate() {
+            self.piece(piece.clone());
+            if !matches!(piece, Piece::TabStart | Piece::Markdown(Event::Start(Tag::DefinitionListTitle))) {
+                continue;
+            }
+            let words = pieces[place + 1..].iter().map_while(|piece| match piece {
+                Piece::Markdown(Event::End(TagEnd::DefinitionListTitle)) => None,
+                Piece::Markdown(event) => Some(event),
+                _ => None,
+            });
+            let id = authors_id(&slug(&plain_text(words)));
+            if !id.is_empty() && !self.slugs.has(&id) && taken.insert(id.clone()) {
+                self.anchor(&id);
+            }
+        }
     }
 
     /// Parses text found inside raw HTML and adds its pieces.
@@ -734,10 +784,30 @@ impl<'a> Walker<'a> {
         self.walk(&events);
     }
 
+    /// The definitions of the links that a fragment names, to stand under it.
+    fn definitions_for(&self, text: &str) -> String {
+        const DEFINITION_MAX: usize = 512;
+        let names = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0.to_lowercase()));
+        let lines = names.filter_map(|name| {
+            let defined = self.defined.get_or_init(|| {
+                let lines =
+                    self.source.lines().rev().map(str::trim).filter(|line| line.len() <= DEFINITION_MAX);
+                let named = lines.filter_map(|line| {
+                    let (name, address) = line.strip_prefix('[')?.split_once("]: ")?;
+                    (!name.starts_with('^') && !address.trim().contains([' ', '<']))
+                        .then(|| (name.to_lowercase(), line))
+                });
+                named.collect()
+            });
+            defined.get(&name).map(|line| format!("\n\n{line}"))
+        });
+        lines.collect()
+    }
+
     /// As [`Walker::fragment`], for the inside of a line: no paragraphs, lists or headings.
     pub(super) fn inline_fragment(&mut self, text: &str, offset: usize) {
         // Behind a full stop nothing begins a list or a heading; it is taken away again.
-        let guarded = format!(".{text}");
+        let guarded = format!(".{text}{}", self.definitions_for(text));
         let mut events = events(&guarded, self.options.dialect, |range| {
             offset + range.start.saturating_sub(1)..offset + range.end.saturating_sub(1)
         });

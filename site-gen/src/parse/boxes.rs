@@ -7,6 +7,8 @@
 //! | `::: tip Title`, `:::info[Title]`, `::: details`, `::: code-group` | `:::` | VitePress, Docusaurus, Starlight |
 //! | `<Aside type="tip" title="…">`, `<Tabs>`, `<TabItem label="…">` | `</Aside>` | Starlight, Docusaurus |
 //! | `{{< callout type="note" >}}`, `{{% notice tip "Title" %}}`, `{{< tab "Title" >}}` | `{{< /callout >}}` | Hugo |
+//! | ```` ```admonish tip title="Title" ```` | the end of its fence | mdBook |
+//! | `{{#tab name="Title" }}`, `{% hint style="tip" %}` | `{{#endtab }}`, `{% endhint %}` | mdBook, GitBook |
 
 use super::AlertKind;
 use super::html::{self, Token};
@@ -56,6 +58,8 @@ pub(super) fn opening(line: &str) -> Option<Opening<'_>> {
         b'/' => fenced(line, "///"),
         b'<' => component(line),
         b'{' => shortcode(line),
+        b'`' => admonish(line, "```"),
+        b'~' => admonish(line, "~~~"),
         _ => None,
     }
 }
@@ -70,6 +74,7 @@ pub(super) fn closes(line: &str, end: &End) -> bool {
         End::Named(name) => {
             let tag = line.strip_prefix("</").and_then(|rest| rest.strip_suffix('>'));
             let inside = tag.or_else(|| shortcode_inside(line)?.strip_prefix('/'));
+            let inside = inside.or_else(|| statement_inside(line)?.strip_prefix("end"));
             inside.is_some_and(|inside| inside.trim() == name)
         }
     }
@@ -79,7 +84,9 @@ pub(super) fn closes(line: &str, end: &End) -> bool {
 pub(super) fn look(name: &str) -> Option<AlertKind> {
     Some(match name.to_ascii_lowercase().as_str() {
         "note" | "info" | "todo" | "abstract" | "summary" | "tldr" | "example" | "quote" | "cite"
-        | "seealso" | "notice" | "callout" | "primary" | "secondary" | "default" => AlertKind::Note,
+        | "seealso" | "notice" | "callout" | "admonition" | "primary" | "secondary" | "default" => {
+            AlertKind::Note
+        }
         "tip" | "hint" | "success" | "check" | "done" => AlertKind::Tip,
         "important" | "question" | "help" | "faq" => AlertKind::Important,
         "warning" | "warn" | "attention" => AlertKind::Warning,
@@ -90,9 +97,18 @@ pub(super) fn look(name: &str) -> Option<AlertKind> {
     })
 }
 
+/// The look of a `<div>` that a tool's style sheet makes a box of: `class="warning"`, `class="admonition tip"`, `class="alert alert-info"`.
+pub(super) fn look_of_classes(classes: &[&str]) -> Option<AlertKind> {
+    match classes {
+        [name @ ("note" | "tip" | "warning")] | ["admonition", name] => look(name),
+        ["alert", name] => look(name.strip_prefix("alert-")?),
+        _ => None,
+    }
+}
+
 /// A name as a title: `note` → `Note`.
 pub(super) fn as_title(name: &str) -> String {
-    let (first, rest) = name.split_at(name.len().min(1));
+    let (first, rest) = name.split_at(name.ceil_char_boundary(1));
     first.to_ascii_uppercase() + &rest.to_ascii_lowercase()
 }
 
@@ -101,18 +117,20 @@ fn named(name: &str) -> Option<BoxKind> {
         "details" | "collapse" | "expand" | "spoiler" | "accordion" => {
             BoxKind::Fold("Details".to_owned(), false)
         }
-        "tab" | "tabitem" | "tab-item" => BoxKind::Tab,
+        "tab" | "tabitem" | "tab-item" | "codegroupitem" | "tabpanel" => BoxKind::Tab,
         "code-group" | "codegroup" => BoxKind::CodeTabs,
         "tabs" | "tabpane" | "raw" | "v-pre" | "steps" | "cardgrid" | "cards" | "filetree" | "html"
-        | "columns" => BoxKind::Group,
+        | "columns" | "caption" | "figure-caption" | "table-caption" | "define" => BoxKind::Group,
         other => BoxKind::Alert(look(other)?, as_title(other)),
     })
 }
 
 /// Python-Markdown's: names without quotes, then a title in quotes.
 fn indented(line: &str) -> Option<Opening<'_>> {
-    let (signs, rest) = line.split_once(' ')?;
-    let rest = rest.trim();
+    let (signs, rest) = line.split_at(line.find(|c| !"!?=+".contains(c))?);
+    // Without a blank, only a name that is known tells it from an outcry.
+    let is_known = || look(rest.split([' ', '"']).next().unwrap_or_default()).is_some();
+    let rest = (rest.starts_with([' ', '\t', '"']) || is_known()).then(|| rest.trim())?;
     let quoted = rest.split_once('"').and_then(|(_, title)| title.strip_suffix('"'));
     let title = quoted.unwrap_or_default();
     if matches!(signs, "===" | "===+" | "===!") {
@@ -151,7 +169,29 @@ fn fenced<'a>(line: &'a str, signs: &'static str) -> Option<Opening<'a>> {
         BoxKind::Fold(name, _) => BoxKind::Fold(name, is_open),
         kind => kind,
     };
-    Some(Opening { kind, title, end: End::Line(signs) })
+    // All of it stands on one line.
+    Some(match title.strip_suffix(signs) {
+        Some(title) => Opening { kind, title: title.trim_end_matches(':').trim(), end: End::Indented },
+        None => Opening { kind, title, end: End::Line(signs) },
+    })
+}
+
+fn admonish<'a>(line: &'a str, signs: &'static str) -> Option<Opening<'a>> {
+    let rest =
+        line.strip_prefix(signs)?.trim_start_matches(&signs[..1]).trim_start().strip_prefix("admonish")?;
+    let words = arguments(rest);
+    let said = |wanted: &str| words.iter().find(|(key, _)| *key == wanted).map(|(_, value)| *value);
+    let mut bare = words.iter().filter(|(key, _)| key.is_empty()).map(|(_, value)| *value);
+    let name = bare.next().unwrap_or("note");
+    let kind = match said("collapsible") {
+        Some("true") => BoxKind::Fold(as_title(name), false),
+        _ => BoxKind::Alert(look(name).unwrap_or(AlertKind::Note), as_title(name)),
+    };
+    Some(Opening {
+        kind,
+        title: said("title").or_else(|| bare.next()).unwrap_or_default(),
+        end: End::Line(signs),
+    })
 }
 
 fn component(line: &str) -> Option<Opening<'_>> {
@@ -193,8 +233,15 @@ pub(super) fn shortcode_inside(line: &str) -> Option<&str> {
     (!inside.contains("}}")).then(|| inside.trim())
 }
 
+/// Likewise in `{{# … }}` or `{% … %}`.
+fn statement_inside(line: &str) -> Option<&str> {
+    let inside = |start: &str, end: &str| line.trim().strip_prefix(start)?.strip_suffix(end);
+    inside("{{#", "}}").or_else(|| inside("{%", "%}")).filter(|inside| !inside.contains('}')).map(str::trim)
+}
+
 fn shortcode(line: &str) -> Option<Opening<'_>> {
-    let inside = shortcode_inside(line)?;
+    let inside =
+        shortcode_inside(line).or_else(|| statement_inside(line).filter(|inside| *inside != "raw"))?;
     let name = inside.split_whitespace().next()?;
     if name.starts_with('/') || inside.ends_with('/') {
         return None;

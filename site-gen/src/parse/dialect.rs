@@ -1,8 +1,15 @@
 //! Syntax that is plain text in CommonMark, and so is read only where the project's own tool is set up for it.
 
+use super::MARKS;
+use crate::tool::Kind;
+
 /// The syntax that a project has switched on; by default, none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Dialect {
+    /// The tool that the project was written for.
+    pub tool: Option<Kind>,
+    /// Which of Python-Markdown's pairs of signs around words it has.
+    pub marks: [bool; MARKS.len()],
     /// How formulas in brackets are written, if there are any.
     pub brackets: Option<Brackets>,
     /// Whether dollar signs are meant as formulas, in doubt.
@@ -81,6 +88,11 @@ fn unescaped(text: &str) -> String {
 }
 
 impl Dialect {
+    /// Whether the project was written for this tool.
+    pub(super) fn is(self, tool: Kind) -> bool {
+        self.tool == Some(tool)
+    }
+
     /// As [`Brackets::formula`], between dollar signs: Markdown would find a heading above a line `=`, and MDX an expression in braces.
     pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
         let signs = if text.starts_with("$$") { "$$" } else { self.has_formulas.then_some("$")? };
@@ -137,7 +149,9 @@ impl Dialect {
         }
         let statement = between("{%", "%}").map(|found| (found, "{% … %}"));
         if !self.has_macros {
-            return statement;
+            // What a preprocessor of mdBook fills in.
+            let name = between("{{#", "}}").filter(|name| self.is(Kind::MdBook) && !name.contains(' '));
+            return statement.or(name.map(|found| (found, "{{ … }}")));
         }
         let is_constant = |tag: &&str| {
             tag.contains('_')

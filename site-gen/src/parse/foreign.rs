@@ -7,6 +7,7 @@ use super::html::{self, Tag, Token};
 use super::include::{fenced, import};
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::{self, Shortcode};
+use crate::pictures::named_in;
 
 /// Stands in an address for a part that only another tool knows. It can't be seen, should the address turn out to be text.
 pub(super) const GAP: char = '\u{2063}';
@@ -70,7 +71,7 @@ struct Found<'a> {
     problems: Vec<Problem>,
 }
 
-impl Found<'_> {
+impl<'a> Found<'a> {
     fn line(&mut self, line: &str, prose: Range<usize>, is_mdx: bool) {
         let content = line.trim();
         if CONTENTS.iter().any(|contents| content.eq_ignore_ascii_case(contents)) {
@@ -83,14 +84,22 @@ impl Found<'_> {
         if content == "<--->" || content.starts_with("{{#title ") {
             return self.change(0..line.trim_end().len(), String::new());
         }
-        if content.starts_with("--8<--") || content.starts_with("<<< ") || content.starts_with("{{#") {
+        if content.starts_with("--8<-- [") {
+            return self.change(0..line.len(), String::new());
+        }
+        if content.starts_with("--8<--")
+            || content.starts_with("<<< ")
+            || content.starts_with("{{#") && content.ends_with("}}")
+        {
             let name = content.split(' ').next().unwrap_or_default();
             return self.unsupported(0..line.trim_end().len(), name, "paste what it should bring in");
         }
-        if is_mdx && self.is_first && (line.starts_with("import ") || line.starts_with("export ")) {
-            // Up to the next blank line, as MDX has it; a program isn't shown in any tool.
-            let end = self.text.find("\n\n").unwrap_or(self.text.len());
-            return self.change(0..end, String::new());
+        let is_program = match self.page.is_loose {
+            true => line.starts_with("export const ") || import(line).is_some(),
+            false => line.starts_with("import ") || line.starts_with("export "),
+        };
+        if is_mdx && self.is_first && is_program {
+            return self.change(0..program(self.text), String::new());
         }
         if is_mdx && import(line).is_some() && content.trim_end_matches(';').ends_with(['"', '\'']) {
             return self.change(0..line.trim_end().len(), String::new());
@@ -101,6 +110,14 @@ impl Found<'_> {
             && content.starts_with('#')
         {
             return self.change(before.trim_end().len()..line.trim_end().len(), format!(" {{#{id}}}"));
+        }
+        // MDX wants a backslash before the braces of an id, and formatters put some into it.
+        if let Some((before, id)) = line.trim_end().strip_suffix('}').and_then(|line| line.rsplit_once("{#"))
+            && content.starts_with('#')
+            && (before.ends_with('\\') && is_mdx || id.contains('\\'))
+        {
+            let start = before.trim_end_matches('\\').len();
+            return self.change(start..line.trim_end().len(), format!("{{#{}}}", id.replace('\\', "")));
         }
         // MkDocs' name for a heading in the contents. HTML in it would keep the braces from being read.
         if let Some(start) =
@@ -161,7 +178,12 @@ impl Found<'_> {
             self.change(start..start + length, value);
             return Some(start + length);
         }
-        if !is_mdx || rest.starts_with("{#") {
+        if let Some(length) = raw_edge(rest) {
+            self.change(start..start + length, String::new());
+            return Some(start + length);
+        }
+        let is_brace = self.page.is_loose && rest.starts_with('{') && !rest.starts_with("{/*");
+        if !is_mdx || is_brace || rest.starts_with("{#") {
             return None;
         }
         if rest.starts_with("{/*") {
@@ -191,6 +213,7 @@ impl Found<'_> {
                 .find_map(|quote| inside.strip_prefix(quote)?.strip_suffix(quote));
             match quoted.or(inside.is_empty().then_some("")) {
                 Some(text) if !text.contains("${") => self.change(start..end, text.to_owned()),
+                _ if let Some(value) = self.value(inside) => self.change(start..end, literal(&value)),
                 _ => self.unsupported(start..end, "{…}", "write what it should say"),
             }
             return Some(end);
@@ -203,15 +226,25 @@ impl Found<'_> {
         let rest = &self.text[start..];
         let is_component = |name: &str| name.starts_with(|first: char| first.is_ascii_uppercase());
         if let Some(name) = rest.strip_prefix("</") {
-            let end = start + rest.find('>').filter(|_| is_component(name))? + 1;
+            let end = start + rest.find('>').filter(|_| is_component(name) && !self.page.is_loose)? + 1;
             self.change(start..end, String::new());
             return Some(end);
         }
         let end = start + component(rest)?;
         let tag = &self.text[start..end];
-        if let Some(block) = code_block(tag).filter(|_| self.text[..start].is_empty()) {
-            self.change(start..end, block);
-            return Some(end);
+        if let Some((length, label, code)) = self.code(tag, &self.text[end..]) {
+            let code = code.replace("\\`", "`");
+            let code = code.trim_start_matches(['\r', '\n']).trim_end();
+            let before = &self.text[..start];
+            let shown = match before.len() < super::DEPTH_MAX && before.trim().is_empty() {
+                true => {
+                    fenced(&label, &format!("{code}\n")).trim_end().replace('\n', &format!("\n{before}"))
+                        + "\n"
+                }
+                false => format!("<code>{}</code>", literal(code).replace('\n', " ")),
+            };
+            self.change(start..end + length, shown);
+            return Some(end + length);
         }
         // On one line, or Markdown would find a quote in a `>` that begins one.
         let html = without_expressions(tag, self.page).replace(['\n', '\r'], " ");
@@ -219,7 +252,9 @@ impl Found<'_> {
             self.change(start..end, format!("<img {rest}"));
             return Some(end);
         }
-        if !is_component(&tag[1..]) {
+        // Such a page was as likely written for GitHub, where this is a placeholder or plain HTML.
+        let is_bare = self.page.is_loose && !tag.contains([' ', '/', '\n']);
+        if !is_component(&tag[1..]) || is_bare {
             if html != tag {
                 self.change(start..end, html);
             }
@@ -231,6 +266,11 @@ impl Found<'_> {
                 self.member(start..end, tag, member);
                 return Some(end);
             }
+            Some((Token::Open(tag), _)) if let Some((length, link)) = link(tag, &self.text[end..]) => {
+                self.change(start..end + length, link);
+                return Some(end + length);
+            }
+            Some((Token::Open(parsed), _)) if let Some(picture) = picture(parsed, tag) => picture,
             Some((Token::Open(tag), _)) => {
                 let is_empty = self.text[end..].trim_start().starts_with("</");
                 let lost = lost(tag, is_empty, start..start + 1 + tag.name.len());
@@ -252,6 +292,56 @@ impl Found<'_> {
         let is_block = self.text[..start].trim().is_empty() && !words.is_empty();
         self.change(start..end, words + if is_block { "\n" } else { "" });
         Some(end)
+    }
+
+    /// What a name in braces stands for: a text that the page exports, or a value of its front matter.
+    fn value(&self, name: &str) -> Option<String> {
+        const VALUE_MAX: usize = 1_024;
+        match name.strip_prefix("frontmatter.").or_else(|| name.strip_prefix("frontMatter.")) {
+            Some(key) => self.page.front_matter?.shown(key),
+            None => self.constant(name).filter(|text| text.len() <= VALUE_MAX).map(str::to_owned),
+        }
+    }
+
+    fn constant(&self, name: &str) -> Option<&'a str> {
+        let source = self.page.source;
+        let constants = self.page.constants.get_or_init(|| {
+            let texts = source.split("export const ").skip(1).filter_map(|rest| {
+                let (name, value) = rest.split_once('=')?;
+                Some((
+                    name.trim().to_owned(),
+                    quoted(value.trim_start()).filter(|text| text.len() <= LONGEST)?.to_owned(),
+                ))
+            });
+            texts.collect()
+        });
+        constants.get(name).map(String::as_str)
+    }
+
+    /// The code of ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`: how many bytes behind the tag belong to it, its label, its text.
+    fn code(&self, tag: &'a str, behind: &'a str) -> Option<(usize, String, &'a str)> {
+        let said = |value: &'a str| match value.strip_prefix('{') {
+            Some(inside) => {
+                quoted(inside.trim_start()).or_else(|| self.constant(inside.split('}').next()?.trim()))
+            }
+            None => quoted(value),
+        };
+        let (length, code) = match tag.strip_prefix("<Code")?.split_once("code=") {
+            Some((_, value)) => (0, said(value)?),
+            None => {
+                let (inside, _) = behind[..behind.floor_char_boundary(LONGEST)].split_once("</CodeBlock>")?;
+                let is_own = tag.starts_with("<CodeBlock") && !tag.ends_with("/>") && !inside.contains("```");
+                let code =
+                    if inside.trim_start().starts_with('{') { said(inside.trim_start())? } else { inside };
+                is_own.then_some((inside.len() + "</CodeBlock>".len(), code))?
+            }
+        };
+        let attributes = tag.replacen(code, "", 1);
+        let said =
+            |key| super::attributes::value(&attributes, key).filter(|value| !value.contains(['{', '\n']));
+        let label = said("lang").or_else(|| said("language")).unwrap_or("text");
+        let title = said("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
+        Some((length, format!("{label}{title}"), code))
     }
 
     /// `<Terms.Quorum />` mostly stands for a word of a sentence, so its name is better than a hole. The family is one kind.
@@ -309,7 +399,12 @@ impl Found<'_> {
         let message = format!("the shortcode `{}` is for another tool{fate}", shortcode.name);
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
-        self.problems.push(problem.hint("write what it should show as Markdown"));
+        let problem = problem.hint("write what it should show as Markdown");
+        self.problems.push(if holds_text || is_ornament(shortcode.name) { problem.note() } else { problem });
+        // In a sentence, what it is about is better than a hole.
+        let is_hole =
+            words.is_empty() && !holds_text && self.text[..range.start].contains(char::is_alphabetic);
+        let words = shortcode.subject().filter(|_| is_hole).map_or(words, literal);
         // A definition may have its address on the next line.
         let is_below_name = matches!(self.text[..range.start].trim_start(), "" | "<")
             && self.page.source[..self.page.source.len() - self.text.len()].trim_end().ends_with("]:");
@@ -362,13 +457,75 @@ fn is_in_address(line: &str) -> bool {
         || defined.is_some_and(|(_, address)| !address.trim_start().contains(char::is_whitespace))
 }
 
-/// Starlight's ``<Code code={`…`} lang="js" />`` as a block of code.
-fn code_block(tag: &str) -> Option<String> {
-    let (before, rest) = tag.strip_prefix("<Code")?.split_once("code={`")?;
-    let (code, behind) = rest.split_once("`}")?;
-    let label = super::attributes::value(before, "lang").or_else(|| super::attributes::value(behind, "lang"));
-    let label = label.and_then(|label| label.split_whitespace().next()).unwrap_or_default();
-    Some(fenced(label, &format!("{}\n", code.replace("\\`", "`").trim_start_matches('\n').trim_end())))
+/// The string that a program begins with, unless a part of it is computed.
+fn quoted(program: &str) -> Option<&str> {
+    let quote = program.chars().next().filter(|first| "`\"'".contains(*first))?;
+    let (end, _) = program.match_indices(quote).skip(1).find(|(at, _)| !program[..*at].ends_with('\\'))?;
+    let text = &program[1..end];
+    text.match_indices("${").all(|(at, _)| text[..at].ends_with('\\')).then_some(text)
+}
+
+/// The bytes of the imports and exports that a text begins with: up to a blank line outside of brackets and templates.
+fn program(text: &str) -> usize {
+    let (mut depth, mut is_template, mut at, mut first_blank) = (0usize, false, 0, None);
+    for line in text.split_inclusive('\n') {
+        if line.trim().is_empty() {
+            if depth == 0 && !is_template {
+                return at - 1;
+            }
+            if at > *first_blank.get_or_insert(at - 1) + LONGEST {
+                break;
+            }
+        }
+        for byte in line.bytes() {
+            match byte {
+                b'`' => is_template = !is_template,
+                b'{' | b'(' | b'[' if !is_template => depth += 1,
+                b'}' | b')' | b']' if !is_template => depth = depth.saturating_sub(1),
+                _ => {}
+            }
+        }
+        at += line.len();
+    }
+    first_blank.filter(|_| depth > 0 || is_template).unwrap_or(text.len())
+}
+
+/// The bytes of the `{% raw %}` or `{% endraw %}` that a text begins with.
+pub(super) fn raw_edge(text: &str) -> Option<usize> {
+    let inside = text.strip_prefix("{%")?.trim_start_matches(['-', ' ']);
+    let behind = inside.strip_prefix("end").unwrap_or(inside).strip_prefix("raw")?;
+    Some(text.len() - behind.trim_start_matches(['-', ' ']).strip_prefix("%}")?.len())
+}
+
+/// A component with an address around a few words: how many bytes behind its tag belong to it, and the link as Markdown.
+fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
+    let address = address(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
+    let end = format!("</{}>", &tag.source[1..=tag.name.len()]);
+    let (inside, _) = behind[..behind.floor_char_boundary(LONGEST)].split_once(&end)?;
+    let words = inside.split_whitespace().collect::<Vec<_>>().join(" ");
+    let is_words = !words.is_empty() && !inside.trim().contains("\n\n") && !words.contains(['{', '[']);
+    is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{address}>)")))
+}
+
+/// A component that names a picture, as Markdown. `written` has its expressions, too.
+fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
+    let is_for_pictures =
+        ["image", "img", "picture", "figure", "screenshot"].iter().any(|word| tag.name.contains(word));
+    let mut files = named_in(tag.source).chain(named_in(written));
+    let file = files.find(|file| is_for_pictures && file.starts_with(['.', '/', '@', '~']))?;
+    Some(format!("![{}](<{file}>) {}", literal(tag.attribute("alt").unwrap_or_default()), words(tag)))
+}
+
+/// The note for an icon that isn't shown.
+pub(super) fn icon(span: Range<usize>) -> Problem {
+    let problem = Problem::warning("unsupported", span, "icons of another tool aren't shown".to_owned());
+    problem.hint("where one says something, write a word or an emoji").note()
+}
+
+/// The warning for a macro of some kind.
+pub(super) fn unfilled(kind: &str, span: Range<usize>) -> Problem {
+    let message = format!("a macro `{kind}` is for another tool, and is shown as it is written");
+    Problem::warning("unsupported", span, message).hint("write what it should say, or write it as `code`")
 }
 
 /// Whether a line is a tag such as `<div markdown>`, under which blocks of Markdown begin without a blank line.
@@ -382,18 +539,27 @@ fn holds_blocks(line: &str) -> bool {
 /// `is_empty` says that its end follows at once.
 pub(super) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
     let is_shown = address(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
-    if is_shown || !(is_empty || tag.source.ends_with("/>")) || is_ornament(&tag.source[1..]) {
+    if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
         return None;
     }
-    let message =
-        format!("`<{}>` is a component of another tool, and isn't shown", &tag.source[1..=tag.name.len()]);
+    let name = &tag.source[1..=tag.name.len()];
+    // Sets of icons have an element for each, such as `<mdi-check />` or `<FaHeart />`.
+    let is_of_set = name.get(2..).is_some_and(|rest| {
+        rest.starts_with(char::is_uppercase) && ICON_SETS.contains(&&name[..2])
+            || rest.contains('-')
+                && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty())
+    });
+    if is_of_set || tag.name.contains("icon") {
+        return Some(icon(span));
+    }
+    let message = format!("`<{name}>` is a component of another tool, and isn't shown");
     let problem =
         Problem::warning("unsupported", span, message).hint("write what it should show as Markdown");
-    // Sets of icons have an element for each, such as `<mdi-check />`.
-    let is_icon = tag.name.contains('-')
-        && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty());
-    Some(if is_icon { problem.one_of("icons and the like") } else { problem })
+    Some(if is_ornament(name) { problem.note() } else { problem })
 }
+
+/// How the names of React's icons begin.
+const ICON_SETS: [&str; 10] = ["Ai", "Bi", "Bs", "Fa", "Fi", "Hi", "Io", "Lu", "Md", "Tb"];
 
 /// What the attributes of a component say to a reader, as Markdown: a title with its address, a text, a caption.
 pub(super) fn words(tag: &Tag<'_>) -> String {
@@ -429,13 +595,47 @@ fn address(tag: &Tag<'_>) -> Option<String> {
             .filter(|_| tag.name.contains("youtube"))?;
         Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
     };
-    tag.attribute("href").map(|address| address.trim().to_owned()).or_else(film)
+    let said = tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
+    let elsewhere = || {
+        ["url", "link", "src"]
+            .iter()
+            .find_map(|key| tag.attribute(key).filter(|to| to.starts_with("https://")))
+    };
+    said.or_else(elsewhere).map(|address| address.trim().to_owned()).or_else(film)
 }
 
-/// Whether a component, by its name and what follows, only shows a picture beside words.
+/// Whether a component or a shortcode, by a word of its name, only lays a page out, or is about the site and not about the page.
 fn is_ornament(name: &str) -> bool {
-    let rest = name.strip_prefix("Icon").or_else(|| name.strip_prefix("br"));
-    rest.is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric()))
+    const WORDS: [&str; 20] = [
+        "ad",
+        "ads",
+        "analytics",
+        "break",
+        "breadcrumbs",
+        "clear",
+        "comments",
+        "divider",
+        "feedback",
+        "giscus",
+        "head",
+        "hr",
+        "logo",
+        "newsletter",
+        "separator",
+        "seo",
+        "space",
+        "spacer",
+        "style",
+        "toc",
+    ];
+    let mut spaced = String::new();
+    for letter in name.chars() {
+        if letter.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+            spaced.push(' ');
+        }
+        spaced.push(letter);
+    }
+    spaced.to_lowercase().rsplit([' ', '-', '_', '/']).next().is_some_and(|word| WORDS.contains(&word))
 }
 
 /// The bytes of an expression in braces that a text begins with.

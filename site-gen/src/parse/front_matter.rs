@@ -143,9 +143,22 @@ fn colon(text: &str, place: &Range<usize>) -> Option<String> {
 
 /// The fence's mark, the range between the fences, and the offset behind them.
 fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
-    let mark = ["---", "+++"].into_iter().find(|mark| text.starts_with(mark))?;
-    let start = text.find('\n')? + 1;
-    if text[..start].trim_end() != mark {
+    // Hugo reads JSON, too, which is YAML.
+    if text.starts_with("{\n") {
+        let end = text.find("\n}")? + 2;
+        return yaml(&text[..end]).is_ok_and(|values| values.contains_key("title")).then_some((
+            "---",
+            0..end,
+            end,
+        ));
+    }
+    let blank = text.len() - text.trim_start().len();
+    let mark = ["---", "+++"].into_iter().find(|mark| text[blank..].starts_with(mark))?;
+    let start = blank + text[blank..].find('\n')? + 1;
+    // Hugo allows blank lines above it. For all others that is a rule, but no title follows one.
+    if text[..start].trim() != mark
+        || blank > 0 && !text[start..].split(mark).next()?.lines().any(|line| line.starts_with("title"))
+    {
         return None;
     }
     let mut offset = start;
@@ -223,8 +236,8 @@ struct Reader<'a> {
 impl Reader<'_> {
     fn read(&mut self, mut values: Values) -> FrontMatter {
         FrontMatter {
-            title: self.text(&mut values, "title"),
-            description: self.text(&mut values, "description"),
+            title: self.text(&mut values, "title").map(without_backticks),
+            description: self.text(&mut values, "description").map(without_backticks),
             order: self.take(&mut values, "order", "a number", Value::as_f64),
             label: None,
             is_hidden: false,
@@ -265,10 +278,15 @@ impl Reader<'_> {
     }
 
     fn text(&mut self, values: &mut Values, key: &str) -> Option<String> {
+        let behind = self.text[self.place(key).end..].lines().next().unwrap_or_default();
+        let written =
+            behind.trim_start().strip_prefix([':', '=']).and_then(|value| value.split_whitespace().next());
         self.take(values, key, "a string", |value| match value {
             Value::String(text) => Some(text.clone()),
-            // A year is a title, too.
-            Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
+            // `1.10` and `on` are titles, too.
+            Value::Number(_) | Value::Bool(_) => {
+                Some(written.map_or_else(|| value.to_string(), str::to_owned))
+            }
             Value::Null | Value::Array(_) | Value::Object(_) => None,
         })
     }
@@ -307,6 +325,11 @@ impl Reader<'_> {
 pub(crate) fn is_plain(path: &str) -> bool {
     path.split('/').all(|part| !part.is_empty() && !part.starts_with('.') && part.trim() == part)
         && !path.contains(|c: char| matches!(c, ':' | '?' | '#' | '\\') || c.is_control())
+}
+
+/// Titles are plain text, wherever they stand.
+fn without_backticks(text: String) -> String {
+    if text.matches('`').count().is_multiple_of(2) { text.replace('`', "") } else { text }
 }
 
 fn strings(value: &Value) -> Option<Vec<String>> {

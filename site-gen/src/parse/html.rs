@@ -301,11 +301,30 @@ pub(super) fn is_unseen(name: &str) -> bool {
     matches!(name, "body" | "head" | "html")
 }
 
+/// Whether an element that is left out only dresses a page: a style, what describes the page, or an icon.
+pub(super) fn is_look(tag: &Tag<'_>) -> bool {
+    const ICON_MAX: f32 = 48.0;
+    let is_small = |size: &str| {
+        size.ends_with("em") || size.trim_end_matches("px").parse().is_ok_and(|size: f32| size <= ICON_MAX)
+    };
+    let drawn = tag.attribute("viewbox").and_then(|area| area.rsplit(' ').next());
+    let is_icon =
+        tag.attribute("aria-hidden").is_some() || tag.attribute("height").or(drawn).is_some_and(is_small);
+    matches!(tag.name.as_str(), "style" | "link" | "meta" | "title" | "base") || tag.name == "svg" && is_icon
+}
+
+/// Whether an attribute that is left out would have led somewhere or run something.
+pub(super) fn does_something(attribute: &str) -> bool {
+    is_address(attribute.trim_start_matches(':'))
+        || attribute.starts_with("on") && !attribute.starts_with("onmouse")
+}
+
 /// What an element or an attribute that is left out is one of; none for an element that is a kind of its own.
 pub(super) fn family(name: &str) -> Option<&'static str> {
     match name {
         "style" | "link" => Some("styles"),
         _ if name == "script" || name.starts_with("on") => Some("scripts"),
+        "meta" | "title" | "base" => Some("tags for a page's head"),
         "form" | "input" | "option" | "select" | "textarea" => Some("parts of forms"),
         _ if DROPPED.contains(&name) => None,
         _ => Some("such attributes"),
@@ -314,8 +333,16 @@ pub(super) fn family(name: &str) -> Option<&'static str> {
 
 /// An attribute's value without the entities that HTML asks for in it, for what is escaped again when it is written.
 pub(super) fn unescaped(value: &str) -> String {
-    let entities =
-        [("&quot;", "\""), ("&#39;", "'"), ("&lt;", "<"), ("&gt;", ">"), ("&#38;", "&amp;"), ("&amp;", "&")];
+    let entities = [
+        ("&quot;", "\""),
+        ("&#39;", "'"),
+        ("&lt;", "<"),
+        ("&gt;", ">"),
+        ("&#x2F;", "/"),
+        ("&#x3D;", "="),
+        ("&#38;", "&amp;"),
+        ("&amp;", "&"),
+    ];
     entities.iter().fold(value.to_owned(), |value, (entity, sign)| value.replace(entity, sign))
 }
 
@@ -399,7 +426,7 @@ pub(super) fn harmless<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<Str
         let known = ATTRIBUTES.contains(&name)
             || name.strip_prefix("aria-").is_some_and(is_word)
             || (tag.name == "details" && name == "name");
-        if known && (!is_address(name) || is_harmless_address(&value)) {
+        if known && (!is_address(name) || is_harmless_address(&unescaped(&value))) {
             kept.push((name, value));
         } else if !UNMISSED.contains(&name) && !name.starts_with("data-") {
             refused.push(name.to_owned());

@@ -39,8 +39,34 @@ const STRETCHES_MAX: usize = 32;
 const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
-/// Every line that [`include()`] reads begins with one of these.
-pub(crate) const INCLUDING: [&str; 8] = ["import ", "@include:", "{%", "{{", "--8<--", "<<<", "{*", "{!"];
+/// Every line that [`include()`] reads has one of these.
+const INCLUDING: [&str; 8] = ["import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
+
+/// What stands above and under a list of files in MkDocs.
+pub(super) const SCISSORS: &str = "--8<--";
+
+/// All files that a text may bring in.
+pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
+    let lines = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
+    let mut is_list = false;
+    let has_list = lines_with(text, SCISSORS).any(|line| line.trim() == SCISSORS);
+    let listed = text.lines().take_while(move |_| has_list).filter(move |line| {
+        is_list ^= line.trim() == SCISSORS;
+        is_list && line.trim() != SCISSORS
+    });
+    lines.chain(listed.filter_map(|line| named(line.trim(), false)))
+}
+
+/// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.
+fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
+    std::iter::from_fn(move || {
+        let at = memchr::memmem::find(text.as_bytes(), sign.as_bytes())?;
+        let from_its_line = &text[text[..at].rfind('\n').map_or(0, |end| end + 1)..];
+        let line = from_its_line.lines().next()?;
+        text = &from_its_line[line.len()..];
+        Some(line)
+    })
+}
 
 /// The file that a line brings in.
 pub(crate) fn include(line: &str) -> Option<Include<'_>> {
@@ -60,7 +86,10 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             "playground" => (file.trim().split(' ').next()?, true),
             _ => return None,
         }
-    } else if let Some(file) = line.strip_prefix("--8<-- ") {
+    } else if let Some(file) =
+        line.strip_prefix('-').and_then(|rest| rest.trim_start_matches('-').strip_prefix("8<-"))
+    {
+        let file = file.trim_start_matches('-').strip_prefix(' ').filter(|file| !file.starts_with('['))?;
         (file.trim().trim_matches(['"', '\'']), false)
     } else if let Some(file) = line.strip_prefix("<<< ") {
         (file.trim().trim_start_matches("@/").split(['{', ' ', '[']).next()?, true)
@@ -94,6 +123,11 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
         }
         (file, false)
     };
+    named(written, is_block)
+}
+
+/// A file by its name, with that of a part behind it.
+pub(super) fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
     let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
     (!file.is_empty() && !written.contains("://")).then_some(Include { file, part, is_block })
 }

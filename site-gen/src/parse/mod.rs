@@ -20,6 +20,7 @@ mod html;
 mod include;
 mod macros;
 mod marked_lines;
+mod marks;
 mod math;
 mod metadata;
 mod packed;
@@ -46,7 +47,8 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use html::is_harmless_address;
 pub use include::Included;
-pub(crate) use include::{INCLUDING, MACROS, folder_of, include};
+pub(crate) use include::{MACROS, folder_of, includes};
+pub(crate) use marks::MARKS;
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 
@@ -54,6 +56,7 @@ use self::packed::Packed;
 use crate::cache::{Key, Parts};
 use crate::diagnostic::{Lines, Place};
 use crate::source::SourcePath;
+use crate::tool::Kind;
 use crate::{Diagnostic, Severity};
 
 /// So deep elements, boxes and alerts may lie in each other; what begins deeper is text. Each looks at all that are around it.
@@ -341,7 +344,9 @@ pub fn parse_with(
 ) -> Document {
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
-    let opening = front_page::markdown(&front_matter.extra);
+    // Themes of Hugo have keys of the same names, and mean other things by them.
+    let is_hugo = options.dialect.is(Kind::Hugo);
+    let opening = if is_hugo { String::new() } else { front_page::markdown(&front_matter.extra) };
     // Hugo's page of a section often has nothing but a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
     let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
@@ -351,6 +356,14 @@ pub fn parse_with(
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
     let has_raw_title = head.any(|line| line.starts_with("<h1"));
     let mut body = body::Body::parse(&prepared, options, has_raw_title || front_matter.title.is_some());
+    // What a front page links to stands in its front matter.
+    for link in
+        body.links.iter_mut().take_while(|link| link.span == (markdown_start..markdown_start)).take(DEPTH_MAX)
+    {
+        if let Some(start) = text[..markdown_start].find(&link.destination) {
+            link.span = start..start + link.destination.len();
+        }
+    }
     let lines = OnceLock::new();
     let place = |span: Range<usize>| lines.get_or_init(|| Lines::of(text)).place(text, span);
     problems.extend(
@@ -361,7 +374,10 @@ pub fn parse_with(
     let is_block = |problem: &Problem| {
         let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
         let is_call = text.get(problem.span.start..).is_some_and(|rest| rest.starts_with(['<', '{', '-']));
-        problem.rule == "unsupported" && is_call && (before.is_empty() || before.ends_with('\n'))
+        problem.rule == "unsupported"
+            && problem.severity != Severity::Note
+            && is_call
+            && (before.is_empty() || before.ends_with('\n'))
     };
     let is_incomplete =
         prepared.is_incomplete || prepared.problems.iter().chain(&body.problems).any(is_block);
@@ -439,6 +455,11 @@ impl Problem {
 
     fn one_of(self, cause: &str) -> Self {
         Self { cause: Some(cause.to_owned()), ..self }
+    }
+
+    /// The same, where no text is lost.
+    fn note(self) -> Self {
+        Self { severity: Severity::Note, ..self }
     }
 
     fn advice(self) -> Self {

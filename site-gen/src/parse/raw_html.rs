@@ -6,7 +6,7 @@ use foldhash::HashSet;
 use pulldown_cmark::Event;
 
 use super::body::{Walker, words};
-use super::boxes::BoxKind;
+use super::boxes::{self, BoxKind};
 use super::html::{self, Tag, Token, Verdict};
 use super::prepare::{self, Box};
 use super::stretched::Stretched;
@@ -119,9 +119,7 @@ impl Walker<'_> {
                     self.mark(number, span);
                 }
             }
-            Token::Text(text) if is_block && (self.html.holds_markdown || self.is_inside("summary")) => {
-                self.markdown_line(text, span.start)
-            }
+            Token::Text(text) if is_block && self.is_markdown() => self.markdown_line(text, span.start),
             Token::Text(text) => {
                 self.body.words += words(text);
                 self.tell_macro(text, &span);
@@ -130,6 +128,12 @@ impl Walker<'_> {
             Token::Open(tag) => self.open_tag(&tag, span, is_block),
             Token::Close(name) => self.close_tag(&name, &raw.text[range], span),
         }
+    }
+
+    /// Whether the text between tags is Markdown here.
+    fn is_markdown(&self) -> bool {
+        let is_mdx = self.is_mdx && !self.is_inside("pre") && !self.is_inside("code");
+        is_mdx || self.html.holds_markdown || self.is_inside("summary")
     }
 
     /// Whether an element or a box of this name is open.
@@ -273,7 +277,11 @@ impl Walker<'_> {
             None if html::is_unseen(&tag.name) => {}
             None => {
                 let message = format!("`<{}>` is left out", tag.name);
-                self.body.problems.push(refusal(span, &message, html::family(&tag.name)));
+                let problem = refusal(span, &message, html::family(&tag.name));
+                // A script there only serves components, which are told where they stand.
+                let is_look =
+                    html::is_look(tag) || tag.name == "script" && self.options.dialect.has_components;
+                self.body.problems.push(if is_look { problem.note() } else { problem });
             }
         }
         if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") {
@@ -306,11 +314,16 @@ impl Walker<'_> {
         // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
             let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
-            self.body.problems.push(refusal(span.clone(), &message, html::family(attribute)));
+            let problem = refusal(span.clone(), &message, html::family(attribute));
+            self.body.problems.push(if html::does_something(attribute) { problem } else { problem.note() });
+        }
+        let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
+        if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
+            self.body.problems.push(foreign::icon(span.clone()));
         }
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
-        let address =
-            tag.attribute("href").or_else(|| tag.attribute("src")).filter(|at| html::is_harmless_address(at));
+        let address = tag.attribute("href").or_else(|| tag.attribute("src"));
+        let address = address.filter(|address| html::is_harmless_address(&html::unescaped(address)));
         let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
         match (tag.name.as_str(), address) {
             // Nobody knows where it leads, and that is told already.
@@ -353,6 +366,15 @@ impl Walker<'_> {
             ("p", _) if self.html.holds_paragraphs => {
                 self.piece(Piece::Html(format!("<div data-raw{}", &written["<p".len()..])));
                 end = vec![Piece::Html("</div>".to_owned())];
+            }
+            // The tool's own style sheet makes a box of it.
+            ("div", _)
+                if self.options.dialect.tool.is_some()
+                    && tag.attributes.iter().all(|(name, _)| name != "id")
+                    && let Some(look) = boxes::look_of_classes(&classes) =>
+            {
+                self.piece(Piece::AlertStart(look));
+                end = vec![Piece::AlertEnd];
             }
             // Style sheets can't tell it from a box of ours.
             ("div" | "section" | "center" | "article" | "aside", _) => {
@@ -432,9 +454,8 @@ impl Walker<'_> {
 
     fn unknown_tag(&mut self, written: &str, span: Range<usize>) {
         let problem = Problem::warning("unknown-tag", span, format!("`{written}` is not an HTML element"));
-        self.body
-            .problems
-            .push(problem.hint("it is shown as text; write it as `code` to say so").one_of("such tags"));
+        let problem = problem.hint("it is shown as text; write it as `code` to say so");
+        self.body.problems.push(problem.one_of("such tags").note());
     }
 }
 

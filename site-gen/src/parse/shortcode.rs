@@ -154,12 +154,20 @@ impl<'a> Shortcode<'a> {
             "imgproc" if self.said(&[""]).is_some_and(|name| !name.contains('.')) => None,
             "figure" | "img" | "image" | "imgproc" => {
                 let alternative = self.said(&["alt", "caption", "title"]).unwrap_or_default();
-                Some(format!("![{alternative}](<{}>)", self.said(&["src", "link", ""])?))
+                let caption =
+                    self.said(&["caption", "title"]).map_or(String::new(), |words| format!("<br>{words}"));
+                Some(format!("![{alternative}](<{}>){caption}", self.said(&["src", "link", ""])?))
             }
             _ if let Some(file) = self.said(&["src", ""]).filter(|file| is_picture(file.as_ref())) => {
                 Some(format!("![{}](<{file}>)", self.said(&["alt", "caption", "title"]).unwrap_or_default()))
             }
             "youtube" => Some(format!("<https://youtu.be/{}>", self.said(&["id", ""])?)),
+            "vimeo" => Some(format!("<https://vimeo.com/{}>", self.said(&["id", ""])?)),
+            "x" | "tweet" | "twitter" => {
+                Some(format!("<https://x.com/{}/status/{}>", self.said(&["user"])?, self.said(&["id"])?))
+            }
+            "gist" => Some(format!("<https://gist.github.com/{}>", arguments(self.arguments).get(1)?.1)),
+            "kbd" if let Some(key) = self.said(&[""]) => Some(format!("<kbd>{key}</kbd>")),
             _ if self.is_item() => Some(format!("- `{}`", self.said(&["name"])?)),
             _ if self.said(&["image"]).is_some() => None,
             _ => self.said(&["text", "link", "href"]).map(|_| self.words()).filter(|words| !words.is_empty()),
@@ -174,10 +182,17 @@ impl<'a> Shortcode<'a> {
         let last = Shortcode::at(behind).filter(|last| last.name.strip_prefix('/') == Some(self.name))?;
         let meant = match self.name {
             _ if inside.trim().is_empty() || !self.words().is_empty() => return None,
+            "highlight" => format!("`` {} ``", inside.trim()),
+            "kbd" => format!("<kbd>{inside}</kbd>"),
             "katex" | "math" => format!("${}$", inside.trim()),
             _ => format!("[{inside}](<{}>)", self.said(&["href", "link", "relref"])?),
         };
         Some((self.written.len() + inside.len() + last.written.len(), meant))
+    }
+
+    /// The term that it explains or links to, by the name of its argument.
+    pub(super) fn subject(&self) -> Option<&'a str> {
+        self.said(&["term", "term_id", "label", "name"])
     }
 
     /// The text in its arguments, as Markdown; may be empty.

@@ -50,6 +50,11 @@ impl Slugs {
         candidate
     }
 
+    /// Whether something has this anchor already.
+    pub(super) fn has(&self, id: &str) -> bool {
+        self.seen.contains_key(id)
+    }
+
     /// The anchor that an author gave a heading, as it is; numbered, where it is there already.
     pub(super) fn said(&mut self, id: &str) -> String {
         let id = authors_id(id);

@@ -12,7 +12,7 @@ use walkdir::WalkDir;
 
 use super::Event;
 use crate::model::linked_path;
-use crate::parse::include;
+use crate::parse::includes;
 use crate::pictures;
 use crate::source::places_of;
 use crate::source::{SourcePath, WELL_KNOWN};
@@ -137,10 +137,8 @@ impl Sources {
     fn named_outside(&self, page: &Path) -> Vec<PathBuf> {
         let text = std::fs::read_to_string(page).unwrap_or_default();
         let beside = page.parent().unwrap_or(page);
-        let included = text
-            .lines()
-            .filter_map(include)
-            .flat_map(|line| places_of(line.file, beside, &self.content, &self.root));
+        let included =
+            includes(&text).flat_map(|line| places_of(line.file, beside, &self.content, &self.root));
         let shown = pictures::named_in(&text).chain(pictures::downloads_in(&text));
         let words = text.split(|c: char| c.is_whitespace() || "()<>\"'#?".contains(c));
         let above = words.filter(|word| word.contains("../")).map(|word| beside.join(linked_path("", word)));

@@ -235,3 +235,109 @@ fn the_title_of_a_hero_stands_over_its_page() {
     assert!(over.contains("Messages arrive") && title == "Relay", "{over} {title}");
     check_in(MKDOCS, text, &["Even late"], &["<strong>"], &[]);
 }
+
+#[test]
+fn signs_around_words_are_read_where_their_extension_is_on() {
+    let all = "markdown_extensions: [pymdownx.mark, pymdownx.caret, pymdownx.tilde, pymdownx.keys, pymdownx.critic]\n";
+    let (tool, text) = ((MKDOCS.0, all, MKDOCS.2), "==a **b**== ^^c^^ x^2^ H~2~O ++ctrl+c++ {--d--}");
+    let shown =
+        ["<mark>a <strong>b</strong></mark>", "<ins>c<", "<sup>2<", "<sub>2<", "<kbd>ctrl+c<", "<del>d<"];
+    check_in(tool, text, &shown, &[], &[]);
+    check_in(MKDOCS, text, &["==a"], &["<mark", "<sup"], &[]);
+    let plain = "a == b == c, C++ and C++, 2^8 or 2^9, https://a.org/~b/~c, `==d==`\n\n```\n==e==\n```\n";
+    check_in(tool, plain, &[], &["<mark", "<kbd", "<sup", "<sub"], &[]);
+}
+
+#[test]
+fn what_python_markdown_forgives_is_read_as_it_is_meant() {
+    for (text, has, lacks) in [
+        ("!!!tip \"T\"\n    body\n", "alert-tip", "!!!"),
+        ("text\n\n##Votes\n", "<h2 id=\"votes\"", "##"),
+        ("## Port\n\n: Where it\nlistens.\n\n    !!! tip\n        Any.\n", "alert-tip", "<pre"),
+        ("[a](https://a.org){:target=\"\\_blank\"}\n", "</a>", "blank"),
+        ("!!! tip \"See [it][a]\"\n    body\n\n[a]: https://a.org\n", "href=\"https://a.org\"", "[a]"),
+        ("/// admonition | T\n    type: warning\n\nbody\n///\n", "alert-warning", "type:"),
+        ("`#!python a = 1` `#!/bin/sh x`\n", "<code>a = 1</code> <code>#!/bin/sh", "python"),
+        ("| a |\n|---\t|\n| b |\n", "<td>b", "---"),
+        ("=== \"On Linux\"\n    a\n\n[see](#on-linux)\n", "id=\"on-linux\"", "dead-link"),
+    ] {
+        check_in(MKDOCS, text, &[has], &[lacks], &[]);
+    }
+    check_in(MKDOCS, "A WAL.\n\n*[WAL]: write-ahead log\n", &["A WAL"], &["*["], &["abbreviation"]);
+    check_in(MKDOCS, "text\n\n## ::: log.Entry\n", &["<code>log.Entry"], &[":::"], &["reference"]);
+}
+
+#[test]
+fn boxes_tabs_and_terms_of_mdbook_are_read() {
+    let nested = "````admonish tip title=\"T\"\n*a*\n```\ncode\n```\n````\n\nafter\n";
+    check_in(
+        MDBOOK,
+        nested,
+        &["alert-tip", "<em>a", "code\n</code></pre></div>\n</div>\n<p>after"],
+        &["`"],
+        &[],
+    );
+    let tabs = "{{#tabs }}\n{{#tab name=\"One\" }}\na\n{{#endtab }}\n{{#endtabs }}\n";
+    check_in(MDBOOK, tabs, &["One</label>"], &["{{"], &[]);
+    check_in(MDBOOK, "<div class=\"warning\">\n\na\n\n</div>\n", &["alert-warning"], &[], &[]);
+    check_in(MDBOOK, "[q](#quorum)\n\nQuorum\n: Most.\n", &["id=\"quorum\""], &[], &[]);
+    check_in(MDBOOK, "[a]({{#DOCS}}/a.html)\n", &[], &[], &["macro"]);
+}
+
+#[test]
+fn every_page_of_docusaurus_is_mdx_but_keeps_braces_and_indented_code() {
+    let hidden = "```mdx-code-block\nimport T from '@theme/Tabs';\n\n<Tabs>\n<TabItem value=\"a\">\n```\n\n*b*\n\n\
+                  ```mdx-code-block\n</TabItem>\n</Tabs>\n```\n";
+    for (text, has, lacks) in [
+        (hidden, "a</label>", "import"),
+        ("<Link to=\"https://a.org\">go</Link> {/* no */}\n", "external\">go</a>", "no"),
+        ("<details>\n    <summary>S</summary>\n\n    prose\n\n</details>\n", "<p>prose", "<pre"),
+        ("a\n\n## A \\{#b}\n\n## C {#d\\_e}\n", "id=\"d_e\"", "\\"),
+        ("A {set} stays.\n\n    code\n", "A {set} stays.</p>\n<div class=\"code\"", "…"),
+    ] {
+        check_in(DOCUSAURUS, text, &[has], &[lacks], &[]);
+    }
+}
+
+#[test]
+fn components_with_an_address_or_with_code_are_links_and_code() {
+    let in_list = "1. a\n\n   <Tabs>\n     <TabItem label=\"b\">\n       ```sh\n       ls\n       ```\n       - c\n         - d\n     \
+                   </TabItem>\n   </Tabs>\n2. e\n";
+    for (text, has, lacks) in [
+        ("<Button\n  href=\"https://a.org\"\n>\n  Begin\n</Button>\n", ">Begin</a>", ">https"),
+        (in_list, "c\n<ul>\n<li>d", "```"),
+        ("| a |\n|-|\n| <Code code={`b: *c*`} /> |\n", "<code>b: *c*</code>", "<em"),
+        ("<CodeBlock title=\"a.txt\">\n*b*\n</CodeBlock>\n", "a.txt</p>", "<em"),
+        ("export const v = '1.2'\nexport const c = `a\n\nb`\n\n{v}\n\n<Code code={c} />\n", "1.2</p>", "`"),
+        ("<div>\n  **a** and `b`\n</div>\n", "<strong>a", "`"),
+    ] {
+        check_in(MDX, text, &[has], &[lacks], &[]);
+    }
+}
+
+#[test]
+fn braces_between_raw_and_its_end_are_meant() {
+    let tool = (MKDOCS.0, "plugins: [macros]\n", MKDOCS.2);
+    check_in(tool, "{% raw %}{{ a }}{% endraw %}\n\n{{ b }}\n", &["{{ a }}"], &["raw"], &["macro"]);
+}
+
+#[test]
+fn hugos_own_shortcodes_and_all_its_front_matter_are_read() {
+    for (text, has, lacks) in [
+        ("{{< vimeo 12 >}} {{< highlight go >}}*a*{{< /highlight >}}\n", "<code>*a*", "{{"),
+        ("{{< figure src=\"data:image/png;base64,AA\" alt=\"a\" caption=\"Votes\" >}}\n", "Votes</p>", "{{"),
+        ("\n\n+++\ntitle = 'T'\n+++\na\n", "<p>a", "+++"),
+        ("{\n  \"title\": \"T\"\n}\na\n", "<p>a", "title"),
+        ("---\nfeatures: [{title: A, icon: b.svg}]\n---\na\n", "<p>a", "<li"),
+    ] {
+        check_in(HUGO, text, &[has], &[lacks], &[]);
+    }
+    check_in(HUGO, "{{% cards \"a\" %}}\n\n## B\n", &["<h2"], &[], &["`cards`"]);
+}
+
+#[test]
+fn a_title_is_what_was_written_without_backticks() {
+    for (written, title) in [("on", "on"), ("1.10", "1.10"), ("\"`git` hooks\"", "git hooks")] {
+        assert_eq!(heading(&format!("---\ntitle: {written}\n---\n"), false).1, title);
+    }
+}

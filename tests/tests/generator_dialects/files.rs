@@ -100,3 +100,10 @@ fn progress_is_offered_only_where_there_are_modules() {
         assert_eq!(page(&project(&[(name, "# A"), built_in]), "").contains("\"_progress\""), is_offered);
     }
 }
+
+#[test]
+fn a_list_between_scissors_brings_in_each_file() {
+    let list = "--8<--\na.txt\n; b.txt\nb.txt\n--8<--\n\nafter\n";
+    let site = project(&[("mkdocs.yml", ""), ("docs/index.md", list), ("a.txt", "one"), ("b.txt", "two")]);
+    assert!(page(&site, "").ends_with("<p>one\ntwo</p>\n<p>after</p>\n"), "{}", page(&site, ""));
+}

@@ -15,6 +15,9 @@ use site_gen::{BuildOptions, DemoMode, Diagnostic, Generated, Silent, generate};
 /// A tool's configuration, its text, and where the tool has a page.
 const HUGO: (&str, &str, &str) = ("hugo.toml", "title = 'Site'\n", "content/page.md");
 const MKDOCS: (&str, &str, &str) = ("mkdocs.yml", "site_name: Site\n", "docs/page.md");
+const MDBOOK: (&str, &str, &str) = ("book.toml", "[book]\nsrc = 'src'\n", "src/page.md");
+const DOCUSAURUS: (&str, &str, &str) = ("docusaurus.config.js", "", "docs/page.md");
+const MDX: (&str, &str, &str) = ("docusaurus.config.js", "", "docs/page.mdx");
 const VITEPRESS: (&str, &str, &str) = ("docs/.vitepress/config.js", "export default {}\n", "docs/page.md");
 
 /// The templates of a [`project`].

@@ -94,7 +94,7 @@ fn programs_get_every_place_of_what_people_are_told_once() {
 fn people_hear_of_every_kind_that_is_left_out() {
     let site = project(&[("a.md", "{{< a >}} {{< b >}} {{< c >}} {{< d >}} {{< e >}} {{< e >}}")]);
     let text = site_gen::diagnostic::for_people(&site.report.diagnostics, false).concat();
-    assert!(text.contains("shortcode `d`") && text.ends_with("(2 times in the site)"), "{text}");
+    assert!(text.contains("shortcode `d`") && text.contains("(2 times in the site)"), "{text}");
 }
 
 #[test]
@@ -221,7 +221,7 @@ fn what_has_one_cause_is_told_once() {
         ("![a](https://a.org/a.png) ![b](https://b.org/b.png)", "one of 2 images"),
         ("<b style='a'>a</b> <i style='b'>b</i>\n\n<style></style>", "one of 3 styles"),
         ("a <one> b <two>", "one of 2 such tags"),
-        ("a <mdi-one /> b <mdi-two class='b' />", "one of 2 icons"),
+        ("a <mdi-one /> b <mdi-two class='b' />", "icons of another tool aren't shown (2 times"),
         ("{{#include a.rs}}\n{{#include b.rs}}", "one of 2 files"),
     ] {
         let site = project(&[("index.md", text), ("d/index.md", ""), ("code/a.rs", "")]);
@@ -345,4 +345,33 @@ fn one_cause_is_told_to_people_once() {
     let mut rules = rules(&site);
     rules.sort_unstable();
     assert_eq!(rules, ["dead-link", "unsupported"], "{:#?}", told(&site));
+}
+
+#[test]
+fn what_only_dresses_a_page_is_a_note_and_to_a_track_a_warning() {
+    let dressed = "<p style=\"margin: 0\">a <i class=\"fa fa-bars\"></i> <svg height=\"16\"></svg> List<int></p>\n\n<style></style>\n";
+    let site = project(&[("index.md", dressed)]);
+    assert!(!site.report.failed(true) && told(&site).len() == 4, "{:#?}", told(&site));
+    let [notes] = &site_gen::diagnostic::for_people(&site.report.diagnostics, false)[..] else { panic!() };
+    assert_eq!(notes.lines().filter(|line| line.contains("index.md:")).count(), 4, "{notes}");
+    assert_eq!(project(&[("module-1.1-a.md", dressed)]).report.warnings(), 5);
+    for lost in
+        ["<script>a()</script>", "<svg height=\"400\"></svg>", "<b onclick=\"a()\">b</b>", "<Chart />"]
+    {
+        assert_eq!(project(&[("index.md", lost)]).report.warnings(), 1, "{lost}");
+    }
+}
+
+#[test]
+fn people_hear_first_of_what_is_lost_most_often_and_in_the_original() {
+    let text = "<A />\n\n<B />\n\n<C />\n\n<D />\n\n<D />\n";
+    let site = project(&[("ar/x.mdx", text), ("x.mdx", text)]);
+    let first = &site_gen::diagnostic::for_people(&site.report.diagnostics, false)[0];
+    assert!(first.contains("`<D>`") && !first.contains("ar/x"), "{first}");
+}
+
+#[test]
+fn a_mistake_of_a_front_page_is_told_in_its_front_matter() {
+    let site = project(&[("index.md", "---\nhero:\n  image: gone.png\n---\n\ntext\n")]);
+    assert_eq!(told(&site)[0].place.as_ref().map(|place| place.line), Some(3));
 }

@@ -6,9 +6,10 @@ use foldhash::HashSet;
 
 use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::{Box, Prepared, State, Writer};
-use crate::parse::include::{Include, fenced, folder_of, import, imported, include};
+use crate::parse::include::{Include, SCISSORS, fenced, folder_of, import, imported, include, named};
 use crate::parse::shortcode::{self, Pane, Shortcode};
 use crate::parse::{DEPTH_MAX, Problem, foreign};
+use crate::tool::Kind;
 
 /// The most bytes that a page may bring in.
 const BROUGHT_MAX: usize = 1 << 20;
@@ -20,7 +21,15 @@ impl<'a> Writer<'a> {
     /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
     /// stays.
     pub(super) fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        let switches = content == SCISSORS && self.prepared.dialect.is(Kind::MkDocs);
+        // A semicolon keeps a file of the list out.
+        if switches || self.lists_files && content.starts_with(';') {
+            self.lists_files ^= switches;
+            self.at = end;
+            return true;
+        }
         let asked = include(content)
+            .or_else(|| named(content, false).filter(|_| self.lists_files))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
             // A theme's shortcode may look elsewhere, and is told by its name then.
             .filter(|asked| Shortcode::at(content).is_none() || self.file(asked.file).is_some())
@@ -104,9 +113,9 @@ impl<'a> Writer<'a> {
         let text = behind_front_matter.map_or(text, |(_, text)| text);
         let known = self.prepared.boxes.len();
         let boxes = std::mem::take(&mut self.prepared.boxes);
-        let Prepared { is_mdx, dialect, front_matter, .. } = self.prepared;
-        let is_mdx = is_mdx || file.ends_with(".mdx");
-        let prepared = Prepared { source: text, is_mdx, dialect, front_matter, boxes, ..Prepared::default() };
+        let Prepared { is_mdx, is_loose, dialect, front_matter, .. } = self.prepared;
+        let is_mdx = is_mdx && !is_loose || file.ends_with(".mdx");
+        let prepared = Prepared { front_matter, boxes, ..Prepared::of(text, is_mdx, false, dialect) };
         let (scope, brought, read) = (format!("{}{file}\n", self.scope), self.brought, self.read);
         let mut inner = Writer { scope, brought, read, ..Writer::new(prepared, 0, self.included) };
         inner.read_all();

@@ -103,3 +103,8 @@ pub(super) fn opens_fence(content: &str) -> Option<State> {
 pub(super) fn closes_fence(content: &str, mark: char, length: usize) -> bool {
     content.len() >= length && content.chars().all(|character| character == mark)
 }
+
+/// Whether a line says what the term above it means.
+pub(super) fn is_definition(content: &str) -> bool {
+    content.starts_with(": ") || content.starts_with(":\t")
+}

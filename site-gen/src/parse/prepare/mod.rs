@@ -7,6 +7,7 @@
 
 mod brought;
 mod details;
+mod lenient;
 mod lines;
 mod nesting;
 #[cfg(test)]
@@ -16,17 +17,19 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use foldhash::HashSet;
 use pulldown_cmark::CowStr;
 
 pub(super) use self::lines::code_spans;
 use self::lines::{
-    INDENTATION, blank, closes_fence, column, continued, opens_fence, outdented, prefix_length,
+    INDENTATION, blank, closes_fence, column, continued, is_definition, opens_fence, outdented, prefix_length,
 };
 use self::nesting::last_end;
 use super::boxes::{self, BoxKind, End};
 use super::include::{Included, MACROS, import};
 use super::shortcode::{self, Pane, Shortcode};
 use super::{Dialect, FrontMatter, Problem, emphasis, foreign, html};
+use crate::tool::Kind;
 
 /// The text to parse, and the way back to the original.
 #[derive(Debug, Default)]
@@ -39,6 +42,10 @@ pub(super) struct Prepared<'a> {
     pub(super) boxes: Vec<(Box, String)>,
     /// Whether components and expressions are part of the text.
     pub(super) is_mdx: bool,
+    /// Whether it is MDX only because all pages of its tool are. Braces and indented code are then left as older versions had them.
+    pub(super) is_loose: bool,
+    /// The texts that MDX exports, by their names, once a line has asked.
+    pub(super) constants: OnceCell<BTreeMap<String, String>>,
     /// Whether the pages of its folder are listed under it.
     pub(super) lists_pages: bool,
     /// The syntax that the project has switched on.
@@ -107,7 +114,8 @@ pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Box, String)]) {
 impl<'a> Prepared<'a> {
     /// A page that is still to be prepared.
     pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
-        Self { source, is_mdx, lists_pages, dialect, ..Self::default() }
+        let is_loose = !is_mdx && dialect.is(Kind::Docusaurus);
+        Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }
     }
 
     /// The original offset of an offset in `text`; inside an insertion, where it was made.
@@ -162,6 +170,8 @@ struct Open {
     end: End,
     /// The column that its line begins at.
     column: usize,
+    /// The columns that a list around it needs before its lines.
+    indent: usize,
     /// Its line.
     place: Range<usize>,
     /// Whether it is `:::tabs`.
@@ -193,6 +203,14 @@ struct Writer<'a> {
     open: Vec<Open>,
     /// Whether indented lines may belong to a list.
     is_in_list: bool,
+    /// How many boxes lie around that list.
+    list_boxes: usize,
+    /// A fence `mdx-code-block` that is open: it only hides its lines from other programs.
+    bare_fence: Option<State>,
+    /// Whether the lines here name files, between two lines `--8<--`.
+    lists_files: bool,
+    /// The shortcodes that have an end somewhere, once a box has asked.
+    ended: OnceCell<HashSet<&'a str>>,
     /// In MDX, the column that the list, or else the line, begins at: components are indented as programs are.
     margin: usize,
     /// Where the outermost open shortcode ends: up to there lines are indented as in MDX.
@@ -232,6 +250,10 @@ impl<'a> Writer<'a> {
             details: 0,
             open: Vec::new(),
             is_in_list: false,
+            list_boxes: 0,
+            bare_fence: None,
+            lists_files: false,
+            ended: OnceCell::new(),
             margin: 0,
             shortcode_end: 0,
             line_prefix: String::new(),
@@ -351,14 +373,28 @@ impl<'a> Writer<'a> {
                 {
                     self.shortcode_end = self.shortcode_end.max(self.at + prefix.len() + length);
                 }
+                if self.is_bare_fence(content) {
+                    self.insert(&blank(prefix));
+                    (self.at, self.last_was_blank) = (end, true);
+                    return;
+                }
+                let boxes = self.open.len();
                 if !self.brings_in(end, prefix, content) {
                     self.markdown(end, prefix, content);
                 }
                 if is_whole {
                     self.line_prefix = continued(prefix);
-                    self.is_in_list = prefix.contains(|mark: char| !mark.is_whitespace() && mark != '>')
-                        || (self.is_in_list && prefix.starts_with([' ', '\t']))
+                    let is_item = prefix.contains(|mark: char| !mark.is_whitespace() && mark != '>')
+                        || is_definition(content)
                         || shortcode.is_some_and(|shortcode| shortcode.is_item());
+                    if is_item {
+                        self.list_boxes = boxes;
+                    }
+                    // A line right under an item goes on with it, however it is indented.
+                    let is_lazy =
+                        !self.last_was_blank && !self.is_nested() && content.starts_with(char::is_alphabetic);
+                    self.is_in_list =
+                        is_item || self.is_in_list && (is_lazy || prefix.starts_with([' ', '\t']));
                 }
             }
         }
@@ -382,6 +418,10 @@ impl<'a> Writer<'a> {
                 return;
             }
         }
+        if self.prepared.dialect.has_macros && foreign::raw_edge(content) == Some(content.len()) {
+            self.at = end;
+            return;
+        }
         self.tell_shortcode(self.at..end);
         // How mdBook's authors write what mdBook would follow.
         if content.starts_with("\\{{#") {
@@ -403,14 +443,22 @@ impl<'a> Writer<'a> {
         if let Some((at, _)) = calls.next() {
             let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
             let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
-            self.prepared.problems.push(problem.hint("write what it should say"));
+            let name = Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name);
+            self.prepared
+                .problems
+                .push(problem.hint("write what it should say").one_of(&format!("uses of `{name}`")));
         }
     }
 
     fn markdown(&mut self, end: usize, prefix: &str, content: &str) {
         // Four columns are code, but not in a list, and not in MDX.
-        let is_code = column(prefix) >= INDENTATION && !self.is_in_list && !self.prepared.is_mdx;
+        let is_code = column(prefix) >= INDENTATION && !self.is_in_list && !self.is_nested();
         if let Some(fence) = opens_fence(content) {
+            if self.ends_fenced_box(content) && self.ends_box(end, prefix, content)
+                || !is_code && self.begins_box(end, prefix, content)
+            {
+                return;
+            }
             if !is_code && self.is_under_tag() {
                 self.insert(&blank(prefix));
             }
@@ -428,6 +476,7 @@ impl<'a> Writer<'a> {
         }
         if !is_code
             && (self.asks_for_reference(end, prefix, content)
+                || self.is_forgiven(end, prefix, content)
                 || self.holds_code(end, prefix, content)
                 || self.begins_box(end, prefix, content)
                 || self.ends_box(end, prefix, content))
@@ -438,6 +487,20 @@ impl<'a> Writer<'a> {
             return self.details_line(end, prefix);
         }
         self.text(end, is_code);
+    }
+
+    /// Whether a line begins or ends a fence `mdx-code-block`.
+    fn is_bare_fence(&mut self, content: &str) -> bool {
+        match self.bare_fence {
+            Some(State::Fence { mark, length }) => {
+                self.bare_fence.take_if(|_| closes_fence(content, mark, length))
+            }
+            _ => {
+                self.bare_fence = opens_fence(content).filter(|_| content.ends_with("mdx-code-block"));
+                self.bare_fence
+            }
+        }
+        .is_some()
     }
 
     /// Whether the line before begins an element, or only ends one. To CommonMark a fence under it is more HTML, which no author means.
@@ -483,15 +546,20 @@ impl<'a> Writer<'a> {
 
     /// Whether indentation here shows what lies in what, as in a program, and makes no code.
     fn is_nested(&self) -> bool {
-        self.prepared.is_mdx || self.at < self.shortcode_end
+        let is_inside = self.details > 0 || !self.open.is_empty() || self.bare_fence.is_some();
+        self.prepared.is_mdx && (is_inside || !self.prepared.is_loose) || self.at < self.shortcode_end
     }
 
     /// The columns before a line that say nothing.
     fn margin(&mut self, column: usize) -> usize {
+        let indent = self.open.last().map_or(0, |open| open.indent);
+        let is_in_item =
+            self.is_in_list && self.list_boxes >= self.open.len() && column > self.margin + indent;
         if !self.is_nested() {
             self.margin = self.indentation();
-        } else if self.state == State::Markdown && !(self.is_in_list && column > self.margin) {
-            self.margin = column;
+        } else if self.state == State::Markdown && !is_in_item {
+            self.margin = column.saturating_sub(indent);
+            self.list_boxes = self.list_boxes.min(self.open.len().saturating_sub(1));
         }
         self.margin
     }

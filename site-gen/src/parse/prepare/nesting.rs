@@ -20,7 +20,14 @@ impl<'a> Writer<'a> {
         if self.open.len() >= DEPTH_MAX || (ends == End::Indented && prefix.contains('>')) {
             return false;
         }
+        let shortcode = Shortcode::at(content);
+        // A theme may have one of this name that holds nothing.
+        if shortcode.as_ref().is_some_and(|shortcode| !self.has_end(shortcode.name)) {
+            return false;
+        }
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
+        let (kind, end) =
+            if ends == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
         let title_at = place.start + content.rfind(title).unwrap_or(0);
         let label =
             self.open.last_mut().filter(|_| kind == BoxKind::Tab).and_then(|tabs| tabs.labels.remove(title));
@@ -29,7 +36,6 @@ impl<'a> Writer<'a> {
             prefix,
             Box::Start { kind, title: label.unwrap_or_else(|| title.to_owned()), title_at },
         );
-        let shortcode = Shortcode::at(content);
         if let Some(shortcode) = &shortcode {
             self.tab_of_code(prefix, shortcode, title);
         }
@@ -37,12 +43,50 @@ impl<'a> Writer<'a> {
         self.open.push(Open {
             end: ends,
             column,
+            indent: prefix.len(),
             place,
             holds_tabs: content.trim_start_matches([':', ' ']).starts_with("tabs"),
             labels: labels(content),
             pane: shortcode.map_or(Pane::Silent, |shortcode| shortcode.pane()),
         });
         true
+    }
+
+    /// Whether the page ends a shortcode of this name anywhere.
+    fn has_end(&self, name: &str) -> bool {
+        let source = self.prepared.source;
+        let ended = self.ended.get_or_init(|| {
+            let starts = source.match_indices("{{").map(|(at, _)| &source[at + 2..]);
+            let ends =
+                starts.filter_map(|rest| rest.strip_prefix(['<', '%'])?.trim_start().strip_prefix('/'));
+            ends.filter_map(|rest| rest.trim_start().split([' ', '>', '%', '{']).next()).collect()
+        });
+        ended.contains(name)
+    }
+
+    /// A box of Zensical with the options that are indented right under its line, and where those end.
+    fn with_options(&self, mut kind: BoxKind, mut end: usize, prefix: &str) -> (BoxKind, usize) {
+        let lines = self.prepared.source[end..].split_inclusive('\n');
+        for line in lines.take_while(|line| column(line) >= self.margin + prefix.len() + INDENTATION) {
+            let Some((key, value)) = line.trim().split_once(':').filter(|(key, _)| !key.contains(' ')) else {
+                break;
+            };
+            match (key, value.trim(), &mut kind) {
+                ("type", name, BoxKind::Alert(..)) if let Some(look) = boxes::look(name) => {
+                    kind = BoxKind::Alert(look, boxes::as_title(name));
+                }
+                ("open", said, BoxKind::Fold(_, is_open)) => *is_open = said.eq_ignore_ascii_case("true"),
+                _ => {}
+            }
+            end += line.len();
+        }
+        (kind, end)
+    }
+
+    /// Whether a line is the end of the fence that the innermost box began as.
+    pub(super) fn ends_fenced_box(&self, content: &str) -> bool {
+        let first = self.open.last().and_then(|open| opens_fence(&self.prepared.source[open.place.clone()]));
+        matches!(first, Some(State::Fence { mark, length }) if closes_fence(content, mark, length))
     }
 
     /// `== Title` in `:::tabs`, which ends the tab before it.
@@ -65,13 +109,13 @@ impl<'a> Writer<'a> {
 
     /// Leaves only the name of `::: package.Class`, from which plugins of MkDocs write a reference. Its options are indented under it.
     pub(super) fn asks_for_reference(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(name) = content.strip_prefix("::: ") else { return false };
+        let Some(name) = content.trim_start_matches(['#', ' ']).strip_prefix("::: ") else { return false };
         let is_name = name.starts_with(char::is_alphabetic)
             && name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
         if !is_name || !name.contains('.') && (self.at < self.last_end || boxes::opening(content).is_some()) {
             return false;
         }
-        self.copy(self.at + prefix.len());
+        self.copy(self.at + prefix.len() + content.len() - name.len() - "::: ".len());
         let message = "`:::` asks another tool to write a reference from source code: only the name is shown";
         let problem = Problem::warning("unsupported", self.at..end, message.to_owned());
         self.prepared.problems.push(
@@ -95,7 +139,7 @@ impl<'a> Writer<'a> {
             let problem = Problem::warning("unsupported", place, message);
             // An element with a class only lays out.
             if !matches!(name.split(['{', ' ']).next(), Some("div" | "section")) {
-                self.prepared.problems.push(problem.hint("what it holds is shown without one"));
+                self.prepared.problems.push(problem.hint("what it holds is shown without one").note());
             }
             Opening { kind: BoxKind::Group, title: "", end: End::Line(":::") }
         })

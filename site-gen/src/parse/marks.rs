@@ -1,0 +1,122 @@
+//! Pairs of signs around words that extensions of Python-Markdown read: `==marked==`, `^^inserted^^`, `x^2^`, `H~2~O`, `++ctrl+c++`.
+
+use std::ops::Range;
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::Dialect;
+use super::metadata::Located;
+
+/// One such pair.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Mark {
+    /// What switches it on.
+    pub(crate) extension: &'static str,
+    signs: [&'static str; 2],
+    element: &'static str,
+}
+
+const fn mark(extension: &'static str, signs: [&'static str; 2], element: &'static str) -> Mark {
+    Mark { extension, signs, element }
+}
+
+/// Of two that begin alike, the longer comes first.
+pub(crate) const MARKS: [Mark; 8] = [
+    mark("pymdownx.critic", ["{++", "++}"], "ins"),
+    mark("pymdownx.critic", ["{--", "--}"], "del"),
+    mark("pymdownx.critic", ["{==", "==}"], "mark"),
+    mark("pymdownx.mark", ["==", "=="], "mark"),
+    mark("pymdownx.caret", ["^^", "^^"], "ins"),
+    mark("pymdownx.keys", ["++", "++"], "kbd"),
+    mark("pymdownx.caret", ["^", "^"], "sup"),
+    mark("pymdownx.tilde", ["~", "~"], "sub"),
+];
+
+/// The signs of a pair in a text: the number of its event, its bytes there, and the tag that it stands for.
+type Sign = (usize, Range<usize>, String);
+
+/// The same events, with tags in the place of pairs.
+pub(super) fn with_marks(events: Vec<Located>, dialect: Dialect) -> Vec<Located> {
+    let marks: Vec<&Mark> =
+        MARKS.iter().zip(dialect.marks).filter(|(_, is_on)| *is_on).map(|(mark, _)| mark).collect();
+    if marks.is_empty() {
+        return events;
+    }
+    let mut signs = pairs(&events, &marks).into_iter().peekable();
+    let mut marked = Vec::with_capacity(events.len());
+    for (number, (event, span)) in events.into_iter().enumerate() {
+        let Event::Text(text) = &event else {
+            marked.push((event, span));
+            continue;
+        };
+        let mut at = 0;
+        while let Some((_, range, tag)) = signs.next_if(|(other, ..)| *other == number) {
+            marked.push((Event::Text(text[at..range.start].to_owned().into()), span.clone()));
+            marked.push((Event::InlineHtml(tag.into()), span.clone()));
+            at = range.end;
+        }
+        marked.push((if at == 0 { event } else { Event::Text(text[at..].to_owned().into()) }, span));
+    }
+    marked
+}
+
+/// All signs that have a partner, in order.
+fn pairs(events: &[Located], marks: &[&Mark]) -> Vec<Sign> {
+    let (mut signs, mut open, mut is_code) = (Vec::new(), None::<(&Mark, Sign)>, false);
+    for (number, (event, _)) in events.iter().enumerate() {
+        let text: &str = match event {
+            Event::Text(text) if !is_code => text,
+            Event::Start(Tag::Strong | Tag::Emphasis | Tag::Link { .. })
+            | Event::End(TagEnd::Strong | TagEnd::Emphasis | TagEnd::Link)
+            | Event::Code(_)
+            | Event::SoftBreak => continue,
+            other => {
+                is_code = matches!(other, Event::Start(Tag::CodeBlock(_)) | Event::Text(_));
+                open = None;
+                continue;
+            }
+        };
+        let mut at = 0;
+        while let Some(next) = text[at..].chars().next() {
+            let (before, rest) = text.split_at(at);
+            let ends = |(mark, _): &mut (&Mark, Sign)| {
+                rest.starts_with(mark.signs[1]) && (mark.is_braced() || !before.ends_with(' '))
+            };
+            let length = if let Some((mark, first)) = open.take_if(ends) {
+                signs.extend([first, (number, at..at + mark.signs[1].len(), format!("</{}>", mark.element))]);
+                mark.signs[1].len()
+            } else if let Some(mark) = marks.iter().find(|mark| open.is_none() && mark.begins(before, rest)) {
+                open = Some((mark, (number, at..at + mark.signs[0].len(), format!("<{}>", mark.element))));
+                mark.signs[0].len()
+            } else if rest.starts_with("://") {
+                rest.find(' ').unwrap_or(rest.len())
+            } else {
+                open.take_if(|(mark, _)| next == ' ' && mark.is_one_word());
+                next.len_utf8()
+            };
+            at += length;
+        }
+        open.take_if(|(mark, _)| mark.is_one_word());
+    }
+    signs
+}
+
+impl Mark {
+    fn is_braced(&self) -> bool {
+        self.signs[0] != self.signs[1]
+    }
+
+    fn is_one_word(&self) -> bool {
+        matches!(self.element, "sup" | "sub" | "kbd")
+    }
+
+    /// Whether it begins between two texts: not in `a == b`, `C++` or `=====`.
+    fn begins(&self, before: &str, rest: &str) -> bool {
+        let Some(behind) = rest.strip_prefix(self.signs[0]) else { return false };
+        let sign = &self.signs[0][..1];
+        let is_in_word =
+            self.signs[0].len() == 2 && before.ends_with(|last: char| last.is_ascii_alphanumeric());
+        self.is_braced()
+            || !(is_in_word || before.ends_with(sign) || behind.starts_with(sign) || behind.starts_with(' '))
+    }
+}

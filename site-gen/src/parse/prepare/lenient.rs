@@ -1,0 +1,41 @@
+//! Lines that other tools read as they are meant, and CommonMark doesn't.
+
+use super::Writer;
+use super::lines::{continued, is_definition};
+use crate::parse::Problem;
+use crate::tool::Kind;
+
+impl Writer<'_> {
+    /// Mends such a line. False where the rest of it is still to be read.
+    pub(super) fn is_forgiven(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        // The rule under a table's head.
+        if content.contains('\t') && content.contains('|') && content.chars().all(|c| "|-: \t".contains(c)) {
+            self.insert(&format!("{prefix}{}\n", content.replace('\t', " ")));
+            self.at = end;
+            return true;
+        }
+        if !self.prepared.dialect.is(Kind::MkDocs) {
+            return false;
+        }
+        if content.starts_with("*[") && content.contains("]:") {
+            let message = "what an abbreviation stands for isn't shown".to_owned();
+            let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
+            self.prepared.problems.push(problem.hint("write it out where it first stands").note());
+            self.at = end;
+            return true;
+        }
+        let title = content.trim_start_matches('#');
+        let level = content.len() - title.len();
+        if prefix.is_empty() && (1..=6).contains(&level) && title.starts_with(char::is_alphabetic) {
+            self.copy(self.at + level);
+            self.insert(" ");
+        }
+        // Under a heading it needs no term.
+        let is_under_heading =
+            || self.prepared.text.trim_end().lines().next_back().is_some_and(|line| line.starts_with('#'));
+        if is_definition(content) && is_under_heading() {
+            self.insert(&format!("{}<span></span>\n", continued(prefix)));
+        }
+        false
+    }
+}
