@@ -77,7 +77,13 @@ fn is_alike(written: &str, other: &str) -> bool {
         part.split('-').all(|word| words.contains(word))
     };
     let written = written.to_lowercase();
-    strsim::normalized_damerau_levenshtein(&written, other) >= 0.75
+    // Word by word: long headings on two topics share most of their letters, and in a short word one letter is all.
+    let is_slip = |(left, right): (&str, &str)| {
+        left == right
+            || left.len().min(right.len()) > 4 && strsim::normalized_damerau_levenshtein(left, right) >= 0.75
+    };
+    written.split('-').count() == other.split('-').count()
+        && written.split('-').zip(other.split('-')).all(is_slip)
         || has_all(&written, other)
         || has_all(other, &written)
 }

@@ -3,6 +3,12 @@
 use crate::Diagnostic;
 use crate::model::{Site, Target};
 
+/// What the addresses of badges and buttons have in them.
+const BADGES: [&str; 6] = ["shields.io/", "badge", "button", "powered-by", "get-it-from", "get-it-on"];
+
+/// So many bytes behind an image's address are looked through for the end of a link around it.
+const BEHIND_MAX: usize = 300;
+
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
@@ -10,19 +16,25 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         for (link, target) in document.links.iter().zip(&page.targets) {
             let Target::Blocked(_) = target else { continue };
             // A badge shows its words, and a copy of it would go stale: there is nothing to do.
-            if ["shields.io/", "badge"].iter().any(|sign| link.destination.contains(sign)) {
+            let address = link.destination.to_lowercase().replace('_', "-");
+            if BADGES.iter().any(|sign| address.contains(sign)) {
                 continue;
             }
             let message =
                 format!("image `{}` lies on another site, and is shown as a link", link.destination);
             let hint = "copy it into the content folder: pages fetch nothing from elsewhere";
-            found.push(
-                document
-                    .warning("external-image", link.span.clone(), message)
-                    .hint(hint)
-                    .one_of("images on other sites"),
-            );
+            let problem = document.warning("external-image", link.span.clone(), message).hint(hint);
+            // In a link it is most likely a button, which still leads where it did.
+            let is_advice = ends_a_link(document.text.get(link.span.end..).unwrap_or_default());
+            found.push(Diagnostic { is_advice, ..problem.one_of("images on other sites") });
         }
     }
     found
+}
+
+/// Whether the text behind an image's address closes the image and then a link, in Markdown or in HTML.
+fn ends_a_link(behind: &str) -> bool {
+    let behind = &behind[..behind.floor_char_boundary(BEHIND_MAX)];
+    let rest = behind.split_once([')', '>']).unwrap_or_default().1.trim_start();
+    [behind, rest].iter().any(|rest| ["](", "][", "</a>"].iter().any(|end| rest.starts_with(end)))
 }

@@ -4,11 +4,15 @@ use foldhash::HashMap;
 
 use crate::diagnostic::nearest;
 use crate::model::Site;
+use crate::pictures::OUTSIDE;
 use crate::source::SourcePath;
 
 /// How many short names are compared letter by letter for one rule. A folder that was moved leaves thousands of dead links, and
 /// nobody reads thousands of guesses: past this, only what can be looked up is suggested.
 const COMPARED_MAX: usize = 1_000_000;
+
+/// Names that say nothing of a file: every folder has one, or every package.
+const COMMON: [&str; 5] = ["README", "index", "_index", "LICENSE", "LICENCE"];
 
 /// Names that are compared, until enough were.
 #[derive(Debug, Default)]
@@ -48,15 +52,15 @@ pub(super) struct Files<'a> {
 
 impl<'a> Files<'a> {
     pub(super) fn of(site: &'a Site) -> Self {
-        let all: Vec<&str> =
-            site.sources().map(SourcePath::as_str).chain(site.files.keys().map(String::as_str)).collect();
+        // No author can link to where we publish what lies outside the content.
+        let files = site.files.keys().map(String::as_str).filter(|file| !file.starts_with(OUTSIDE));
+        let all: Vec<&str> = site.sources().map(SourcePath::as_str).chain(files).collect();
         let (mut by_letters, mut by_name) = (HashMap::default(), HashMap::default());
         for path in &all {
             by_letters.entry(path.to_lowercase()).or_insert(*path);
             by_name.entry((site.home(path), name(path))).or_insert(*path);
         }
-        // Every folder has one.
-        by_name.retain(|(_, name), _| !["README", "index", "_index"].contains(&stem(name)));
+        by_name.retain(|(_, name), _| !COMMON.contains(&stem(name)));
         Self { all, by_letters, by_name, site, known: HashMap::default(), guesses: Guesses::default() }
     }
 
@@ -72,13 +76,27 @@ impl<'a> Files<'a> {
             let is_beside = SourcePath::new(path).folder() == SourcePath::new(*other).folder();
             let is_slip =
                 strsim::normalized_damerau_levenshtein(without_ending(path), without_ending(other)) > 0.85;
-            (is_beside || is_slip && self.site.home(path) == self.site.home(other))
+            // Another date or number is another page.
+            let has_letters = stem(path).contains(char::is_alphabetic);
+            has_letters
+                && (is_beside || is_slip && self.site.home(path) == self.site.home(other))
                 && strsim::normalized_damerau_levenshtein(stem(path), stem(other)) >= 0.7
         };
         let found = found.or_else(|| self.guesses.nearest(path, self.all.iter().copied()).filter(is_alike));
+        let found =
+            found.filter(|other| versions(path).next().is_none() || versions(path).eq(versions(other)));
         self.known.insert(path.to_owned(), found);
         found
     }
+}
+
+/// The folders of a path that are called as versions are: `v2`, `1.4`.
+fn versions(path: &str) -> impl Iterator<Item = &str> {
+    path.rsplit('/').skip(1).filter(|name| {
+        let number = name.trim_start_matches('v');
+        number.starts_with(|first: char| first.is_ascii_digit())
+            && number.chars().all(|sign| sign.is_ascii_digit() || matches!(sign, '.' | 'x'))
+    })
 }
 
 fn without_ending(path: &str) -> &str {
