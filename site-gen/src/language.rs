@@ -1,7 +1,7 @@
 //! Languages by their tags, such as `uk` or `pt-BR`.
 
 /// Languages that people write documentation in: their tag, and what they call themselves.
-const KNOWN: [(&str, &str); 48] = [
+const KNOWN: [(&str, &str); 49] = [
     ("ar", "العربية"),
     ("be", "Беларуская"),
     ("bg", "Български"),
@@ -17,6 +17,7 @@ const KNOWN: [(&str, &str); 48] = [
     ("eu", "Euskara"),
     ("fa", "فارسی"),
     ("fi", "Suomi"),
+    ("fil", "Filipino"),
     ("fr", "Français"),
     ("gl", "Galego"),
     ("he", "עברית"),
@@ -74,6 +75,21 @@ pub fn is_tag(word: &str) -> bool {
     let is_region = matches!(rest.len(), 2..=4) && rest.chars().all(|c| c.is_ascii_alphanumeric());
     KNOWN.iter().any(|(known, _)| known.eq_ignore_ascii_case(first))
         && (rest.is_empty() && !word.contains(['-', '_']) || is_region)
+}
+
+/// Countries that are often written for their languages.
+const COUNTRIES: [(&str, &str); 5] = [("cn", "zh"), ("cz", "cs"), ("jp", "ja"), ("kr", "ko"), ("ua", "uk")];
+
+/// The tag of a language that a configuration declares by a name, and perhaps says more of. None for what is no language: some
+/// projects declare their versions so.
+pub(crate) fn declared(name: &str, said: Option<&str>) -> Option<String> {
+    let tag = said.filter(|_| !is_tag(name)).unwrap_or(name);
+    let tag = COUNTRIES.iter().find(|(country, _)| *country == tag).map_or(tag, |(_, tag)| tag);
+    let first = tag.split(['-', '_']).next()?;
+    let is_formed = matches!(first.len(), 2 | 3)
+        && first.bytes().all(|byte| byte.is_ascii_alphabetic())
+        && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    (is_formed && (first != "en" || is_tag(name))).then(|| tag.to_owned())
 }
 
 /// The language of most of some texts, where its letters give it away.

@@ -9,6 +9,7 @@ pub mod demos;
 pub mod diagnostic;
 pub mod disk;
 pub mod error;
+mod glob;
 mod guard;
 mod history;
 pub mod language;
@@ -31,7 +32,7 @@ pub mod typography;
 pub mod words;
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 use again::Record;
@@ -192,7 +193,11 @@ fn checked(
 
     progress.stage("parsing");
     let silencing = check::silencing(&tree.pages);
-    let (documents, crashes) = parsed(&mut tree, &config, cache);
+    let (mut documents, crashes) = parsed(&mut tree, &config, cache);
+    let is_plain_repository = config.tool.kind.is_none() && options.is_whole_project();
+    if is_plain_repository {
+        model::set_aside(&mut documents);
+    }
     problems.content.extend(crashes);
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
     let (config, unread) = config.completed_by(&documents);
@@ -206,11 +211,15 @@ fn checked(
         let missed = site.missed_files();
         kept_back.retain(|problem| missed.contains(problem.file.as_str()));
     }
+    site.excuse(&kept_back);
     problems.content.extend(kept_back);
     problems
         .content
         .retain(|problem| problem.severity == Severity::Error || !site.has_left_out(&problem.file));
     problems.content.extend(misplaced);
+    if is_plain_repository {
+        problems.content.retain(|problem| !model::is_aside(&problem.file) || site.is_named(&problem.file));
+    }
     problems.elsewhere.extend(config.contents.missing(&site));
     let is_final = history::mark_outdated(&mut site, &options.content_dir(), &config);
 
@@ -273,9 +282,10 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
     let themes: Vec<_> = [(templates, statics)].into_iter().chain(own).collect();
     let mut theme = Theme::read_all(&themes)?;
     let mut tree = SourceTree::read(&options.content_dir(), &options.not_content())?;
-    for (tag, folder) in &config.tool.translations {
-        tree.add_language(tag, SourceTree::read(folder, &[])?);
+    for (place, folder) in config.tool.translations.iter().chain(&config.tool.mounts) {
+        tree.mount(place, SourceTree::read(folder, &[])?);
     }
+    config.tool.leave_out(&mut tree);
     tree.include(&options.content_dir(), options.root(), &config.tool.macros(options), &config.tool);
     config.wants_advice |= tree.pages.keys().any(|path| model::module_number(path.name()).is_some());
     let mut problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: misconfigured };

@@ -75,11 +75,42 @@ impl BuildOptions {
     #[must_use]
     pub fn content_dir(&self) -> PathBuf {
         let said = || Some(self.beside(&self.said()?.content?));
-        self.content
-            .clone()
-            .or_else(said)
-            .or_else(|| tool::content(self))
-            .unwrap_or_else(|| self.usual_content())
+        self.content.clone().or_else(said).unwrap_or_else(|| self.at_tool().found_content())
+    }
+
+    fn found_content(&self) -> PathBuf {
+        tool::content(self).unwrap_or_else(|| self.usual_content())
+    }
+
+    /// The same build as seen from the folder of another tool's configuration, which may lie below the root: on the way to the content
+    /// that was asked for, or in the only one of the usual folders that has one.
+    pub(crate) fn at_tool(&self) -> Self {
+        let at = |folder: PathBuf| Self { config: folder.join("site.toml"), ..self.clone() };
+        if let Some(content) = &self.content {
+            let way = || {
+                Some(
+                    content
+                        .canonicalize()
+                        .ok()?
+                        .strip_prefix(self.root().canonicalize().ok()?)
+                        .ok()?
+                        .to_owned(),
+                )
+            };
+            let way = way().unwrap_or_default();
+            let mut between =
+                way.ancestors().skip(1).filter_map(|folder| tool::inside(self, folder.to_str()?));
+            return between.find(|folder| tool::is_configured(folder)).map_or_else(|| self.clone(), at);
+        }
+        if self.config.exists() || tool::is_configured(self.root()) || self.found_content() != self.root() {
+            return self.clone();
+        }
+        let usual = ["docs", "website", "book", "guide", "site"]
+            .into_iter()
+            .filter_map(|name| tool::inside(self, name));
+        let has_pages = |own: &Self| own.found_content() != own.root() || own.beside(".vitepress").is_dir();
+        let mut sites = usual.filter(|folder| tool::is_configured(folder)).map(at).filter(has_pages);
+        sites.next().filter(|_| sites.next().is_none()).unwrap_or_else(|| self.clone())
     }
 
     /// The folder of the site's own look: what was asked for, or what the configuration names.

@@ -4,6 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::model::linked_path;
+use crate::tool::Tool;
 
 /// How the names of pictures end, still or moving.
 const ENDINGS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
@@ -53,7 +54,19 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
         .map(|(_, below)| below)
         .filter(|below| written.starts_with('/') && below.contains('/'));
     let paths = std::iter::once(path.as_str()).chain(below);
-    paths.flat_map(|path| folders.iter().map(move |folder| project.join(folder).join(path))).collect()
+    // Bundlers take a picture among the sources from the project's root.
+    let source = (written.starts_with("/src/") && is_picture(Path::new(&path))).then(|| project.join(&path));
+    paths
+        .flat_map(|path| folders.iter().map(move |folder| project.join(folder).join(path)))
+        .chain(source)
+        .collect()
+}
+
+/// The files that a link from the root may mean in what Hugo mounts as static.
+pub(crate) fn mounted_files(tool: &Tool, written: &str) -> Vec<PathBuf> {
+    let path = PathBuf::from(linked_path("", written));
+    let mounts = tool.statics.iter().filter(|_| !path.starts_with(".."));
+    mounts.filter_map(|(place, folder)| Some(folder.join(path.strip_prefix(place).ok()?))).collect()
 }
 
 /// The files that `@code/a.rs` or `~/code/a.rs` may mean: projects call a folder at their top or in `src/` so. None for other paths.

@@ -17,7 +17,7 @@ use walkdir::{DirEntry, WalkDir};
 use crate::model::linked_path;
 use crate::parallel;
 use crate::parse::{INCLUDING, Included, MACROS, folder_of, include};
-use crate::pictures::{self, is_picture, outside_url, shared_files, shared_url};
+use crate::pictures::{self, is_picture, mounted_files, outside_url, shared_files, shared_url};
 use crate::tool::{Kind, Tool};
 use crate::words::Tables;
 use crate::{Diagnostic, Error};
@@ -170,9 +170,10 @@ impl SourceTree {
         Ok(tree)
     }
 
-    /// Takes in the pages of a language that lie elsewhere, as if they were in its folder.
-    pub(crate) fn add_language(&mut self, tag: &str, other: Self) {
-        let moved = |path: SourcePath| SourcePath(format!("{tag}/{path}"));
+    /// Takes in pages that lie elsewhere, such as those of a language, as if they were in a folder of the content.
+    pub(crate) fn mount(&mut self, folder: &str, other: Self) {
+        let inside = |path: &str| format!("{folder}/{path}").trim_start_matches('/').to_owned();
+        let moved = |path: SourcePath| SourcePath(inside(path.as_str()));
         for (path, text) in other.pages.into_iter().map(|(path, text)| (moved(path), text)) {
             if self.pages.insert(path.clone(), text).is_some() {
                 let message = format!("this page is shown in the place of `{path}` in the content folder");
@@ -182,15 +183,15 @@ impl SourceTree {
         }
         self.files.extend(other.files.into_iter().map(|(path, bytes)| (moved(path), bytes)));
         let problems = other.problems.into_iter();
-        self.problems
-            .extend(problems.map(|found| Diagnostic { file: format!("{tag}/{}", found.file), ..found }));
+        self.problems.extend(problems.map(|found| Diagnostic { file: inside(&found.file), ..found }));
     }
 
     /// Reads the files that pages bring in: from beside the page, from the content, or from the project around it, and from
     /// nowhere else. Likewise the pictures that they show from outside the content, and the `macros` of their formulas.
     pub(crate) fn include(&mut self, content: &Path, project: &Path, macros: &Path, tool: &Tool) {
         let (Ok(root), Ok(content)) = (fs::canonicalize(project), fs::canonicalize(content)) else { return };
-        let project = Project { root, content, tool };
+        let site = tool.folder.as_ref().and_then(|folder| fs::canonicalize(folder).ok());
+        let project = Project { site: site.unwrap_or_else(|| root.clone()), root, content, tool };
         // Many projects make their README the first page by a symbolic link. It may lead where an include may.
         let is_page = |file: &Path| SourcePath(file.display().to_string()).is_markdown();
         let followed = self.problems.extract_if(.., |problem| {
@@ -264,6 +265,8 @@ impl SourceTree {
 /// The project around the content, as far as pages may reach into it.
 struct Project<'a> {
     root: PathBuf,
+    /// Where the tool has its configuration: the root, or a folder in it.
+    site: PathBuf,
     content: PathBuf,
     tool: &'a Tool,
 }
@@ -296,8 +299,8 @@ impl Project<'_> {
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
                     continue;
                 }
-                let places = places_of(include.file, &beside, &self.content, &self.root);
-                let mut files = places.chain([home.join(include.file)]);
+                let places = places_of(include.file, &beside, &self.content, &self.site);
+                let mut files = places.chain([home.join(include.file), self.root.join(include.file)]);
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
                 bytes += text.len();
                 let path = self.path_of(&file);
@@ -349,9 +352,9 @@ impl Project<'_> {
                 .map(|url| (url, self.tool.on_disk(&self.content, folder).join(linked_path("", written))));
             // Elsewhere a relative link means only what it says. In Hugo it is followed from the page's address.
             let shared = match is_relative {
-                false => shared_files(&self.root, written),
+                false => [shared_files(&self.site, written), mounted_files(self.tool, written)].concat(),
                 true if self.tool.is(Kind::Hugo) => {
-                    shared_files(&self.root, written.trim_start_matches("../"))
+                    shared_files(&self.site, written.trim_start_matches("../"))
                 }
                 true => Vec::new(),
             };
@@ -392,7 +395,10 @@ fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str
 fn is_generated(entry: &DirEntry) -> bool {
     let has = |mark: &str| entry.path().join(mark).exists();
     entry.file_type().is_dir()
-        && (entry.file_name() == "node_modules" || has(crate::output::MARKER) || has("CACHEDIR.TAG"))
+        && (entry.file_name() == "node_modules"
+            || has(crate::output::MARKER)
+            || has("CACHEDIR.TAG")
+            || has("pyvenv.cfg"))
 }
 
 fn is_hidden(name: &std::ffi::OsStr) -> bool {

@@ -1,11 +1,22 @@
 //! The tool that a project was written for, and its configuration as far as it can be read without running it.
 
+mod addresses;
+mod folders;
+mod settings;
+
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use serde_json::Value;
 use walkdir::WalkDir;
+
+pub(crate) use addresses::Absence;
+pub(crate) use folders::{content, inside, is_configured};
+use settings::Settings;
 
 use crate::model::Contents;
 use crate::parse::{Brackets, Dialect, is_plain};
+use crate::script::Node;
 use crate::source::{SourcePath, is_open};
 use crate::{BuildOptions, Diagnostic, language, script};
 
@@ -25,6 +36,12 @@ const HUGO: &[&str] = &[
     "config/_default/hugo.yaml",
     "config/_default/markup.toml",
     "config/_default/markup.yaml",
+    "config/_default/languages.toml",
+    "config/_default/languages.yaml",
+    "config/_default/module.toml",
+    "config/_default/module.yaml",
+    "config/_default/params.toml",
+    "config/_default/params.yaml",
 ];
 
 /// How the names of scripts end.
@@ -81,6 +98,18 @@ pub(crate) struct Tool {
     pub(crate) lacks_docs: bool,
     /// Folders outside the content with the pages of a language, by its tag.
     pub(crate) translations: Vec<(String, PathBuf)>,
+    /// The languages that it declares: the name of a folder or in a file's name → the tag.
+    pub(crate) locales: BTreeMap<String, String>,
+    /// The folder of its configuration, where that lies below the project's root.
+    pub(crate) folder: Option<PathBuf>,
+    /// Further folders of Hugo's content, by their place in it.
+    pub(crate) mounts: Vec<(String, PathBuf)>,
+    /// Likewise, of the files that it publishes as they are.
+    pub(crate) statics: Vec<(String, PathBuf)>,
+    /// Old addresses, and where they lead.
+    pub(crate) redirects: Vec<(String, String)>,
+    /// What it has beside the content, by address; one that ends with a slash stands for all below it.
+    pub(crate) absent: BTreeMap<String, Absence>,
     mdbook: Settings,
     mkdocs: Settings,
     hugo: Settings,
@@ -89,13 +118,27 @@ pub(crate) struct Tool {
 impl Tool {
     /// Reads the files beside the configuration.
     pub(crate) fn of(options: &BuildOptions) -> Self {
+        let own = options.at_tool();
+        let tool = Self::beside(&own);
+        Self {
+            folder: (own.root() != options.root()).then(|| own.root().to_owned()),
+            locales: tool.read_locales(),
+            mounts: tool.read_mounts(&own, "content"),
+            statics: tool.read_mounts(&own, "static"),
+            redirects: tool.read_redirects(&own),
+            absent: tool.read_absent(&own),
+            ..tool
+        }
+    }
+
+    fn beside(options: &BuildOptions) -> Self {
         let [mdbook, mkdocs, mut hugo] = [MDBOOK, MKDOCS, HUGO].map(|names| Settings::of(options, names));
         // Many a program has a `config.toml`.
         if options.is_whole_project() && !hugo.has(&["baseURL", "baseurl"]) {
             hugo = Settings::default();
         }
         let others = [(&mdbook, Kind::MdBook), (&mkdocs, Kind::MkDocs), (&hugo, Kind::Hugo)];
-        let other = others.iter().find(|(settings, _)| !settings.0.is_empty()).map(|(_, kind)| *kind);
+        let other = others.iter().find(|(settings, _)| !settings.files.is_empty()).map(|(_, kind)| *kind);
         let scripted = Self::of_scripts(options);
         let kind = scripted
             .kind
@@ -144,23 +187,58 @@ impl Tool {
 
     /// The site's title: the first page is often only "Introduction" or "Home".
     pub(crate) fn title(&self) -> Option<String> {
-        let said = self.mdbook.value("title").or_else(|| self.mkdocs.value("site_name"));
-        said.or_else(|| self.hugo.value("title")).or_else(|| setting(&self.scripts, "title"))
+        let own = self.hugo.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned());
+        let said = self.mdbook.text(&["book.title", "title"]).or_else(|| self.mkdocs.text(&["site_name"]));
+        said.or_else(|| self.hugo.text(&["title", &format!("languages.{own}.title"), "params.title"]))
+            .or_else(|| setting(&self.scripts, "title"))
     }
 
     /// The site's language, where it isn't English: that stands in every new project, whatever is written in it later.
     pub(crate) fn language(&self) -> Option<String> {
-        let said = self.mdbook.value("language").or_else(|| self.mkdocs.value("language"));
-        said.or_else(|| self.hugo.value("defaultContentLanguage"))
+        let said = self
+            .mdbook
+            .text(&["book.language", "language"])
+            .or_else(|| self.mkdocs.text(&["theme.language"]));
+        said.or_else(|| self.hugo.text(&["defaultContentLanguage"]))
             .or_else(|| setting(&self.scripts, "defaultLocale"))
             .filter(|tag| language::is_tag(tag) && !tag.starts_with("en"))
     }
 
+    fn read_locales(&self) -> BTreeMap<String, String> {
+        const OF_MKDOCS: &str = "plugins.i18n.languages";
+        let keys = self.hugo.entries("languages").chain(self.mkdocs.entries(OF_MKDOCS));
+        let listed = self.mkdocs.items(OF_MKDOCS).filter_map(|entry| entry["locale"].as_str());
+        let mut all: Vec<(String, Option<String>)> =
+            keys.map(|(name, _)| name.as_str()).chain(listed).map(|name| (name.to_owned(), None)).collect();
+        for file in self.scripts.iter().filter(|file| file.is_main() && file.text.contains("locales")) {
+            match group(&script::parse(&file.text), "locales") {
+                Some(('{', table)) => all.extend(script::properties(table).map(|(name, value)| {
+                    let said = script::objects(value).next().and_then(|locale| script::text(locale, "lang"));
+                    (name.trim_matches('/').to_owned(), said.map(str::to_owned))
+                })),
+                Some((_, list)) => {
+                    all.extend(script::items(list).flat_map(texts).map(|name| (name.to_owned(), None)));
+                }
+                None => {}
+            }
+        }
+        let tagged = all.into_iter().filter(|(name, _)| name != "root").filter_map(|(name, said)| {
+            let tag = language::declared(&name, said.as_deref())?;
+            Some((name, tag))
+        });
+        tagged.collect()
+    }
+
+    /// What Hugo's configuration hands down to pages.
+    pub(crate) fn cascade(&self) -> Option<&Value> {
+        self.hugo.get("cascade")
+    }
+
     /// The path that the site is published below, that of its pages in it, and the content's place in the project.
     fn routes(&self, options: &BuildOptions, content: &Path) -> Vec<String> {
-        let address = self.mdbook.value("site-url").or_else(|| self.mkdocs.value("site_url"));
-        let address = address.or_else(|| ["baseURL", "baseurl"].iter().find_map(|key| self.hugo.value(key)));
-        let base = address.or_else(|| ["baseUrl", "base"].iter().find_map(|key| setting(&self.scripts, key)));
+        let address = self.mdbook.text(&["output.html.site-url"]).or_else(|| self.mkdocs.text(&["site_url"]));
+        let key = if self.is(Kind::Docusaurus) { "baseUrl" } else { "base" };
+        let base = address.or_else(|| self.hugo.text(&["baseURL"])).or_else(|| setting(&self.scripts, key));
         let mut routes = Vec::from_iter(base.map(|base| match base.split_once("//") {
             Some((_, host)) => host.split_once('/').unwrap_or_default().1.to_owned(),
             None => base,
@@ -183,7 +261,7 @@ impl Tool {
 
     /// The navigation of MkDocs or Zensical; empty for other tools.
     pub(crate) fn contents(&self) -> Contents {
-        let Some((file, text)) = self.mkdocs.0.first() else { return Contents::default() };
+        let Some((file, text)) = self.mkdocs.files.first() else { return Contents::default() };
         Contents::of_zensical(text)
             .unwrap_or_else(|| Contents::of_mkdocs(text))
             .written_in(file.display().to_string(), text.clone())
@@ -191,12 +269,13 @@ impl Tool {
 
     /// The page that MkDocs' plugin literate-nav reads.
     pub(crate) fn list_page(&self) -> Option<String> {
-        self.mkdocs.value("nav_file")
+        self.mkdocs.text(&["plugins.literate-nav.nav_file"])
     }
 
     /// The file with the macros of all formulas; it needn't be there.
     pub(crate) fn macros(&self, options: &BuildOptions) -> PathBuf {
-        options.beside(self.mdbook.value("macros").as_deref().unwrap_or("macros.tex"))
+        let said = self.mdbook.text(&["preprocessor.katex.macros", "macros"]);
+        options.at_tool().beside(said.as_deref().unwrap_or("macros.tex"))
     }
 
     /// The syntax that the configuration switches on.
@@ -235,30 +314,40 @@ impl Tool {
             return Vec::new();
         };
         let own = setting(&self.scripts, "defaultLocale").unwrap_or_else(|| "en".to_owned());
+        let declared = self.read_locales();
         let found = all.flatten().filter_map(|entry| {
             let (tag, folder) = (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED));
             let is_inside = is_open(&options.root().canonicalize().ok()?, &folder.canonicalize().ok()?);
-            (is_inside && language::is_tag(&tag) && tag != own && has_pages(&folder)).then_some((tag, folder))
+            let is_language = language::is_tag(&tag) || declared.contains_key(&tag);
+            (is_inside && is_language && tag != own && has_pages(&folder)).then_some((tag, folder))
         });
         let mut found: Vec<_> = found.collect();
         found.sort();
         found
     }
 
-    /// Where a file or folder of the content lies: that of a translation may lie outside.
+    /// Where a file or folder of the content lies: that of a translation or a mount may lie outside.
     pub(crate) fn on_disk(&self, content: &Path, path: &str) -> PathBuf {
-        self.translation(path).unwrap_or_else(|| content.join(path))
+        let mounted = || {
+            let mut files = self
+                .mounts
+                .iter()
+                .filter_map(|(place, folder)| Some(folder.join(Path::new(path).strip_prefix(place).ok()?)));
+            files.find(|file| file.exists())
+        };
+        self.translation(path).or_else(mounted).unwrap_or_else(|| content.join(path))
     }
 
-    /// The same for one that does; none for the others.
+    /// The same for one of a translation that does; none for the others.
     pub(crate) fn translation(&self, path: &str) -> Option<PathBuf> {
         let (first, rest) = path.split_once('/').unwrap_or((path, ""));
         self.translations.iter().find(|(tag, _)| tag == first).map(|(_, folder)| folder.join(rest))
     }
 
-    /// Warnings for the pages that Docusaurus keeps outside the content folder.
+    /// Warnings for the pages that Docusaurus or Hugo keep outside the content folder.
     pub(crate) fn unread_folders(&self, options: &BuildOptions) -> Vec<Diagnostic> {
-        let Some(config) = self.docusaurus() else { return Vec::new() };
+        let options = &options.at_tool();
+        let Some(config) = self.docusaurus() else { return self.unread_mounts(options) };
         let warning =
             |file: &Path, message| Diagnostic::warning("unsupported", file.display().to_string(), message);
         if options.is_whole_project() {
@@ -266,6 +355,18 @@ impl Tool {
             let problem = problem.hint("run `site-gen` one folder further up, or say `--content ../docs`");
             return Vec::from_iter(self.lacks_docs.then_some(problem));
         }
+        let told = self.unread(options).into_iter().map(|(name, hint)| {
+            let message = format!("`{name}/` lies outside the content folder, and isn't read");
+            warning(&config.with_file_name(name), message).hint(hint)
+        });
+        told.collect()
+    }
+
+    /// Docusaurus' folders with such pages, each with what to do.
+    fn unread(&self, options: &BuildOptions) -> Vec<(String, &'static str)> {
+        let Some(config) = self.docusaurus().filter(|_| !options.is_whole_project()) else {
+            return Vec::new();
+        };
         let moved = "move it into the content folder";
         let mut folders = vec![
             ("blog".to_owned(), moved),
@@ -284,40 +385,27 @@ impl Tool {
         folders.sort();
         folders.dedup_by(|next, first| next.0 == first.0);
         let content = options.content_dir();
-        let unread = folders.into_iter().filter_map(|(name, hint)| {
-            let folder = config.with_file_name(&name);
-            let is_read = content.starts_with(&folder) || folder.starts_with(&content);
-            let message = format!("`{name}/` lies outside the content folder, and isn't read");
-            (!is_read && has_pages(&folder)).then(|| warning(&folder, message).hint(hint))
+        folders.retain(|(name, _)| {
+            let folder = config.with_file_name(name);
+            !content.starts_with(&folder) && !folder.starts_with(&content) && has_pages(&folder)
         });
-        unread.collect()
+        folders
     }
 }
 
-/// All files that a [`Tool`] is read from, which needn't be there, and the folders of its translations.
+/// All files that a [`Tool`] is read from, which needn't be there, and the folders of its translations and mounts.
 pub(crate) fn watched(options: &BuildOptions) -> (Vec<PathBuf>, Vec<PathBuf>) {
-    let tool = Tool { mdbook: Settings::of(options, MDBOOK), ..Tool::of_scripts(options) };
-    let named = [MDBOOK, MKDOCS, HUGO].concat().into_iter().map(|name| options.beside(name));
+    let (tool, own) = (Tool::of(options), options.at_tool());
+    let names = [MDBOOK, MKDOCS, HUGO, addresses::HOSTS, addresses::LISTS].concat();
+    let named = names.into_iter().map(|name| own.beside(name));
     let files = named.chain([tool.macros(options)]).chain(tool.scripts.into_iter().map(|script| script.file));
-    (files.collect(), tool.translations.into_iter().map(|(_, folder)| folder).collect())
-}
-
-/// The folder of the Markdown, where the configuration names one.
-pub(crate) fn content(options: &BuildOptions) -> Option<PathBuf> {
-    let said = |names, key| Settings::of(options, names).value(key);
-    let of_vitepress = |above: &str| {
-        let folder = Some(options.beside(&format!("{above}.vitepress"))).filter(|folder| folder.is_dir())?;
-        Some(above.to_owned() + setting(&vitepress_scripts(&folder), "srcDir")?.trim_start_matches("./"))
-    };
-    let folder = said(MKDOCS, "docs_dir").or_else(|| said(MDBOOK, "src"));
-    let folder = folder.or_else(|| ["", "docs/"].into_iter().find_map(of_vitepress))?;
-    let folder = folder.trim_start_matches("./").trim_end_matches('/');
-    Some(options.beside(folder)).filter(|path| is_plain(folder) && path.is_dir())
+    (files.collect(), tool.translations.into_iter().chain(tool.mounts).map(|(_, folder)| folder).collect())
 }
 
 /// The folder of MkDocs' templates, which may lie among the pages.
 pub(crate) fn templates(options: &BuildOptions) -> Option<PathBuf> {
-    Some(options.beside(&Settings::of(options, MKDOCS).value("custom_dir")?))
+    let options = options.at_tool();
+    Some(options.beside(&Settings::about(&options, MKDOCS, "custom_dir").text(&["theme.custom_dir"])?))
 }
 
 /// Docusaurus' old versions, where they would be taken for the site.
@@ -356,9 +444,8 @@ impl Script {
     /// None for another kind of file, and for a symbolic link.
     fn read(file: PathBuf, is_sidebar: bool) -> Option<Self> {
         let ending = ENDINGS.iter().find(|ending| file.extension() == Some(ending.as_ref()))?;
-        file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
         let start = if *ending == "json" { "export default " } else { "" };
-        Some(Self { text: start.to_owned() + &std::fs::read_to_string(&file).ok()?, file, is_sidebar })
+        Some(Self { text: start.to_owned() + &text_of(&file)?, file, is_sidebar })
     }
 
     /// Whether it has the whole configuration, and not a language's or a plugin's.
@@ -397,33 +484,30 @@ fn values(scripts: &[Script], key: &str) -> impl Iterator<Item = Vec<Option<Stri
     })
 }
 
-/// The files of one tool in YAML or TOML, with their texts.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-struct Settings(Vec<(PathBuf, String)>);
+/// The outermost list or object under a key of a script, with its bracket. It may be a variable's.
+fn group<'a>(file: &'a [Node], key: &str) -> Option<(char, &'a [Node])> {
+    let declared: foldhash::HashMap<_, _> = script::declarations(file).collect();
+    script::objects(file).find_map(|object| {
+        let value = match script::property(object, key)? {
+            [Node::Name(name)] => declared.get(name.as_str())?,
+            value => value,
+        };
+        match value.first()? {
+            Node::Group(bracket, inside) => Some((*bracket, inside.as_slice())),
+            _ => None,
+        }
+    })
+}
 
-impl Settings {
-    fn of(options: &BuildOptions, names: &[&str]) -> Self {
-        let files = names.iter().map(|name| options.beside(name));
-        Self(files.filter_map(|file| std::fs::read_to_string(&file).ok().map(|text| (file, text))).collect())
-    }
+/// A string, or the strings of a list.
+fn texts(value: &[Node]) -> impl Iterator<Item = &str> {
+    let list = if let [Node::Group('[', list)] = value { list } else { value };
+    script::items(list)
+        .filter_map(|item| if let [Node::Text(text)] = item { Some(text.as_str()) } else { None })
+}
 
-    /// Whether one of some words stands there, outside comments and not switched off.
-    fn has(&self, words: &[&str]) -> bool {
-        let mut lines =
-            self.0.iter().flat_map(|(_, text)| text.lines()).filter_map(|line| line.split('#').next());
-        lines.any(|line| words.iter().any(|word| line.contains(word)) && !line.trim_end().ends_with("false"))
-    }
-
-    /// The value of a key in the first file. The outermost counts, as in [`setting`].
-    fn value(&self, key: &str) -> Option<String> {
-        let (_, text) = self.0.first()?;
-        let values = text.lines().filter_map(|line| {
-            let (before, rest) = line.split_once(key)?;
-            let is_key = before.trim().is_empty() || before.trim_end().ends_with(['{', ',']);
-            Some((before.len(), rest.trim_start().strip_prefix([':', '=']).filter(|_| is_key)?.trim()))
-        });
-        let (_, value) = values.min_by_key(|(indent, _)| *indent)?;
-        // A string of TOML is one of YAML, too.
-        serde_saphyr::from_str(value).ok().filter(|_| !value.starts_with('!'))
-    }
+/// None for a symbolic link.
+fn text_of(file: &Path) -> Option<String> {
+    file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
+    std::fs::read_to_string(file).ok()
 }

@@ -7,6 +7,7 @@ use crate::Diagnostic;
 use crate::model::{Missed, Site, Target, relative_url};
 use crate::parse::{Document, Link};
 use crate::source::SourcePath;
+use crate::tool::Absence;
 
 /// So many anchors of a page are looked through for a hint.
 const ANCHORS_MAX: usize = 500;
@@ -25,9 +26,12 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let missed = Missed::of(site);
     let mut files = LazyCell::new(|| Files::of(site));
     let found = dead.into_iter().map(|(document, link, path)| {
+        if site.absence(path) == Some(Absence::Generated) {
+            return generated(document, link);
+        }
         let nearest = files.nearest(path).filter(|file| can_be_meant(site, link, file));
-        // The macro in it is told.
-        let is_advice = link.destination.contains("{{");
+        // The macro in it is told, or that its target is left out.
+        let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Told);
         let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
         match problem.cause {
             Some(_) => problem,
@@ -35,6 +39,15 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         }
     });
     found.collect()
+}
+
+fn generated(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!(
+        "link to `{}` leads to a page that the project's own tool generates, and that isn't made here",
+        link.destination
+    );
+    let problem = document.warning("dead-link", link.span.clone(), message);
+    problem.hint(format!("write a page at this address; or, {ELSEWHERE}")).one_of("links to such pages")
 }
 
 /// Whether a file fits a link: no page is a picture, and a page without the heading that the link names is another one.

@@ -12,6 +12,7 @@ use crate::config::Config;
 use crate::language;
 use crate::parse::Document;
 use crate::source::SourcePath;
+use crate::tool::Kind;
 
 /// A document and its place in the site.
 #[derive(Debug, Clone)]
@@ -38,6 +39,11 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     let mut folders = folders(&documents);
     folders.extend(paths.iter().filter_map(|path| hugo_language(path)).map(str::to_owned));
     folders.extend(config.tool.translations.iter().map(|(tag, _)| tag.clone()));
+    let declared = &config.tool.locales;
+    // Docusaurus has its languages elsewhere, and one language alone makes no translation.
+    if !config.tool.is(Kind::Docusaurus) && declared.keys().any(|name| *name != config.language) {
+        folders.extend(declared.keys().cloned());
+    }
     // Where each language has a folder, the site's own begins at the root: so its addresses need no prefix.
     let is_inside = |document: &Arc<Document>| {
         plain(&document.path).split_once('/').is_some_and(|(folder, _)| folders.contains(folder))
@@ -46,7 +52,7 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     let own = own.filter(|_| documents.iter().all(is_inside)).map(|folder| format!("{folder}/"));
     let mut placed: Vec<Placed> = Vec::with_capacity(documents.len());
     for document in &documents {
-        let place = match beside(&document.path, &paths) {
+        let place = match beside(&document.path, &paths, declared) {
             Some((tag, path)) if tag != config.language => SourcePath::new(format!("{tag}/{path}")),
             Some((_, path)) if !paths.contains(path.as_str()) => SourcePath::new(path),
             _ => match own.as_ref().and_then(|own| plain(&document.path).strip_prefix(own)) {
@@ -61,7 +67,7 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
         .iter()
         .map(|placed| (first(&placed.place), &placed.document.path))
         .filter(|(folder, path)| folders.contains(folder) || (own.is_none() && first(path) != *folder))
-        .map(|(folder, _)| (folder.clone(), folder))
+        .map(|(folder, _)| (folder.clone(), declared.get(&folder).cloned().unwrap_or(folder)))
         .collect();
     if homes.is_empty() {
         return (placed, homes);
@@ -124,7 +130,7 @@ pub(super) fn home_of<'a>(homes: &'a Homes, folder: &str) -> &'a str {
 }
 
 /// `a/x.uk.md` → `uk` and `a/x.md`, where another page has the same name but for its language.
-fn beside(path: &SourcePath, paths: &BTreeSet<&str>) -> Option<(String, String)> {
+fn beside(path: &SourcePath, paths: &BTreeSet<&str>, declared: &Homes) -> Option<(String, String)> {
     let (stem, extension) = path.name().rsplit_once('.')?;
     let is_readme = stem
         .get(..7)
@@ -143,7 +149,8 @@ fn beside(path: &SourcePath, paths: &BTreeSet<&str>) -> Option<(String, String)>
             .take_while(|other| other.starts_with(&start))
             .any(|other| *other != path.as_str())
     };
-    (language::is_tag(tag) && has_sibling()).then(|| (tag.replace('_', "-"), format!("{start}{extension}")))
+    ((language::is_tag(tag) || declared.contains_key(tag)) && has_sibling())
+        .then(|| (tag.replace('_', "-"), format!("{start}{extension}")))
 }
 
 /// A path without its ending, which a translation needn't share.

@@ -10,7 +10,7 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use super::permalinks::Permalinks;
 use super::{Page, PageIndex, Site, redirects};
-use crate::config::Config;
+use crate::config::{Config, is_address};
 use crate::parse::{FrontMatter, Heading, Link, authors_id, is_harmless_address, slug};
 use crate::pictures::{outside_url, shared_url};
 use crate::source::SourcePath;
@@ -67,6 +67,8 @@ pub(super) struct Named<'a> {
     by_name: HashMap<&'a str, Vec<PageIndex>>,
     /// Empty unless Hugo makes addresses by a pattern.
     permalinks: Permalinks<'a>,
+    /// Where the tool's redirects lead, by [`old_address`].
+    moved: HashMap<String, String>,
     /// Of each page that a link has asked about.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
@@ -97,7 +99,18 @@ impl<'a> Named<'a> {
                     .or_insert(index);
             }
         }
-        Self { by_url, by_name, permalinks, anchors: site.pages.iter().map(|_| OnceLock::new()).collect() }
+        // Backwards, so that the first for an address stays.
+        let moved = tool.redirects.iter().rev().map(|(from, to)| {
+            let to = if is_address(to) { to.clone() } else { format!("/{}", to.trim_start_matches('/')) };
+            (old_address(&without_routes(site, tool, &linked_path("", from))), to)
+        });
+        Self {
+            by_url,
+            by_name,
+            permalinks,
+            moved: moved.collect(),
+            anchors: site.pages.iter().map(|_| OnceLock::new()).collect(),
+        }
     }
 
     /// What a `#part` names on a page; none for its beginning.
@@ -144,6 +157,40 @@ fn as_served(url: &str) -> String {
     url.to_lowercase().replace(' ', "-")
 }
 
+/// An address without what tools and authors write in several ways.
+fn old_address(path: &str) -> String {
+    let path = [".html", ".md", ".mdx"].iter().find_map(|ending| path.strip_suffix(ending)).unwrap_or(path);
+    as_served(path.trim_end_matches("/index").trim_end_matches("/README"))
+}
+
+/// `base/uk/docs/a` → `uk/a`.
+fn without_routes(site: &Site, tool: &Tool, path: &str) -> String {
+    let below = |path: &str| {
+        let rest =
+            tool.routes.iter().fold(Path::new(path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+        rest.to_string_lossy().into_owned()
+    };
+    let path = below(path);
+    let home = site.home(&path);
+    normal(home, &below(path[home.len()..].trim_start_matches('/')))
+}
+
+/// The old addresses in the tool's configuration that lead to pages.
+pub(super) fn moved<'a>(site: &'a Site, config: &Config, named: &Named<'a>) -> Vec<(String, PageIndex)> {
+    let Some(first) = site.pages.first() else { return Vec::new() };
+    let found = config.tool.redirects.iter().filter_map(|(from, _)| {
+        let old = without_routes(site, &config.tool, &linked_path("", from));
+        match Resolver::of(site, first, &SourcePath::new(""), config, named).redirected(&old, "")? {
+            Target::Page { page, .. } => Some((old, page)),
+            _ => None,
+        }
+    });
+    found.collect()
+}
+
+/// So many redirects in a row are followed: they may lead in a circle.
+const REDIRECTS_MAX: usize = 5;
+
 /// Where each link of a page leads.
 pub(super) fn targets<'a>(
     site: &'a Site,
@@ -152,18 +199,7 @@ pub(super) fn targets<'a>(
     named: &Named<'a>,
 ) -> Vec<Target> {
     let Some(document) = &page.document else { return Vec::new() };
-    let language = &config.language;
-    let resolver = Resolver {
-        site,
-        page,
-        source: &document.path,
-        folder: document.path.folder(),
-        external: &config.external,
-        tool: &config.tool,
-        has_base_url: config.base_url.is_some(),
-        language,
-        named,
-    };
+    let resolver = Resolver::of(site, page, &document.path, config, named);
     // Hugo looks for what `ref` and `relref` name from the root, too, and then anywhere.
     let refs = LazyCell::new(|| -> HashSet<&str> {
         document.text.split("ref \"").skip(1).filter_map(|rest| rest.split(['"', '#']).next()).collect()
@@ -212,8 +248,8 @@ pub fn relative_url(from: &str, to: &str) -> String {
 }
 
 #[derive(Clone, Copy)]
-struct Resolver<'a, 'n> {
-    site: &'a Site,
+struct Resolver<'a, 's> {
+    site: &'s Site,
     page: &'a Page,
     source: &'a SourcePath,
     /// What relative links begin at.
@@ -223,10 +259,33 @@ struct Resolver<'a, 'n> {
     language: &'a str,
     tool: &'a Tool,
     has_base_url: bool,
-    named: &'n Named<'a>,
+    named: &'a Named<'s>,
+    /// How many redirects have led here.
+    redirects: usize,
 }
 
-impl Resolver<'_, '_> {
+impl<'a, 's> Resolver<'a, 's> {
+    fn of(
+        site: &'s Site,
+        page: &'a Page,
+        source: &'a SourcePath,
+        config: &'a Config,
+        named: &'a Named<'s>,
+    ) -> Self {
+        Self {
+            site,
+            page,
+            source,
+            folder: source.folder(),
+            external: &config.external,
+            language: &config.language,
+            tool: &config.tool,
+            has_base_url: config.base_url.is_some(),
+            named,
+            redirects: 0,
+        }
+    }
+
     fn resolve(&self, destination: &str) -> Target {
         if destination.starts_with("http://")
             || destination.starts_with("https://")
@@ -271,7 +330,37 @@ impl Resolver<'_, '_> {
             let page = self.named.permalinks.find(self.site.home(&self.page.folder), &path)?;
             Some(self.in_page(page, &fragment))
         };
-        found.or_else(shared).or_else(ours).or_else(by_pattern).unwrap_or(Target::Dead(path))
+        let moved = || {
+            self.redirected(
+                meant.iter().find(|path| self.named.moved.contains_key(&old_address(path)))?,
+                &fragment,
+            )
+        };
+        let found = found.or_else(shared).or_else(ours).or_else(moved).or_else(by_pattern);
+        // Docusaurus' alias is the project, wherever the page lies.
+        found.unwrap_or_else(|| {
+            Target::Dead(written.strip_prefix("@site/").map_or(path, |rest| normal("", rest)))
+        })
+    }
+
+    /// Where a redirect leads, if anywhere. As in a browser, its own `#part` wins over the link's.
+    fn redirected(&self, old: &str, fragment: &str) -> Option<Target> {
+        let to = self.named.moved.get(&old_address(old)).filter(|_| self.redirects < REDIRECTS_MAX)?;
+        let to = if fragment.is_empty() || to.contains('#') {
+            to.clone()
+        } else {
+            format!("{to}#{}", encoded(fragment))
+        };
+        match (Self { redirects: self.redirects + 1, ..*self }).resolve(&to) {
+            Target::Dead(_) => None,
+            // The link hasn't asked for it, and can't mend it.
+            Target::Page { page, anchor: Some(Anchor { state: AnchorState::Dead, .. }) }
+                if fragment.is_empty() =>
+            {
+                Some(Target::Page { page, anchor: None })
+            }
+            target => Some(target),
+        }
     }
 
     /// Whether a build writes this file for programs that read the site.
@@ -338,7 +427,7 @@ impl Resolver<'_, '_> {
         for path in paths.clone() {
             // In a browser no address leads above the root. Books lie beside each other.
             let is_clamped = self.tool.kind.is_some() && !self.tool.is(Kind::MdBook);
-            let inside = self.without_routes(path.trim_start_matches("../"));
+            let inside = without_routes(self.site, self.tool, path.trim_start_matches("../"));
             if is_clamped || !path.starts_with("..") || inside != path.trim_start_matches("../") {
                 paths.push(inside);
             }
@@ -357,26 +446,11 @@ impl Resolver<'_, '_> {
         }
     }
 
-    /// `base/uk/docs/a` → `uk/a`.
-    fn without_routes(&self, path: &str) -> String {
-        let below = |path: &str| {
-            let rest = self
-                .tool
-                .routes
-                .iter()
-                .fold(Path::new(path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
-            rest.to_string_lossy().into_owned()
-        };
-        let path = below(path);
-        let home = self.site.home(&path);
-        normal(home, &below(path[home.len()..].trim_start_matches('/')))
-    }
-
     /// The page or file at a path or an address.
     fn at(&self, path: &str, fragment: &str) -> Option<Target> {
         let page = self.page_at(path).or_else(|| self.page_by_address(path));
-        page.map(|page| self.in_page(page, fragment))
-            .or_else(|| Some(Target::File(self.site.file_of(path)?.to_owned())))
+        let file = || self.site.file_of(path).or_else(|| self.site.file_of(&normal(path, "index.html")));
+        page.map(|page| self.in_page(page, fragment)).or_else(|| Some(Target::File(file()?.to_owned())))
     }
 
     /// The page of a link that names an address and no file. Other tools don't mind how a page's file ends, or capitals.

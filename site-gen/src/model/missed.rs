@@ -1,8 +1,13 @@
 //! What dead links miss, and which of them have one cause.
 
+use std::collections::BTreeMap;
+use std::path::Path;
+
 use foldhash::{HashMap, HashSet};
 
 use super::{Site, Target};
+use crate::Diagnostic;
+use crate::tool::{Absence, Kind, Tool};
 
 /// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
 /// was to write them.
@@ -12,17 +17,24 @@ pub(crate) const MISSED_TOGETHER: usize = 4;
 pub(crate) struct Missed<'a> {
     site: &'a Site,
     by_folder: HashMap<&'a str, HashSet<&'a str>>,
+    /// Folders that are missed as a whole, by the folder around them.
+    gone: HashMap<&'a str, HashSet<&'a str>>,
 }
 
 impl<'a> Missed<'a> {
     pub(crate) fn of(site: &'a Site) -> Self {
         let mut by_folder: HashMap<_, HashSet<_>> = HashMap::default();
+        let mut gone: HashMap<_, HashSet<_>> = HashMap::default();
         for target in site.pages.iter().filter(|page| !page.is_borrowed).flat_map(|page| &page.targets) {
             if let Target::Dead(path) = target {
-                by_folder.entry(folder(site, path).0).or_default().insert(untranslated(site, path));
+                let (folder, is_there) = folder(site, path);
+                by_folder.entry(folder).or_default().insert(untranslated(site, path));
+                if let Some(around) = around_gone(folder, is_there) {
+                    gone.entry(around).or_default().insert(folder);
+                }
             }
         }
-        Self { site, by_folder }
+        Self { site, by_folder, gone }
     }
 
     /// Whether links miss this path, or much in its folder.
@@ -34,7 +46,11 @@ impl<'a> Missed<'a> {
 
     /// What a link to it is one of.
     pub(crate) fn cause(&self, path: &str) -> String {
-        match self.common(path).or_else(|| self.common(&format!("{path}/"))) {
+        let (folder, is_there) = folder(self.site, path);
+        // A program that was to fill a folder leaves several missing in it.
+        let around = around_gone(folder, is_there)
+            .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
+        match around.or_else(|| self.common(path)).or_else(|| self.common(&format!("{path}/"))) {
             Some(folder) => format!("dead links into `{folder}/`"),
             None => format!("links to `{}`", untranslated(self.site, path)),
         }
@@ -45,6 +61,54 @@ impl<'a> Missed<'a> {
         let (folder, is_there) = folder(self.site, path);
         let (folder, paths) = self.by_folder.get_key_value(folder)?;
         (!folder.is_empty() && paths.len() >= if is_there { MISSED_TOGETHER } else { 2 }).then_some(*folder)
+    }
+}
+
+/// The folder around one that isn't there, unless that is the root.
+fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
+    folder.rsplit_once('/').filter(|_| !is_there).map(|(around, _)| around)
+}
+
+/// So many folders of an address are looked up in what a tool has beside the content.
+const DEPTH_MAX: usize = 8;
+
+/// The paths of dead links that the other tool would answer.
+pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
+    let at = |address: &Path| {
+        let address = untranslated(site, address.to_str()?).trim_end_matches(".html");
+        let whole = format!("{address}/");
+        let folders = whole.match_indices('/').take(DEPTH_MAX).map(|(end, _)| &whole[..end]);
+        // In a folder of the content, it is a mistake after all.
+        let mut folders = folders.filter(|folder| !site.folders.contains_key(*folder));
+        let below = || folders.find_map(|folder| tool.absent.get(&format!("{folder}/")));
+        tool.absent.get(address).or_else(below).copied()
+    };
+    let absence = |path: &str| {
+        let mut address = Path::new(path.trim_start_matches("../"));
+        if tool.is(Kind::Hugo) && address.ends_with("index.xml") {
+            return Some(Absence::Generated);
+        }
+        at(address).or_else(|| {
+            tool.routes.iter().find_map(|route| {
+                address = address.strip_prefix(route).ok()?;
+                at(address)
+            })
+        })
+    };
+    site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
+}
+
+impl Site {
+    /// Notes files of which it is told that they are left out.
+    pub(crate) fn excuse(&mut self, told: &[Diagnostic]) {
+        let paths =
+            told.iter().flat_map(|told| [told.file.as_str(), told.file.trim_end_matches("/index.html")]);
+        self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Told)));
+    }
+
+    /// Why the path of a dead link isn't there, where that is known.
+    pub(crate) fn absence(&self, path: &str) -> Option<Absence> {
+        self.absent.get(path).copied()
     }
 }
 

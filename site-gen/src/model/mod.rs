@@ -1,5 +1,6 @@
 //! `Documents → Site`: which pages there are, in what order, at which URLs, and what links to what.
 
+mod aside;
 mod contents;
 mod languages;
 mod links;
@@ -16,6 +17,7 @@ use std::sync::Arc;
 
 use unicode_normalization::UnicodeNormalization as _;
 
+pub(crate) use aside::{is_aside, set_aside};
 pub(crate) use contents::trail;
 pub use contents::{Contents, Listed};
 pub use languages::Homes;
@@ -35,7 +37,7 @@ use crate::parse::{Document, title_of_name};
 use crate::pictures::OUTSIDE;
 use crate::render::EMBEDDED;
 use crate::source::SourcePath;
-use crate::tool::Kind;
+use crate::tool::{Absence, Kind};
 use languages::Placed;
 
 /// A page's place in [`Site::pages`], which is its place in the reading order.
@@ -66,6 +68,8 @@ pub struct Site {
     own_home: String,
     /// Folders without pages that links lead to.
     only_files: BTreeSet<String>,
+    /// What dead links miss through no mistake of their authors.
+    absent: BTreeMap<String, Absence>,
     /// Folders whose own page is in HTML, and left out.
     unread_indexes: BTreeSet<String>,
     /// Pages that the author's navigation names; all, where it can't be read.
@@ -213,7 +217,7 @@ impl Site {
         config: &Config,
     ) -> (Self, Vec<Diagnostic>) {
         let (mut documents, bundles) = match config.tool.is(Kind::Hugo) && !config.drafts {
-            true => withheld::published(&documents),
+            true => withheld::published(&documents, config),
             false => (documents, withheld::Bundles::default()),
         };
         documents.retain(|document| config.drafts || !document.front_matter.draft);
@@ -257,7 +261,8 @@ impl Site {
         let has_sidebar = config.tool.sidebar_file().is_some();
         let is_named = |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
-        site.targets(config);
+        let moved = site.targets(config);
+        site.absent = missed::absent(&site, &config.tool);
         // That of another tool's configuration is no file of the content.
         if contents != config.contents {
             problems.extend(contents.missing(&site));
@@ -266,7 +271,7 @@ impl Site {
         site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
         problems.extend(site.same_urls());
-        let (redirects, taken) = redirects::redirects(&site, &config.tool);
+        let (redirects, taken) = redirects::redirects(&site, &config.tool, moved);
         site.redirects = redirects;
         // In other tools, what is there wins over an alias.
         let is_advice = config.tool.kind.is_some();
@@ -380,6 +385,13 @@ impl Site {
     /// Whether a file has given way to another that stands for its folder.
     pub(crate) fn has_left_out(&self, file: &str) -> bool {
         self.by_source.get(&SourcePath::new(file)).is_some_and(|page| self.pages[*page].file() != file)
+    }
+
+    /// Whether a file is a page or is published, or a link misses it for a reason that is told.
+    pub(crate) fn is_named(&self, file: &str) -> bool {
+        self.by_source.contains_key(&SourcePath::new(file))
+            || self.files.contains_key(file)
+            || self.absent.contains_key(file)
     }
 
     /// Every page's source, in order.
@@ -568,10 +580,12 @@ impl Site {
         index
     }
 
-    fn targets(&mut self, config: &Config) {
+    /// Resolves all links. Returns the old addresses that another tool leads to pages.
+    fn targets(&mut self, config: &Config) -> Vec<(String, PageIndex)> {
         let named = links::Named::of(self, &config.tool);
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
+        let moved = links::moved(self, config, &named);
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
             *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
@@ -585,6 +599,7 @@ impl Site {
             self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside))
         };
         self.only_files = self.missed_files().into_iter().filter(has_files).map(str::to_owned).collect();
+        moved
     }
 
     /// Whether the path of a dead link is a folder with files, and without pages.

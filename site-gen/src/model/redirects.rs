@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::{Page, PageIndex, Site, links};
 use crate::Diagnostic;
@@ -13,8 +13,12 @@ use crate::tool::{Kind, Tool};
 /// Files that a build makes beside the pages.
 const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
-/// Every alias that is free, by its URL; and what is wrong with the others.
-pub(super) fn redirects(site: &Site, tool: &Tool) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
+/// Every alias that is free, by its URL; and what is wrong with the others. `moved` has those of a tool's configuration.
+pub(super) fn redirects(
+    site: &Site,
+    tool: &Tool,
+    moved: Vec<(String, PageIndex)>,
+) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
     let mut problems = Vec::new();
@@ -53,7 +57,37 @@ pub(super) fn redirects(site: &Site, tool: &Tool) -> (BTreeMap<String, PageIndex
             }
         }
     }
+    add_free(site, &mut redirects, moved);
     (redirects, problems)
+}
+
+/// Adds old addresses where nothing is in their way, on a disk that doesn't mind capitals either. What is there wins, as with hosts.
+fn add_free(site: &Site, redirects: &mut BTreeMap<String, PageIndex>, moved: Vec<(String, PageIndex)>) {
+    if moved.is_empty() {
+        return;
+    }
+    let folders_of = |url: &str| Vec::from_iter(url.match_indices('/').map(|(end, _)| url[..end].to_owned()));
+    let urls = site.pages.iter().map(|page| &page.url).chain(site.files.keys()).chain(redirects.keys());
+    let mut files: HashSet<_> =
+        urls.map(String::as_str).chain(OURS.iter().copied()).map(str::to_lowercase).collect();
+    let mut folders: HashSet<_> =
+        site.pages.iter().flat_map(|page| folders_of(&page.url.to_lowercase())).collect();
+    folders.extend(site.files.keys().chain(redirects.keys()).flat_map(|url| folders_of(&url.to_lowercase())));
+    for (old, page) in moved {
+        let Some(url) = url(&old).filter(|url| url.len() <= super::NAME_MAX && !url.starts_with(EMBEDDED))
+        else {
+            continue;
+        };
+        let small = url.to_lowercase();
+        let above = folders_of(&small);
+        if !folders.contains(&small)
+            && !above.iter().any(|folder| files.contains(folder))
+            && files.insert(small)
+        {
+            folders.extend(above);
+            redirects.insert(url, page);
+        }
+    }
 }
 
 /// An alias as a path from the root. To Hugo, one without a slash before it lies beside its page.

@@ -1,6 +1,4 @@
 //! What Hugo has in its content and doesn't publish as it is: drafts by inheritance, pages that aren't rendered, and their bundles.
-//!
-//! This leaves out a `cascade` with a `target`, and one in the site's configuration.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,6 +7,8 @@ use foldhash::HashMap;
 use serde_json::Value;
 
 use super::{Page, Site, linked_files, links, parent};
+use crate::config::Config;
+use crate::glob::{self, PATTERNS_MAX};
 use crate::parse::{Document, FrontMatter};
 use crate::source::SourcePath;
 use crate::{Diagnostic, language};
@@ -34,10 +34,15 @@ impl Said {
         Self { is_draft: page.says_draft.then_some(page.draft), ..Self::of(|key| page.extra.get(key)) }
     }
 
-    fn handed_down(cascade: &Value) -> Self {
+    /// What a `cascade` says of a page in a language.
+    fn handed_down(cascade: &Value, page: &SourcePath, language: &str) -> Self {
         let all = cascade.as_array().map_or(std::slice::from_ref(cascade), Vec::as_slice);
-        let for_all = all.iter().filter(|one| one.get("target").is_none() && one.get("_target").is_none());
-        for_all.map(|one| Self::of(|key| one.get(key))).fold(Self::default(), Self::or)
+        let for_it = all.iter().take(PATTERNS_MAX).filter(|one| {
+            one.get("target")
+                .or_else(|| one.get("_target"))
+                .is_none_or(|target| is_target(target, page, language))
+        });
+        for_it.map(|one| Self::of(|key| one.get(key))).fold(Self::default(), Self::or)
     }
 
     fn or(self, other: Self) -> Self {
@@ -46,6 +51,26 @@ impl Said {
             is_unrendered: self.is_unrendered.or(other.is_unrendered),
         }
     }
+}
+
+/// Whether a page is all that the `target` of a cascade asks for.
+fn is_target(target: &Value, page: &SourcePath, language: &str) -> bool {
+    let (kind, path) = match name_and_language(page).0 {
+        "_index" if page.folder().is_empty() => ("home", String::new()),
+        "_index" => ("section", page.folder().to_owned()),
+        "index" => ("page", page.folder().to_owned()),
+        name => ("page", super::join(page.folder(), name)),
+    };
+    let is = |key: &str, value: &str| {
+        target[key]
+            .as_str()
+            .is_none_or(|pattern| glob::matches(&pattern.to_lowercase(), &value.to_lowercase()))
+    };
+    // Older versions match the file's path.
+    (is("path", &path) || is("path", page.as_str()))
+        && is("kind", kind)
+        && is("lang", language)
+        && is("environment", "production")
 }
 
 /// The folders that have an `index.md` or an `_index.md`.
@@ -77,11 +102,11 @@ fn name_and_language(path: &SourcePath) -> (&str, &str) {
 }
 
 /// The pages that Hugo publishes.
-pub(super) fn published(documents: &[Arc<Document>]) -> (Vec<Arc<Document>>, Bundles) {
+pub(super) fn published(documents: &[Arc<Document>], config: &Config) -> (Vec<Arc<Document>>, Bundles) {
     let cascades = documents.iter().filter_map(|document| {
         let (name, tag) = name_and_language(&document.path);
         let cascade = document.front_matter.extra.get("cascade").filter(|_| name == "_index")?;
-        Some(((document.path.folder(), tag), Said::handed_down(cascade)))
+        Some(((document.path.folder(), tag), cascade))
     });
     let cascades: HashMap<_, _> = cascades.collect();
     let (mut kept, mut bundles) = (Vec::new(), Bundles::default());
@@ -89,7 +114,16 @@ pub(super) fn published(documents: &[Arc<Document>]) -> (Vec<Arc<Document>>, Bun
         let (path, (name, tag)) = (&document.path, name_and_language(&document.path));
         let above = folders_above(path.as_str())
             .filter_map(|folder| cascades.get(&(folder, tag)).or_else(|| cascades.get(&(folder, ""))));
-        let said = above.copied().fold(Said::own(&document.front_matter), Said::or);
+        // Languages may have a folder each, which is no part of Hugo's paths.
+        let in_folder =
+            path.as_str().split_once('/').filter(|(first, _)| config.tool.locales.contains_key(*first));
+        let own = if tag.is_empty() { config.language.as_str() } else { tag };
+        let (language, page) =
+            in_folder.map_or((own, path.clone()), |(tag, rest)| (tag, SourcePath::new(rest)));
+        let above = above.copied().chain(config.tool.cascade());
+        let said = above
+            .map(|cascade| Said::handed_down(cascade, &page, language))
+            .fold(Said::own(&document.front_matter), Said::or);
         let is_withheld = said.is_draft == Some(true) || said.is_unrendered == Some(true);
         if matches!(name, "index" | "_index") && !path.folder().is_empty() {
             let bundle =

@@ -100,3 +100,115 @@ fn progress_is_offered_only_where_there_are_modules() {
         assert_eq!(page(&project(&[(name, "# A"), built_in]), "").contains("\"_progress\""), is_offered);
     }
 }
+
+fn has_page(site: &Generated, folder: &str) -> bool {
+    site.output.files.contains_key(&format!("{folder}/index.html"))
+}
+
+#[test]
+fn a_key_counts_only_at_its_own_place_whatever_python_has_beside_it() {
+    let python = "site_url: !ENV URL\nx:\n  - a: !!python/name:b.c\n  - !!python/object/apply:d\n    e: 1\n";
+    for (config, title) in [
+        (("hugo.toml", "[markup.x]\ntitle = true\n[params]\ntitle = 'Mill'".to_owned()), "Mill|"),
+        (("hugo.yaml", "menu:\n- title: No\n  x: 1\nTitle: Mill".to_owned()), "Mill|"),
+        (("mkdocs.yml", format!("{python}site_name: >-\n  Mill\ndocs_dir: content")), "Mill|"),
+        (("mkdocs.yml", "a: [\nsite_name: Mill".to_owned()), "Mill|"),
+        (("mkdocs.yml", "site_name: !ENV NAME".to_owned()), "Front|"),
+    ] {
+        assert!(page(&configured((config.0, &config.1), "# Front"), "").starts_with(title), "{config:?}");
+    }
+}
+
+#[test]
+fn the_content_lies_where_the_configuration_says() {
+    for config in [
+        ("hugo.yaml", "contentDir: text/en"),
+        ("hugo.toml", "[[module.mounts]]\nsource = 'text/en'\ntarget = 'content'"),
+        (
+            "docusaurus.config.js",
+            "export default { presets: [['classic', { docs: { path: './text/en' } }]] }",
+        ),
+    ] {
+        assert!(
+            has_page(&project(&[config, ("text/en/a.md", ""), ("text/list.txt", "")]), "a"),
+            "{config:?}"
+        );
+    }
+}
+
+#[test]
+fn hugo_mounts_folders_of_the_project_and_no_others() {
+    let mounts = "module:\n  mounts:\n  - {source: more, target: content/b}\n  - {source: art, target: static/i}\n  \
+        - {source: ../far, target: content/far}";
+    let files =
+        [("content/a.md", "![x](/i/x.png)"), ("more/c.md", ""), ("art/x.png", ""), ("../far/d.md", "")];
+    let site = project(&[&files[..], &[("hugo.yaml", mounts)]].concat());
+    assert!(has_page(&site, "b/c") && !has_page(&site, "far/d"));
+    assert_eq!(rules(&site), ["unsupported"]);
+}
+
+#[test]
+fn a_cascade_withholds_its_targets_alone() {
+    let cascade = "cascade:\n- target: {path: '/a/{plan,idea}*', kind: page}\n  draft: true\n- _target: {path: /b/**}\n  \
+        build: {render: never}\n- target: {environment: development}\n  draft: true\n";
+    for (config, index) in [(cascade, String::new()), ("", format!("---\n{cascade}---\n"))] {
+        let pages = ["content/a/plans.md", "content/a/open.md", "content/b/c/d.md"].map(|path| (path, ""));
+        let site = project(&[&pages[..], &[("hugo.yaml", config), ("content/_index.md", &index)]].concat());
+        assert_eq!(["a/plans", "a/open", "b/c/d"].map(|path| has_page(&site, path)), [false, true, false]);
+    }
+}
+
+#[test]
+fn what_a_configuration_excludes_is_no_page_and_neither_is_a_template() {
+    for config in [
+        ("mkdocs.yml", "exclude_docs: |\n  *.tmp.md  # notes\n  /parts/\n  a/*\n  !a/kept.md"),
+        ("docs/.vitepress/config.js", "export default { srcExclude: ['**/*.tmp.md', 'parts/**'] }"),
+    ] {
+        let pages = ["docs/b/x.tmp.md", "docs/parts/c/d.md", "docs/a/kept.md"].map(|path| (path, ""));
+        let site = project(&[&pages[..], &[config]].concat());
+        assert_eq!(
+            ["b/x.tmp", "parts/c/d", "a/kept"].map(|path| has_page(&site, path)),
+            [false, false, true]
+        );
+    }
+    let site = project(&[(VITEPRESS.0, VITEPRESS.1), ("docs/index.md", ""), ("docs/[name].md", "")]);
+    assert_eq!((site.report.pages, rules(&site)), (1, vec!["unsupported"]));
+}
+
+#[test]
+fn other_peoples_packages_and_notes_for_programs_are_pages_only_by_a_link() {
+    let site = project(&[
+        ("README.md", "[a](vendor/a)"),
+        ("vendor/a/README.md", ""),
+        ("vendor/b/README.md", "[dead](x.md)"),
+        ("third_party/c.rst", ""),
+        ("env/pyvenv.cfg", ""),
+        ("env/d.md", ""),
+        ("AGENTS.md", ""),
+    ]);
+    assert_eq!(
+        ["vendor/a", "vendor/b", "env/d", "AGENTS"].map(|path| has_page(&site, path)),
+        [true, false, false, false]
+    );
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn a_configuration_below_the_root_is_found_and_its_pages_reach_the_whole_project() {
+    for (folder, is_asked) in [("guide", false), ("deep/manual", true)] {
+        let root = tempfile::tempdir().unwrap();
+        let content = root.path().join(folder).join("text");
+        fs::create_dir_all(&content).unwrap();
+        fs::write(content.join("../book.toml"), "[book]\ntitle = 'Windmill'\nsrc = 'text'").unwrap();
+        let up = "../".repeat(folder.split('/').count() + 1);
+        fs::write(content.join("index.md"), format!("# A\n\n{{{{#include {up}x.txt}}}}")).unwrap();
+        fs::write(root.path().join("x.txt"), "flour").unwrap();
+        let options = BuildOptions {
+            config_required: false,
+            content: is_asked.then_some(content),
+            ..BuildOptions::new(root.path().join("site.toml"))
+        };
+        let html = page(&generate(&options, &Silent).unwrap(), "");
+        assert!(html.contains("Windmill") && html.contains("flour"), "{folder}");
+    }
+}

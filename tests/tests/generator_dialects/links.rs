@@ -325,3 +325,99 @@ fn an_address_in_html_is_escaped_once() {
         check_in(MKDOCS, tag, &["href=\"https://a.org/?b=1&amp;c=2\""], &["&amp;amp;"], &[]);
     }
 }
+
+#[test]
+fn links_and_old_addresses_lead_through_a_tools_redirects() {
+    let docusaurus =
+        "export default { plugins: [['r', { redirects: [{ from: ['/docs/old'], to: '/docs/new' }] }]] }";
+    for (config, old) in [
+        (("book.toml", "[output.html.redirect]\n'/old.html' = 'new.html'"), "old.html"),
+        (
+            ("mkdocs.yml", "plugins:\n- search\n- redirects:\n    redirect_maps:\n      old.md: new.md"),
+            "old/index.html",
+        ),
+        (
+            ("astro.config.mjs", "export default { redirects: { '/old': '/mid', '/mid': '/new' } }"),
+            "old/index.html",
+        ),
+        (("docusaurus.config.js", docusaurus), "old/index.html"),
+        (("_redirects", "/a /new\n/x /y\n/y /x\n/old /new 301"), "old/index.html"),
+        (("netlify.toml", "[[redirects]]\nfrom = '/old/'\nto = '/new/'"), "old/index.html"),
+        (
+            ("vercel.json", r#"{ "redirects": [{ "source": "/old", "destination": "/new" }] }"#),
+            "old/index.html",
+        ),
+    ] {
+        let site = project(&[config, ("content/a.md", "[x](/old#part)"), ("content/new.md", "# N\n## Part")]);
+        assert!(page(&site, "a/").contains("new/index.html#part") && rules(&site).is_empty(), "{config:?}");
+        assert!(String::from_utf8_lossy(&site.output.files[old]).contains("url="), "{config:?}");
+    }
+}
+
+#[test]
+fn astros_base_a_picture_among_its_sources_and_a_folder_of_html_are_found() {
+    let site = project(&[
+        ("astro.config.mjs", "export default { base: '/manual', edit: { baseUrl: 'https://a.org/b' } }"),
+        ("src/content/docs/a.md", "[a](/manual/a) ![b](/src/assets/b.svg) [c](/c)"),
+        ("src/content/docs/c/index.html", ""),
+        ("src/assets/b.svg", ""),
+    ]);
+    assert_eq!(rules(&site), [""; 0]);
+}
+
+#[test]
+fn a_link_to_what_is_told_as_left_out_is_not_told_again() {
+    let site = project(&[
+        (
+            "docusaurus.config.js",
+            "export default { plugins: [{ path: 'more', routeBasePath: 'extra' }], versions: { '1.0': { path: 'one' } } }",
+        ),
+        (
+            "docs/a.md",
+            "[a](/blog/post) [b](/about) [c](/extra/c) [d](/docs/1.0/a) [e](e.html) [f](/docs/one/a)",
+        ),
+        ("docs/e.html", "<script></script>"),
+        ("blog/post.md", ""),
+        ("src/pages/about.md", ""),
+        ("more/c.md", ""),
+        ("versioned_docs/version-1.0/a.md", ""),
+    ]);
+    assert!(!rules(&site).contains(&"dead-link"), "{:?}", told(&site));
+}
+
+#[test]
+fn links_to_pages_that_a_tool_generates_are_told_as_such_and_once() {
+    for (config, links) in [
+        ("hugo.toml", "[a](/tags/x/) [b](/categories/) [c](/news/index.xml)"),
+        ("astro.config.mjs", "[a](/shop) [b](/people/ann)"),
+    ] {
+        let pages = [("src/pages/shop.astro", ""), ("src/pages/people/[name].astro", "")];
+        let site = project(&[&pages[..], &[(config, ""), ("content/a.md", links)]].concat());
+        let [only] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+        assert!(only.message.contains("generates"), "{only:?}");
+    }
+}
+
+#[test]
+fn no_hint_names_another_version_another_topic_or_a_place_of_ours() {
+    let text = "## Move the old inbound rules to actions\n## tmkey\n[a](#move-the-old-route-rules-to-actions) [b](#tkey) \
+        [c](v1/guide.md) [d](LICENSE.md) ![e](../e.png) ![e](e.png) ![f](@site/static/f.gif)";
+    let files = ["content/v2/guide.md", "content/lib/LICENSE.md", "e.png"].map(|path| (path, ""));
+    let all = told(&project(&[&files[..], &[("content/a.md", text)]].concat()));
+    assert!(all.iter().all(|found| found.hint.as_ref().is_none_or(|hint| !hint.contains("mean"))), "{all:?}");
+    assert!(all.iter().any(|found| found.message.ends_with("no `static/f.gif`")), "{all:?}");
+}
+
+#[test]
+fn folders_that_are_missing_in_one_folder_have_one_cause() {
+    let site = project(&[("index.md", "[a](ref/a/x.md) [b](ref/b/y.md)"), ("ref/index.md", "")]);
+    assert_eq!(rules(&site), ["dead-link"]);
+}
+
+#[test]
+fn a_button_from_another_site_is_no_warning() {
+    let text = "[![a](https://a.org/a.png)](https://a.org) ![b](https://a.org/Powered_By.png)\n\n\
+        <a href=\"https://a.org\"><img src=\"https://a.org/c.png\" alt=\"c\"></a>";
+    check(text, &[], &[], &[]);
+    check("![a](https://a.org/a.png) [b](https://a.org)", &[], &[], &["external-image"]);
+}

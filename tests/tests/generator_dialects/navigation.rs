@@ -145,7 +145,7 @@ fn a_site_has_the_name_and_the_root_that_its_tool_gives_it() {
 #[test]
 fn a_page_may_be_the_navigation_and_public_files_lie_at_the_root() {
     let (shown, _) = navigation(&[
-        ("mkdocs.yml", "  nav_file: n.md"),
+        ("mkdocs.yml", "plugins:\n- literate-nav:\n    nav_file: n.md"),
         ("docs/index.md", "# H"),
         ("docs/n.md", "- Go\n    - [A](a.md)"),
         ("docs/a.md", ""),

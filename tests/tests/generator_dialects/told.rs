@@ -272,7 +272,7 @@ fn a_themes_shortcode_brings_in_its_file_or_is_told() {
 
 #[test]
 fn a_file_with_script_in_a_project_is_told_only_where_a_link_misses_it() {
-    for (text, told) in [("Open `a.html`.", vec![]), ("[a](b/a.html)", vec!["dead-link", "raw-html"])] {
+    for (text, told) in [("Open `a.html`.", vec![]), ("[a](b/a.html)", vec!["raw-html"])] {
         assert_eq!(rules(&project(&[("README.md", text), ("b/a.html", "<script></script>")])), told);
     }
 }

@@ -1,0 +1,151 @@
+//! Where another tool has its configuration and its pages, and which files it leaves out.
+
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use super::settings::{Settings, member};
+use super::{ENDINGS, HUGO, Kind, MDBOOK, MKDOCS, SCRIPTS, Script, Tool, setting, vitepress_scripts};
+use crate::glob::{self, PATTERNS_MAX};
+use crate::parse::is_plain;
+use crate::source::{SourcePath, SourceTree, is_open};
+use crate::{BuildOptions, Diagnostic, language, script};
+
+/// Whether a folder has the configuration of a tool.
+pub(crate) fn is_configured(folder: &Path) -> bool {
+    let has = |name: &str| folder.join(name).exists();
+    let mut scripts = SCRIPTS.iter().filter(|(_, _, is_sidebar)| !is_sidebar);
+    [MDBOOK, MKDOCS, &[".vitepress"]].concat().into_iter().any(has)
+        // Many a program has a `config.toml`.
+        || HUGO.iter().any(|name| has(name) && (name.contains("hugo") || has("content")))
+        || scripts.any(|(name, ..)| ENDINGS.iter().any(|ending| has(&format!("{name}.{ending}"))))
+}
+
+/// A folder that a configuration names, unless it lies outside the project or is hidden.
+pub(crate) fn inside(options: &BuildOptions, name: &str) -> Option<PathBuf> {
+    let name = name.trim_start_matches("./").trim_matches('/');
+    let folder = Some(options.beside(name)).filter(|folder| is_plain(name) && folder.is_dir())?;
+    is_open(&options.root().canonicalize().ok()?, &folder.canonicalize().ok()?).then_some(folder)
+}
+
+/// The folder of the Markdown, where the configuration names one.
+pub(crate) fn content(options: &BuildOptions) -> Option<PathBuf> {
+    let said = |names, key, paths: &[&str]| Settings::about(options, names, key).text(paths);
+    let of_vitepress = |above: &str| {
+        let folder = Some(options.beside(&format!("{above}.vitepress"))).filter(|folder| folder.is_dir())?;
+        Some(above.to_owned() + setting(&vitepress_scripts(&folder), "srcDir")?.trim_start_matches("./"))
+    };
+    let of_docusaurus = |above: &str| {
+        let mut files =
+            ENDINGS.iter().map(|ending| options.beside(&format!("{above}docusaurus.config.{ending}")));
+        let file = script::parse(&files.find_map(|file| Script::read(file, false))?.text);
+        let path = script::objects(&file).find_map(|object| script::text(object, "docs.path"))?;
+        Some(above.to_owned() + path.trim_start_matches("./"))
+    };
+    let folder = said(MKDOCS, "docs_dir", &["docs_dir"])
+        .or_else(|| said(MDBOOK, "src", &["book.src", "src"]))
+        .or_else(|| ["", "docs/"].into_iter().find_map(of_vitepress))
+        .or_else(|| ["", "website/"].into_iter().find_map(of_docusaurus))
+        .or_else(|| of_hugo(options))?;
+    inside(options, &folder)
+}
+
+/// Hugo's content; where languages lie beside each other, the folder around them.
+fn of_hugo(options: &BuildOptions) -> Option<String> {
+    let hugo = Settings::about(options, HUGO, "content");
+    let own = hugo.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned());
+    let mut mounted =
+        mounts(&hugo, "content").filter(|(below, _)| below.is_empty()).map(|(_, source)| source);
+    let said = hugo.text(&[&format!("languages.{own}.contentDir"), "contentDir"]);
+    let first = mounted.next().map(str::to_owned);
+    let path = SourcePath::new(said.or(first)?.trim_start_matches("./").trim_matches('/'));
+    let has_others = hugo.entries("languages").count() > 1 || mounted.next().is_some();
+    match path.name() {
+        name if has_others && (name == own || language::is_tag(name)) => Some(path.folder().to_owned()),
+        // `content.en`: they are found in the whole project.
+        name if has_others && name.starts_with("content.") => None,
+        _ => Some(path.as_str().to_owned()),
+    }
+}
+
+/// What Hugo mounts in one of its folders: where below it, and from where.
+fn mounts<'a>(hugo: &'a Settings, folder: &'a str) -> impl Iterator<Item = (&'a str, &'a str)> {
+    hugo.items("module.mounts").take(PATTERNS_MAX).filter_map(move |mount| {
+        let [source, target] = ["source", "target"].map(|key| member(mount, key).and_then(Value::as_str));
+        let (first, below) = target?.split_once('/').unwrap_or((target?, ""));
+        (first == folder).then_some((below.trim_matches('/'), source?))
+    })
+}
+
+impl Tool {
+    /// The folders of the project that Hugo mounts in `content` or `static`, by their place in there.
+    pub(super) fn read_mounts(&self, options: &BuildOptions, folder: &str) -> Vec<(String, PathBuf)> {
+        let content = options.content_dir();
+        let found = mounts(&self.hugo, folder).filter_map(|(below, source)| {
+            let source = inside(options, source)?;
+            let is_read = source.starts_with(&content) || content.starts_with(&source);
+            ((below.is_empty() || is_plain(below)) && !is_read).then(|| (below.to_owned(), source))
+        });
+        found.collect()
+    }
+
+    /// Warnings for single files, and what lies outside the project, that Hugo mounts in its content.
+    pub(super) fn unread_mounts(&self, options: &BuildOptions) -> Vec<Diagnostic> {
+        let Some((file, _)) = self.hugo.files.first() else { return Vec::new() };
+        let unread = mounts(&self.hugo, "content")
+            .filter(|(_, source)| options.beside(source).exists() && inside(options, source).is_none());
+        let told = unread.map(|(_, source)| {
+            let message = format!("the mount `{source}` is no folder of the project, and isn't read");
+            Diagnostic::warning("unsupported", file.display().to_string(), message)
+                .hint("copy it into the content folder")
+        });
+        told.collect()
+    }
+
+    /// Takes out what the configuration excludes, and VitePress' templates of pages.
+    pub(crate) fn leave_out(&self, tree: &mut SourceTree) {
+        let patterns = self.exclusions();
+        let list = self.list_page();
+        let is_kept = |path: &str| {
+            let last = patterns.iter().rfind(|(pattern, _)| glob::matches(pattern, path));
+            // Lists of pages are excluded so that they are no pages, and are still read.
+            last.is_none_or(|(_, is_kept)| *is_kept)
+                || path.ends_with("SUMMARY.md")
+                || list.as_deref() == Some(path)
+        };
+        tree.pages.retain(|path, _| is_kept(path.as_str()));
+        if self.is(Kind::MkDocs) {
+            tree.files.retain(|path, _| is_kept(path.as_str()));
+            tree.problems.retain(|problem| is_kept(&problem.file));
+        }
+        let templates = tree.pages.extract_if(.., |path, _| {
+            self.is(Kind::VitePress)
+                && path.as_str().split_once('[').is_some_and(|(_, rest)| rest.contains(']'))
+        });
+        tree.problems.extend(templates.map(|(path, _)| {
+            let message = "this is a template from which a script makes pages, and is left out";
+            Diagnostic::warning("unsupported", path.as_str(), message).hint("write those pages as files")
+        }));
+    }
+
+    /// Patterns of paths in the content, and whether what they match is kept after all. The last one that matches counts.
+    fn exclusions(&self) -> Vec<(String, bool)> {
+        let mut patterns = Vec::new();
+        for file in self.scripts.iter().filter(|file| file.text.contains("srcExclude")) {
+            let file = script::parse(&file.text);
+            let (_, list) = super::group(&file, "srcExclude").unwrap_or_default();
+            patterns.extend(script::items(list).flat_map(super::texts).map(|text| (text.to_owned(), false)));
+        }
+        // As in a `.gitignore`.
+        for line in self.mkdocs.text(&["exclude_docs"]).unwrap_or_default().lines() {
+            let line = line.split('#').next().unwrap_or_default().trim();
+            let name = line.trim_start_matches('!').trim_end_matches('/');
+            let pattern = if name.contains('/') { name.to_owned() } else { format!("**/{name}") };
+            if !name.is_empty() {
+                patterns.extend([format!("{pattern}/**"), pattern].map(|one| (one, line.starts_with('!'))));
+            }
+        }
+        patterns.truncate(PATTERNS_MAX);
+        patterns
+    }
+}
