@@ -191,6 +191,12 @@ impl Diagnostic {
         Self { cause: Some(cause.into()), ..self }
     }
 
+    /// The same, as a [`Severity::Note`].
+    #[must_use]
+    pub fn note(self) -> Self {
+        Self { severity: Severity::Note, ..self }
+    }
+
     /// The same, with "did you mean" when one of `names` is close to what was written.
     #[must_use]
     pub fn did_you_mean<'a>(self, written: &str, names: impl IntoIterator<Item = &'a str>) -> Self {

@@ -195,9 +195,7 @@ fn checked(
     let silencing = check::silencing(&tree.pages);
     let (mut documents, crashes) = parsed(&mut tree, &config, cache);
     let is_plain_repository = config.tool.kind.is_none() && options.is_whole_project();
-    if is_plain_repository {
-        model::set_aside(&mut documents);
-    }
+    let aside = if is_plain_repository { model::set_aside(&mut documents) } else { Vec::new() };
     problems.content.extend(crashes);
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
     let (config, unread) = config.completed_by(&documents);
@@ -220,6 +218,7 @@ fn checked(
     if is_plain_repository {
         problems.content.retain(|problem| !model::is_aside(&problem.file) || site.is_named(&problem.file));
     }
+    problems.content.extend(aside);
     problems.elsewhere.extend(config.contents.missing(&site));
     let is_final = history::mark_outdated(&mut site, &options.content_dir(), &config);
 

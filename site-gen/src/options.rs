@@ -85,24 +85,21 @@ impl BuildOptions {
     /// The same build as seen from the folder of another tool's configuration, which may lie below the root: on the way to the content
     /// that was asked for, or in the only one of the usual folders that has one.
     pub(crate) fn at_tool(&self) -> Self {
-        let at = |folder: PathBuf| Self { config: folder.join("site.toml"), ..self.clone() };
-        if let Some(content) = &self.content {
-            let way = || {
-                Some(
-                    content
-                        .canonicalize()
-                        .ok()?
-                        .strip_prefix(self.root().canonicalize().ok()?)
-                        .ok()?
-                        .to_owned(),
-                )
-            };
-            let way = way().unwrap_or_default();
+        let content = self.content.clone().or_else(|| Some(self.beside(&self.said()?.content?)));
+        let at = |folder: PathBuf| Self {
+            config: folder.join("site.toml"),
+            content: content.clone(),
+            ..self.clone()
+        };
+        if let Some(content) = &content {
+            let [content, root] = [content, self.root()].map(|path| path.canonicalize().unwrap_or_default());
+            let way = content.strip_prefix(root).unwrap_or(Path::new(""));
             let mut between =
                 way.ancestors().skip(1).filter_map(|folder| tool::inside(self, folder.to_str()?));
             return between.find(|folder| tool::is_configured(folder)).map_or_else(|| self.clone(), at);
         }
-        if self.config.exists() || tool::is_configured(self.root()) || self.found_content() != self.root() {
+        let found = self.found_content();
+        if tool::is_configured(self.root()) || found != self.root() && found.is_dir() {
             return self.clone();
         }
         let usual = ["docs", "website", "book", "guide", "site"]

@@ -16,7 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
 use crate::parallel;
-use crate::parse::{Included, MACROS, folder_of, includes};
+use crate::parse::{Included, MACROS, Wanted, folder_of, includes};
 use crate::pictures::{self, is_picture, mounted_files, outside_url, shared_files, shared_url};
 use crate::tool::{Kind, Tool};
 use crate::words::Tables;
@@ -214,6 +214,14 @@ impl SourceTree {
                     folders.into_iter().flatten().flat_map(|folder| project.shown(folder, text, &self.files)),
                 );
             }
+            let texts = std::iter::once(&**text).chain(included.values().map(String::as_str));
+            let wanted = texts.filter(|_| tool.kind.is_some()).flat_map(Wanted::all_in);
+            let wanted: BTreeMap<_, _> = wanted.map(|wanted| (wanted.name(), wanted)).collect();
+            let read = |file: &Path| Some(project.text(file)?.1);
+            let values = wanted.into_iter().take(NESTED_MAX);
+            let values =
+                values.filter_map(|(name, wanted)| Some((name, tool.value(wanted, &project.site, read)?)));
+            included.extend(values.collect::<Vec<_>>());
             included.extend(
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );

@@ -3,6 +3,7 @@
 mod addresses;
 mod folders;
 mod settings;
+mod values;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -401,7 +402,8 @@ pub(crate) fn watched(options: &BuildOptions) -> (Vec<PathBuf>, Vec<PathBuf>) {
     let names = [MDBOOK, MKDOCS, HUGO, addresses::HOSTS, addresses::LISTS].concat();
     let named = names.into_iter().map(|name| own.beside(name));
     let files = named.chain([tool.macros(options)]).chain(tool.scripts.into_iter().map(|script| script.file));
-    (files.collect(), tool.translations.into_iter().chain(tool.mounts).map(|(_, folder)| folder).collect())
+    let folders = tool.translations.into_iter().chain(tool.mounts).map(|(_, folder)| folder);
+    (files.collect(), folders.chain(values::shortcode_folders(own.root())).collect())
 }
 
 /// The folder of MkDocs' templates, which may lie among the pages.

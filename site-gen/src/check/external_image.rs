@@ -25,8 +25,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let hint = "copy it into the content folder: pages fetch nothing from elsewhere";
             let problem = document.warning("external-image", link.span.clone(), message).hint(hint);
             // In a link it is most likely a button, which still leads where it did.
-            let is_advice = ends_a_link(document.text.get(link.span.end..).unwrap_or_default());
-            found.push(Diagnostic { is_advice, ..problem.one_of("images on other sites") });
+            found.push(match ends_a_link(document.text.get(link.span.end..).unwrap_or_default()) {
+                true => problem.one_of("images in links").note(),
+                false => problem.one_of("images on other sites"),
+            });
         }
     }
     found

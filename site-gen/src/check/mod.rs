@@ -108,7 +108,7 @@ pub fn with_levels(
             None if !wants_advice && (diagnostic.is_advice || ADVICE.contains(&diagnostic.rule)) => {
                 return None;
             }
-            None if wants_advice => diagnostic.severity.min(Severity::Warning),
+            None if wants_advice && diagnostic.place.is_some() => diagnostic.severity.min(Severity::Warning),
             None => diagnostic.severity,
             Some(Level::Error) => Severity::Error,
             Some(Level::Warning) => Severity::Warning,

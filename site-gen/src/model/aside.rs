@@ -1,20 +1,21 @@
-//! Markdown of a plain repository that isn't written for its readers: other people's packages, and notes for programs.
+//! Markdown of a plain repository that isn't written for its readers: other people's packages, patterns for new pages, and notes for programs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::linked_path;
+use crate::Diagnostic;
 use crate::parse::Document;
 
 /// Whether a file is such, by its path.
 pub(crate) fn is_aside(path: &str) -> bool {
     let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
     ["AGENTS.md", "CLAUDE.md"].contains(&name)
-        || folders.split('/').any(|folder| ["vendor", "third_party"].contains(&folder))
+        || folders.split('/').any(|folder| ["archetypes", "third_party", "vendor"].contains(&folder))
 }
 
-/// Takes those pages away that no link leads to from the others.
-pub(crate) fn set_aside(documents: &mut Vec<Arc<Document>>) {
+/// Takes those pages away that no link leads to from the others, and says so.
+pub(crate) fn set_aside(documents: &mut Vec<Arc<Document>>) -> Vec<Diagnostic> {
     let (aside, mut waiting): (Vec<_>, Vec<_>) =
         documents.iter().cloned().partition(|document| is_aside(document.path.as_str()));
     let mut aside: BTreeMap<_, _> = aside.iter().map(|document| (document.path.as_str(), document)).collect();
@@ -29,4 +30,7 @@ pub(crate) fn set_aside(documents: &mut Vec<Arc<Document>>) {
         }
     }
     documents.retain(|document| !aside.contains_key(document.path.as_str()));
+    let message = "this isn't written for the project's readers, and is left out";
+    let told = aside.into_keys().map(|path| Diagnostic::warning("unsupported", path, message));
+    told.map(|problem| problem.hint("link to it from a page to have it published").note()).collect()
 }

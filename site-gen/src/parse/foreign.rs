@@ -7,6 +7,7 @@ use super::html::{self, Tag, Token};
 use super::include::{fenced, import};
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::{self, Shortcode};
+use super::values::Filled;
 use crate::pictures::named_in;
 
 /// Stands in an address for a part that only another tool knows. It can't be seen, should the address turn out to be text.
@@ -139,7 +140,12 @@ impl<'a> Found<'a> {
         while let Some(start) = line.get(at..).and_then(|rest| rest.find(signs)).map(|found| at + found) {
             let next_span = spans.get(spans.partition_point(|span| span.end <= start));
             at = match next_span.filter(|span| span.contains(&start)) {
-                Some(span) => span.end,
+                Some(span) => {
+                    for (at, Filled { length, text, .. }) in self.page.filled_in(&line[span.clone()]) {
+                        self.change(span.start + at..span.start + at + length, text);
+                    }
+                    span.end
+                }
                 None => self.sign(start, is_mdx).unwrap_or(start + 1),
             };
         }
@@ -165,18 +171,18 @@ impl<'a> Found<'a> {
             }
             return Some(start + length);
         }
+        if let Some(Filled { length, text, is_markup }) = self.page.filled(rest) {
+            self.change(start..start + length, if is_markup { text } else { literal(&text) });
+            return Some(start + length);
+        }
         if let Some(shortcode) = Shortcode::at(rest) {
-            let whole = self.comment(start, &shortcode).or_else(|| self.parameter(&shortcode));
+            let whole = self.comment(start, &shortcode);
             if let Some((length, meant)) = whole.or_else(|| shortcode.pair(rest)) {
                 self.change(start..start + length, meant);
                 return Some(start + length);
             }
             self.shortcode(start, &shortcode);
             return Some(start + shortcode.written.len());
-        }
-        if let Some((length, value)) = self.interpolation(rest) {
-            self.change(start..start + length, value);
-            return Some(start + length);
         }
         if let Some(length) = raw_edge(rest) {
             self.change(start..start + length, String::new());
@@ -366,25 +372,6 @@ impl<'a> Found<'a> {
         let last = (*self.page.last_comment_end.get_or_init(|| shortcode::ends(source, "comment").last()))?;
         let end = (source.len() - rest.len() < last).then(|| shortcode::ends(rest, "comment").next())??;
         Some((end + Shortcode::at(&rest[end..]).map_or(0, |last| last.written.len()), String::new()))
-    }
-
-    /// The bytes of Hugo's `{{< param name >}}` and its value, if the page has one. Between `%` signs that is Markdown.
-    fn parameter(&self, shortcode: &Shortcode<'_>) -> Option<(usize, String)> {
-        let name = (shortcode.name == "param").then(|| shortcode.said(&[""]))??;
-        let value = self.page.front_matter?.shown(name)?;
-        Some((
-            shortcode.written.len(),
-            if shortcode.written.starts_with("{{%") { value } else { literal(&value) },
-        ))
-    }
-
-    /// Likewise for VitePress' `{{ $frontmatter.name }}`.
-    fn interpolation(&self, text: &str) -> Option<(usize, String)> {
-        let inside = text.strip_prefix("{{").filter(|_| self.page.dialect.has_macros)?;
-        let path = inside.trim_start().strip_prefix("$frontmatter.")?;
-        let (name, behind) = path.split_at(path.find(|c: char| !c.is_alphanumeric() && !"._".contains(c))?);
-        let behind = behind.trim_start().strip_prefix("}}")?;
-        Some((text.len() - behind.len(), literal(&self.page.front_matter?.shown(name)?)))
     }
 
     /// What is shown of a shortcode that only the author's theme knows, with a warning unless nothing is lost.

@@ -126,7 +126,10 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
                 Some(hint) => problem.hint(hint),
                 None => problem,
             };
-            (FrontMatter::default(), end, vec![problem])
+            // A pattern for new pages, which a program fills in, must not stop a whole site.
+            let is_pattern = source.contains("{{");
+            let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
+            (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
         }
     }
 }

@@ -31,6 +31,7 @@ mod signs;
 mod slug;
 mod stretched;
 mod structure;
+mod values;
 
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -51,6 +52,7 @@ pub(crate) use include::{MACROS, folder_of, includes};
 pub(crate) use marks::MARKS;
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
+pub(crate) use values::Wanted;
 
 use self::packed::Packed;
 use crate::cache::{Key, Parts};

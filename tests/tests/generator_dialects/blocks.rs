@@ -341,3 +341,31 @@ fn a_title_is_what_was_written_without_backticks() {
         assert_eq!(heading(&format!("---\ntitle: {written}\n---\n"), false).1, title);
     }
 }
+
+#[test]
+fn values_of_the_configuration_and_shortcodes_that_only_say_them_are_filled_in() {
+    let hugo = project(&[
+        ("hugo.toml", "[params]\nversion = '1.2'\n"),
+        ("layouts/shortcodes/tag.html", "{{/* why */}}v{{- .Site.Params.version -}}\n"),
+        ("layouts/shortcodes/runs.html", "{{ now }}"),
+        (
+            "content/index.md",
+            "{{< param version >}} `{{< tag >}}` {{< runs >}}\n\n```\nget {{< tag >}}\n```\n",
+        ),
+    ]);
+    let mkdocs = project(&[
+        ("mkdocs.yml", "plugins: [macros]\nextra: {version: '1.2', tag: v1.2}\n"),
+        ("docs/index.md", "{{ version }} `{{tag}}` {{ runs }}\n\n```\nget {{ tag }}\n```\n"),
+    ]);
+    for site in [hugo, mkdocs] {
+        let html = page(&site, "");
+        assert!(html.contains("1.2 <code>v1.2</code>") && html.contains("get v1.2"), "{html}");
+        assert_eq!(site.report.diagnostics.len(), 1, "{:?}", site.report.diagnostics);
+    }
+}
+
+#[test]
+fn a_table_or_a_list_right_under_a_tag_is_one_where_the_tool_reads_it() {
+    check_in(MKDOCS, "<div id=\"a\"></div>\n| b |\n|-|\n| c |\n", &["<td>c"], &[], &[]);
+    check_in(MDX, "<div>\n- a\n- b\n</div>\n", &["<li>a"], &[], &[]);
+}

@@ -197,7 +197,7 @@ fn other_peoples_packages_and_notes_for_programs_are_pages_only_by_a_link() {
         ["vendor/a", "vendor/b", "env/d", "AGENTS"].map(|path| has_page(&site, path)),
         [true, false, false, false]
     );
-    assert_eq!(rules(&site), [""; 0]);
+    assert_eq!((rules(&site), site.report.warnings()), (vec!["unsupported"], 0));
 }
 
 #[test]
@@ -217,5 +217,25 @@ fn a_configuration_below_the_root_is_found_and_its_pages_reach_the_whole_project
         };
         let html = page(&generate(&options, &Silent).unwrap(), "");
         assert!(html.contains("Windmill") && html.contains("flour"), "{folder}");
+    }
+}
+
+#[test]
+fn a_pattern_for_new_pages_stops_no_build() {
+    let site = project(&[("index.md", "# A"), ("new/page.md", "---\ndate: {{ .Date }}\n---\n")]);
+    assert_eq!((site.report.errors(), site.report.warnings()), (0, 1));
+}
+
+#[test]
+fn a_configuration_of_ours_at_the_root_keeps_that_of_the_tool_below() {
+    for ours in ["", "content = 'guide/src'"] {
+        let book = ("guide/book.toml", "[book]\ntitle = 'Mill'\n");
+        let site = project(&[
+            ("site.toml", ours),
+            book,
+            ("guide/src/SUMMARY.md", "- [A](a.md)"),
+            ("guide/src/a.md", ""),
+        ]);
+        assert!(page(&site, "a/").starts_with("Mill|"), "{ours}");
     }
 }

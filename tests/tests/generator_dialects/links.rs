@@ -418,6 +418,6 @@ fn folders_that_are_missing_in_one_folder_have_one_cause() {
 fn a_button_from_another_site_is_no_warning() {
     let text = "[![a](https://a.org/a.png)](https://a.org) ![b](https://a.org/Powered_By.png)\n\n\
         <a href=\"https://a.org\"><img src=\"https://a.org/c.png\" alt=\"c\"></a>";
-    check(text, &[], &[], &[]);
+    assert_eq!(project(&[("index.md", text)]).report.warnings(), 0);
     check("![a](https://a.org/a.png) [b](https://a.org)", &[], &[], &["external-image"]);
 }

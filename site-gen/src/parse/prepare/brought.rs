@@ -113,9 +113,9 @@ impl<'a> Writer<'a> {
         let text = behind_front_matter.map_or(text, |(_, text)| text);
         let known = self.prepared.boxes.len();
         let boxes = std::mem::take(&mut self.prepared.boxes);
-        let Prepared { is_mdx, is_loose, dialect, front_matter, .. } = self.prepared;
+        let Prepared { is_mdx, is_loose, dialect, front_matter, values, .. } = self.prepared;
         let is_mdx = is_mdx && !is_loose || file.ends_with(".mdx");
-        let prepared = Prepared { front_matter, boxes, ..Prepared::of(text, is_mdx, false, dialect) };
+        let prepared = Prepared { front_matter, values, boxes, ..Prepared::of(text, is_mdx, false, dialect) };
         let (scope, brought, read) = (format!("{}{file}\n", self.scope), self.brought, self.read);
         let mut inner = Writer { scope, brought, read, ..Writer::new(prepared, 0, self.included) };
         inner.read_all();

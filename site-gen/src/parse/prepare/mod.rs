@@ -52,6 +52,8 @@ pub(super) struct Prepared<'a> {
     pub(super) dialect: Dialect,
     /// What stands above the page, whose values its text may ask for.
     pub(super) front_matter: Option<&'a FrontMatter>,
+    /// Those that the project has for it, among what it brings in.
+    pub(super) values: Option<&'a Included>,
     /// Where the last shortcode begins that ends a comment, once a comment has asked.
     pub(super) last_comment_end: OnceCell<Option<usize>>,
     /// The site's macros for formulas.
@@ -150,7 +152,7 @@ pub(super) fn prepare<'a>(
 ) -> Prepared<'a> {
     let text = String::with_capacity((page.source.len() - start) * 65 / 64);
     let macros = included.get(MACROS).map_or("", String::as_str);
-    let mut writer = Writer::new(Prepared { text, macros, ..page }, start, included);
+    let mut writer = Writer::new(Prepared { text, macros, values: Some(included), ..page }, start, included);
     if !opening.is_empty() {
         writer.insert(opening);
     }
@@ -391,8 +393,10 @@ impl<'a> Writer<'a> {
                         self.list_boxes = boxes;
                     }
                     // A line right under an item goes on with it, however it is indented.
-                    let is_lazy =
-                        !self.last_was_blank && !self.is_nested() && content.starts_with(char::is_alphabetic);
+                    let is_lazy = !self.last_was_blank
+                        && !self.is_nested()
+                        && content.starts_with(|c: char| c.is_alphanumeric() || "`[(\"".contains(c))
+                        && self.state == State::Markdown;
                     self.is_in_list =
                         is_item || self.is_in_list && (is_lazy || prefix.starts_with([' ', '\t']));
                 }
@@ -428,6 +432,12 @@ impl<'a> Writer<'a> {
             self.copy(self.at + prefix.len());
             self.at += 1;
         }
+        let start = self.at;
+        for (at, filled) in self.prepared.filled_in(&self.prepared.source[start..end]) {
+            self.copy(start + at);
+            self.insert(&filled.text);
+            self.at += filled.length;
+        }
         self.copy(end);
     }
 
@@ -440,7 +450,7 @@ impl<'a> Writer<'a> {
         let mut calls = text
             .match_indices("{{")
             .filter(|(at, _)| text[at + 2..].starts_with(['<', '%']) && !text[at + 3..].starts_with("/*"));
-        if let Some((at, _)) = calls.next() {
+        if let Some((at, _)) = calls.find(|(at, _)| self.prepared.filled(&text[*at..]).is_none()) {
             let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
             let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
             let name = Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name);
@@ -486,7 +496,12 @@ impl<'a> Writer<'a> {
         if self.details > 0 || content.starts_with("<details") {
             return self.details_line(end, prefix);
         }
-        self.text(end, is_code);
+        let is_block = content.starts_with('|') || content.starts_with("##") || prefix.contains(['-', '1']);
+        if self.is_lenient() && is_block && !is_code && self.is_under_tag() {
+            self.insert("\n");
+        }
+        // Under a line of HTML it is more of that.
+        self.text(end, is_code && (self.last_was_blank || !content.starts_with("{{<")));
     }
 
     /// Whether a line begins or ends a fence `mdx-code-block`.
@@ -503,6 +518,11 @@ impl<'a> Writer<'a> {
         .is_some()
     }
 
+    /// Whether a table or a list right under a tag is one, as to MDX and Python-Markdown.
+    fn is_lenient(&self) -> bool {
+        self.prepared.is_mdx || self.prepared.dialect.is(Kind::MkDocs)
+    }
+
     /// Whether the line before begins an element, or only ends one. To CommonMark a fence under it is more HTML, which no author means.
     fn is_under_tag(&self) -> bool {
         let line = self.prepared.text.lines().next_back().unwrap_or_default();
@@ -514,6 +534,7 @@ impl<'a> Writer<'a> {
         let name = match tokens.as_slice() {
             [.., (html::Token::Open(tag), _)] => &tag.name,
             [(html::Token::Close(name), _)] => name,
+            [_, (html::Token::Close(name), _)] if self.is_lenient() => name,
             _ => return false,
         };
         html::verdict(name) == html::Verdict::Keep && !matches!(name.as_str(), "pre" | "code")

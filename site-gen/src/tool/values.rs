@@ -1,0 +1,67 @@
+//! What a tool's configuration and its shortcodes would put into a page, as far as nothing has to be run for it.
+
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+
+use super::Tool;
+use crate::parse::{Wanted, is_plain};
+
+/// The most bytes of such a value: a page may ask for it thousands of times.
+const VALUE_MAX: usize = 1_024;
+
+/// The folders of Hugo's shortcodes in a project.
+pub(super) fn shortcode_folders(project: &Path) -> [PathBuf; 2] {
+    ["layouts/shortcodes", "layouts/_shortcodes"].map(|folder| project.join(folder))
+}
+
+impl Tool {
+    /// The value, on one line. `read` gives the text of a file that pages may bring in.
+    pub(crate) fn value(
+        &self,
+        wanted: Wanted<'_>,
+        project: &Path,
+        read: impl Fn(&Path) -> Option<String>,
+    ) -> Option<String> {
+        let text = match wanted {
+            Wanted::Value(name) => self.setting(name)?,
+            Wanted::Shortcode(name) => {
+                let folders = shortcode_folders(project).into_iter().filter(|_| is_plain(name));
+                let mut files =
+                    folders.flat_map(|folder| ["html", "md"].map(|end| folder.join(format!("{name}.{end}"))));
+                self.without_calls(
+                    &files.find_map(|file| read(&file)).filter(|text| text.len() <= VALUE_MAX)?,
+                )?
+            }
+        };
+        (text.len() <= VALUE_MAX && !text.trim().contains("\n\n"))
+            .then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
+    }
+
+    fn setting(&self, name: &str) -> Option<String> {
+        let own = name.strip_prefix("config.").and_then(|name| self.mkdocs.get(name));
+        let said =
+            || self.hugo.get(&format!("params.{name}")).or_else(|| self.mkdocs.get(&format!("extra.{name}")));
+        match own.or_else(said)? {
+            Value::String(text) => Some(text.clone()),
+            value @ (Value::Number(_) | Value::Bool(_)) => Some(value.to_string()),
+            Value::Null | Value::Array(_) | Value::Object(_) => None,
+        }
+    }
+
+    /// What a template of Go says that has nothing but text, comments and the site's parameters.
+    fn without_calls(&self, template: &str) -> Option<String> {
+        let mut parts = template.split("{{");
+        let mut text = parts.next()?.to_owned();
+        for part in parts {
+            let (call, behind) = part.split_once("}}")?;
+            let call = call.trim_matches(['-', ' ', '\n']);
+            if !call.starts_with("/*") {
+                let starts = [".Site.Params.", "site.Params.", "$.Site.Params.", ".Page.Site.Params."];
+                text += &self.setting(starts.iter().find_map(|start| call.strip_prefix(start))?)?;
+            }
+            text += behind;
+        }
+        Some(text)
+    }
+}
