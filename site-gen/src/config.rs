@@ -47,6 +47,8 @@ pub struct Config {
     pub contents: Contents,
     /// The tool that the project was written for: no key either.
     pub(crate) tool: Tool,
+    /// What the project around the pages is called, for a site that has no other name: no key either.
+    pub(crate) project: Option<String>,
     /// Whether the pages were written for this generator, and so are told matters of taste, too: no key either.
     pub wants_advice: bool,
     /// Whether somebody has said the language.
@@ -86,6 +88,7 @@ impl Default for Config {
             drafts: false,
             contents: Contents::default(),
             tool: Tool::default(),
+            project: None,
             wants_advice: true,
             has_language: false,
             dialect: Dialect::default(),
@@ -131,6 +134,7 @@ impl Config {
         let title = if self.title.is_empty() { tool.title().unwrap_or_default() } else { self.title };
         let language = tool.language().filter(|_| !self.has_language);
         Self {
+            project: title.is_empty().then(|| project_name(options)).flatten(),
             title,
             wants_advice: tool.kind.is_none() && options.config.exists(),
             has_language: self.has_language || language.is_some(),
@@ -161,7 +165,7 @@ impl Config {
                 "this sidebar is computed, or names no page that is here: the navigation follows the folders";
             let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
             match sidebar(&self.tool, &self.language, documents) {
-                Some(read) => (self.contents, unread) = read,
+                Some(read) => self.contents = read,
                 None => unread.push(
                     Diagnostic::warning("unsupported", script.file.display().to_string(), message).hint(hint),
                 ),
@@ -188,7 +192,8 @@ impl Config {
         });
         // What a front page without a title is called is no name for a site.
         let named = first.filter(|document| document.title != crate::parse::title_of_name(""));
-        let title = named.map_or("Documentation", |document| without_slogan(&document.title)).to_owned();
+        let title = named.map(|document| without_slogan(&document.title)).or(self.project.as_deref());
+        let title = title.unwrap_or("Documentation").to_owned();
         Self { title, ..self }
     }
 
@@ -218,6 +223,28 @@ const NAME_MAX: usize = 32;
 fn without_slogan(title: &str) -> &str {
     let end = [" — ", " – ", " - ", " | "].into_iter().filter_map(|sign| title.find(sign)).min();
     end.filter(|end| *end > 0 && title.chars().count() > NAME_MAX).map_or(title, |end| &title[..end])
+}
+
+/// The name of a project's package, else of its folder. A site with a configuration of ours is the same in any folder.
+fn project_name(options: &BuildOptions) -> Option<String> {
+    let read = |name: &str| {
+        let file = options.beside(name);
+        file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
+        std::fs::read_to_string(file).ok()
+    };
+    let places =
+        [("package.json", "/name"), ("Cargo.toml", "/package/name"), ("pyproject.toml", "/project/name")];
+    let package = places.into_iter().find_map(|(file, key)| {
+        let text = read(file)?;
+        let all: serde_json::Value =
+            serde_json::from_str(&text).ok().or_else(|| toml::from_str(&text).ok())?;
+        Some(all.pointer(key)?.as_str()?.rsplit('/').next()?.to_owned())
+    });
+    let folder = || {
+        let root = options.root().canonicalize().ok().filter(|_| !options.config.exists())?;
+        Some(root.file_name()?.to_str()?.to_owned()).filter(|name| !name.starts_with('.'))
+    };
+    package.or_else(folder).filter(|name| (1..=2 * NAME_MAX).contains(&name.len()))
 }
 
 /// Whether something can be the address of a site.

@@ -133,3 +133,26 @@ pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node]
         Some((name, returned.unwrap_or(value)))
     })
 }
+
+/// What a file imports: its name there, its name in the other file (`*` for all of it), and that file as it is written.
+pub(crate) fn imports(file: &[Node]) -> Vec<(&str, &str, &str)> {
+    let mut imports = Vec::new();
+    for statement in file.split(|node| matches!(node, Node::Name(word) if word == "import")).skip(1) {
+        let mut parts = statement.splitn(2, |node| matches!(node, Node::Name(word) if word == "from"));
+        let (Some(names), Some([Node::Text(from), ..])) = (parts.next(), parts.next()) else { continue };
+        for item in items(names) {
+            match item {
+                [Node::Name(name)] => imports.push((name.as_str(), "default", from.as_str())),
+                [Node::Sign('*'), _, Node::Name(name)] => imports.push((name, "*", from)),
+                [Node::Group('{', list)] => {
+                    imports.extend(items(list).filter_map(|item| match (item.last()?, item.first()?) {
+                        (Node::Name(here), Node::Name(there)) => Some((&**here, &**there, &**from)),
+                        _ => None,
+                    }))
+                }
+                _ => {}
+            }
+        }
+    }
+    imports
+}

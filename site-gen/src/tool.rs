@@ -177,7 +177,8 @@ impl Tool {
 
     /// The script in which the tool has its navigation.
     pub(crate) fn sidebar_file(&self) -> Option<&Script> {
-        let has = |text: &str| text.contains("sidebar:") || text.contains("sidebar,");
+        let has =
+            |text: &str| ["sidebar:", "sidebar,", "sidebar-topics"].iter().any(|sign| text.contains(sign));
         self.scripts.iter().rfind(|script| script.is_sidebar || has(&script.text))
     }
 

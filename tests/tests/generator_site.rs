@@ -562,7 +562,7 @@ fn a_page_whose_first_heading_says_its_title_says_it_once() {
         ("content/getting-started.md", "## Getting Started\n\nText.\n"),
         ("content/install.md", "---\ntitle: Install it\n---\n### Install it!\n\nText.\n"),
         ("content/late.md", "---\ntitle: Late\n---\nText.\n\n# Late\n"),
-        ("content/other.md", "## Another\n\nText.\n"),
+        ("content/other.md", "---\ntitle: Other\n---\n## Another\n\nText.\n"),
         ("content/intro.md", "## Introduction\n\nText.\n"),
         ("content/prerequisites.md", "## Prerequisites\n\nText.\n"),
         ("content/quiz.md", "## Quiz\n\nText.\n"),

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use serde_json::Value;
 
-use super::{Missed, PageIndex, Site, join, links};
+use super::names::plain;
+use super::{Missed, NAME_MAX, PageIndex, Site, join, links, parent};
 use crate::Diagnostic;
 use crate::config::is_address;
 use crate::parse::{Document, Piece};
@@ -28,6 +29,10 @@ pub struct Contents {
     is_whole: bool,
     /// Name and text of the file that it stands in.
     source: (String, String),
+    /// Names in other languages, by the name as it is listed and the language's tag in lower case.
+    translations: BTreeMap<String, BTreeMap<String, String>>,
+    /// The paths in a sidebar that are no page's, each with its warning. A file may lie there.
+    unfound: Vec<(String, Diagnostic)>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -48,12 +53,14 @@ pub struct Listed {
     pub page: Option<PageIndex>,
     /// What stands there; a page says its own name.
     pub name: String,
-    /// The other site that it leads to.
+    /// The other site that it leads to, or a file of this one.
     pub address: Option<String>,
     /// The page and the anchor that it leads to, where it stands for a part of a page.
     pub section: Option<(PageIndex, String)>,
     /// How many entries it stands under.
     pub depth: usize,
+    /// Whether it comes from a folder, and not from the author's list.
+    pub is_added: bool,
 }
 
 impl Contents {
@@ -127,14 +134,20 @@ impl Contents {
 
     /// With all other pages, which another tool has in its top bar or computes: behind the last one of their folder, or else at the
     /// end. Without parts that are empty; none where it lists nothing.
-    pub(super) fn with_the_rest(self) -> Option<Self> {
-        self.entries.iter().find(|entry| entry.is_folder || self.has(&entry.path))?;
-        let has_folders = self.entries.iter().any(|entry| entry.is_folder);
-        let is_page = |entry: &Entry| self.has(&entry.path) && !entry.path.contains('#');
-        let folders = self.entries.iter().zip(0..).filter(|(entry, _)| !has_folders && is_page(entry));
-        let last: BTreeMap<_, usize> =
-            folders.filter_map(|(entry, place)| Some((entry.path.rsplit_once('/')?.0, place))).collect();
-        let mut all = Self::whole();
+    pub(super) fn with_the_rest(self, unfound: Vec<(String, Diagnostic)>) -> Option<Self> {
+        let is_page = |entry: &Entry| self.has(&entry.path) && SourcePath::new(&entry.path).is_markdown();
+        self.entries.iter().find(|entry| entry.is_folder || is_page(entry))?;
+        // The first and the last page of each folder that isn't listed as a whole.
+        let mut ends: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
+        for (place, entry) in self.entries.iter().enumerate().filter(|(_, entry)| is_page(entry)) {
+            let mut above = std::iter::successors(parent(&entry.path), |folder| parent(folder));
+            if let Some((folder, _)) = entry.path.rsplit_once('/')
+                && !above.any(|folder| self.has(&format!("{folder}/")))
+            {
+                ends.entry(folder).or_insert((place, place)).1 = place;
+            }
+        }
+        let mut all = Self { translations: self.translations.clone(), unfound, ..Self::whole() };
         for (place, Entry { is_folder, path, name, indent }) in self.entries.iter().enumerate() {
             let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
             if *is_folder {
@@ -142,10 +155,14 @@ impl Contents {
             } else if has_more || !path.is_empty() {
                 all.add(path.clone(), name.clone(), *indent);
             }
-            if let Some((folder, _)) =
-                path.rsplit_once('/').filter(|(folder, _)| !has_more && last.get(folder) == Some(&place))
+            let page = SourcePath::new(path);
+            if let Some((first, _)) = ends.get(page.folder()).filter(|(_, last)| !has_more && *last == place)
             {
-                all.add_folder(folder.to_owned(), *indent);
+                // An index that is listed alone stands for its folder.
+                all.add_folder(
+                    page.folder().to_owned(),
+                    indent + usize::from(*first == place && page.is_index()),
+                );
             }
         }
         all.add_folder(String::new(), 0);
@@ -155,8 +172,12 @@ impl Contents {
     /// `dead-link`: every page that is listed, and isn't there.
     pub(crate) fn missing(&self, site: &Site) -> Vec<Diagnostic> {
         let (file, text) = &self.source;
-        let paths =
-            self.places.keys().map(SourcePath::new).filter(|path| path.is_markdown() && !file.is_empty());
+        let is_gone = |path: &str| {
+            path.strip_suffix('/').is_some_and(|folder| !site.folders.contains_key(folder))
+                && listed_file(site, path).is_none()
+        };
+        let paths = self.places.keys().map(SourcePath::new);
+        let paths = paths.filter(|path| !file.is_empty() && (path.is_markdown() || is_gone(path.as_str())));
         // With several languages, a page may lie elsewhere than the list says.
         let missing = paths.filter(|path| {
             listed_page(site, path.as_str()).is_none() && site.homes.is_empty() && path.name() != "SUMMARY.md"
@@ -173,20 +194,29 @@ impl Contents {
                 if missed.has(path.as_str()) { missed.cause(path.as_str()) } else { ENTRIES.to_owned() };
             problem.at(text, place.unwrap_or_default()).hint(UNWRITTEN).one_of(cause)
         });
-        told.collect()
+        let unfound = self.unfound.iter().filter(|(path, _)| listed_file(site, path).is_none());
+        let unfound = unfound.map(|(path, problem)| {
+            let mut paths = ["", ".md", ".html"].into_iter().map(|ending| format!("{path}{ending}"));
+            match paths.find(|path| missed.has(path)) {
+                Some(path) => problem.clone().one_of(missed.cause(&path)),
+                None => problem.clone(),
+            }
+        });
+        told.chain(unfound).collect()
     }
 
     /// Of the `nav` in a `mkdocs.yml`: a list of paths, of names with a path, and of names with another such list.
     #[must_use]
     pub fn of_mkdocs(text: &str) -> Self {
-        // Only this part: others may have tags that nobody but Python knows.
-        let mut lines = text.lines().skip_while(|line| !line.starts_with("nav:"));
-        let first = lines.next().unwrap_or_default();
-        let belongs = |line: &&str| line.is_empty() || line.starts_with([' ', '-', '#', '\t']);
-        let nav = std::iter::once(first).chain(lines.take_while(belongs)).collect::<Vec<_>>().join("\n");
         let mut contents = Self::whole();
-        if let Ok(nav) = serde_saphyr::from_str::<BTreeMap<String, Value>>(&nav) {
-            nav.values().for_each(|value| contents.list(value, None, 0));
+        contents.list(&yaml_part(text, "nav:")["nav"], None, 0);
+        // Those of the plugin static-i18n.
+        let plugin = &yaml_part(text, "- i18n:")[0]["i18n"];
+        for language in plugin["languages"].as_array().into_iter().flatten() {
+            let tag = language["locale"].as_str().unwrap_or_default();
+            for (name, other) in language["nav_translations"].as_object().into_iter().flatten() {
+                contents.translate(&plain(name), tag, other.as_str().unwrap_or_default());
+            }
         }
         contents
     }
@@ -203,13 +233,13 @@ impl Contents {
         match value {
             Value::String(path) => self.add(
                 path.trim_start_matches("./").trim_start_matches('/').to_owned(),
-                name.map(str::to_owned),
+                name.map(plain),
                 indent,
             ),
             Value::Array(items) => {
                 let name = name.filter(|name| !name.trim().is_empty());
                 if let Some(name) = name {
-                    self.add(String::new(), Some(name.to_owned()), indent);
+                    self.add(String::new(), Some(plain(name)), indent);
                 }
                 let inside = indent + usize::from(name.is_some());
                 items.iter().for_each(|item| self.list(item, None, inside));
@@ -245,6 +275,22 @@ impl Contents {
         }
     }
 
+    /// Notes what a name is in a language.
+    pub(super) fn translate(&mut self, name: &str, tag: &str, other: &str) {
+        if name.len() <= NAME_MAX && (1..=NAME_MAX).contains(&other.trim().len()) {
+            let others = self.translations.entry(name.to_owned()).or_default();
+            others.insert(tag.replace('_', "-").to_lowercase(), plain(other));
+        }
+    }
+
+    /// A name in the language that begins at a folder. The folder `zh-cn` may be the language `zh`, and the other way round.
+    pub(super) fn translated(&self, site: &Site, home: &str, name: &str) -> Option<&str> {
+        let (others, tag) = (self.translations.get(name)?, site.homes.get(home)?.to_lowercase());
+        let wider = || others.get(tag.split_once('-')?.0);
+        let narrower = || others.range(format!("{tag}-")..format!("{tag}.")).next().map(|(_, name)| name);
+        others.get(&tag).or_else(wider).or_else(narrower).map(String::as_str)
+    }
+
     /// Whether a page is listed.
     pub(super) fn has(&self, path: &str) -> bool {
         self.places.contains_key(path)
@@ -258,16 +304,25 @@ impl Contents {
         indent: usize,
     ) -> Vec<(Option<PageIndex>, &'a str, usize)> {
         let mut entries = Vec::new();
-        for index in site.folders.get(folder).into_iter().flat_map(|folder| &folder.children) {
+        let Some(folder) = site.folders.get(folder) else { return entries };
+        let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
+        for index in &folder.children {
             let page = &site.pages[*index];
-            let is_new = page.document.is_some() && !self.has(page.file());
             if page.is_index() && self.has(&format!("{}/", page.folder)) {
                 continue;
             }
-            let below =
+            let mut below =
                 if page.is_index() { self.unlisted(site, &page.folder, indent + 1) } else { Vec::new() };
-            if is_new || !below.is_empty() {
-                entries.push((is_new.then_some(*index), page.title.as_str(), indent));
+            let opening = site.folders.get(&page.folder).and_then(|folder| folder.opening);
+            let own = page
+                .document
+                .as_ref()
+                .map(|_| *index)
+                .or(opening.filter(|_| !below.is_empty()))
+                .filter(is_new);
+            below.retain(|(other, ..)| own.is_none() || *other != own);
+            if own.is_some() || !below.is_empty() {
+                entries.push((own, page.title.as_str(), indent));
                 entries.extend(below);
             }
         }
@@ -276,32 +331,46 @@ impl Contents {
 
     /// What an entry stands for in the navigation. Depths are indentations so far.
     fn shown(&self, site: &Site, Entry { is_folder, path, name, indent }: &Entry) -> Vec<Listed> {
-        let address = is_address(path).then(|| path.clone());
+        let added = |(page, name, depth): (_, &str, _)| Listed {
+            page,
+            name: name.to_owned(),
+            address: None,
+            section: None,
+            depth,
+            is_added: true,
+        };
+        let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
+        if *is_folder {
+            let index = site.folders.get(path).map(|folder| folder.index);
+            let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
+            return [(index, "", *indent)]
+                .into_iter()
+                .chain(self.unlisted(site, path, *indent))
+                .map(added)
+                .collect();
+        }
+        // MkDocs' `api/`.
+        if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
+        {
+            let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
+            let own = (Some(folder.index).filter(is_new), name.as_str(), *indent);
+            return [own].into_iter().chain(self.unlisted(site, path, indent + 1)).map(added).collect();
+        }
+        let address = is_address(path).then(|| path.clone()).or_else(|| listed_file(site, path));
+        if address.is_none() && self.unfound.iter().any(|(other, _)| other == path) {
+            return Vec::new();
+        }
         let section =
             path.split_once('#').and_then(|(path, id)| Some((listed_page(site, path)?, id.to_owned())));
-        let entries = if *is_folder {
-            let index = site.folders.get(path).map(|folder| folder.index);
-            let index = index.filter(|index| {
-                site.pages[*index].document.is_some() && !self.has(site.pages[*index].file())
-            });
-            [vec![(index, "", *indent)], self.unlisted(site, path, *indent)].concat()
-        } else {
-            vec![(
-                listed_page(site, path),
-                name.as_deref().or(section.as_ref().map(|(_, id)| id.as_str())).unwrap_or_default(),
-                *indent,
-            )]
-        };
-        entries
-            .into_iter()
-            .map(|(page, name, depth)| Listed {
-                page,
-                name: name.to_owned(),
-                address: address.clone(),
-                section: section.clone(),
-                depth,
-            })
-            .collect()
+        let name = name.as_ref().or(section.as_ref().map(|(_, id)| id)).cloned().unwrap_or_default();
+        vec![Listed {
+            page: listed_page(site, path),
+            name,
+            address,
+            section,
+            depth: *indent,
+            is_added: false,
+        }]
     }
 
     /// The place of a page, or of the first page in a folder.
@@ -342,8 +411,11 @@ impl Contents {
             return BTreeMap::new();
         }
         let all: Vec<Listed> = self.entries.iter().flat_map(|entry| self.shown(site, entry)).collect();
+        // Only a sidebar has all other pages, and may be several in one.
+        let is_sidebar = self.has("/");
+        let joined = |entries| if is_sidebar { joined(site, entries) } else { entries };
         if site.homes.is_empty() {
-            return BTreeMap::from([(String::new(), nested(site, "", all))]);
+            return BTreeMap::from([(String::new(), nested(site, "", joined(all)))]);
         }
         let named = self.places.keys().filter_map(|path| listed_page(site, path));
         let has_own: BTreeSet<&str> = named
@@ -351,22 +423,38 @@ impl Contents {
             .filter(|page| page.folder != site.home(&page.folder) || !page.is_index())
             .map(|page| site.home(&page.folder))
             .collect();
-        let original = in_language(site, &site.own_home, &all);
+        let in_language = |home: &str, all: &[Listed]| {
+            joined(only(all, |page| site.home(&site.pages[page].folder) == home))
+        };
+        let original = in_language(&site.own_home, &all);
+        // What only a translation has is listed only there.
+        let is_foreign = |page: PageIndex| {
+            let page = &site.pages[page];
+            page.is_borrowed && site.original(page).is_some_and(|original| site.pages[original].is_borrowed)
+        };
         let each = site.homes.keys().map(|home| {
-            let entries = if *home == site.own_home {
+            let mut entries = if *home == site.own_home {
                 original.clone()
             } else if has_own.contains(home.as_str()) {
                 let rest = Entry { is_folder: true, path: home.clone(), name: None, indent: 0 };
-                let has_rest = self.has("/") && site.own_home.is_empty() && !self.has(&format!("{home}/"));
+                let has_rest = is_sidebar && site.own_home.is_empty() && !self.has(&format!("{home}/"));
                 let rest = self
                     .shown(site, &rest)
                     .into_iter()
                     .filter(|entry| has_rest && entry.page.is_none_or(|page| !site.pages[page].is_borrowed));
-                in_language(site, home, &all.iter().cloned().chain(rest).collect::<Vec<_>>())
+                in_language(home, &all.iter().cloned().chain(rest).collect::<Vec<_>>())
             } else {
                 let moved = |page: PageIndex| site.translation(&site.pages[page], home).unwrap_or(page);
                 original.iter().map(|entry| Listed { page: entry.page.map(moved), ..entry.clone() }).collect()
             };
+            if is_sidebar {
+                entries = only(&entries, |page| !is_foreign(page));
+            }
+            for Listed { name, .. } in &mut entries {
+                if let Some(translated) = self.translated(site, home, name) {
+                    translated.clone_into(name);
+                }
+            }
             (home.clone(), nested(site, home, entries))
         });
         each.collect()
@@ -381,14 +469,90 @@ fn listed_page(site: &Site, path: &str) -> Option<PageIndex> {
     site.page_of(&path).or_else(|| by_place().filter(|_| path.is_markdown() && !site.homes.is_empty()))
 }
 
-/// The entries for the pages of one language, the parts that they stand under, and the addresses that stand behind them.
-fn in_language(site: &Site, home: &str, all: &[Listed]) -> Vec<Listed> {
+/// The published file of an entry, or one that every build writes.
+fn listed_file(site: &Site, path: &str) -> Option<String> {
+    let mut paths = [path.to_owned(), join(path.trim_end_matches('/'), "index.html")].into_iter();
+    paths.find(|file| {
+        !path.is_empty() && (site.files.contains_key(file) || ["llms.txt", "llms-full.txt"].contains(&path))
+    })
+}
+
+/// The part of a YAML file that begins with a line. Other parts may have tags that nobody but Python knows.
+fn yaml_part(text: &str, start: &str) -> Value {
+    let is_item = start.starts_with('-');
+    let mut lines =
+        text.lines().skip_while(|line| !if is_item { line.trim_start() } else { line }.starts_with(start));
+    let first = lines.next().unwrap_or_default();
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let own = indent(first);
+    let belongs = |line: &&str| {
+        let rest = line.trim_start();
+        rest.is_empty() || rest.starts_with('#') || indent(line) > own || !is_item && rest.starts_with('-')
+    };
+    let part = std::iter::once(first).chain(lines.take_while(belongs)).collect::<Vec<_>>().join("\n");
+    serde_saphyr::from_str(&part).unwrap_or_default()
+}
+
+/// Lets a part lead to the index that would be added under it with the same name.
+fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
+    let (mut kept, mut above) = (Vec::<Listed>::new(), Vec::<usize>::new());
+    for entry in entries {
+        while above.pop_if(|place| kept[*place].depth >= entry.depth).is_some() {}
+        // The index of a folder's own entry comes without a name, and has nothing under it.
+        let index = entry.page.filter(|_| entry.is_added && entry.name.is_empty());
+        match (above.last().map(|place| &mut kept[*place]), index) {
+            (Some(part @ Listed { page: None, .. }), Some(index))
+                if part.name == *site.pages[index].label.as_ref().unwrap_or(&site.pages[index].title) =>
+            {
+                part.page = Some(index);
+            }
+            _ => {
+                above.push(kept.len());
+                kept.push(entry);
+            }
+        }
+    }
+    kept
+}
+
+/// Makes one of outermost entries with one name: a group and the page or the folder that is called like it. Two groups that the
+/// author wrote stay two.
+fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
+    let mut groups: Vec<Vec<Listed>> = Vec::new();
+    let mut by_name: BTreeMap<String, usize> = BTreeMap::new();
+    for group in with_indexes(site, entries).chunk_by(|_, next| next.depth > 0) {
+        let (head, below) = (&group[0], &group[1..]);
+        let page = head.page.map(|page| &site.pages[page]);
+        let name = page.map_or(&head.name, |page| page.label.as_ref().unwrap_or(&page.title)).to_lowercase();
+        if name.is_empty() || head.depth > 0 || head.address.is_some() || head.section.is_some() {
+            groups.push(group.to_vec());
+            continue;
+        }
+        let fits = |first: &&mut Vec<Listed>| {
+            first[0].page.and(head.page).is_none() && (head.is_added || first.len() == 1 || below.is_empty())
+        };
+        match by_name.get(&name).map(|first| &mut groups[*first]).filter(fits) {
+            Some(first) => {
+                first[0].page = first[0].page.or(head.page);
+                first.extend_from_slice(below);
+            }
+            None => {
+                by_name.entry(name).or_insert(groups.len());
+                groups.push(group.to_vec());
+            }
+        }
+    }
+    groups.concat()
+}
+
+/// The entries for some pages, the parts that they stand under, and the addresses that stand behind them.
+fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
     let (mut kept, mut parts) = (Vec::new(), Vec::<&Listed>::new());
     let mut is_ours = false;
     for entry in all {
         while parts.pop_if(|part| part.depth >= entry.depth).is_some() {}
         match entry.page.or(entry.section.as_ref().map(|(page, _)| *page)) {
-            Some(page) => is_ours = site.home(&site.pages[page].folder) == home,
+            Some(page) => is_ours = is_kept(page),
             None if entry.address.is_some() => {}
             None => {
                 parts.push(entry);

@@ -4,6 +4,7 @@ mod contents;
 mod languages;
 mod links;
 mod missed;
+mod names;
 mod order;
 mod permalinks;
 mod redirects;
@@ -37,6 +38,7 @@ use crate::render::EMBEDDED;
 use crate::source::SourcePath;
 use crate::tool::Kind;
 use languages::Placed;
+use names::Called;
 
 /// A page's place in [`Site::pages`], which is its place in the reading order.
 pub type PageIndex = usize;
@@ -85,6 +87,8 @@ pub struct Page {
     pub title: String,
     /// In place of the title in the navigation.
     pub label: Option<String>,
+    /// What stands over the list of a generated index; mostly empty.
+    pub introduction: String,
     /// The language that its text is in.
     pub language: String,
     /// Whether it stands where a translation is missing, in the site's own language.
@@ -124,6 +128,8 @@ pub struct Folder {
     pub index: PageIndex,
     /// Its pages and the indexes of its folders, in reading order.
     pub children: Vec<PageIndex>,
+    /// The page that its name in a sidebar leads to, where Docusaurus is told one.
+    pub opening: Option<PageIndex>,
 }
 
 impl Page {
@@ -157,7 +163,12 @@ impl Page {
     /// Whether its author keeps it out of the navigation.
     #[must_use]
     pub fn is_hidden(&self) -> bool {
-        self.document.as_ref().is_some_and(|document| document.front_matter.is_hidden)
+        self.document.as_ref().is_some_and(|document| {
+            let classes =
+                document.front_matter.extra.get("sidebar_class_name").and_then(|names| names.as_str());
+            document.front_matter.is_hidden
+                || classes.is_some_and(|names| names.split(' ').any(|name| name == "hidden"))
+        })
     }
 
     /// Whether the page stands for its folder.
@@ -354,7 +365,8 @@ impl Site {
     }
 
     fn keep_linked_files_in(&mut self, folder: &str) {
-        let linked = linked_files(&self.pages);
+        let mut linked = linked_files(&self.pages);
+        linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));
         self.files.retain(|path, _| !path.starts_with(folder) || linked.contains(path.as_str()));
     }
 
@@ -513,7 +525,7 @@ impl Site {
         let Some(shelf) = shelves.remove(path) else {
             // A site without pages still has a front page.
             if path.is_empty() {
-                self.add_page(index_page(path, None, false, config, contents, config.language.clone()));
+                self.add_page(index_page(self, path, None, false, config, contents, config.language.clone()));
                 self.folders.insert(String::new(), Folder::default());
             }
             return;
@@ -521,25 +533,16 @@ impl Site {
         let names = order::ordered(path, self.home(path), &shelf, shelves, contents);
         let has_modules = shelf.pages.keys().any(|name| order::is_module(name));
         let language = self.text_language(path, shelf.index.as_ref(), config);
-        let index = self.add_page(index_page(path, shelf.index, has_modules, config, contents, language));
-        if let Some(label) =
-            shelf.category["label"].as_str().filter(|label| (1..=NAME_MAX).contains(&label.len()))
-        {
-            let page = &mut self.pages[index];
-            label.clone_into(if page.document.is_some() {
-                page.label.insert(String::new())
-            } else {
-                &mut page.title
-            });
-        }
+        let index =
+            self.add_page(index_page(self, path, shelf.index, has_modules, config, contents, language));
         self.by_source.extend(shelf.also.into_iter().map(|path| (path, index)));
-        self.folders.insert(path.to_owned(), Folder { index, children: Vec::new() });
+        self.folders.insert(path.to_owned(), Folder { index, ..Folder::default() });
         let mut pages = shelf.pages;
         for name in names {
             let child = match pages.remove(&name) {
                 Some(placed) => {
                     let language = self.text_language(path, Some(&placed), config);
-                    let page = leaf_page(placed, config, contents, language);
+                    let page = leaf_page(self, &placed, config, contents, language);
                     self.add_page(Page { url: self.in_language(&page, &page.url), ..page })
                 }
                 None => {
@@ -554,6 +557,37 @@ impl Site {
             let is_listed = !is_language && !self.pages[child].is_hidden();
             if let Some(folder) = self.folders.get_mut(path).filter(|_| is_listed) {
                 folder.children.push(child);
+            }
+        }
+        self.follow_category(path, &shelf.category);
+    }
+
+    /// Gives a folder the name, the page and the description that Docusaurus is told.
+    fn follow_category(&mut self, path: &str, category: &serde_json::Value) {
+        let Some(folder) = self.folders.get_mut(path) else { return };
+        let link = &category["link"];
+        let id = link["id"].as_str().and_then(|id| id.rsplit('/').next());
+        let is_meant = |Document { path, front_matter, .. }: &Document| {
+            let own = front_matter.extra.get("id").and_then(|id| id.as_str());
+            Some(own.unwrap_or(&links::without_numbers(path.stem()))) == id
+        };
+        let mut children = folder.children.iter().copied().filter(|_| id.is_some());
+        let page = children.find(|child| {
+            !self.pages[*child].is_index() && self.pages[*child].document.as_deref().is_some_and(is_meant)
+        });
+        folder.opening = page.or((link["type"] == "generated-index").then_some(folder.index));
+        if self.pages[folder.index].document.is_none() {
+            link["description"]
+                .as_str()
+                .unwrap_or_default()
+                .clone_into(&mut self.pages[folder.index].introduction);
+        }
+        let label = category["label"].as_str().filter(|label| (1..=NAME_MAX).contains(&label.len()));
+        let Some(label) = label.map(names::plain) else { return };
+        for index in page.into_iter().chain([folder.index]) {
+            match &mut self.pages[index] {
+                Page { document: None, title, .. } => title.clone_from(&label),
+                page => page.label = Some(label.clone()),
             }
         }
     }
@@ -652,7 +686,7 @@ struct Shelf {
     pages: BTreeMap<String, Placed>,
     /// Names of the folders in it that hold pages.
     folders: BTreeSet<String>,
-    /// What Docusaurus is told of it: `label` and `position`.
+    /// What Docusaurus is told of it: `label`, `position` and `link`.
     category: serde_json::Value,
 }
 
@@ -722,6 +756,7 @@ fn lift(shelves: &mut BTreeMap<String, Shelf>) {
 }
 
 fn index_page(
+    site: &Site,
     path: &str,
     placed: Option<Placed>,
     has_modules: bool,
@@ -730,19 +765,20 @@ fn index_page(
     language: String,
 ) -> Page {
     let is_borrowed = placed.as_ref().is_some_and(|placed| placed.borrowed.is_some());
-    let document = placed.map(|placed| called(placed.document, contents));
-    let title = match &document {
-        Some(document) => config.set(&language, &document.title),
-        None if path.is_empty() => config.title.clone(),
-        None => match contents.folder_name(path) {
-            Some(name) => name.to_owned(),
-            None => title_of_name(path.rsplit('/').next().unwrap_or(path)),
-        },
+    let (document, title, label) = match placed.map(|placed| names::called(site, &placed, config, contents)) {
+        Some(Called { document, title, label }) => (Some(document), config.set(&language, &title), label),
+        None if path.is_empty() => (None, config.title.clone(), None),
+        None => {
+            let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
+            let by_folder = || title_of_name(path.rsplit('/').next().unwrap_or(path));
+            (None, name.map_or_else(by_folder, str::to_owned), None)
+        }
     };
     Page {
         url: join(path, "index.html"),
         title,
-        label: document.as_ref().and_then(|document| label(document, contents)),
+        label,
+        introduction: String::new(),
         language,
         is_borrowed,
         is_outdated: false,
@@ -754,9 +790,9 @@ fn index_page(
     }
 }
 
-fn leaf_page(placed: Placed, config: &Config, contents: &Contents, language: String) -> Page {
-    let Placed { document, place, borrowed } = placed;
-    let document = called(document, contents);
+fn leaf_page(site: &Site, placed: &Placed, config: &Config, contents: &Contents, language: String) -> Page {
+    let Called { document, title, label } = names::called(site, placed, config, contents);
+    let Placed { place, borrowed, .. } = placed;
     let folder = place.folder();
     let is_module = order::is_module(place.name());
     let address = match document.front_matter.slug.as_deref() {
@@ -766,8 +802,9 @@ fn leaf_page(placed: Placed, config: &Config, contents: &Contents, language: Str
     };
     Page {
         url: join(&address, "index.html"),
-        title: config.set(&language, &document.title),
-        label: label(&document, contents),
+        title: config.set(&language, &title),
+        label,
+        introduction: String::new(),
         language,
         is_borrowed: borrowed.is_some(),
         is_outdated: false,
@@ -777,18 +814,6 @@ fn leaf_page(placed: Placed, config: &Config, contents: &Contents, language: Str
         document: Some(document),
         targets: Vec::new(),
     }
-}
-
-/// A page under the name that the list of the site has for it.
-fn called(document: Arc<Document>, contents: &Contents) -> Arc<Document> {
-    let listed = contents.name(document.path.as_str());
-    document.called(listed)
-}
-
-/// What a page is called in the navigation, where somebody said so.
-fn label(document: &Document, contents: &Contents) -> Option<String> {
-    let listed = contents.name(document.path.as_str()).map(str::to_owned);
-    listed.or_else(|| document.front_matter.label.clone())
 }
 
 /// A name in a folder; the root's is empty.

@@ -8,23 +8,22 @@ use foldhash::HashMap;
 use super::Contents;
 use super::contents::{BESIDE_MAX, ENTRIES, UNWRITTEN};
 use super::links::{decoded, normal, without_numbers};
+use super::names::plain;
 use crate::Diagnostic;
 use crate::parse::Document;
 use crate::script::{self, Node};
+use crate::source::SourcePath;
 use crate::tool::{Script, Tool};
 
 /// So deep lists, and names that stand for lists, are followed.
 const DEPTH_MAX: usize = 64;
 
-/// Reads a tool's sidebar, and says which of its entries have no page. None where no entry of it is written out. `language` is the site's.
-pub(crate) fn sidebar(
-    tool: &Tool,
-    language: &str,
-    documents: &[Arc<Document>],
-) -> Option<(Contents, Vec<Diagnostic>)> {
+/// Reads a tool's sidebar. None where no entry of it is written out. `language` is the site's.
+pub(crate) fn sidebar(tool: &Tool, language: &str, documents: &[Arc<Document>]) -> Option<Contents> {
     let files: Vec<_> = tool.scripts.iter().map(|script| script::parse(&script.text)).collect();
     let mut reader = Reader {
         declared: files.iter().map(|file| script::declarations(file).collect()).collect(),
+        imported: imported(&tool.scripts, &files),
         pages: by_address(documents),
         language,
         routes: &tool.routes,
@@ -32,18 +31,55 @@ pub(crate) fn sidebar(
         missing: Vec::new(),
     };
     for (file, (script, nodes)) in tool.scripts.iter().zip(&files).enumerate() {
-        let at = At { file, base: "", indent: 0, depth: 0 };
+        let at = At { file, base: "", indent: 0, depth: 0, is_topic: false };
         for value in script::objects(nodes).filter_map(|object| script::property(object, "sidebar")) {
             reader.value(value, at);
+        }
+        if let Some(topics) = topics(nodes) {
+            reader.value(topics, At { is_topic: true, ..at });
         }
         if script.is_sidebar {
             reader.name("default", at);
         }
     }
-    let missing =
-        reader.missing.iter().take(BESIDE_MAX).map(|(file, address)| missing(&tool.scripts[*file], address));
-    let missing = missing.collect();
-    Some((reader.contents.with_the_rest()?, missing))
+    let unfound = reader.missing.into_iter().take(BESIDE_MAX);
+    let unfound = unfound.map(|(file, address, path)| (path, missing(&tool.scripts[file], address)));
+    reader.contents.with_the_rest(unfound.collect())
+}
+
+/// The list that Starlight's plugin for several sidebars is called with.
+fn topics(file: &[Node]) -> Option<&[Node]> {
+    let (plugin, ..) =
+        script::imports(file).into_iter().find(|(.., from)| from.ends_with("sidebar-topics"))?;
+    let mut lists = script::objects(file).filter_map(|object| script::property(object, "plugins"));
+    lists.find_map(|list| {
+        let [Node::Group('[', calls)] = list else { return None };
+        script::items(calls).find_map(|call| match call {
+            [Node::Name(name), Node::Group('(', arguments)] if name == plugin => {
+                script::items(arguments).next()
+            }
+            _ => None,
+        })
+    })
+}
+
+/// For a file and a name that it imports from another of the scripts: that one, and the name there.
+fn imported<'a>(scripts: &[Script], files: &'a [Vec<Node>]) -> HashMap<(usize, &'a str), (usize, &'a str)> {
+    // An import may have no ending, or another than its file.
+    let module = |file: &SourcePath| normal(file.folder(), file.stem()).trim_end_matches("/index").to_owned();
+    let paths =
+        scripts.iter().map(|script| SourcePath::new(script.file.to_string_lossy().replace('\\', "/")));
+    let modules: HashMap<String, usize> = paths.clone().map(|path| module(&path)).zip(0..).collect();
+    let mut imported = HashMap::default();
+    for (file, (path, nodes)) in paths.zip(files).enumerate() {
+        for (here, there, from) in
+            script::imports(nodes).into_iter().filter(|(.., from)| from.len() <= super::NAME_MAX)
+        {
+            let other = modules.get(&module(&SourcePath::new(normal(path.folder(), from))));
+            imported.extend(other.map(|other| ((file, here), (*other, there))));
+        }
+    }
+    imported
 }
 
 /// The warning for an entry without a page.
@@ -79,12 +115,13 @@ fn by_address(documents: &[Arc<Document>]) -> HashMap<String, &str> {
 struct Reader<'a> {
     /// By file. Each is taken out when it is read, so that nothing leads in a circle.
     declared: Vec<HashMap<&'a str, &'a [Node]>>,
+    imported: HashMap<(usize, &'a str), (usize, &'a str)>,
     pages: HashMap<String, &'a str>,
     language: &'a str,
     routes: &'a [String],
     contents: Contents,
-    /// The addresses without a page, and the files that they stand in.
-    missing: Vec<(usize, &'a str)>,
+    /// The addresses without a page, each with the file that it stands in and the path that it means.
+    missing: Vec<(usize, &'a str, String)>,
 }
 
 /// Where a value stands.
@@ -97,19 +134,28 @@ struct At<'a> {
     indent: usize,
     /// How many values it stands in.
     depth: usize,
+    /// Whether it is a whole sidebar, whose link only repeats one of its entries.
+    is_topic: bool,
 }
 
 impl<'a> Reader<'a> {
     fn value(&mut self, value: &'a [Node], at: At<'a>) {
         let at = At { depth: at.depth + 1, ..at };
-        for node in value.iter().filter(|_| at.depth < DEPTH_MAX) {
+        for (place, node) in value.iter().enumerate().filter(|_| at.depth < DEPTH_MAX) {
             match node {
                 // Beside anything else, a text is a part of what is computed.
                 Node::Text(address) if value.len() == 1 => {
                     let path = self.path(address, at);
                     self.contents.add(path, None, at.indent);
                 }
-                Node::Name(name) => self.name(name, at),
+                Node::Name(name) => match &value[..place] {
+                    [.., Node::Name(all), Node::Sign('.')]
+                        if let Some(&(file, "*")) = self.imported.get(&(at.file, all.as_str())) =>
+                    {
+                        self.name(name, At { file, ..at });
+                    }
+                    _ => self.name(name, at),
+                },
                 Node::Group('[', list) => script::items(list).for_each(|item| self.value(item, at)),
                 Node::Group('{', object) => self.object(object, at),
                 Node::Text(_) | Node::Group(..) | Node::Sign(_) => {}
@@ -118,9 +164,9 @@ impl<'a> Reader<'a> {
     }
 
     /// What a name stands for: in its own file, or else it is imported.
-    fn name(&mut self, name: &str, at: At<'a>) {
-        let mut files =
-            std::iter::once(at.file).chain((0..self.declared.len()).filter(|_| name != "default"));
+    fn name(&mut self, name: &'a str, at: At<'a>) {
+        let (own, name) = self.imported.get(&(at.file, name)).copied().unwrap_or((at.file, name));
+        let mut files = std::iter::once(own).chain((0..self.declared.len()).filter(|_| name != "default"));
         if let Some((file, value)) = files.find_map(|file| Some((file, self.declared[file].remove(name)?))) {
             self.value(value, At { file, ..at });
         }
@@ -139,15 +185,27 @@ impl<'a> Reader<'a> {
         if items.is_none() && name.or(address).or(folder).is_none() {
             return self.lists(object, at);
         }
-        let path = address.map(|address| self.path(address, at)).unwrap_or_default();
         let has_more = items.is_some() || folder.is_some();
+        let is_empty = matches!(items, Some([Node::Group(_, list)]) if list.is_empty());
+        let address = address.filter(|_| !at.is_topic || !has_more || is_empty);
+        let path = address.map(|address| self.path(address, at)).unwrap_or_default();
         // A page is listed once, but a part that leads to it keeps its name.
         let path = if self.contents.has(&path) { String::new() } else { path };
         let is_entry = !path.is_empty() || name.is_some() && has_more;
         if is_entry {
             self.contents.add(path, name.map(plain), at.indent);
         }
-        let inside = At { indent: at.indent + usize::from(is_entry), ..at };
+        if let (Some(name), Some([Node::Group('{', others)])) =
+            (name, script::property(object, "translations"))
+        {
+            let name = plain(name);
+            for (tag, other) in script::properties(others) {
+                if let [Node::Text(other)] = other {
+                    self.contents.translate(&name, tag, other);
+                }
+            }
+        }
+        let inside = At { indent: at.indent + usize::from(is_entry), is_topic: false, ..at };
         self.value(items.unwrap_or_default(), inside);
         if let Some(folder) = folder {
             self.contents.add_folder(normal("", folder), inside.indent);
@@ -168,13 +226,14 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The page, the part of one or the other site at an address; empty for none of them, which is noted.
+    /// The page, the part of one, the file or the other site at an address; empty for none of them, which is noted.
     fn path(&mut self, address: &'a str, at: At<'_>) -> String {
         if address.contains("://") {
             return address.to_owned();
         }
         let (written, part) = address.split_once('#').unwrap_or((address, ""));
-        let path = decoded(&normal("", &format!("{}{written}", at.base))).to_lowercase();
+        let exact = decoded(&normal("", &format!("{}{written}", at.base)));
+        let path = exact.to_lowercase();
         let routed =
             self.routes.iter().fold(Path::new(&path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
         let below = normal(at.base, written).to_lowercase();
@@ -190,17 +249,11 @@ impl<'a> Reader<'a> {
             None => {
                 // The first page stands above the navigation anyway.
                 let is_page = !path.is_empty() && !address.contains("${") && !address.starts_with("mailto:");
-                self.missing.extend(is_page.then_some((at.file, address)));
-                String::new()
+                self.missing.extend(is_page.then(|| (at.file, address, exact.clone())));
+                let is_file =
+                    [".txt", ".pdf", ".xml", ".json", ".zip", ".epub"].iter().any(|end| path.ends_with(end));
+                if is_page && is_file { exact } else { String::new() }
             }
         }
     }
-}
-
-/// A name without the HTML that VitePress allows in it. `<Suspense>` alone is a name.
-fn plain(name: &str) -> String {
-    if !name.contains("</") {
-        return name.to_owned();
-    }
-    name.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()
 }

@@ -158,6 +158,38 @@ impl Document {
         Arc::new(document)
     }
 
+    /// The page with its first heading for a title, where it has none, no prose stands before that heading, and all others lie
+    /// under it, or beside it where it `may_have_peers`.
+    #[must_use]
+    pub(crate) fn called_by_heading(self: Arc<Self>, may_have_peers: bool) -> Arc<Self> {
+        let is_by_file = self.title_id.is_empty() && self.title == title_of_file(&self.path);
+        let first = self.headings.first().filter(|_| is_by_file && self.front_matter.title.is_none());
+        let Some(first) = first.filter(|first| !first.text.is_empty()) else { return self };
+        let mut body = self.pieces();
+        let place = |piece: Piece| body.iter().position(|other| *other == piece);
+        let (Some(start), Some(end)) = (place(Piece::HeadingStart(0)), place(Piece::HeadingEnd(0))) else {
+            return self;
+        };
+        let mut is_linked = false;
+        let has_prose = body[..start].iter().any(|piece| {
+            is_linked = matches!(piece, Piece::LinkStart(_)) || is_linked && *piece != Piece::LinkEnd;
+            match piece {
+                Piece::Markdown(Event::Text(text)) => !is_linked && text.contains(char::is_alphanumeric),
+                Piece::Markdown(Event::Start(tag)) => !is_linked && *tag != Tag::Paragraph,
+                Piece::Markdown(_) | Piece::LinkStart(_) | Piece::LinkEnd | Piece::Image { .. } => false,
+                _ => true,
+            }
+        });
+        let highest = first.level + u8::from(!may_have_peers);
+        if has_prose || end < start || self.headings[1..].iter().any(|other| other.level < highest) {
+            return self;
+        }
+        let title_pieces = body[start + 1..end].to_vec();
+        body.drain(start..=end);
+        let (title, title_id) = (first.text.clone(), first.id.clone());
+        Arc::new(Self { title, title_id, title_pieces, body: Packed::of(&body), ..Self::clone(&self) })
+    }
+
     /// A warning at a place of this page.
     #[must_use]
     pub fn warning(&self, rule: &'static str, span: Range<usize>, message: String) -> Diagnostic {

@@ -17,6 +17,7 @@ use foldhash::HashMap;
 use super::page::named;
 use super::text::escaped;
 use crate::cache::{Key, Parts};
+use crate::config::is_address;
 use crate::model::{Listed, Page, PageIndex, Site, relative_url, trail};
 use crate::parallel;
 use crate::words::{Tables, say};
@@ -135,7 +136,9 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
     let mut closed = usize::MAX;
     // Of the entry before, which is still open.
     let mut depth = None;
-    for (place, Listed { page, name, address: elsewhere, section, depth: own }) in listed.iter().enumerate() {
+    for (place, Listed { page, name, address: elsewhere, section, depth: own, .. }) in
+        listed.iter().enumerate()
+    {
         if *own > closed {
             continue;
         }
@@ -159,6 +162,13 @@ fn listed(site: &Site, from: &Page, index: PageIndex) -> String {
                 format!("<li><a href=\"{}#{}\">{}</a>", escaped(&url), escaped(id), escaped(name))
             }
             (None, None) => match elsewhere {
+                Some(file) if !is_address(file) => {
+                    format!(
+                        "<li><a href=\"{}\">{}</a>",
+                        escaped(&relative_url(&from.url, file)),
+                        escaped(name)
+                    )
+                }
                 Some(url) => {
                     format!("<li><a href=\"{}\" rel=\"external\">{}</a>", escaped(url), escaped(name))
                 }

@@ -465,10 +465,10 @@ impl Shared<'_> {
         self.assets.get("demo.css").map(String::as_str)
     }
 
-    /// A page's first words; nothing where nobody wrote it.
+    /// A page's first words, or what is said of a generated index.
     fn description(&self, page: &Page) -> String {
         let document = page.document.as_ref();
-        document.map_or_else(String::new, |document| self.config.set(&page.language, &document.description))
+        self.config.set(&page.language, document.map_or(&page.introduction, |document| &document.description))
     }
 
     fn link(&self, page: &Page, index: PageIndex) -> LinkTo<'_> {
@@ -527,7 +527,11 @@ impl Shared<'_> {
 
     /// The body of an index that nobody wrote: what lies in its folder.
     fn listing(&self, page: &Page) -> String {
-        let mut html = String::from("<ul class=\"listing\">\n");
+        let mut html = match page.introduction.as_str() {
+            "" => String::new(),
+            _ => format!("<p>{}</p>\n", escaped(&self.description(page))),
+        };
+        html.push_str("<ul class=\"listing\">\n");
         for child in self.children(page) {
             html.push_str(&format!("<li><a href=\"{}\">{}</a>", escaped(&child.url), escaped(child.title)));
             if !child.description.is_empty() {
@@ -551,6 +555,7 @@ pub(super) fn named(parts: &mut Parts, page: &Page) {
         url,
         title,
         label,
+        introduction,
         language,
         is_borrowed,
         is_outdated,
@@ -560,7 +565,7 @@ pub(super) fn named(parts: &mut Parts, page: &Page) {
         document: _,
         targets: _,
     } = page;
-    parts.add(url).add(title).add(language).add(folder).add(place).add(page.file());
+    parts.add(url).add(title).add(introduction).add(language).add(folder).add(place).add(page.file());
     parts.add(format!("{label:?}{is_borrowed}{is_outdated}{kind:?}"));
 }
 

@@ -213,3 +213,152 @@ fn a_summary_in_a_folder_of_another_tool_is_no_navigation() {
     ]);
     assert_eq!(rules(&site), [""; 0]);
 }
+
+/// The navigation of a language's first page, as [`navigation`] has it.
+fn navigation_in(site: &Generated, home: &str) -> String {
+    let html = page(site, home).replace("<ul>", "(").replace("</ul>", ")").replace("</li><li>", " ");
+    html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()
+}
+
+#[test]
+fn pages_that_a_sidebar_leaves_out_join_the_group_of_their_folder_or_name() {
+    let sidebar =
+        "export default { docs: [{ Safety: ['s/a'] }, { Tools: ['t/x/c'] }, { Notes: [{ dirName: 'n' }] }] }";
+    let (shown, _) = navigation(&[
+        ("sidebars.js", sidebar),
+        ("docusaurus.config.js", ""),
+        ("docs/index.md", "# H"),
+        ("docs/s/a.md", ""),
+        ("docs/s/b.md", ""),
+        ("docs/s/index.md", "# Safety"),
+        ("docs/t/index.md", "# Tools"),
+        ("docs/t/d.md", ""),
+        ("docs/t/x/c.md", ""),
+        ("docs/n/e.md", ""),
+    ]);
+    assert_eq!(shown, "(H(Safety(A B) Tools(C D) Notes(E)))");
+}
+
+#[test]
+fn a_category_has_the_page_or_the_description_that_it_names() {
+    let files = [
+        ("sidebars.js", "export default { docs: [{ dirName: '.' }] }"),
+        ("docusaurus.config.js", ""),
+        ("docs/index.md", "# H"),
+        ("docs/s/_category_.json", r#"{ "label": "Setup", "link": { "type": "doc", "id": "s/first" } }"#),
+        ("docs/s/first.md", ""),
+        ("docs/s/a.md", ""),
+        ("docs/s/b.md", "---\nsidebar_class_name: hidden\n---\n"),
+        (
+            "docs/t/_category_.json",
+            r#"{ "link": { "type": "generated-index", "description": "Small tricks" } }"#,
+        ),
+        ("docs/t/c.md", ""),
+    ];
+    assert_eq!(navigation(&files).0, "(H(Setup(A) T(C)))");
+    assert!(page(&project(&files), "t/").contains("<p>Small tricks</p>"));
+}
+
+#[test]
+fn an_imported_sidebar_comes_from_the_file_that_is_named() {
+    for config in [
+        "import * as side from './side'\nexport default { sidebar: side.en }",
+        "import { en as list } from './side.js'\nexport default { sidebar: list }",
+    ] {
+        let (shown, _) = navigation(&[
+            ("docs/.vitepress/config.ts", config),
+            ("docs/.vitepress/bar.ts", "export const en = [{ text: 'Top', link: '/a' }]"),
+            ("docs/.vitepress/side.ts", "export const en = [{ text: 'Side', link: '/a' }]"),
+            ("docs/index.md", "# H"),
+            ("docs/a.md", ""),
+        ]);
+        assert_eq!(shown, "(H(Side))", "{config}");
+    }
+}
+
+#[test]
+fn topics_are_sidebars_and_each_language_has_its_own_names_and_pages() {
+    let config = "import topics from 'starlight-sidebar-topics'\nexport default f({ plugins: [topics([{ label: 'Guides', \
+                  link: '/g/a', items: [{ label: 'First', translations: { es: 'Primero' }, autogenerate: { directory: 'g' } }] }])] })";
+    let (shown, site) = navigation(&[
+        ("astro.config.mjs", config),
+        ("src/content/docs/index.md", "# H"),
+        ("src/content/docs/g/a.md", "---\ntitle: '`A`'\nlinkTitle: '![i](x) No'\n---\n"),
+        ("src/content/docs/es/g/a.md", "---\nlang: es\n---\n# Uno"),
+        ("src/content/docs/es/g/b.md", "# Dos"),
+    ]);
+    assert_eq!(shown, "(H(Guides(First(A))))");
+    assert_eq!(navigation_in(&site, "es/"), "(H(Guides(Primero(Uno Dos))))");
+}
+
+#[test]
+fn a_translation_without_a_title_is_called_as_the_navigation_or_its_original() {
+    let config = "nav:\n- Guide:\n  - Listen: a.md\n  - Talk: b.md\n  - c.md\nplugins:\n  - i18n:\n      languages:\n        \
+                  - locale: de\n          nav_translations:\n            Guide: Anleitung\n            Listen: Horchen\n  - x: !!python/name:y";
+    let pages = ["a", "a.de", "b", "b.de", "c", "c.de"].map(|name| format!("docs/{name}.md"));
+    let mut files = vec![("mkdocs.yml", config), ("docs/index.md", "# H")];
+    files.extend(pages.iter().map(|name| (name.as_str(), "Text")));
+    assert_eq!(navigation_in(&navigation(&files).1, "de/"), "(H(Anleitung(Horchen Talk C)))");
+}
+
+#[test]
+fn mkdocs_may_list_folders_and_have_markup_in_names() {
+    let (shown, site) = navigation(&[
+        (
+            "mkdocs.yml",
+            "site_name: H\nnav:\n- '<i class=\"x\"></i>Calls': api/\n- '`__init__` of <T>': a.md\n- Old: gone/",
+        ),
+        ("docs/a.md", ""),
+        ("docs/api/b.md", ""),
+    ]);
+    assert_eq!(
+        (shown.as_str(), rules(&site)),
+        ("(H(Calls(B) __init__ of &lt;T&gt; Old))", vec!["dead-link"])
+    );
+}
+
+#[test]
+fn a_sidebar_may_lead_to_files_and_what_links_miss_too_is_told_once() {
+    let config = "export default { sidebar: [{ link: '/a' }, { text: 'List', link: '/llms.txt' }, \
+                  { text: 'Book', link: '/Book.pdf' }, { text: 'Gone', link: '/gone.pdf' }] }";
+    let (shown, site) = navigation(&[
+        ("docs/.vitepress/config.ts", config),
+        ("docs/index.md", "# H"),
+        ("docs/a.md", "[gone](/gone.pdf)"),
+        ("docs/public/Book.pdf", ""),
+    ]);
+    assert_eq!((shown.as_str(), rules(&site)), ("(H(A List Book))", vec!["dead-link"]));
+    assert!(page(&site, "").contains("href=\"Book.pdf\""));
+}
+
+#[test]
+fn a_site_without_a_name_is_called_as_its_package_or_folder_and_so_is_its_front_page() {
+    for (file, name) in [
+        (("package.json", r#"{ "name": "@acme/relay" }"#), "relay"),
+        (("Cargo.toml", "[package]\nname = 'relay'"), "relay"),
+        (("pyproject.toml", "[project]\nname = 'relay'"), "relay"),
+        (("notes.txt", ""), "project"),
+        (("site.toml", "content = '.'"), "Documentation"),
+    ] {
+        let site = project(&[file, ("README.md", "Hello"), (INDEX, "{{ site.title }}|{{ page.title }}")]);
+        assert_eq!(page(&site, "").trim(), format!("{name}|{name}"));
+    }
+}
+
+#[test]
+fn a_heading_that_opens_a_page_without_a_title_is_its_title() {
+    for (text, title) in [
+        ("[Back](index.md)\n\n## Calls\n\n### One", "Calls"),
+        ("## Calls\n\n## Answers", "Calls"),
+        ("### Calls\n\n## Answers", "Page"),
+        ("Some words.\n\n## Calls", "Page"),
+    ] {
+        let site = project(&[
+            ("index.md", "# H"),
+            ("page.md", text),
+            (PAGE, "{{ page.title }}|{{ page.html | safe }}"),
+        ]);
+        let html = page(&site, "page/");
+        assert!(html.starts_with(title) && html.contains("id=\"calls\"") == (title == "Page"), "{html}");
+    }
+}
