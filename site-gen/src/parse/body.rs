@@ -1,7 +1,7 @@
 //! pulldown-cmark's events → [`Piece`]s.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use foldhash::{HashMap, HashSet};
@@ -305,7 +305,7 @@ impl<'a> Walker<'a> {
             Event::InlineHtml(html) | Event::Html(html) => {
                 let mut raw = Stretched::default();
                 raw.push(html, span.start);
-                self.raw_html(&raw, false);
+                self.raw_html(&raw.within(span), false);
             }
             other => self.piece(Piece::Markdown(other.clone())),
         }
@@ -341,7 +341,7 @@ impl<'a> Walker<'a> {
                         raw.push(html, span.start);
                     }
                 }
-                self.raw_html(&raw, true);
+                self.raw_html(&raw.within(span), true);
             }
             // Nobody knows where it leads, and that is told already.
             Tag::Link { dest_url, .. } if dest_url.contains(GAP) => self.walk(inside),
@@ -436,6 +436,8 @@ impl<'a> Walker<'a> {
         is_image: bool,
         whole: &Range<usize>,
     ) -> usize {
+        let [start, end] = [whole.start, whole.end].map(|at| self.source.floor_char_boundary(at));
+        let whole = &(start..end.max(start));
         let written = self.written(whole);
         let span =
             written.rfind(destination).filter(|_| !destination.is_empty()).map_or(whole.clone(), |found| {
@@ -522,6 +524,9 @@ impl<'a> Walker<'a> {
         if info.trim() == "math" {
             return self.math(&text.text, true, span);
         }
+        if self.options.dialect.tool.is_some() && self.is_for_plugin(info, text.text.trim(), span) {
+            return;
+        }
         let mut fence = Fence::new(info, span.clone(), self.source, text);
         let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
         attributes::title(info).filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
@@ -536,6 +541,26 @@ impl<'a> Walker<'a> {
         if is_tab {
             self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
         }
+    }
+
+    /// Tells a fence that a plugin of another tool would draw or fill. True where it is no block of code.
+    fn is_for_plugin(&mut self, info: &str, code: &str, span: &Range<usize>) -> bool {
+        let label = fence::label(info);
+        let is_address = info.contains(" reference") && code.starts_with("https://") && !code.contains('\n');
+        let message = match label {
+            "d2" | "goat" | "plantuml" | "puml" => {
+                format!("a `{label}` diagram isn't drawn: its source is shown")
+            }
+            _ if is_address => "code from another site isn't fetched: it is shown as a link".to_owned(),
+            // It only holds code for other fences.
+            _ => return info.starts_with("twoslash include"),
+        };
+        let problem = Problem::warning("unsupported", span.clone(), message);
+        self.body.problems.push(problem.hint("put what it should show into the page"));
+        if is_address {
+            self.fragment(code, |_| span.start..span.start);
+        }
+        is_address
     }
 
     /// A text with its bare addresses as links, its emoji, and without lists of attributes.
@@ -592,7 +617,7 @@ impl<'a> Walker<'a> {
     /// Warns where some prose has a macro.
     pub(super) fn tell_macro(&mut self, text: &str, span: &Range<usize>) {
         let Some((found, kind)) = self.options.dialect.first_macro(text) else { return };
-        if self.is_raw(span.start) {
+        if self.is_raw(span.start) || self.is_verbatim() {
             return;
         }
         self.body.is_incomplete |= found == text.trim();
@@ -788,7 +813,7 @@ impl<'a> Walker<'a> {
     fn definitions_for(&self, text: &str) -> String {
         const DEFINITION_MAX: usize = 512;
         let names = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0.to_lowercase()));
-        let lines = names.filter_map(|name| {
+        let lines = names.collect::<BTreeSet<_>>().into_iter().filter_map(|name| {
             let defined = self.defined.get_or_init(|| {
                 let lines =
                     self.source.lines().rev().map(str::trim).filter(|line| line.len() <= DEFINITION_MAX);
@@ -808,9 +833,17 @@ impl<'a> Walker<'a> {
     pub(super) fn inline_fragment(&mut self, text: &str, offset: usize) {
         // Behind a full stop nothing begins a list or a heading; it is taken away again.
         let guarded = format!(".{text}{}", self.definitions_for(text));
-        let mut events = events(&guarded, self.options.dialect, |range| {
-            offset + range.start.saturating_sub(1)..offset + range.end.saturating_sub(1)
-        });
+        // What was brought in has no room in the file.
+        let room = if self.written(&(offset..offset + text.ceil_char_boundary(1)))
+            == &text[..text.ceil_char_boundary(1)]
+        {
+            text.len()
+        } else {
+            0
+        };
+        let in_file = |at: usize| offset + at.saturating_sub(1).min(room);
+        let mut events =
+            events(&guarded, self.options.dialect, |range| in_file(range.start)..in_file(range.end));
         events.retain(|(event, _)| {
             !matches!(event, Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
         });

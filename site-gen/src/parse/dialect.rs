@@ -150,15 +150,22 @@ impl Dialect {
         let statement = between("{%", "%}").map(|found| (found, "{% … %}"));
         if !self.has_macros {
             // What a preprocessor of mdBook fills in.
-            let name = between("{{#", "}}").filter(|name| self.is(Kind::MdBook) && !name.contains(' '));
+            let name = between("{{#", "}}").filter(|name| {
+                self.is(Kind::MdBook)
+                    && !name.contains("include")
+                    && !name.contains("playground")
+                    && !name.contains("title")
+            });
             return statement.or(name.map(|found| (found, "{{ … }}")));
         }
+        // A template of Go is what the page is about.
+        let is_no_go = |found: &&str| !found.trim_start_matches(['{', '-', ' ']).starts_with('.');
         let is_constant = |tag: &&str| {
             tag.contains('_')
                 && tag.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || "<_>".contains(c))
         };
         statement
-            .or_else(|| Some((between("{{", "}}")?, "{{ … }}")))
+            .or_else(|| Some((between("{{", "}}").filter(is_no_go)?, "{{ … }}")))
             .or_else(|| Some((between("<", ">").filter(is_constant)?, "<SOME_NAME>")))
     }
 }

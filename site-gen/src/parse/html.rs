@@ -307,10 +307,16 @@ pub(super) fn is_look(tag: &Tag<'_>) -> bool {
     let is_small = |size: &str| {
         size.ends_with("em") || size.trim_end_matches("px").parse().is_ok_and(|size: f32| size <= ICON_MAX)
     };
-    let drawn = tag.attribute("viewbox").and_then(|area| area.rsplit(' ').next());
-    let is_icon =
-        tag.attribute("aria-hidden").is_some() || tag.attribute("height").or(drawn).is_some_and(is_small);
-    matches!(tag.name.as_str(), "style" | "link" | "meta" | "title" | "base") || tag.name == "svg" && is_icon
+    let mut drawn = tag.attribute("viewbox").unwrap_or_default().split(' ').skip(2).peekable();
+    let is_icon = tag.attribute("aria-hidden").is_some()
+        || tag.attribute("height").map_or_else(|| drawn.peek().is_some() && drawn.all(is_small), is_small);
+    match tag.name.as_str() {
+        "style" | "link" | "meta" | "title" | "base" => true,
+        "svg" => is_icon,
+        // How tabs and folds are made without script.
+        "input" => matches!(tag.attribute("type"), Some("radio" | "hidden")),
+        _ => false,
+    }
 }
 
 /// Whether an attribute that is left out would have led somewhere or run something.
@@ -323,9 +329,9 @@ pub(super) fn does_something(attribute: &str) -> bool {
 pub(super) fn family(name: &str) -> Option<&'static str> {
     match name {
         "style" | "link" => Some("styles"),
-        _ if name == "script" || name.starts_with("on") => Some("scripts"),
+        _ if name == "script" || name.starts_with("on") => Some("scripts and forms"),
         "meta" | "title" | "base" => Some("tags for a page's head"),
-        "form" | "input" | "option" | "select" | "textarea" => Some("parts of forms"),
+        "form" | "input" | "option" | "select" | "textarea" => Some("scripts and forms"),
         _ if DROPPED.contains(&name) => None,
         _ => Some("such attributes"),
     }

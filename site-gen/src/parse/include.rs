@@ -135,8 +135,10 @@ pub(super) fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
 /// Name and file of a line `import name from "file"`.
 pub(super) fn import(line: &str) -> Option<(&str, &str)> {
     let (name, file) = line.strip_prefix("import ")?.split_once(" from ")?;
+    // `{ Content as Part }`, `Part, { toc }`
+    let name = name.split(',').next()?.trim_matches(['{', '}', ' ']).rsplit(' ').next()?;
     Some((
-        name.trim(),
+        name,
         file.trim_start()
             .strip_prefix(['"', '\''])?
             .split(['"', '\''])
@@ -180,7 +182,8 @@ impl Include<'_> {
             return Some(text);
         }
         let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
-        Some(fenced(ending, &text))
+        // To us that label asks for a demo.
+        Some(fenced(if ending == "demo" { "text" } else { ending }, &text))
     }
 
     /// The lines of several stretches, each once and in the order of the file; none for a part of another kind.

@@ -10,7 +10,7 @@ use super::boxes::{self, BoxKind};
 use super::html::{self, Tag, Token, Verdict};
 use super::prepare::{self, Box};
 use super::stretched::Stretched;
-use super::{DEPTH_MAX, Piece, Problem, Value, authors_id, foreign};
+use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, foreign};
 
 /// What a box of another dialect is called among open elements.
 const BOX: &str = "\u{1}";
@@ -139,6 +139,18 @@ impl Walker<'_> {
     /// Whether an element or a box of this name is open.
     pub(super) fn is_inside(&self, name: &str) -> bool {
         self.html.open.iter().any(|open| open.name == name)
+    }
+
+    /// Whether an element or a box around here says that braces are meant as they are.
+    pub(super) fn is_verbatim(&self) -> bool {
+        self.html.open.iter().any(|open| {
+            let start = self.source.get(open.span.start..).unwrap_or_default();
+            open.name == "code"
+                || start[..start.floor_char_boundary(80)]
+                    .split(['>', '\n'])
+                    .take(1)
+                    .any(|tag| tag.contains("v-pre"))
+        })
     }
 
     /// Whether a code block that stands here is a tab.
@@ -311,16 +323,8 @@ impl Walker<'_> {
             return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
         }
         let (written, refused) = html::clean(tag);
-        // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
-        for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
-            let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
-            let problem = refusal(span.clone(), &message, html::family(attribute));
-            self.body.problems.push(if html::does_something(attribute) { problem } else { problem.note() });
-        }
         let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
-        if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
-            self.body.problems.push(foreign::icon(span.clone()));
-        }
+        self.tell_dress(tag, &refused, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
         let address = tag.attribute("href").or_else(|| tag.attribute("src"));
         let address = address.filter(|address| html::is_harmless_address(&html::unescaped(address)));
@@ -348,11 +352,7 @@ impl Walker<'_> {
                 let attributes = sizes.collect();
                 self.piece(Piece::Image { link, alternative, attributes });
             }
-            ("video" | "audio", Some(address)) if address.contains("//") => {
-                self.link_to(address, tag.attribute("title"), &span);
-                self.html.swallowing = Some(tag.name.clone()).filter(|_| !tag.source.ends_with("/>"));
-                return;
-            }
+            ("video" | "audio", _) if self.links_to_film(tag, &span) => return,
             ("video" | "audio" | "source" | "track", _) => self.media(tag, &span),
             // Style sheets lay a summary out with its marker: its words have to be one thing.
             ("summary", _) => {
@@ -390,6 +390,34 @@ impl Walker<'_> {
         }
     }
 
+    /// Tells what an element loses of its attributes, and an icon that only a style sheet draws.
+    fn tell_dress(&mut self, tag: &Tag<'_>, refused: &[String], classes: &[&str], span: &Range<usize>) {
+        // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
+        for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
+            let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
+            let problem = refusal(span.clone(), &message, html::family(attribute));
+            self.body.problems.push(if html::does_something(attribute) { problem } else { problem.note() });
+        }
+        if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
+            self.body.problems.push(foreign::icon(span.clone()));
+        }
+    }
+
+    /// Puts a link in the place of a player whose film lies on another site. False for any other.
+    fn links_to_film(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
+        const HELD_MAX: usize = 2_048;
+        let behind = self.source.get(span.end..).unwrap_or_default();
+        let held = behind[..behind.floor_char_boundary(HELD_MAX)].split_once(&format!("</{}>", tag.name));
+        let held = held.map(|(held, _)| held).filter(|_| !tag.source.ends_with("/>"));
+        let address = tag.attribute("src").or_else(|| attributes::value(held?, "src"));
+        let Some(address) = address.filter(|at| at.contains("//") && html::is_harmless_address(at)) else {
+            return false;
+        };
+        self.link_to(address, tag.attribute("title"), span);
+        self.html.swallowing = held.map(|_| tag.name.clone());
+        true
+    }
+
     /// The link of an `<a>` or an `<img>`.
     fn link_of(&mut self, tag: &Tag<'_>, address: &str, span: &Range<usize>) -> usize {
         let title = html::unescaped(tag.attribute("title").unwrap_or_default());
@@ -413,6 +441,10 @@ impl Walker<'_> {
                 _ => Value::Text(value),
             };
             attributes.push((name.to_owned(), value));
+        }
+        // It doesn't start by itself here.
+        if tag.attribute("autoplay").is_some() && tag.attribute("controls").is_none() {
+            attributes.push(("controls".to_owned(), Value::Text(String::new())));
         }
         self.piece(Piece::Media { name: tag.name.clone(), attributes });
     }

@@ -130,7 +130,9 @@ impl<'a> Shortcode<'a> {
     pub(super) fn meant(&self) -> Option<String> {
         match self.name.to_ascii_lowercase().as_str() {
             name if name.starts_with("/*") => Some(unescaped(self.written).replace('<', "&lt;")),
-            name if name.starts_with('/') || name == "filetree/container" => Some(String::new()),
+            name if name.is_empty() || name.starts_with('/') || name == "filetree/container" => {
+                Some(String::new())
+            }
             // They only lay out the text that they hold.
             "blocks/lead"
             | "blocks/section"
@@ -179,7 +181,8 @@ impl<'a> Shortcode<'a> {
         let rest = &text[self.written.len()..];
         let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
         let (inside, behind) = line.split_at(line.find("{{")?);
-        let last = Shortcode::at(behind).filter(|last| last.name.strip_prefix('/') == Some(self.name))?;
+        let last = Shortcode::at(behind)
+            .filter(|last| last.name.is_empty() || last.name.strip_prefix('/') == Some(self.name))?;
         let meant = match self.name {
             _ if inside.trim().is_empty() || !self.words().is_empty() => return None,
             "highlight" => format!("`` {} ``", inside.trim()),
@@ -221,7 +224,7 @@ pub(super) fn end(text: &str, name: &str) -> Option<usize> {
 /// Where each shortcode begins that ends one of this name, however far away.
 pub(super) fn ends(text: &str, name: &str) -> impl Iterator<Item = usize> {
     text.match_indices('/').filter_map(move |(at, _)| {
-        let behind = text[at + 1..].strip_prefix(name)?;
+        let behind = text[at + 1..].trim_start_matches(' ').strip_prefix(name)?;
         let before = text[..at].trim_end().strip_suffix(['<', '%'])?.strip_suffix("{{")?;
         behind.starts_with([' ', '>', '%']).then_some(before.len())
     })

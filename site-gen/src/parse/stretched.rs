@@ -11,6 +11,8 @@ pub(super) struct Stretched {
     pub(super) text: String,
     /// (offset in `text`, offset in the file) of each part.
     parts: Vec<(usize, usize)>,
+    /// The offset that no part of it lies behind, where that is known.
+    end: Option<usize>,
 }
 
 impl Stretched {
@@ -18,6 +20,11 @@ impl Stretched {
     pub(super) fn push(&mut self, text: &str, offset: usize) {
         self.parts.push((self.text.len(), offset));
         self.text.push_str(text);
+    }
+
+    /// The same, for a text that stands for a range of the file, and may be longer: what was brought in has no room there.
+    pub(super) fn within(self, range: &Range<usize>) -> Self {
+        Self { end: Some(range.end), ..self }
     }
 
     /// Where an offset of the text lies in the file; 0 for an empty text.
@@ -32,6 +39,8 @@ impl Stretched {
     /// Where a range of the text lies in the file.
     pub(super) fn in_file(&self, range: &Range<usize>) -> Range<usize> {
         let start = self.offset_in_file(range.start);
-        if range.is_empty() { start..start } else { start..self.offset_in_file(range.end - 1) + 1 }
+        let end = if range.is_empty() { start } else { self.offset_in_file(range.end - 1) + 1 };
+        let last = self.end.unwrap_or(usize::MAX);
+        start.min(last)..end.min(last)
     }
 }

@@ -51,7 +51,16 @@ pub(super) struct Filled {
     pub(super) is_markup: bool,
 }
 
+/// The most bytes of all values in a page: a short name may stand for a long text thousands of times.
+const FILLED_MAX: usize = 1 << 20;
+
 impl Prepared<'_> {
+    /// Counts a value that is put into the page. False where there were enough.
+    pub(super) fn has_room_for(&self, value: &str) -> bool {
+        self.filled.set(self.filled.get() + value.len());
+        self.filled.get() <= FILLED_MAX
+    }
+
     /// The value that a text begins by asking for, if the page or its project has it.
     pub(super) fn filled(&self, text: &str) -> Option<Filled> {
         let (wanted, length) = Wanted::at(text)?;
@@ -60,7 +69,9 @@ impl Prepared<'_> {
             Wanted::Value(name) => self.front_matter.and_then(|front_matter| front_matter.shown(name)),
             Wanted::Shortcode(_) => None,
         };
-        let value = own.or_else(|| self.values?.get(&wanted.name()).cloned()).filter(|_| is_read)?;
+        let value = own
+            .or_else(|| self.values?.get(&wanted.name()).cloned())
+            .filter(|value| is_read && self.has_room_for(value))?;
         let is_markup = text.starts_with("{{%") || matches!(wanted, Wanted::Shortcode(_));
         Some(Filled { length, text: value, is_markup })
     }

@@ -332,7 +332,7 @@ fn hugos_own_shortcodes_and_all_its_front_matter_are_read() {
     ] {
         check_in(HUGO, text, &[has], &[lacks], &[]);
     }
-    check_in(HUGO, "{{% cards \"a\" %}}\n\n## B\n", &["<h2"], &[], &["`cards`"]);
+    check_in(HUGO, "a\n\n{{% cards \"a\" %}}\n\n## B\n", &["<h2"], &[], &["`cards`"]);
 }
 
 #[test]
@@ -368,4 +368,78 @@ fn values_of_the_configuration_and_shortcodes_that_only_say_them_are_filled_in()
 fn a_table_or_a_list_right_under_a_tag_is_one_where_the_tool_reads_it() {
     check_in(MKDOCS, "<div id=\"a\"></div>\n| b |\n|-|\n| c |\n", &["<td>c"], &[], &[]);
     check_in(MDX, "<div>\n- a\n- b\n</div>\n", &["<li>a"], &[], &[]);
+}
+
+#[test]
+fn components_of_vue_leave_no_debris() {
+    for (text, has, lacks) in [
+        (
+            "<Post\n    title=\"A\"\n    :b=\"{\n  c: 1\n}\"\n>\n\nd\n\n</Post>\n",
+            "<p>A</p>\n<p>d</p>",
+            "Post",
+        ),
+        ("<Card title=\"A\">\n\t\t`b` c\n    </Card>\n", "<code>b", "`"),
+        ("<script setup>\nconst a = <Chart />\n</script>\n\nb\n", "<p>b", "const"),
+        ("A [Map<Key, Value>](https://a.org) of <KEY\\>.\n", "Map&lt;Key, Value&gt;", "\\"),
+        (
+            "<code v-pre>{{ a }}</code> <span v-pre>{{ b }}</span> {{ .C }}\n\n::: v-pre\n{{ d }}\n:::\n",
+            "{{ d }}",
+            ":::",
+        ),
+        ("```ts twoslash\n// @strict: true\nf()\n// @log: seen\n```\n", "seen", "strict"),
+    ] {
+        check_in(VITEPRESS, text, &[has], &[lacks], &[]);
+    }
+}
+
+#[test]
+fn what_stands_under_a_tag_of_mdx_is_markdown_and_may_name_its_fold() {
+    let text = "<Details>\n<span slot=\"summary\">Where?</span>\n<p>\nHere:\n1. `<a>/b`\n2. `<a>/c`\n</p>\n</Details>\n";
+    check_in(MDX, text, &["Where?</span></summary>", "<li><code>&lt;a&gt;/c"], &["`"], &[]);
+}
+
+#[test]
+fn hugo_forgives_a_short_head_of_a_table_and_ends_without_a_name() {
+    check_in(HUGO, "|a|\n|-|-|\n|b|c|\n", &["<td>c"], &[], &[]);
+    check_in(HUGO, "{{< button href=\"https://a.org\" >}}Go{{</>}}\n", &[">Go</a>"], &[], &[]);
+    check_in(HUGO, "{{% highlight text %}}\n*a*\n{{% / highlight %}}\n", &["*a*"], &["{{"], &[]);
+}
+
+#[test]
+fn a_film_can_be_started_or_gone_to_and_takes_no_text_with_it() {
+    for film in
+        ["<video src=\"https://a.org/a.mp4\">", "<video>\n<source src=\"https://a.org/a.mp4\">\n</video>"]
+    {
+        check(
+            &format!("<p>\n{film}\n</p>\n\nafter\n"),
+            &["href=\"https://a.org/a.mp4\"", "after"],
+            &["<video"],
+            &[],
+        );
+    }
+    check("<video src=\"a.png\" autoplay></video>", &[" controls"], &[], &["raw-html"]);
+}
+
+#[test]
+fn what_a_plugin_would_draw_or_fetch_is_told() {
+    check_in(DOCUSAURUS, "```d2\na -> b\n```\n", &["<pre"], &[], &["isn't drawn"]);
+    check_in(
+        DOCUSAURUS,
+        "```go reference\nhttps://a.org/a.go\n```\n",
+        &["href="],
+        &["<pre"],
+        &["isn't fetched"],
+    );
+    check_in(MDBOOK, "{{#bits 8 >\n  7:\"On\"\n}}\n\na\n", &["<p>a"], &["On"], &["`{{#bits`"]);
+}
+
+#[test]
+fn a_short_name_for_a_long_text_makes_no_huge_page() {
+    let long = "a".repeat(1_000);
+    for (tool, text) in [
+        (MDX, format!("export const v = '{long}'\n\n{}", "{v}".repeat(9_000))),
+        (VITEPRESS, format!("---\nv: {long}\n---\n{}", "{{v}}".repeat(9_000))),
+    ] {
+        assert!(page(&project(&[(tool.0, tool.1), (tool.2, &text)]), "page/").len() < 2 << 20);
+    }
 }

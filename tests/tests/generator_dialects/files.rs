@@ -239,3 +239,28 @@ fn a_configuration_of_ours_at_the_root_keeps_that_of_the_tool_below() {
         assert!(page(&site, "a/").starts_with("Mill|"), "{ours}");
     }
 }
+
+#[test]
+fn no_place_in_what_is_brought_in_lies_outside_its_page() {
+    let long = "é".repeat(99);
+    for part in [
+        format!("<div>\n<p>{long}</p>\n<img src=\"gone.png\">\n</div>"),
+        format!("<details><summary>{long} ![](gone.png)</summary></details>"),
+        format!("!!! note \"{long} ![](gone.png)\"\n    a"),
+    ] {
+        let site =
+            project(&[("mkdocs.yml", ""), ("docs/index.md", "--8<-- \"a.md\"\n\n\né\n"), ("a.md", &part)]);
+        let lines: Vec<_> =
+            told(&site).iter().map(|told| (told.rule, told.place.as_ref().unwrap().line)).collect();
+        assert_eq!(lines, [("dead-link", 1)], "{part}");
+    }
+}
+
+#[test]
+fn a_file_is_brought_in_by_any_name_and_is_never_a_demo() {
+    let text = "import { Content as B } from './_b.mdx'\n\n<B />\n\n{{< code file=\"a.demo\" >}}\n";
+    let site = project(&[("index.mdx", text), ("_b.mdx", "words"), ("a.demo", "kubectl")]);
+    assert!(
+        page(&site, "").contains("words") && page(&site, "").contains("kubectl") && rules(&site).is_empty()
+    );
+}

@@ -375,3 +375,9 @@ fn a_mistake_of_a_front_page_is_told_in_its_front_matter() {
     let site = project(&[("index.md", "---\nhero:\n  image: gone.png\n---\n\ntext\n")]);
     assert_eq!(told(&site)[0].place.as_ref().map(|place| place.line), Some(3));
 }
+
+#[test]
+fn a_fence_that_swallows_the_ends_of_boxes_is_the_one_mistake() {
+    check_in(MDX, "<Tabs>\n<TabItem>\n````\na\n</TabItem>\n</Tabs>\n\n## B\n", &[], &[], &["this fence"]);
+    check_in(VITEPRESS, "::: code-group\n```\na\n```\n\n## B\n", &[], &[], &[]);
+}

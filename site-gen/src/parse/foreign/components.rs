@@ -14,9 +14,14 @@ impl<'a> Found<'a> {
     /// A tag of MDX: one with a capital is a component, and another may have expressions among its attributes.
     pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
         let rest = &self.text[start..];
-        let is_component = |name: &str| name.starts_with(|first: char| first.is_ascii_uppercase());
+        // On a page that was as likely written for GitHub, `<KEY>` is a placeholder.
+        let is_component = |tag: &str| {
+            let mut name = tag.chars().take_while(char::is_ascii_alphanumeric);
+            name.next().is_some_and(char::is_uppercase)
+                && (!self.page.is_loose || name.any(char::is_lowercase))
+        };
         if let Some(name) = rest.strip_prefix("</") {
-            let end = start + rest.find('>').filter(|_| is_component(name) && !self.page.is_loose)? + 1;
+            let end = start + rest.find('>').filter(|_| is_component(name))? + 1;
             self.change(start..end, String::new());
             return Some(end);
         }
@@ -38,13 +43,13 @@ impl<'a> Found<'a> {
         }
         // On one line, or Markdown would find a quote in a `>` that begins one.
         let html = without_expressions(tag, self.page).replace(['\n', '\r'], " ");
+        // Vue's handlers and slots, which CommonMark doesn't take for attributes.
+        let html = html.replace(" @click", " data-click").replace("<template #", "<template data-");
         if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
             self.change(start..end, format!("<img {rest}"));
             return Some(end);
         }
-        // Such a page was as likely written for GitHub, where this is a placeholder or plain HTML.
-        let is_bare = self.page.is_loose && !tag.contains([' ', '/', '\n']);
-        if !is_component(&tag[1..]) || is_bare {
+        if !is_component(&tag[1..]) {
             if html != tag {
                 self.change(start..end, html);
             }
@@ -73,6 +78,8 @@ impl<'a> Found<'a> {
                     .filter(|words| !words.is_empty() || !is_hole)
                     .unwrap_or_else(|| "…".to_owned())
             }
+            // `Map<Key, Value>`
+            _ if tag.contains(", ") => return None,
             _ => {
                 self.unsupported(start..end, tag, "write what it should show as Markdown");
                 return Some(end);
@@ -86,13 +93,13 @@ impl<'a> Found<'a> {
 
     /// What a name in braces stands for: a text that the page exports, or a value of its front matter.
     pub(super) fn value(&self, name: &str) -> Option<String> {
-        const VALUE_MAX: usize = 1_024;
         match name.strip_prefix("frontmatter.").or_else(|| name.strip_prefix("frontMatter.")) {
-            Some(key) => self.page.front_matter?.shown(key),
-            None => self.constant(name).filter(|text| text.len() <= VALUE_MAX).map(str::to_owned),
+            Some(key) => self.page.front_matter?.shown(key).filter(|value| self.page.has_room_for(value)),
+            None => self.constant(name).map(str::to_owned),
         }
     }
 
+    /// The text that the page exports by this name.
     fn constant(&self, name: &str) -> Option<&'a str> {
         let source = self.page.source;
         let constants = self.page.constants.get_or_init(|| {
@@ -105,7 +112,7 @@ impl<'a> Found<'a> {
             });
             texts.collect()
         });
-        constants.get(name).map(String::as_str)
+        constants.get(name).map(String::as_str).filter(|text| self.page.has_room_for(text))
     }
 
     /// The code of ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`: how many bytes behind the tag belong to it, its label, its text.

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 pub(super) use self::components::{lost, words};
 pub(super) use self::program::component;
-use self::program::{braces, program};
+use self::program::{LONGEST, braces, program};
 use super::Problem;
 use super::html::{self, Token};
 use super::include::{fenced, import};
@@ -93,12 +93,21 @@ impl Found<'_> {
         if content.starts_with("--8<-- [") {
             return self.change(0..line.len(), String::new());
         }
-        if content.starts_with("--8<--")
-            || content.starts_with("<<< ")
-            || content.starts_with("{{#") && content.ends_with("}}")
-        {
+        if content.starts_with("--8<--") || content.starts_with("<<< ") {
             let name = content.split(' ').next().unwrap_or_default();
             return self.unsupported(0..line.trim_end().len(), name, "paste what it should bring in");
+        }
+        // What a preprocessor of mdBook would replace may take several lines.
+        if content.starts_with("{{#")
+            && let Some((call, _)) = self.text[..self.text.floor_char_boundary(LONGEST)].split_once("}}")
+            && call.len() + "}}".len() >= line.trim_end().len()
+        {
+            let name = content.split([' ', '}']).next().unwrap_or_default();
+            return self.unsupported(
+                0..call.len() + "}}".len(),
+                name,
+                "write what it should show as Markdown",
+            );
         }
         let is_program = match self.page.is_loose {
             true => line.starts_with("export const ") || import(line).is_some(),
@@ -257,7 +266,11 @@ impl Found<'_> {
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
         let problem = problem.hint("write what it should show as Markdown");
-        self.problems.push(if holds_text || is_ornament(shortcode.name) { problem.note() } else { problem });
+        self.problems.push(if holds_text || !words.is_empty() || is_ornament(shortcode.name) {
+            problem.note()
+        } else {
+            problem
+        });
         // In a sentence, what it is about is better than a hole.
         let is_hole =
             words.is_empty() && !holds_text && self.text[..range.start].contains(char::is_alphabetic);
@@ -342,7 +355,14 @@ fn holds_blocks(line: &str) -> bool {
 
 /// Whether a component or a shortcode, by a word of its name, only lays a page out, or is about the site and not about the page.
 fn is_ornament(name: &str) -> bool {
-    const WORDS: [&str; 20] = [
+    const WORDS: [&str; 27] = [
+        "badge",
+        "badges",
+        "banner",
+        "button",
+        "redirect",
+        "star",
+        "title",
         "ad",
         "ads",
         "analytics",

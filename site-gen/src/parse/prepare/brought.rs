@@ -115,13 +115,19 @@ impl<'a> Writer<'a> {
         let boxes = std::mem::take(&mut self.prepared.boxes);
         let Prepared { is_mdx, is_loose, dialect, front_matter, values, .. } = self.prepared;
         let is_mdx = is_mdx && !is_loose || file.ends_with(".mdx");
-        let prepared = Prepared { front_matter, values, boxes, ..Prepared::of(text, is_mdx, false, dialect) };
+        let prepared = Prepared {
+            front_matter,
+            values,
+            boxes,
+            filled: self.prepared.filled.clone(),
+            ..Prepared::of(text, is_mdx, false, dialect)
+        };
         let (scope, brought, read) = (format!("{}{file}\n", self.scope), self.brought, self.read);
         let mut inner = Writer { scope, brought, read, ..Writer::new(prepared, 0, self.included) };
         inner.read_all();
         (self.brought, self.read) = (inner.brought, inner.read);
         let prepared = inner.finish();
-        self.prepared.boxes = prepared.boxes;
+        (self.prepared.boxes, self.prepared.filled) = (prepared.boxes, prepared.filled);
         self.prepared.is_incomplete |= prepared.is_incomplete;
         let mut said = HashSet::default();
         let lost = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");

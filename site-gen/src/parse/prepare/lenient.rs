@@ -9,8 +9,19 @@ impl Writer<'_> {
     /// Mends such a line. False where the rest of it is still to be read.
     pub(super) fn is_forgiven(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         // The rule under a table's head.
-        if content.contains('\t') && content.contains('|') && content.chars().all(|c| "|-: \t".contains(c)) {
+        if content.contains('\t') && is_rule(content) {
             self.insert(&format!("{prefix}{}\n", content.replace('\t', " ")));
+            self.at = end;
+            return true;
+        }
+        // To Hugo, the head may have fewer cells than that rule.
+        if self.prepared.dialect.is(Kind::Hugo)
+            && content.ends_with('|')
+            && let Some(rule) = self.prepared.source[end..].lines().next().filter(|next| is_rule(next))
+            && let Some(lacking @ 1..) = cells(rule).checked_sub(cells(content))
+        {
+            self.copy(self.at + prefix.len() + content.len());
+            self.insert(&format!("{}\n", " |".repeat(lacking)));
             self.at = end;
             return true;
         }
@@ -38,4 +49,14 @@ impl Writer<'_> {
         }
         false
     }
+}
+
+fn is_rule(line: &str) -> bool {
+    line.contains('|') && line.contains('-') && line.chars().all(|c| "|-: \t".contains(c))
+}
+
+fn cells(row: &str) -> usize {
+    let row = row.trim();
+    let row = row.strip_prefix('|').unwrap_or(row);
+    row.strip_suffix('|').unwrap_or(row).split('|').count()
 }

@@ -13,7 +13,7 @@ mod nesting;
 #[cfg(test)]
 mod tests;
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -42,7 +42,7 @@ pub(super) struct Prepared<'a> {
     pub(super) boxes: Vec<(Box, String)>,
     /// Whether components and expressions are part of the text.
     pub(super) is_mdx: bool,
-    /// Whether it is MDX only because all pages of its tool are. Braces and indented code are then left as older versions had them.
+    /// Whether it is read as MDX only because every page of its tool may have components. Braces and indented code then stay.
     pub(super) is_loose: bool,
     /// The texts that MDX exports, by their names, once a line has asked.
     pub(super) constants: OnceCell<BTreeMap<String, String>>,
@@ -54,6 +54,8 @@ pub(super) struct Prepared<'a> {
     pub(super) front_matter: Option<&'a FrontMatter>,
     /// Those that the project has for it, among what it brings in.
     pub(super) values: Option<&'a Included>,
+    /// The bytes of the values that were put in so far.
+    pub(super) filled: Cell<usize>,
     /// Where the last shortcode begins that ends a comment, once a comment has asked.
     pub(super) last_comment_end: OnceCell<Option<usize>>,
     /// The site's macros for formulas.
@@ -116,7 +118,7 @@ pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Box, String)]) {
 impl<'a> Prepared<'a> {
     /// A page that is still to be prepared.
     pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
-        let is_loose = !is_mdx && dialect.is(Kind::Docusaurus);
+        let is_loose = !is_mdx && dialect.has_components;
         Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }
     }
 
@@ -163,9 +165,17 @@ pub(super) fn prepare<'a>(
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum State {
     Markdown,
-    Fence { mark: char, length: usize },
-    Comment,
+    Fence {
+        mark: char,
+        length: usize,
+    },
+    /// A comment or a script, up to these signs.
+    Until(&'static str),
 }
+
+/// How blocks begin and end that hold no Markdown.
+const UNREAD: [(&str, &str); 4] =
+    [("<!--", "-->"), ("<script", "</script>"), ("<style", "</style>"), ("<pre", "</pre>")];
 
 /// A box whose end is still to come.
 struct Open {
@@ -176,6 +186,8 @@ struct Open {
     indent: usize,
     /// Its line.
     place: Range<usize>,
+    /// Whether a reader sees where it ends.
+    is_seen: bool,
     /// Whether it is `:::tabs`.
     holds_tabs: bool,
     /// The titles of its tabs, by their values.
@@ -200,6 +212,8 @@ struct Writer<'a> {
     state: State,
     /// What stands before each line of the open fence.
     fence_prefix: String,
+    /// The line that began it.
+    fence_line: Range<usize>,
     /// How many `<details>` are open.
     details: usize,
     open: Vec<Open>,
@@ -249,6 +263,7 @@ impl<'a> Writer<'a> {
             twoslash: None,
             state: State::Markdown,
             fence_prefix: String::new(),
+            fence_line: 0..0,
             details: 0,
             open: Vec::new(),
             is_in_list: false,
@@ -357,8 +372,8 @@ impl<'a> Writer<'a> {
                     self.code(end, prefix, content, closes_fence(content, mark, length));
                 }
             }
-            State::Comment => {
-                if content.contains("-->") {
+            State::Until(last) => {
+                if content.contains(last) {
                     self.state = State::Markdown;
                 }
                 self.copy(end);
@@ -413,10 +428,18 @@ impl<'a> Writer<'a> {
             let comment = content.strip_prefix("//").unwrap_or_default().trim();
             let cut = comment.strip_prefix("---cut");
             *is_cut = cut.map_or(*is_cut, |cut| matches!(cut, "-start---" | "-after---"));
+            // These are written for the reader.
+            let is_said =
+                ["@annotate", "@error", "@log", "@ts-", "@warn"].iter().any(|word| comment.starts_with(word));
+            if comment == "^?" {
+                let message = "the types that Twoslash would show aren't shown".to_owned();
+                let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
+                self.prepared.problems.push(problem.hint("write them in a comment").note());
+            }
             if *is_cut
                 || cut.is_some()
-                || comment == "^?"
-                || comment.starts_with('@') && !comment.starts_with("@ts-")
+                || matches!(comment, "^?" | "^|")
+                || comment.starts_with('@') && !is_said
             {
                 self.at = end;
                 return;
@@ -469,7 +492,7 @@ impl<'a> Writer<'a> {
             {
                 return;
             }
-            if !is_code && self.is_under_tag() {
+            if !is_code && self.tag_above().is_some() {
                 self.insert(&blank(prefix));
             }
             self.state = fence;
@@ -478,11 +501,19 @@ impl<'a> Writer<'a> {
             self.twoslash =
                 content.contains(" twoslash").then(|| code.any(|line| line.contains("---cut---")));
             self.fence_prefix = continued(prefix);
+            self.fence_line = self.at + prefix.len()..end;
             return self.copy(end);
         }
-        if content.starts_with("<!--") && !content.contains("-->") {
-            self.state = State::Comment;
+        let mut unread =
+            UNREAD.iter().filter(|(first, _)| *first == "<!--" || self.prepared.is_loose && !is_code);
+        if let Some((_, last)) = unread.find(|(first, last)| {
+            content.starts_with(first) && !content.contains(last) && !content.ends_with("/>")
+        }) {
+            self.state = State::Until(last);
             return self.copy(end);
+        }
+        if !is_code && self.is_lenient() && self.begins_block(prefix, content) {
+            self.insert("\n");
         }
         if !is_code
             && (self.asks_for_reference(end, prefix, content)
@@ -495,10 +526,6 @@ impl<'a> Writer<'a> {
         }
         if self.details > 0 || content.starts_with("<details") {
             return self.details_line(end, prefix);
-        }
-        let is_block = content.starts_with('|') || content.starts_with("##") || prefix.contains(['-', '1']);
-        if self.is_lenient() && is_block && !is_code && self.is_under_tag() {
-            self.insert("\n");
         }
         // Under a line of HTML it is more of that.
         self.text(end, is_code && (self.last_was_blank || !content.starts_with("{{<")));
@@ -523,21 +550,35 @@ impl<'a> Writer<'a> {
         self.prepared.is_mdx || self.prepared.dialect.is(Kind::MkDocs)
     }
 
-    /// Whether the line before begins an element, or only ends one. To CommonMark a fence under it is more HTML, which no author means.
-    fn is_under_tag(&self) -> bool {
+    /// Whether a line right under a tag is meant as a block of Markdown.
+    fn begins_block(&self, prefix: &str, content: &str) -> bool {
+        let Some(tag) = self.tag_above().filter(|_| !prefix.contains('>')) else { return false };
+        let holds_text = self.prepared.is_mdx
+            && !self.prepared.is_loose
+            && matches!(tag.as_str(), "div" | "p" | "section");
+        content.starts_with('|')
+            || content.starts_with("##")
+            || prefix.contains(['-', '1'])
+            || boxes::opening(content).is_some()
+            || holds_text && !content.starts_with('<')
+    }
+
+    /// The element that the line before begins, or only ends. To CommonMark a fence under it is more HTML, which no author means.
+    fn tag_above(&self) -> Option<String> {
         let line = self.prepared.text.lines().next_back().unwrap_or_default();
         let line = line[prefix_length(line)..].trim_end();
         if !line.starts_with('<') {
-            return false;
+            return None;
         }
         let tokens = html::tokens(line);
         let name = match tokens.as_slice() {
             [.., (html::Token::Open(tag), _)] => &tag.name,
             [(html::Token::Close(name), _)] => name,
             [_, (html::Token::Close(name), _)] if self.is_lenient() => name,
-            _ => return false,
+            _ => return None,
         };
-        html::verdict(name) == html::Verdict::Keep && !matches!(name.as_str(), "pre" | "code")
+        (html::verdict(name) == html::Verdict::Keep && !matches!(name.as_str(), "pre" | "code"))
+            .then(|| name.clone())
     }
 
     /// Copies a line of text, with what only other tools understand as they mean it.
@@ -567,7 +608,9 @@ impl<'a> Writer<'a> {
 
     /// Whether indentation here shows what lies in what, as in a program, and makes no code.
     fn is_nested(&self) -> bool {
-        let is_inside = self.details > 0 || !self.open.is_empty() || self.bare_fence.is_some();
+        let is_inside = self.details > 0
+            || self.bare_fence.is_some()
+            || self.open.iter().any(|open| matches!(open.end, End::Named(_)));
         self.prepared.is_mdx && (is_inside || !self.prepared.is_loose) || self.at < self.shortcode_end
     }
 

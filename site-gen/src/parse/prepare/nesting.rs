@@ -28,7 +28,11 @@ impl<'a> Writer<'a> {
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
         let (kind, end) =
             if ends == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
+        let is_seen = !matches!(kind, BoxKind::Group | BoxKind::CodeTabs);
         let title_at = place.start + content.rfind(title).unwrap_or(0);
+        let is_untitled = matches!(kind, BoxKind::Fold(..)) && title.is_empty();
+        let (title, title_at, end) =
+            self.summary(end).filter(|_| is_untitled).unwrap_or((title, title_at, end));
         let label =
             self.open.last_mut().filter(|_| kind == BoxKind::Tab).and_then(|tabs| tabs.labels.remove(title));
         self.mark(
@@ -44,12 +48,21 @@ impl<'a> Writer<'a> {
             end: ends,
             column,
             indent: prefix.len(),
+            is_seen,
             place,
             holds_tabs: content.trim_start_matches([':', ' ']).starts_with("tabs"),
             labels: labels(content),
             pane: shortcode.map_or(Pane::Silent, |shortcode| shortcode.pane()),
         });
         true
+    }
+
+    /// The title that a fold has on the line at an offset, where that title begins, and where the line ends.
+    fn summary(&self, start: usize) -> Option<(&'a str, usize, usize)> {
+        let line = self.prepared.source[start..].split_inclusive('\n').next()?;
+        let (tag, rest) =
+            line.split_once('>').filter(|(tag, _)| tag.ends_with("summary") || tag.ends_with("summary\""))?;
+        Some((rest.rsplit_once("</")?.0, start + tag.len() + 1, start + line.len()))
     }
 
     /// Whether the page ends a shortcode of this name anywhere.
@@ -207,9 +220,17 @@ impl<'a> Writer<'a> {
             self.insert("\n");
         }
         // Inside a fence that nobody has closed, the ends of its boxes would be code.
+        let mut is_told = false;
         if let State::Fence { mark, length } = self.state
             && !self.open.is_empty()
         {
+            let problem = Problem::warning(
+                "unbalanced-tag",
+                self.fence_line.clone(),
+                "this fence is never closed".to_owned(),
+            );
+            self.prepared.problems.push(problem.hint(&format!("close it with {length} signs or more")));
+            is_told = true;
             self.insert(&format!("{}{}\n", self.fence_prefix, String::from(mark).repeat(length)));
         }
         while let Some(open) = self.open.pop() {
@@ -229,7 +250,9 @@ impl<'a> Writer<'a> {
                     End::Indented | End::NextTab => String::new(),
                 };
                 // Every tool ends it with the page, or with its item of a list. That was meant, unless it takes in a section.
-                let is_advice = open.column > 0 || !self.prepared.source[open.place.end..].contains("\n#");
+                let takes_in = open.is_seen && self.prepared.source[open.place.end..].contains("\n#");
+                let is_advice = is_told || open.column > 0 || !takes_in;
+                is_told |= !is_advice;
                 let problem = problem.hint(&format!("close it with a line `{end}`"));
                 self.prepared.problems.push(Problem { is_advice, ..problem });
             }
