@@ -383,6 +383,7 @@ impl<'a> Walker<'a> {
                 return 1;
             }
             Tag::Table(alignments) => {
+                self.make_way_for("table");
                 self.html.enter();
                 let label = table_label(inside);
                 self.piece(Piece::TableStart { alignments: alignments.clone(), label });

@@ -376,6 +376,7 @@ pub(super) fn ends(beginning: &str, open: &str) -> bool {
         "dt" | "dd" => matches!(open, "dt" | "dd"),
         "rt" | "rp" => matches!(open, "rt" | "rp"),
         "td" | "th" => matches!(open, "td" | "th"),
+        "table" => matches!(open, "table" | "tr" | "thead" | "tbody" | "tfoot"),
         "tr" => matches!(open, "td" | "th" | "tr"),
         "thead" | "tbody" | "tfoot" => matches!(open, "td" | "th" | "tr" | "thead" | "tbody" | "tfoot"),
         _ => false,

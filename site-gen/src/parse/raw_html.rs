@@ -309,12 +309,17 @@ impl Walker<'_> {
         self.piece(Piece::LinkEnd);
     }
 
-    fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+    /// Ends the elements that a browser would end where one of this name begins.
+    pub(super) fn make_way_for(&mut self, name: &str) {
         let depth = self.html.depth;
-        let is_ended = |open: &mut Open| open.depth == depth && html::ends(&tag.name, &open.name);
+        let is_ended = |open: &mut Open| open.depth == depth && html::ends(name, &open.name);
         while let Some(open) = self.html.open.pop_if(is_ended) {
             self.body.pieces.extend(open.end);
         }
+    }
+
+    fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+        self.make_way_for(&tag.name);
         // A browser would end the outer one, and take its end for that of whatever lies around it.
         if html::is_heading(&tag.name) && self.html.open.iter().any(|open| html::is_heading(&open.name)) {
             return;

@@ -4,6 +4,7 @@
 //! | Kind | Made from | Always |
 //! |---|---|---|
 //! | pages | this book and the fixtures: Markdown, front matter, Mermaid, box drawings, code, other tools' lines | HTML without a parse error, nothing that runs or that the page's scripts would find, no dead link, a warm build's bytes are a cold one's |
+//! | dialects | `dialects/`, beside each tool's configuration | the same |
 //! | blocks | front matter, Mermaid, box drawings, formulas, demos and code, each by itself | the same |
 //! | settings | `site.toml`, `mkdocs.yml`, `SUMMARY.md`, `sidebars.js` | the same |
 //! | links | runs and drawings of all demos | the same HTML; the link of what is shown shows it again |

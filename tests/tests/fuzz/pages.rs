@@ -56,7 +56,9 @@ impl Site {
         let _ = fs::remove_dir_all(&content);
         fs::create_dir(&content).unwrap();
         for (name, text) in files {
-            fs::write(self.folder.path().join(name), text).unwrap();
+            let file = self.folder.path().join(name);
+            fs::create_dir_all(file.parent().unwrap()).unwrap();
+            fs::write(file, text).unwrap();
         }
         let config = self.folder.path().join("site.toml");
         let options = BuildOptions { demos: DemoMode::None, ..BuildOptions::new(config) };
@@ -179,14 +181,35 @@ fn damaged_sidebars_are_sound() {
     );
 }
 
+#[test]
+fn damaged_pages_of_other_tools_are_sound() {
+    let seeds = texts(&repository().join("tests/tests/fuzz/dialects"), &[".txt"]);
+    let mkdocs = "plugins: [macros]\nextra: {v: é}\nx: [pymdownx.mark, pymdownx.caret, pymdownx.keys, pymdownx.critic]";
+    for tool in [
+        ("book.toml", ""),
+        ("docusaurus.config.js", ""),
+        ("content/.vitepress/config.js", ""),
+        ("hugo.toml", "params.v = '<é>'"),
+        ("mkdocs.yml", mkdocs),
+    ] {
+        hold_beside(tool, 1, |random| mutated(random, &seeds, AWKWARD));
+    }
+}
+
 /// Builds sites of such pages: usually so many.
 fn hold_pages(usual: u64, page: impl Fn(&mut Random) -> String) {
+    hold_beside(("site.toml", ""), usual, page);
+}
+
+/// The same, beside a configuration with its text.
+fn hold_beside((config, settings): (&str, &str), usual: u64, page: impl Fn(&mut Random) -> String) {
     let site = Site::new();
     hold(
         cases(usual),
         |random| (0..PAGES).map(|_| page(random)).collect(),
         |pages| {
             let mut files = vec![("site.toml".to_owned(), ""), ("content/README.md".to_owned(), "# Home\n")];
+            files.push((config.to_owned(), settings));
             for (number, page) in pages.iter().enumerate() {
                 let ending = if page.len() % 4 == 0 { "mdx" } else { "md" };
                 files.push((format!("content/page-{number}.{ending}"), page.as_str()));

@@ -443,3 +443,10 @@ fn a_short_name_for_a_long_text_makes_no_huge_page() {
         assert!(page(&project(&[(tool.0, tool.1), (tool.2, &text)]), "page/").len() < 2 << 20);
     }
 }
+
+#[test]
+fn a_table_outside_of_a_cell_ends_the_one_before_it() {
+    for second in ["|a|\n|-|\n", "<table></table>"] {
+        check(&format!("<table><tr>\n\n{second}"), &["</tr></table></div>"], &["</div></tr>"], &[]);
+    }
+}
