@@ -5,7 +5,9 @@
 //! no cleaner of HTML.
 
 use crate::Diagnostic;
+use crate::model::is_html_page;
 use crate::source::SourceTree;
+use crate::tool::{Kind, Tool};
 
 /// Endings of what browsers show as a document of its own, with its scripts.
 const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz", "xht", "xhtml", "xml"];
@@ -13,11 +15,12 @@ const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz",
 /// Elements that run script, or show what does.
 const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
 
-/// Takes the files away that could run script, and says so.
-pub(crate) fn without_script(tree: &mut SourceTree) -> Vec<Diagnostic> {
+/// Takes the files away that could run script, and says so. Hugo's pages in HTML are left out anyway, as what they are.
+pub(crate) fn without_script(tree: &mut SourceTree, tool: &Tool) -> Vec<Diagnostic> {
     let active = tree.files.extract_if(.., |path, bytes| {
         let ending = path.name().rsplit_once('.').map_or("", |(_, ending)| ending);
         (ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)) || is_xml(bytes))
+            && !(tool.is(Kind::Hugo) && is_html_page(path.as_str(), bytes))
             && runs_script(bytes)
     });
     let told = active.map(|(path, _)| {

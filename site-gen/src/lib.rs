@@ -189,16 +189,18 @@ fn checked(
     cache: &Cache,
 ) -> Result<Checked, Error> {
     let Inputs { config, theme, mut tree, mut problems } = inputs;
-    let mut kept_back = if config.trust_raw_html { Vec::new() } else { active::without_script(&mut tree) };
+    let mut kept_back =
+        if config.trust_raw_html { Vec::new() } else { active::without_script(&mut tree, &config.tool) };
 
     progress.stage("parsing");
     let silencing = check::silencing(&tree.pages);
     let (mut documents, crashes) = parsed(&mut tree, &config, cache);
     let is_plain_repository = config.tool.kind.is_none() && options.is_whole_project();
-    let aside = if is_plain_repository { model::set_aside(&mut documents) } else { Vec::new() };
+    let mut aside = if is_plain_repository { model::set_aside(&mut documents) } else { Vec::new() };
+    let (config, unread) = config.completed_by(&documents);
+    aside.extend(model::set_parts_aside(&mut documents, &tree.brought, &config));
     problems.content.extend(crashes);
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
-    let (config, unread) = config.completed_by(&documents);
     problems.elsewhere.extend(unread);
 
     progress.stage("connecting pages");
@@ -210,11 +212,23 @@ fn checked(
         kept_back.retain(|problem| missed.contains(problem.file.as_str()));
     }
     site.excuse(&kept_back);
+    if !config.wants_advice {
+        let content = options.content_dir();
+        let is_link_to_file = |problem: &&mut Diagnostic| {
+            problem.rule == "symlink"
+                && !SourcePath::new(&problem.file).is_markdown()
+                && !content.join(&problem.file).is_dir()
+        };
+        site.note_unmissed(problems.content.iter_mut().filter(is_link_to_file).chain(&mut kept_back));
+    }
     problems.content.extend(kept_back);
     problems
         .content
         .retain(|problem| problem.severity == Severity::Error || !site.has_left_out(&problem.file));
-    problems.content.extend(misplaced);
+    // Among a program's sources, text in another markup is seldom meant as a page.
+    problems.content.extend(misplaced.into_iter().map(|problem| {
+        if is_plain_repository && problem.rule == "unsupported" { problem.note() } else { problem }
+    }));
     if is_plain_repository {
         problems.content.retain(|problem| !model::is_aside(&problem.file) || site.is_named(&problem.file));
     }
@@ -280,9 +294,14 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
     let own = options.theme_dir().map(|folder| (folder.join("templates"), folder.join("static")));
     let themes: Vec<_> = [(templates, statics)].into_iter().chain(own).collect();
     let mut theme = Theme::read_all(&themes)?;
+    if let Some(problem) = config.tool.unreached_content(options) {
+        // All else that could be told would come of it.
+        let problems = Problems { content: Vec::new(), elsewhere: vec![problem] };
+        return Ok(Inputs { config: Config::default(), theme, tree: SourceTree::default(), problems });
+    }
     let mut tree = SourceTree::read(&options.content_dir(), &options.not_content())?;
     for (place, folder) in config.tool.translations.iter().chain(&config.tool.mounts) {
-        tree.mount(place, SourceTree::read(folder, &[])?);
+        tree.mount_from(place, folder)?;
     }
     config.tool.leave_out(&mut tree);
     tree.include(&options.content_dir(), options.root(), &config.tool.macros(options), &config.tool);

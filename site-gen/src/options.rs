@@ -78,6 +78,11 @@ impl BuildOptions {
         self.content.clone().or_else(said).unwrap_or_else(|| self.at_tool().found_content())
     }
 
+    /// Whether the command or `site.toml` says where the Markdown is.
+    pub(crate) fn names_content(&self) -> bool {
+        self.content.is_some() || self.said().is_some_and(|said| said.content.is_some())
+    }
+
     fn found_content(&self) -> PathBuf {
         tool::content(self).unwrap_or_else(|| self.usual_content())
     }
@@ -182,7 +187,7 @@ impl BuildOptions {
     /// What isn't content wherever it lies.
     #[must_use]
     pub fn not_content(&self) -> Vec<PathBuf> {
-        let others = [self.theme_dir(), tool::templates(self), tool::old_versions(self)];
+        let others = [self.theme_dir(), tool::templates(self)];
         let others = others.into_iter().chain(self.look()).flatten();
         [self.out_dir(), self.config.clone()].into_iter().chain(others).collect()
     }

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::model::linked_path;
-use crate::tool::Tool;
+use crate::tool::{Tool, placed};
 
 /// How the names of pictures end, still or moving.
 const ENDINGS: [&str; 9] = ["avif", "gif", "jpeg", "jpg", "mp4", "png", "svg", "webm", "webp"];
@@ -62,11 +62,11 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
         .collect()
 }
 
-/// The files that a link from the root may mean in what Hugo mounts as static.
+/// The files that a link may mean in what Hugo mounts as static, or by an alias of the project.
 pub(crate) fn mounted_files(tool: &Tool, written: &str) -> Vec<PathBuf> {
-    let path = PathBuf::from(linked_path("", written));
-    let mounts = tool.statics.iter().filter(|_| !path.starts_with(".."));
-    mounts.filter_map(|(place, folder)| Some(folder.join(path.strip_prefix(place).ok()?))).collect()
+    let path = linked_path("", written);
+    let files = placed(&tool.statics, &path).chain(placed(&tool.aliases, &path));
+    files.filter(|_| !path.starts_with("..")).collect()
 }
 
 /// The files that `@code/a.rs` or `~/code/a.rs` may mean: projects call a folder at their top or in `src/` so. None for other paths.
@@ -88,9 +88,10 @@ pub(crate) fn named_in(text: &str) -> impl Iterator<Item = &str> {
 
 /// The paths of links from the root to files that aren't pages, such as `/files/paper.pdf`.
 pub(crate) fn downloads_in(text: &str) -> impl Iterator<Item = &str> {
-    let starts = ["](/", "]: /", "=\"/"].into_iter().flat_map(|sign| text.match_indices(sign));
-    starts.filter_map(|(at, sign)| {
-        let rest = &text[at + sign.len() - 1..];
+    // The last two are how Hugo's `ref` to the root ends.
+    let signs = ["](/", "]: /", "=\"/", "\"/\" %}}", "\"/\" >}}"];
+    signs.into_iter().flat_map(|sign| text.match_indices(sign)).filter_map(|(at, sign)| {
+        let rest = &text[at + sign.trim_end_matches('/').len()..];
         let path = rest[..rest.floor_char_boundary(PATH_MAX)].split(GAPS).next()?;
         let (_, ending) = path.rsplit('/').next()?.rsplit_once('.')?;
         (!ending.starts_with("md") && !path.starts_with("//")).then_some(path)

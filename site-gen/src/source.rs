@@ -4,7 +4,7 @@
 
 use std::borrow::Cow;
 use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ use crate::model::linked_path;
 use crate::parallel;
 use crate::parse::{Included, MACROS, Wanted, folder_of, includes};
 use crate::pictures::{self, is_picture, mounted_files, outside_url, shared_files, shared_url};
-use crate::tool::{Kind, Tool};
+use crate::tool::{Kind, Tool, placed};
 use crate::words::Tables;
 use crate::{Diagnostic, Error};
 
@@ -109,6 +109,8 @@ pub struct SourceTree {
     pub pages: BTreeMap<SourcePath, Arc<str>>,
     /// What pages bring in, by the page's path.
     pub included: BTreeMap<SourcePath, Included>,
+    /// The Markdown among that.
+    pub brought: BTreeSet<SourcePath>,
     /// Everything else, copied as it is.
     pub files: BTreeMap<SourcePath, Vec<u8>>,
     /// What could not be read. File names are relative to the content folder.
@@ -186,6 +188,16 @@ impl SourceTree {
         self.problems.extend(problems.map(|found| Diagnostic { file: inside(&found.file), ..found }));
     }
 
+    /// Likewise, a folder or a single file on the disk.
+    pub(crate) fn mount_from(&mut self, place: &str, source: &Path) -> Result<(), Error> {
+        if source.is_dir() {
+            self.mount(place, Self::read(source, &[])?);
+        } else {
+            self.add_as(SourcePath::new(place), source);
+        }
+        Ok(())
+    }
+
     /// Reads the files that pages bring in: from beside the page, from the content, or from the project around it, and from
     /// nowhere else. Likewise the pictures that they show from outside the content, and the `macros` of their formulas.
     pub(crate) fn include(&mut self, content: &Path, project: &Path, macros: &Path, tool: &Tool) {
@@ -205,7 +217,7 @@ impl SourceTree {
         }
         let macros = project.text(macros).map(|(_, text)| text);
         let read = parallel::map(&self.pages, |(path, text)| {
-            let mut included = project.included(path, text);
+            let (mut included, brought) = project.included(path, text);
             let mut shown = project.shown(path.folder(), text, &self.files);
             for (file, text) in &included {
                 // What was brought in names its pictures as its own file does, or as the page does.
@@ -225,9 +237,10 @@ impl SourceTree {
             included.extend(
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
-            (path, included, shown)
+            (path, included, brought, shown)
         });
-        for (path, included, shown) in read {
+        for (path, included, brought, shown) in read {
+            self.brought.extend(brought.into_iter().filter(|other| other != path));
             for (url, file) in shown {
                 if let Entry::Vacant(free) = self.files.entry(url)
                     && let Ok(bytes) = fs::read(file)
@@ -242,7 +255,10 @@ impl SourceTree {
     }
 
     fn add(&mut self, root: &Path, file: &Path) {
-        let path = SourcePath(relative(root, file));
+        self.add_as(SourcePath(relative(root, file)), file);
+    }
+
+    fn add_as(&mut self, path: SourcePath, file: &Path) {
         let mut bytes = match fs::read(file) {
             Ok(bytes) => bytes,
             Err(problem) => {
@@ -295,8 +311,9 @@ impl Project<'_> {
         fs::read_to_string(&file).ok().map(|text| (file, text))
     }
 
-    /// What a page brings in, and what that does.
-    fn included(&self, page: &SourcePath, text: &str) -> Included {
+    /// What a page brings in, and what that does; and the paths of the Markdown among it.
+    fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
+        let mut brought = Vec::new();
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
         let home = self.tool.on_disk(&self.content, page.folder());
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
@@ -308,12 +325,14 @@ impl Project<'_> {
                     continue;
                 }
                 let places = places_of(include.file, &beside, &self.content, &self.site);
+                let places = placed(&self.tool.aliases, include.file).chain(places);
                 let mut files = places.chain([home.join(include.file), self.root.join(include.file)]);
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
                 bytes += text.len();
                 let path = self.path_of(&file);
                 if path.is_markdown() {
                     included.insert(folder_of(&name), path.folder().to_owned());
+                    brought.push(path);
                     if scope.matches('\n').count() < NESTING_MAX {
                         waiting.push_back((
                             format!("{name}\n"),
@@ -325,7 +344,7 @@ impl Project<'_> {
                 included.insert(name, text);
             }
         }
-        included
+        (included, brought)
     }
 
     /// A file's path from the content folder, which may lead out of it.

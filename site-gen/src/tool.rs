@@ -45,6 +45,8 @@ const HUGO: &[&str] = &[
     "config/_default/params.yaml",
 ];
 
+const TSCONFIG: &str = "tsconfig.json";
+
 /// How the names of scripts end.
 const ENDINGS: [&str; 6] = ["js", "ts", "mjs", "mts", "cjs", "json"];
 
@@ -103,7 +105,11 @@ pub(crate) struct Tool {
     pub(crate) locales: BTreeMap<String, String>,
     /// The folder of its configuration, where that lies below the project's root.
     pub(crate) folder: Option<PathBuf>,
-    /// Further folders of Hugo's content, by their place in it.
+    /// Whether the project has no `site.toml`, and so wasn't written for us.
+    pub(crate) is_bare: bool,
+    /// How the paths of imports may begin, and the folders that this means.
+    pub(crate) aliases: Vec<(String, PathBuf)>,
+    /// Further folders and files of Hugo's content, by their place in it.
     pub(crate) mounts: Vec<(String, PathBuf)>,
     /// Likewise, of the files that it publishes as they are.
     pub(crate) statics: Vec<(String, PathBuf)>,
@@ -121,13 +127,19 @@ impl Tool {
     pub(crate) fn of(options: &BuildOptions) -> Self {
         let own = options.at_tool();
         let tool = Self::beside(&own);
+        let mut absent = tool.read_absent(&own);
+        if tool.owns_static() {
+            absent.extend(addresses::leading_out(own.root(), options.root()));
+        }
         Self {
             folder: (own.root() != options.root()).then(|| own.root().to_owned()),
             locales: tool.read_locales(),
             mounts: tool.read_mounts(&own, "content"),
-            statics: tool.read_mounts(&own, "static"),
+            statics: tool.read_statics(&own),
+            aliases: tool.read_aliases(&own),
+            is_bare: !options.config.exists(),
             redirects: tool.read_redirects(&own),
-            absent: tool.read_absent(&own),
+            absent,
             ..tool
         }
     }
@@ -172,6 +184,19 @@ impl Tool {
     /// Whether the project was written for this one.
     pub(crate) fn is(&self, kind: Kind) -> bool {
         self.kind == Some(kind)
+    }
+
+    /// Whether it would refuse to build with a link to a page that isn't there.
+    pub(crate) fn refuses_dead_links(&self) -> bool {
+        match self.kind {
+            Some(Kind::Docusaurus) => {
+                setting(&self.scripts, "onBrokenLinks").is_none_or(|how| how == "throw")
+            }
+            Some(Kind::VitePress) => {
+                !self.scripts.iter().any(|script| script.text.contains("ignoreDeadLinks: true"))
+            }
+            _ => false,
+        }
     }
 
     /// Whether `static/` is where its authors put their files, and so nothing that may change our look or run in our pages.
@@ -332,13 +357,7 @@ impl Tool {
 
     /// Where a file or folder of the content lies: that of a translation or a mount may lie outside.
     pub(crate) fn on_disk(&self, content: &Path, path: &str) -> PathBuf {
-        let mounted = || {
-            let mut files = self
-                .mounts
-                .iter()
-                .filter_map(|(place, folder)| Some(folder.join(Path::new(path).strip_prefix(place).ok()?)));
-            files.find(|file| file.exists())
-        };
+        let mounted = || placed(&self.mounts, path).find(|file| file.exists());
         self.translation(path).or_else(mounted).unwrap_or_else(|| content.join(path))
     }
 
@@ -354,11 +373,6 @@ impl Tool {
         let Some(config) = self.docusaurus() else { return self.unread_mounts(options) };
         let warning =
             |file: &Path, message| Diagnostic::warning("unsupported", file.display().to_string(), message);
-        if options.is_whole_project() {
-            let problem = warning(config, "`../docs/` lies outside the project, and isn't read".to_owned());
-            let problem = problem.hint("run `site-gen` one folder further up, or say `--content ../docs`");
-            return Vec::from_iter(self.lacks_docs.then_some(problem));
-        }
         let told = self.unread(options).into_iter().map(|(name, hint)| {
             let message = format!("`{name}/` lies outside the content folder, and isn't read");
             warning(&config.with_file_name(name), message).hint(hint)
@@ -397,25 +411,32 @@ impl Tool {
     }
 }
 
+/// The files that a path may mean, where folders or files stand in for how paths begin.
+pub(crate) fn placed<'a>(places: &'a [(String, PathBuf)], path: &'a str) -> impl Iterator<Item = PathBuf> {
+    places.iter().filter_map(move |(place, source)| {
+        let rest = Path::new(path).strip_prefix(place).ok()?;
+        Some(source.iter().chain(rest).collect())
+    })
+}
+
 /// All files that a [`Tool`] is read from, which needn't be there, and the folders of its translations and mounts.
 pub(crate) fn watched(options: &BuildOptions) -> (Vec<PathBuf>, Vec<PathBuf>) {
     let (tool, own) = (Tool::of(options), options.at_tool());
-    let names = [MDBOOK, MKDOCS, HUGO, addresses::HOSTS, addresses::LISTS].concat();
+    let names = [MDBOOK, MKDOCS, HUGO, addresses::HOSTS, addresses::LISTS, &[TSCONFIG]].concat();
     let named = names.into_iter().map(|name| own.beside(name));
     let files = named.chain([tool.macros(options)]).chain(tool.scripts.into_iter().map(|script| script.file));
-    let folders = tool.translations.into_iter().chain(tool.mounts).map(|(_, folder)| folder);
-    (files.collect(), folders.chain(values::shortcode_folders(own.root())).collect())
+    let sources = tool.translations.into_iter().chain(tool.mounts).map(|(_, source)| source);
+    let (folders, single): (Vec<_>, Vec<_>) = sources.partition(|source| source.is_dir());
+    (
+        files.chain(single).collect(),
+        folders.into_iter().chain(values::shortcode_folders(own.root())).collect(),
+    )
 }
 
 /// The folder of MkDocs' templates, which may lie among the pages.
 pub(crate) fn templates(options: &BuildOptions) -> Option<PathBuf> {
     let options = options.at_tool();
     Some(options.beside(&Settings::about(&options, MKDOCS, "custom_dir").text(&["theme.custom_dir"])?))
-}
-
-/// Docusaurus' old versions, where they would be taken for the site.
-pub(crate) fn old_versions(options: &BuildOptions) -> Option<PathBuf> {
-    Some(options.beside("versioned_docs")).filter(|folder| folder.is_dir() && Tool::of(options).lacks_docs)
 }
 
 /// Whether there is Markdown in a folder, at any depth.

@@ -2,6 +2,8 @@
 
 use std::cell::LazyCell;
 
+use foldhash::{HashMap, HashSet};
+
 use super::suggestions::Files;
 use crate::Diagnostic;
 use crate::model::{Missed, Site, Target, relative_url};
@@ -14,20 +16,43 @@ const ANCHORS_MAX: usize = 500;
 
 const ELSEWHERE: &str = "if it is published elsewhere, say where in `[external]` of `site.toml`";
 
+/// Schemes without `//` that browsers, or programs on a reader's machine, answer.
+const SCHEMES: &str = "about bitcoin blob callto chrome cid cursor data did doi edge ethereum facetime fax feed file ftp ftps geo \
+    git gopher http https im intent irc ircs itms jabber javascript ldap magnet mailto maps market matrix monero mumble news nntp nostr \
+    obsidian openpgp4fpr otpauth sftp sgnl sip sips skype slack sms spotify ssh steam svn tel telnet tg urn view-source vscode \
+    vscode-insiders vscodium webcal whatsapp xmpp zoommtg";
+
+/// How the names of hosts end, and those of files don't.
+const DOMAINS: [&str; 9] = ["ai", "app", "com", "dev", "edu", "gov", "io", "net", "org"];
+
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
-    let mut dead = Vec::new();
+    let (mut dead, mut odd) = (Vec::new(), Vec::new());
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
         dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
             Target::Dead(path) => Some((document, link, path.as_str())),
+            Target::Other(address) => {
+                odd.extend(odd_scheme(document, link, address));
+                None
+            }
             _ => None,
         }));
     }
     let missed = Missed::of(site);
     let mut files = LazyCell::new(|| Files::of(site));
+    let mut defined = HashMap::default();
     let found = dead.into_iter().map(|(document, link, path)| {
         if site.absence(path) == Some(Absence::Generated) {
-            return generated(document, link);
+            return generated(document, link).one_of(missed.cause(path));
+        }
+        if site.absence(path) == Some(Absence::Outside) {
+            return outside(document, link);
+        }
+        let slip = slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)));
+        if let Some(hint) = slip {
+            return told(site, document, link, path, None)
+                .hint(hint)
+                .one_of(format!("links to `{}`", link.destination));
         }
         let nearest = files.nearest(path).filter(|file| can_be_meant(site, link, file));
         // The macro in it is told, or that its target is left out.
@@ -35,10 +60,58 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
         match problem.cause {
             Some(_) => problem,
+            None if nearest.is_some() || link.is_image => problem.one_of(missed.place(path)),
             None => problem.one_of(missed.cause(path)),
         }
     });
-    found.collect()
+    found.chain(odd).collect()
+}
+
+/// What is told of an address whose scheme few readers have a program for.
+fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnostic> {
+    let (scheme, rest) = address.split_once(':')?;
+    let scheme = scheme.to_lowercase();
+    if scheme.starts_with("ms-") || scheme.contains('+') || SCHEMES.split(' ').any(|usual| usual == scheme) {
+        return None;
+    }
+    let message = format!("link to `{address}` begins with `{scheme}:`, which browsers don't know");
+    let problem = document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("if a plugin of another tool rewrites such links, write the address that it makes")
+        .one_of("links with unknown schemes");
+    // That is how an application is opened, in any site.
+    Some(if rest.starts_with("//") { problem.note() } else { problem })
+}
+
+/// The labels that a page defines addresses for, in small letters.
+fn labels(document: &Document) -> HashSet<String> {
+    let defined =
+        document.text.lines().filter_map(|line| line.trim_start().strip_prefix('[')?.split_once("]:"));
+    defined.map(|(label, _)| label.to_lowercase()).collect()
+}
+
+/// The hint for a link that isn't meant as a path at all.
+fn slip(link: &Link, labels: &HashSet<String>) -> Option<String> {
+    let written = link.destination.as_str();
+    if labels.contains(&written.to_lowercase()) {
+        return Some(format!("did you mean `[{written}]`, in square brackets? the page defines it"));
+    }
+    let first = written.split(['/', '#', '?']).next()?;
+    let (name, ending) = first.rsplit_once('.').filter(|(name, _)| !name.is_empty())?;
+    let scheme = if name.contains('@') { "mailto:" } else { "https://" };
+    (DOMAINS.contains(&ending) || name.starts_with("www."))
+        .then(|| format!("did you mean `{scheme}{written}`?"))
+}
+
+fn outside(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!(
+        "`{}` is a symbolic link in `static/` that leads out of the project, and isn't followed",
+        link.destination
+    );
+    document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("run `site-gen` in a folder that has both ends of it, and name the pages with `--content`")
+        .one_of("such symbolic links")
 }
 
 fn generated(document: &Document, link: &Link) -> Diagnostic {
@@ -47,7 +120,7 @@ fn generated(document: &Document, link: &Link) -> Diagnostic {
         link.destination
     );
     let problem = document.warning("dead-link", link.span.clone(), message);
-    problem.hint(format!("write a page at this address; or, {ELSEWHERE}")).one_of("links to such pages")
+    problem.hint(format!("write a page at this address; or, {ELSEWHERE}"))
 }
 
 /// Whether a file fits a link: no page is a picture, and a page without the heading that the link names is another one.
@@ -72,7 +145,7 @@ fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Opti
     let guess =
         nearest.map(|nearest| format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest)));
     let inside = path.trim_start_matches("../");
-    if path.starts_with("..") {
+    if path == ".." || path.starts_with("../") {
         let problem = warning("leads out of the content folder");
         let first = &path[..path.len() - inside.len() + inside.find('/').map_or(0, |end| end + 1)];
         return match guess {
@@ -82,7 +155,9 @@ fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Opti
                 .one_of("links that lead out"),
         };
     }
-    if path.split('/').any(|name| name.starts_with('.')) || site.has_only_files(path) {
+    if path.split('/').any(|name| name.starts_with('.') && !name.starts_with(".."))
+        || site.has_only_files(path)
+    {
         let problem = warning("leads to what isn't published: a hidden file, or a folder without pages");
         return problem.hint(ELSEWHERE).one_of("such links");
     }

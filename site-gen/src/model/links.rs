@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 use foldhash::{HashMap, HashSet};
 use unicode_normalization::UnicodeNormalization as _;
 
+use super::missed::DEPTH_MAX;
 use super::permalinks::Permalinks;
 use super::{Page, PageIndex, Site, redirects};
 use crate::config::{Config, is_address};
@@ -69,6 +70,8 @@ pub(super) struct Named<'a> {
     permalinks: Permalinks<'a>,
     /// Where the tool's redirects lead, by [`old_address`].
     moved: HashMap<String, String>,
+    /// Folders by what Hugo calls them in addresses; empty for other tools.
+    folders: HashMap<String, &'a str>,
     /// Of each page that a link has asked about.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
@@ -104,13 +107,22 @@ impl<'a> Named<'a> {
             let to = if is_address(to) { to.clone() } else { format!("/{}", to.trim_start_matches('/')) };
             (old_address(&without_routes(site, tool, &linked_path("", from))), to)
         });
+        let folders = site.folders.keys().filter(|_| tool.is(Kind::Hugo));
         Self {
+            folders: folders.map(|folder| (as_served(folder), folder.as_str())).collect(),
             by_url,
             by_name,
             permalinks,
             moved: moved.collect(),
             anchors: site.pages.iter().map(|_| OnceLock::new()).collect(),
         }
+    }
+
+    /// An address with its folders spelled as on the disk, so that links which miss one thing say so.
+    fn respelled(&self, path: String) -> String {
+        let ends = path.match_indices('/').take(DEPTH_MAX).map(|(end, _)| end);
+        let known = ends.filter_map(|end| Some((self.folders.get(&as_served(&path[..end]))?, end))).last();
+        known.map(|(folder, end)| format!("{folder}{}", &path[end..])).unwrap_or(path)
     }
 
     /// What a `#part` names on a page; none for its beginning.
@@ -339,7 +351,11 @@ impl<'a, 's> Resolver<'a, 's> {
         let found = found.or_else(shared).or_else(ours).or_else(moved).or_else(by_pattern);
         // Docusaurus' alias is the project, wherever the page lies.
         found.unwrap_or_else(|| {
-            Target::Dead(written.strip_prefix("@site/").map_or(path, |rest| normal("", rest)))
+            Target::Dead(
+                written
+                    .strip_prefix("@site/")
+                    .map_or_else(|| self.named.respelled(path), |rest| normal("", rest)),
+            )
         })
     }
 
@@ -578,7 +594,7 @@ impl<'a> Anchors<'a> {
 }
 
 /// The letters and digits of a name, small and without accents.
-fn letters(name: &str) -> String {
+pub(crate) fn letters(name: &str) -> String {
     name.to_lowercase().nfkd().filter(|c| c.is_alphanumeric()).collect()
 }
 

@@ -6,8 +6,8 @@ use std::path::Path;
 use foldhash::{HashMap, HashSet};
 
 use super::{Site, Target};
-use crate::Diagnostic;
 use crate::tool::{Absence, Kind, Tool};
+use crate::{Diagnostic, Severity};
 
 /// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
 /// was to write them.
@@ -40,15 +40,27 @@ impl<'a> Missed<'a> {
     /// Whether links miss this path, or much in its folder.
     pub(super) fn has(&self, path: &str) -> bool {
         let paths = self.by_folder.get(folder(self.site, path).0);
-        self.common(path).is_some()
+        self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
             || paths.is_some_and(|paths| paths.contains(untranslated(self.site, path)))
     }
 
     /// What a link to it is one of.
     pub(crate) fn cause(&self, path: &str) -> String {
+        if self.site.absence(path) == Some(Absence::Generated) {
+            "links to such pages".to_owned()
+        } else if self.site.had_all_pages {
+            "links to pages that aren't among the Markdown".to_owned()
+        } else {
+            self.place(path)
+        }
+    }
+
+    /// The same by where it leads alone, for what may well be a slip.
+    pub(crate) fn place(&self, path: &str) -> String {
         let (folder, is_there) = folder(self.site, path);
         // A program that was to fill a folder leaves several missing in it.
         let around = around_gone(folder, is_there)
+            .or(is_there.then_some(folder))
             .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
         match around.or_else(|| self.common(path)).or_else(|| self.common(&format!("{path}/"))) {
             Some(folder) => format!("dead links into `{folder}/`"),
@@ -70,7 +82,7 @@ fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
 }
 
 /// So many folders of an address are looked up in what a tool has beside the content.
-const DEPTH_MAX: usize = 8;
+pub(super) const DEPTH_MAX: usize = 8;
 
 /// The paths of dead links that the other tool would answer.
 pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
@@ -101,9 +113,26 @@ pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
 impl Site {
     /// Notes files of which it is told that they are left out.
     pub(crate) fn excuse(&mut self, told: &[Diagnostic]) {
-        let paths =
-            told.iter().flat_map(|told| [told.file.as_str(), told.file.trim_end_matches("/index.html")]);
+        let paths = told.iter().flat_map(|Diagnostic { file, .. }| {
+            let address =
+                ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
+            address.into_iter().chain([file.as_str()])
+        });
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Told)));
+    }
+
+    /// Makes notes of what is told of files that are left out, where no dead link has their name: no reader misses them.
+    pub(crate) fn note_unmissed<'a>(&self, told: impl Iterator<Item = &'a mut Diagnostic>) {
+        let names: HashSet<_> = self.missed_files().into_iter().flat_map(|path| path.split('/')).collect();
+        for problem in told {
+            let paths = [
+                problem.file.as_str(),
+                problem.file.trim_end_matches("/index.html").trim_end_matches(".html"),
+            ];
+            if !paths.iter().filter_map(|path| path.rsplit('/').next()).any(|name| names.contains(name)) {
+                problem.severity = Severity::Note;
+            }
+        }
     }
 
     /// Why the path of a dead link isn't there, where that is known.

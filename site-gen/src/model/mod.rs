@@ -1,6 +1,7 @@
 //! `Documents → Site`: which pages there are, in what order, at which URLs, and what links to what.
 
 mod aside;
+mod clashes;
 mod contents;
 mod languages;
 mod links;
@@ -18,16 +19,17 @@ use std::sync::Arc;
 
 use unicode_normalization::UnicodeNormalization as _;
 
-pub(crate) use aside::{is_aside, set_aside};
+pub(crate) use aside::{is_aside, set_aside, set_parts_aside};
 pub(crate) use contents::trail;
 pub use contents::{Contents, Listed};
 pub use languages::Homes;
-pub(crate) use links::linked_path;
 pub use links::{Anchor, AnchorState, Target, relative_url};
+pub(crate) use links::{letters, linked_path};
 pub(crate) use missed::{MISSED_TOGETHER, Missed};
 pub use order::module_number;
 pub(crate) use sidebar::sidebar;
 pub use time::Time;
+pub(crate) use withheld::is_html_page;
 
 use crate::Diagnostic;
 use crate::config::Config;
@@ -36,7 +38,6 @@ use crate::language;
 use crate::parallel;
 use crate::parse::{Document, title_of_name};
 use crate::pictures::OUTSIDE;
-use crate::render::EMBEDDED;
 use crate::source::SourcePath;
 use crate::tool::{Absence, Kind};
 use languages::Placed;
@@ -44,9 +45,6 @@ use names::Called;
 
 /// A page's place in [`Site::pages`], which is its place in the reading order.
 pub type PageIndex = usize;
-
-/// Folders that a build makes beside the pages', with anything in them.
-const OUR_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
 
 /// The most bytes of a name from another tool that many pages repeat.
 const NAME_MAX: usize = 255;
@@ -72,6 +70,8 @@ pub struct Site {
     only_files: BTreeSet<String>,
     /// What dead links miss through no mistake of their authors.
     absent: BTreeMap<String, Absence>,
+    /// Whether the other tool would have refused dead links, so that it must have had their pages.
+    had_all_pages: bool,
     /// Folders whose own page is in HTML, and left out.
     unread_indexes: BTreeSet<String>,
     /// Pages that the author's navigation names; all, where it can't be read.
@@ -249,6 +249,7 @@ impl Site {
         let contents = take_contents(&mut documents, config);
         let mut site = Self {
             files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
+            had_all_pages: config.tool.refuses_dead_links(),
             ..Self::default()
         };
         let mut problems = Vec::new();
@@ -257,6 +258,7 @@ impl Site {
         }
         if config.tool.is(Kind::Hugo) {
             problems.extend(site.take_html_pages());
+            site.excuse(&problems);
         }
         let (placed, homes) = languages::placed(documents, config);
         let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
@@ -265,7 +267,8 @@ impl Site {
         let mut shelves = shelve(placed, config, &mut problems);
         problems.extend(site.take_categories(&mut shelves));
         site.add_folder("", config, &contents, &mut shelves);
-        if config.tool.kind.is_some() {
+        let is_foreign = config.tool.kind.is_some() || config.tool.is_bare;
+        if is_foreign {
             site.part_urls();
         }
         site.listed = contents.listed(&site);
@@ -273,21 +276,18 @@ impl Site {
         let is_named = |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
         site.in_navigation = (0..site.pages.len()).filter(|index| is_named(&site.pages[*index])).collect();
         let moved = site.targets(config);
-        site.absent = missed::absent(&site, &config.tool);
+        site.absent.extend(missed::absent(&site, &config.tool));
         // That of another tool's configuration is no file of the content.
         if contents != config.contents {
-            problems.extend(contents.missing(&site));
+            // To mdBook, a chapter without a file is a draft.
+            let told =
+                |problem: Diagnostic| if config.tool.is(Kind::MdBook) { problem.note() } else { problem };
+            problems.extend(contents.missing(&site).into_iter().map(told));
         }
         site.keep_linked_files_in(OUTSIDE);
         site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
-        problems.extend(site.same_urls());
-        let (redirects, taken) = redirects::redirects(&site, &config.tool, moved);
-        site.redirects = redirects;
-        // In other tools, what is there wins over an alias.
-        let is_advice = config.tool.kind.is_some();
-        problems.extend(taken.into_iter().map(|problem| Diagnostic { is_advice, ..problem }));
-        problems.extend(site.files_as_folders());
+        problems.extend(site.settle_addresses(&config.tool, moved, is_foreign));
         (site, problems)
     }
 
@@ -309,23 +309,6 @@ impl Site {
             }
         }
         problems
-    }
-
-    /// Gives pages that have one URL the names of their files, or numbers. Other tools tell them apart by dates or endings, or let one
-    /// win: that is no reason to refuse a project.
-    fn part_urls(&mut self) {
-        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-        self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
-        let mut given = BTreeSet::new();
-        for page in self.pages.iter_mut().filter(|page| !page.is_index() && counts[&page.url] > 1) {
-            let mut url = join(&page.place, "index.html");
-            let mut number = counts.get(&url).copied().unwrap_or(1);
-            while counts.contains_key(&url) || self.files.contains_key(&url) || !given.insert(url.clone()) {
-                url = format!("{}-{number}/index.html", page.place);
-                number += 1;
-            }
-            page.url = url;
-        }
     }
 
     /// Puts the files of VitePress' `public/` at the root, too.
@@ -639,50 +622,6 @@ impl Site {
     /// Whether the path of a dead link is a folder with files, and without pages.
     pub(crate) fn has_only_files(&self, path: &str) -> bool {
         self.only_files.contains(path)
-    }
-
-    /// Where a file would have to be a folder as well, such as `LICENSE` beside `LICENSE.md`.
-    fn files_as_folders(&self) -> Vec<Diagnostic> {
-        let ours = OUR_FOLDERS.map(|folder| (folder, "", "what the site itself is made of".to_owned()));
-        let pages =
-            self.pages.iter().map(|page| (page.url.as_str(), page.file(), format!("`{}`", page.file())));
-        let files = self.files.keys().map(|file| (file.as_str(), file.as_str(), format!("`{file}`")));
-        let redirects = self.redirects.iter().map(|(url, page)| {
-            let source = self.pages[*page].file();
-            (url.as_str(), source, format!("an alias of `{source}`"))
-        });
-        let all: Vec<_> = ours.into_iter().chain(pages).chain(files).chain(redirects).collect();
-        let known: BTreeMap<&str, &str> = all.iter().map(|(url, source, _)| (*url, *source)).collect();
-        let mut told = BTreeSet::new();
-        let mut problems = Vec::new();
-        for (url, _, inner) in &all {
-            let folders = url.match_indices('/').map(|(at, _)| &url[..at]);
-            for folder in folders {
-                let Some(source) = known.get(folder).filter(|_| told.insert(folder)) else { continue };
-                let message = format!(
-                    "`{folder}` can't be published beside {inner}, for which it would have to be a folder"
-                );
-                problems.push(Diagnostic::error("same-url", *source, message).hint("rename one of them"));
-            }
-        }
-        problems
-    }
-
-    fn same_urls(&self) -> Vec<Diagnostic> {
-        let mut problems = Vec::new();
-        let mut seen: BTreeMap<&str, &Page> = BTreeMap::new();
-        for page in &self.pages {
-            let file = page.file();
-            if let Some(first) = seen.insert(&page.url, page) {
-                let other = first.file();
-                let message = format!("this page and `{other}` have one URL, `{}`", page.url);
-                problems.push(Diagnostic::error("same-url", file, message).hint("rename one of them"));
-            } else if self.files.contains_key(&page.url) {
-                let message = format!("this page and the file `{0}` have one URL, `{0}`", page.url);
-                problems.push(Diagnostic::error("same-url", file, message).hint("rename one of them"));
-            }
-        }
-        problems
     }
 }
 

@@ -139,6 +139,13 @@ pub(super) fn published(documents: &[Arc<Document>], config: &Config) -> (Vec<Ar
     (kept, bundles)
 }
 
+/// Whether a file is HTML with front matter.
+pub(crate) fn is_html_page(path: &str, bytes: &[u8]) -> bool {
+    let text = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
+    (path.ends_with(".html") || path.ends_with(".htm"))
+        && (text.starts_with(b"---") || text.starts_with(b"+++"))
+}
+
 impl Site {
     /// Forgets the files of withheld bundles, but for those that a published page uses: that is what a headless bundle is for.
     pub(super) fn withhold_files(&mut self, bundles: &Bundles) {
@@ -150,11 +157,7 @@ impl Site {
 
     /// Takes away HTML with front matter, and says so: to Hugo it is the text of a page, with shortcodes and without a frame.
     pub(super) fn take_html_pages(&mut self) -> Vec<Diagnostic> {
-        let pages = self.files.extract_if(.., |path, bytes| {
-            let text = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(&bytes[..]);
-            (path.ends_with(".html") || path.ends_with(".htm"))
-                && (text.starts_with(b"---") || text.starts_with(b"+++"))
-        });
+        let pages = self.files.extract_if(.., |path, bytes| is_html_page(path, bytes));
         let paths: BTreeSet<_> = pages.map(|(path, _)| SourcePath::new(path)).collect();
         let indexes = paths.iter().filter(|path| matches!(name_and_language(path).0, "index" | "_index"));
         self.unread_indexes = indexes.map(|path| path.folder().to_owned()).collect();

@@ -26,6 +26,8 @@ pub(crate) enum Absence {
     Told,
     /// The other tool makes it, and not from Markdown.
     Generated,
+    /// It is a symbolic link among the static files, and leads out of the project.
+    Outside,
 }
 
 impl Tool {
@@ -71,6 +73,12 @@ impl Tool {
         generated.extend(taxonomies.iter().map(String::as_str));
         let mut absent: BTreeMap<_, _> =
             generated.into_iter().map(|address| (address.to_owned(), Absence::Generated)).collect();
+        let closed = self.closed_mounts(options).into_iter().flat_map(|(place, _)| {
+            let address =
+                place.trim_end_matches(".md").trim_end_matches("index").trim_end_matches(['_', '/']);
+            [place.to_owned(), format!("{address}/")]
+        });
+        absent.extend(closed.map(|address| (address, Absence::Told)));
         let main = self.scripts.iter().find(|script| !script.is_sidebar);
         let Some(main) = main.filter(|_| self.is(Kind::Docusaurus) || self.is(Kind::Starlight)) else {
             return absent;
@@ -105,6 +113,18 @@ impl Tool {
         });
         pages.collect()
     }
+}
+
+/// The addresses of static files and folders that are symbolic links out of the project.
+pub(super) fn leading_out(site: &Path, project: &Path) -> Vec<(String, Absence)> {
+    let (folder, Ok(project)) = (site.join("static"), project.canonicalize()) else { return Vec::new() };
+    let files = WalkDir::new(&folder).follow_root_links(false).min_depth(1).into_iter().flatten();
+    let found = files.filter(walkdir::DirEntry::path_is_symlink).filter_map(|link| {
+        link.path().canonicalize().ok().filter(|target| !target.starts_with(&project))?;
+        let address = link.path().strip_prefix(&folder).ok()?.to_str()?.replace('\\', "/");
+        Some((address + "/", Absence::Outside))
+    });
+    found.collect()
 }
 
 /// Where Docusaurus publishes the old versions in a folder: by their names, or as the configuration says.

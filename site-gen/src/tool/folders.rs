@@ -5,8 +5,11 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::settings::{Settings, member};
-use super::{ENDINGS, HUGO, Kind, MDBOOK, MKDOCS, SCRIPTS, Script, Tool, setting, vitepress_scripts};
+use super::{
+    ENDINGS, HUGO, Kind, MDBOOK, MKDOCS, SCRIPTS, Script, TSCONFIG, Tool, setting, vitepress_scripts,
+};
 use crate::glob::{self, PATTERNS_MAX};
+use crate::model::linked_path;
 use crate::parse::is_plain;
 use crate::source::{SourcePath, SourceTree, is_open};
 use crate::{BuildOptions, Diagnostic, language, script};
@@ -23,13 +26,26 @@ pub(crate) fn is_configured(folder: &Path) -> bool {
 
 /// A folder that a configuration names, unless it lies outside the project or is hidden.
 pub(crate) fn inside(options: &BuildOptions, name: &str) -> Option<PathBuf> {
-    let name = name.trim_start_matches("./").trim_matches('/');
-    let folder = Some(options.beside(name)).filter(|folder| is_plain(name) && folder.is_dir())?;
-    is_open(&options.root().canonicalize().ok()?, &folder.canonicalize().ok()?).then_some(folder)
+    open(options, name).filter(|folder| folder.is_dir())
 }
 
-/// The folder of the Markdown, where the configuration names one.
+/// The same of a folder or a file.
+fn open(options: &BuildOptions, name: &str) -> Option<PathBuf> {
+    let name = name.trim_start_matches("./").trim_matches('/');
+    let path = is_plain(name).then(|| options.beside(name))?;
+    is_open(&options.root().canonicalize().ok()?, &path.canonicalize().ok()?).then_some(path)
+}
+
+/// The folder of the Markdown, where the configuration names one in the project.
 pub(crate) fn content(options: &BuildOptions) -> Option<PathBuf> {
+    match named_content(options)?.as_str() {
+        "." | "./" => Some(options.root().to_owned()),
+        name => inside(options, &linked_path("", name)),
+    }
+}
+
+/// The same, as it is written.
+fn named_content(options: &BuildOptions) -> Option<String> {
     let said = |names, key, paths: &[&str]| Settings::about(options, names, key).text(paths);
     let of_vitepress = |above: &str| {
         let folder = Some(options.beside(&format!("{above}.vitepress"))).filter(|folder| folder.is_dir())?;
@@ -42,12 +58,11 @@ pub(crate) fn content(options: &BuildOptions) -> Option<PathBuf> {
         let path = script::objects(&file).find_map(|object| script::text(object, "docs.path"))?;
         Some(above.to_owned() + path.trim_start_matches("./"))
     };
-    let folder = said(MKDOCS, "docs_dir", &["docs_dir"])
+    said(MKDOCS, "docs_dir", &["docs_dir"])
         .or_else(|| said(MDBOOK, "src", &["book.src", "src"]))
         .or_else(|| ["", "docs/"].into_iter().find_map(of_vitepress))
         .or_else(|| ["", "website/"].into_iter().find_map(of_docusaurus))
-        .or_else(|| of_hugo(options))?;
-    inside(options, &folder)
+        .or_else(|| of_hugo(options))
 }
 
 /// Hugo's content; where languages lie beside each other, the folder around them.
@@ -78,26 +93,84 @@ fn mounts<'a>(hugo: &'a Settings, folder: &'a str) -> impl Iterator<Item = (&'a 
 }
 
 impl Tool {
-    /// The folders of the project that Hugo mounts in `content` or `static`, by their place in there.
+    /// The error for pages that lie above the folder that we run in. Only whoever runs us can allow reading them.
+    pub(crate) fn unreached_content(&self, options: &BuildOptions) -> Option<Diagnostic> {
+        let scripts = self.scripts.iter().filter(|script| script.is_main()).map(|script| &script.file);
+        let files = [&self.mkdocs, &self.mdbook, &self.hugo].into_iter().flat_map(|tool| &tool.files);
+        let file = scripts.chain(files.map(|(file, _)| file)).next().filter(|_| !options.names_content())?;
+        let name = named_content(options).map(|name| linked_path("", &name));
+        let name = name.or_else(|| self.lacks_docs.then(|| "../docs".to_owned()))?;
+        let folder =
+            Some(options.beside(&name)).filter(|folder| name.starts_with("..") && folder.is_dir())?;
+        // It may lead back in.
+        if folder.canonicalize().ok()?.starts_with(options.root().canonicalize().ok()?) {
+            return None;
+        }
+        let mut typed = folder.display().to_string();
+        if !typed.chars().all(|c| c.is_alphanumeric() || "./\\:_-".contains(c)) {
+            typed = format!("'{}'", typed.replace('\'', "'\\''"));
+        }
+        let message =
+            format!("the pages lie in `{name}/`, outside the project, and are only read if you say so");
+        let hint =
+            format!("stay in this folder, and add `--content {typed}`: `site-gen build --content {typed}`");
+        Some(Diagnostic::error("config", file.display().to_string(), message).hint(hint))
+    }
+
+    /// The folders and files of the project that Hugo mounts in `content` or `static`, by their place in there.
     pub(super) fn read_mounts(&self, options: &BuildOptions, folder: &str) -> Vec<(String, PathBuf)> {
         let content = options.content_dir();
         let found = mounts(&self.hugo, folder).filter_map(|(below, source)| {
-            let source = inside(options, source)?;
-            let is_read = source.starts_with(&content) || content.starts_with(&source);
-            ((below.is_empty() || is_plain(below)) && !is_read).then(|| (below.to_owned(), source))
+            let source = open(options, source)?;
+            let is_new = source.is_dir() && !source.starts_with(&content) && !content.starts_with(&source);
+            let is_placed = is_plain(below) && !below.split('/').any(|name| name.starts_with('.'));
+            (is_new && below.is_empty() || is_placed && (is_new || source.is_file()))
+                .then(|| (below.to_owned(), source))
         });
         found.collect()
     }
 
-    /// Warnings for single files, and what lies outside the project, that Hugo mounts in its content.
+    /// What Hugo publishes as it is, beside `static/`: mounts, and the same folder of its themes.
+    pub(super) fn read_statics(&self, options: &BuildOptions) -> Vec<(String, PathBuf)> {
+        let themes = self.hugo.items("theme").chain(self.hugo.get("theme")).filter_map(Value::as_str);
+        let themes =
+            themes.take(PATTERNS_MAX).filter_map(|name| inside(options, &format!("themes/{name}/static")));
+        self.read_mounts(options, "static")
+            .into_iter()
+            .chain(themes.map(|folder| (String::new(), folder)))
+            .collect()
+    }
+
+    /// How imports may begin by `paths` in `tsconfig.json`, and the folders that this means.
+    pub(super) fn read_aliases(&self, options: &BuildOptions) -> Vec<(String, PathBuf)> {
+        let file = self.kind.and_then(|_| Script::read(options.beside(TSCONFIG), false));
+        let file = script::parse(&file.map(|file| file.text).unwrap_or_default());
+        let base =
+            script::objects(&file).find_map(|object| script::text(object, "baseUrl")).unwrap_or_default();
+        let (_, paths) = super::group(&file, "paths").unwrap_or_default();
+        let found = script::properties(paths).take(PATTERNS_MAX).filter_map(|(name, folders)| {
+            let folder = super::texts(folders).next()?.strip_suffix('*')?;
+            let folder = inside(options, &linked_path("", &format!("{base}/{folder}")))?;
+            Some((name.strip_suffix("/*")?.to_owned(), folder))
+        });
+        found.collect()
+    }
+
+    /// What Hugo mounts in its content from outside the project, or from what is hidden: where, and from where.
+    pub(super) fn closed_mounts(&self, options: &BuildOptions) -> Vec<(&str, &str)> {
+        let is_closed = |source: &str| options.beside(source).exists() && open(options, source).is_none();
+        mounts(&self.hugo, "content").filter(|(_, source)| is_closed(source)).collect()
+    }
+
+    /// Warnings for those.
     pub(super) fn unread_mounts(&self, options: &BuildOptions) -> Vec<Diagnostic> {
         let Some((file, _)) = self.hugo.files.first() else { return Vec::new() };
-        let unread = mounts(&self.hugo, "content")
-            .filter(|(_, source)| options.beside(source).exists() && inside(options, source).is_none());
-        let told = unread.map(|(_, source)| {
-            let message = format!("the mount `{source}` is no folder of the project, and isn't read");
+        let told = self.closed_mounts(options).into_iter().map(|(_, source)| {
+            let message =
+                format!("the mount `{source}` is hidden or lies outside the project, and isn't read");
             Diagnostic::warning("unsupported", file.display().to_string(), message)
-                .hint("copy it into the content folder")
+                .hint("move it to a folder of the project that has no dot before its name")
+                .one_of("such mounts")
         });
         told.collect()
     }

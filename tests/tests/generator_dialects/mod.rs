@@ -6,6 +6,7 @@ mod formulas;
 mod languages;
 mod links;
 mod navigation;
+mod places;
 mod told;
 
 use std::fs;
