@@ -1,18 +1,26 @@
 //! `dead-anchor`: a link's `#part` names no heading of its page.
 
+use std::cell::LazyCell;
+
 use foldhash::{HashMap, HashSet};
 
 use super::MISSED_TOGETHER;
 use super::suggestions::Guesses;
 use crate::Diagnostic;
-use crate::model::{Anchor, AnchorState, Page, Site, Target};
+use crate::model::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
+use crate::parse::{Document, Link};
+
+/// So many bytes behind an address are looked through for the end of its link.
+const BEHIND_MAX: usize = 100;
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();
     let mut guesses = Guesses::default();
     let missed = missed(site);
+    let owners = LazyCell::new(|| owners(site));
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
+        let home = site.home(&page.folder);
         for (link, target) in document.links.iter().zip(&page.targets) {
             let Target::Page { page, anchor: Some(anchor) } = target else { continue };
             let written = link.destination.split_once('#').map_or("", |(_, fragment)| fragment);
@@ -41,14 +49,51 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
             let is_advice = anchor.state == AnchorState::OtherDialect;
             let original = site.original_url(target);
+            let is_bare = hint.is_none() && link.destination.starts_with('#');
+            let owner = is_bare.then(|| *owners.get(&(home, letters(&anchor.id)))?).flatten();
+            let owner =
+                owner.map(|(page, id)| (relative_url(document.path.as_str(), site.pages[page].file()), id));
             let cause = match missed.get(original).map_or(0, HashSet::len) {
-                ..MISSED_TOGETHER => format!("links to `#{written}` in {}", name(site, target)),
+                // Only a preprocessor takes a heading's text for its anchor, and looks for it in the whole book.
+                _ if owner.is_some() || !is_advice && written.contains(' ') => {
+                    "links to headings of other pages".to_owned()
+                }
+                ..MISSED_TOGETHER => {
+                    format!("links to `#{written}` in {}", name(site, target))
+                }
                 _ => format!("links to headings that {} lacks", name(site, target)),
             };
-            found.push(Diagnostic { hint, is_advice, ..diagnostic.one_of(cause) });
+            let hint = hint.or_else(|| owner.map(|(file, id)| format!("did you mean `{file}#{id}`?")));
+            let diagnostic = Diagnostic { hint, is_advice, ..diagnostic };
+            found.push(match is_placeholder(document, link) {
+                true => diagnostic.one_of("such links around a symbol").note(),
+                false => diagnostic.one_of(cause),
+            });
         }
     }
     found
+}
+
+/// By language and letters, the page and the id of each heading; none where several pages have it.
+fn owners(site: &Site) -> HashMap<(&str, String), Option<(PageIndex, &str)>> {
+    let mut owners = HashMap::default();
+    for (index, page) in site.pages.iter().enumerate() {
+        for heading in page.document.iter().flat_map(|document| &document.headings) {
+            let key = (site.home(&page.folder), letters(&heading.id));
+            let owner = owners.entry(key).or_insert(Some((index, heading.id.as_str())));
+            *owner = owner.filter(|(first, _)| *first == index);
+        }
+    }
+    owners
+}
+
+/// Whether a link in HTML is only there to give a symbol its title, as in tables of contributors.
+fn is_placeholder(document: &Document, link: &Link) -> bool {
+    let behind = document.text.get(link.span.end..).unwrap_or_default();
+    let inside = behind[..behind.floor_char_boundary(BEHIND_MAX)].split_once("</a>");
+    inside.and_then(|(inside, _)| inside.split_once('>')).is_some_and(|(tag, text)| {
+        link.destination.starts_with('#') && tag.contains("title=") && !text.contains(char::is_alphanumeric)
+    })
 }
 
 /// The anchors that are missed on each page and its translations, by the URL of the original.
