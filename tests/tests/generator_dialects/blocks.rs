@@ -332,7 +332,7 @@ fn hugos_own_shortcodes_and_all_its_front_matter_are_read() {
     ] {
         check_in(HUGO, text, &[has], &[lacks], &[]);
     }
-    check_in(HUGO, "{{% cards \"a\" %}}\n\n## B\n", &["<h2"], &[], &["`cards`"]);
+    check_in(HUGO, "a\n\n{{% cards \"a\" %}}\n\n## B\n", &["<h2"], &[], &["`cards`"]);
 }
 
 #[test]
