@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use toml::de::{DeTable, DeValue};
 
 use crate::check::RULES;
 use crate::diagnostic::alternatives;
-use crate::model::{Contents, sidebar};
+use crate::model::{Contents, is_generic, sidebar};
 use crate::parse::{Dialect, Document};
 use crate::tool::Tool;
 use crate::typography::Typography;
@@ -47,6 +48,8 @@ pub struct Config {
     pub contents: Contents,
     /// The tool that the project was written for: no key either.
     pub(crate) tool: Tool,
+    /// The weights that its menu gives to pages and folders: no key either.
+    pub(crate) menu: BTreeMap<String, i64>,
     /// What the project around the pages is called, for a site that has no other name: no key either.
     pub(crate) project: Option<String>,
     /// Whether the pages were written for this generator, and so are told matters of taste, too: no key either.
@@ -88,6 +91,7 @@ impl Default for Config {
             drafts: false,
             contents: Contents::default(),
             tool: Tool::default(),
+            menu: BTreeMap::new(),
             project: None,
             wants_advice: true,
             has_language: false,
@@ -140,6 +144,7 @@ impl Config {
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
             contents: tool.contents(),
+            menu: tool.menu(),
             dialect: tool.dialect(options),
             tool,
             base_url: asked.or(self.base_url),
@@ -159,7 +164,7 @@ impl Config {
             tag.clone_into(&mut self.language);
         }
         let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
-        let mut unread = Vec::new();
+        let mut unread = Vec::from_iter(self.tool.unread_front_page());
         if let Some(script) = self.tool.sidebar_file().filter(|_| !has_summary && !self.tool.lacks_docs) {
             let message =
                 "this sidebar is computed, or names no page that is here: the navigation follows the folders";
@@ -192,6 +197,8 @@ impl Config {
         });
         // What a front page without a title is called is no name for a site.
         let named = first.filter(|document| document.title != crate::parse::title_of_name(""));
+        let project = self.project.as_deref().filter(|name| !is_generic(name));
+        let named = named.filter(|document| project.is_none_or(|project| names_site(document, project)));
         let title = named.map(|document| without_slogan(&document.title)).or(self.project.as_deref());
         let title = title.unwrap_or("Documentation").to_owned();
         Self { title, ..self }
@@ -219,6 +226,35 @@ impl Config {
 /// The characters of a site's name that fit into the head of a page on a phone, roughly.
 const NAME_MAX: usize = 32;
 
+/// So many words above a heading are more than a remark, such as one about translations.
+const REMARK_WORDS_MAX: usize = 15;
+
+/// Whether the title of a first page is a better name than its project's, and not only that of a section.
+fn names_site(document: &Document, project: &str) -> bool {
+    let letters = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    let heading = document.headings.iter().find(|heading| heading.id == document.title_id);
+    let end =
+        heading.filter(|_| document.front_matter.title.is_none()).map_or(0, |heading| heading.span.start);
+    let text = document.text.get(document.start..).unwrap_or_default();
+    let above = crate::guard::tried(|| {
+        let events = Parser::new(text).into_offset_iter();
+        Vec::from_iter(events.take_while(|(_, span)| document.start + span.start < end))
+    });
+    let (mut words, mut links) = (0, 0usize);
+    for (event, _) in above.unwrap_or_default() {
+        match event {
+            Event::Start(Tag::Link { .. } | Tag::Image { .. }) => links += 1,
+            Event::End(TagEnd::Link | TagEnd::Image) => links = links.saturating_sub(1),
+            Event::Text(text) if links == 0 => {
+                words += text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).count();
+            }
+            _ => {}
+        }
+    }
+    letters(&document.title).contains(&letters(project))
+        || words <= REMARK_WORDS_MAX && !is_generic(&document.title)
+}
+
 /// The name in a long title such as `Relay — messages that always arrive`.
 fn without_slogan(title: &str) -> &str {
     let end = [" — ", " – ", " - ", " | "].into_iter().filter_map(|sign| title.find(sign)).min();
@@ -240,11 +276,17 @@ fn project_name(options: &BuildOptions) -> Option<String> {
             serde_json::from_str(&text).ok().or_else(|| toml::from_str(&text).ok())?;
         Some(all.pointer(key)?.as_str()?.rsplit('/').next()?.to_owned())
     });
+    let module = || {
+        let text = read("go.mod")?;
+        let path = text.lines().find_map(|line| line.strip_prefix("module "))?.split_whitespace().next()?;
+        let is_version = |step: &str| step.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok());
+        path.trim_matches('"').rsplit('/').find(|step| !is_version(step)).map(str::to_owned)
+    };
     let folder = || {
         let root = options.root().canonicalize().ok().filter(|_| !options.config.exists())?;
         Some(root.file_name()?.to_str()?.to_owned()).filter(|name| !name.starts_with('.'))
     };
-    package.or_else(folder).filter(|name| (1..=2 * NAME_MAX).contains(&name.len()))
+    package.or_else(module).or_else(folder).filter(|name| (1..=2 * NAME_MAX).contains(&name.len()))
 }
 
 /// Whether something can be the address of a site.

@@ -134,6 +134,31 @@ pub(crate) fn declarations(file: &[Node]) -> impl Iterator<Item = (&str, &[Node]
     })
 }
 
+/// The object that a file configures its tool with: what a function of some name is called with, else what the file exports.
+pub(crate) fn configuration<'a>(file: &'a [Node], function: &str) -> Option<&'a [Node]> {
+    let declared: foldhash::HashMap<_, _> = declarations(file).collect();
+    let mut value = arguments(file, function).or_else(|| declared.get("default").copied())?;
+    // Through calls such as `define(config)`, and variables.
+    for _ in 0..DEPTH_MAX {
+        value = match value {
+            [Node::Group('{', object), ..] => return Some(object),
+            [Node::Name(_), Node::Group('(', arguments), ..] => arguments,
+            [Node::Name(name), ..] => declared.get(name.as_str())?,
+            _ => return None,
+        };
+    }
+    None
+}
+
+/// What a function is first called with, at any depth.
+fn arguments<'a>(nodes: &'a [Node], function: &str) -> Option<&'a [Node]> {
+    nodes.iter().enumerate().find_map(|(place, node)| match (&nodes[..place], node) {
+        ([.., Node::Name(name)], Node::Group('(', inside)) if name == function => Some(inside.as_slice()),
+        (_, Node::Group(_, inside)) => arguments(inside, function),
+        _ => None,
+    })
+}
+
 /// What a file imports: its name there, its name in the other file (`*` for all of it), and that file as it is written.
 pub(crate) fn imports(file: &[Node]) -> Vec<(&str, &str, &str)> {
     let mut imports = Vec::new();

@@ -191,7 +191,41 @@ impl Tool {
         let own = self.hugo.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned());
         let said = self.mdbook.text(&["book.title", "title"]).or_else(|| self.mkdocs.text(&["site_name"]));
         said.or_else(|| self.hugo.text(&["title", &format!("languages.{own}.title"), "params.title"]))
+            .or_else(|| self.scripts.iter().filter(|script| script.is_main()).find_map(Script::title))
             .or_else(|| setting(&self.scripts, "title"))
+    }
+
+    /// The weights in Hugo's main menu, in lower case: by `/address`, or by name for an entry that leads to no page of its own.
+    pub(crate) fn menu(&self) -> BTreeMap<String, i64> {
+        let own = self.hugo.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned());
+        let paths = ["menu.main", "menus.main"].map(|key| [format!("languages.{own}.{key}"), key.to_owned()]);
+        let entries = paths.iter().flatten().flat_map(|path| self.hugo.items(path));
+        let weights = entries.filter_map(|entry| {
+            let said = |keys: [&str; 2]| keys.iter().find_map(|key| settings::member(entry, key)?.as_str());
+            let key = match said(["pageRef", "url"]).unwrap_or_default().trim_matches(['/', '#']) {
+                "" => said(["identifier", "name"])?.to_owned(),
+                address => format!("/{}", address.trim_end_matches(".md")),
+            };
+            Some((
+                key.to_lowercase(),
+                settings::member(entry, "weight")?.as_i64().filter(|weight| *weight != 0)?,
+            ))
+        });
+        weights.collect()
+    }
+
+    /// A note for a front page that is a program.
+    pub(crate) fn unread_front_page(&self) -> Option<Diagnostic> {
+        let main = self.scripts.iter().find(|script| !script.is_sidebar && self.absent.contains_key(""))?;
+        let names = ["astro", "js", "jsx", "tsx"].map(|ending| format!("src/pages/index.{ending}"));
+        let file = names.iter().map(|name| main.file.with_file_name(name)).find(|file| file.is_file())?;
+        let message = "this front page is a program, and isn't read";
+        let problem = Diagnostic::warning("unsupported", file.display().to_string(), message);
+        Some(
+            problem
+                .hint("the site begins with the content's `index.md`, or else with a list of its pages")
+                .note(),
+        )
     }
 
     /// The site's language, where it isn't English: that stands in every new project, whatever is written in it later.
@@ -451,6 +485,23 @@ impl Script {
         let ending = ENDINGS.iter().find(|ending| file.extension() == Some(ending.as_ref()))?;
         let start = if *ending == "json" { "export default " } else { "" };
         Some(Self { text: start.to_owned() + &text_of(&file)?, file, is_sidebar })
+    }
+
+    /// The title in the configuration itself: authors and menus beside it have titles, too.
+    fn title(&self) -> Option<String> {
+        let file = script::parse(&self.text);
+        let value = match script::property(script::configuration(&file, "starlight")?, "title")? {
+            [Node::Name(name)] => script::declarations(&file).find(|(other, _)| other == name)?.1,
+            // One for each language.
+            [Node::Group('{', all)] => {
+                script::property(all, "en").or(script::properties(all).next().map(|(_, first)| first))?
+            }
+            value => value,
+        };
+        match value {
+            [Node::Text(title)] if !title.contains("${") => Some(title.clone()),
+            _ => None,
+        }
     }
 
     /// Whether it has the whole configuration, and not a language's or a plugin's.

@@ -9,7 +9,7 @@ use super::names::plain;
 use super::{Missed, NAME_MAX, PageIndex, Site, join, links, parent};
 use crate::Diagnostic;
 use crate::config::is_address;
-use crate::parse::{Document, Piece};
+use crate::parse::{Document, Link, Piece};
 use crate::source::SourcePath;
 
 /// The most entries that stand beside each other in the navigation, because every page shows all of them.
@@ -74,6 +74,13 @@ impl Contents {
     pub(super) fn of_list(document: &Document) -> Option<Self> {
         let folder = document.path.folder();
         let mut contents = Self { is_whole: folder.is_empty(), ..Self::default() };
+        contents.add_list(document, |_, path| links::normal(folder, path));
+        (!contents.places.is_empty())
+            .then(|| contents.written_in(document.path.to_string(), document.text.to_string()))
+    }
+
+    /// Adds them. `find` gives the path that a link means.
+    pub(super) fn add_list(&mut self, document: &Document, mut find: impl FnMut(&Link, &str) -> String) {
         let mut open: Option<(usize, String)> = None;
         let mut lists = 0usize;
         let pieces = document.pieces();
@@ -83,19 +90,22 @@ impl Contents {
                     let inside = pieces[place + 1..].iter().filter(|piece| {
                         !matches!(
                             piece,
-                            Piece::Markdown(Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
+                            Piece::Markdown(
+                                Event::Start(Tag::Paragraph | Tag::Strong)
+                                    | Event::End(TagEnd::Paragraph | TagEnd::Strong)
+                            )
                         )
                     });
                     if let [Piece::Markdown(Event::Text(name)), Piece::Markdown(Event::Start(Tag::List(_)))] =
                         inside.take(2).collect::<Vec<_>>()[..]
                     {
-                        contents.add(String::new(), Some(name.to_string()), lists.saturating_sub(1));
+                        self.add(String::new(), Some(name.to_string()), lists.saturating_sub(1));
                     }
                 }
                 (Piece::Markdown(Event::Start(Tag::List(_))), _) => lists += 1,
                 (Piece::Markdown(Event::End(TagEnd::List(_))), _) => lists = lists.saturating_sub(1),
                 (Piece::HeadingStart(part), _) => {
-                    contents.add(String::new(), Some(document.headings[*part].text.clone()), 0);
+                    self.add(String::new(), Some(document.headings[*part].text.clone()), 0);
                 }
                 (Piece::LinkStart(link), _) => open = Some((*link, String::new())),
                 (Piece::LinkEnd, Some((link, name))) => {
@@ -103,13 +113,13 @@ impl Contents {
                     let path = match path {
                         "" => String::new(),
                         path if is_address(path) => document.links[*link].destination.clone(),
-                        path => links::normal(folder, &links::decoded(path)),
+                        path => find(&document.links[*link], &links::decoded(path)),
                     };
                     let path = match document.links[*link].destination.split_once('#') {
-                        Some((_, part)) if contents.has(&path) => format!("{path}#{}", links::decoded(part)),
+                        Some((_, part)) if self.has(&path) => format!("{path}#{}", links::decoded(part)),
                         _ => path,
                     };
-                    contents.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
+                    self.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
                     open = None;
                 }
                 (Piece::Markdown(Event::Text(text) | Event::Code(text)), Some((_, name))) => {
@@ -118,8 +128,6 @@ impl Contents {
                 _ => {}
             }
         }
-        (!contents.places.is_empty())
-            .then(|| contents.written_in(document.path.to_string(), document.text.to_string()))
     }
 
     /// An empty one that is about all of the content.
@@ -210,6 +218,7 @@ impl Contents {
     pub fn of_mkdocs(text: &str) -> Self {
         let mut contents = Self::whole();
         contents.list(&yaml_part(text, "nav:")["nav"], None, 0);
+        contents.merge_home();
         // Those of the plugin static-i18n.
         let plugin = &yaml_part(text, "- i18n:")[0]["i18n"];
         for language in plugin["languages"].as_array().into_iter().flatten() {
@@ -226,7 +235,45 @@ impl Contents {
         let config: Value = toml::from_str(text).ok()?;
         let mut contents = Self::whole();
         contents.list(config.get("project")?.get("nav")?, None, 0);
+        contents.merge_home();
         Some(contents)
+    }
+
+    /// Makes one of the first page and a part "Home" that begins with it: that page stands above all parts.
+    fn merge_home(&mut self) {
+        if let [Entry { name: Some(name), path, .. }, first, ..] = &mut self.entries[..]
+            && path.is_empty()
+            && name.eq_ignore_ascii_case("home")
+            && first.indent == 1
+            && ["index.md", "README.md"].contains(&first.path.as_str())
+        {
+            first.name = Some(name.clone());
+            self.dissolve(0);
+        }
+    }
+
+    /// Takes a part's name away, and puts what stands under it in its place.
+    fn dissolve(&mut self, place: usize) {
+        let Some((part, rest)) = self.entries[place..].split_first_mut() else { return };
+        part.name = None;
+        rest.iter_mut().take_while(|entry| entry.indent > part.indent).for_each(|entry| entry.indent -= 1);
+    }
+
+    /// Adds a part, and returns its place for [`Contents::close_part`].
+    pub(super) fn open_part(&mut self, name: String, indent: usize) -> usize {
+        self.add(String::new(), Some(name), indent);
+        self.entries.len() - 1
+    }
+
+    /// Does without the last part where it has only one entry, which has a name of its own.
+    pub(super) fn close_part(&mut self, place: usize) {
+        let inside = self.entries[place].indent + 1;
+        let groups = self.entries[place + 1..].chunk_by(|_, next| next.indent > inside);
+        let mut groups =
+            groups.filter(|group| group.iter().any(|entry| entry.is_folder || !entry.path.is_empty()));
+        if groups.next().is_none_or(|first| !first[0].is_folder) && groups.next().is_none() {
+            self.dissolve(place);
+        }
     }
 
     fn list(&mut self, value: &Value, name: Option<&str>, indent: usize) {

@@ -2,6 +2,7 @@
 
 mod aside;
 mod contents;
+mod docsify;
 mod languages;
 mod links;
 mod missed;
@@ -25,7 +26,9 @@ pub use languages::Homes;
 pub(crate) use links::linked_path;
 pub use links::{Anchor, AnchorState, Target, relative_url};
 pub(crate) use missed::{MISSED_TOGETHER, Missed};
+pub(crate) use names::is_generic;
 pub use order::module_number;
+pub(crate) use order::numbered;
 pub(crate) use sidebar::sidebar;
 pub use time::Time;
 
@@ -216,7 +219,9 @@ fn take_contents(documents: &mut Vec<Arc<Document>>, config: &Config) -> Content
         }
         None => true,
     });
-    contents
+    let may_be_docsify =
+        matches!(config.tool.kind, None | Some(Kind::Jekyll)) && contents == Contents::default();
+    may_be_docsify.then(|| docsify::take_sidebars(documents)).flatten().unwrap_or(contents)
 }
 
 impl Site {
@@ -542,7 +547,7 @@ impl Site {
             }
             return;
         };
-        let names = order::ordered(path, self.home(path), &shelf, shelves, contents);
+        let names = order::ordered(path, self.home(path), &shelf, shelves, contents, &config.menu);
         let has_modules = shelf.pages.keys().any(|name| order::is_module(name));
         let language = self.text_language(path, shelf.index.as_ref(), config);
         let index =
@@ -563,6 +568,9 @@ impl Site {
                     child
                 }
             };
+            if config.tool.is(Kind::Hugo) {
+                self.hide_if_empty(child);
+            }
             // Another language isn't a part of this one; where each has a folder, the first page leads to all.
             let is_language =
                 path.is_empty() && self.homes.contains_key(&name) && self.homes.contains_key("");
@@ -572,6 +580,44 @@ impl Site {
             }
         }
         self.follow_category(path, &shelf.category);
+        if config.tool.is(Kind::Starlight) {
+            self.name_group(index, contents);
+        }
+    }
+
+    /// Whether a page has others under it.
+    fn has_children(&self, page: &Page) -> bool {
+        page.is_index() && self.folders.get(&page.folder).is_some_and(|folder| !folder.children.is_empty())
+    }
+
+    /// Keeps a page without text and without pages under it out of the navigation: a layout of Hugo's would fill it.
+    fn hide_if_empty(&mut self, index: PageIndex) {
+        let is_alone = !self.has_children(&self.pages[index]);
+        if let Some(document) = &mut self.pages[index].document
+            && is_alone
+            && document.text.get(document.start..).is_some_and(|text| text.trim().is_empty())
+        {
+            Arc::make_mut(document).front_matter.is_hidden = true;
+        }
+    }
+
+    /// To Starlight the label of an index, such as "Overview", is for an entry in its folder's group. Here the index is the group,
+    /// unless the sidebar names it or its folder.
+    fn name_group(&mut self, index: PageIndex, contents: &Contents) {
+        let page = &self.pages[index];
+        let home = self.home(&page.folder);
+        let is_listed = |path: &str| {
+            contents.has(path)
+                || path.strip_prefix(home).is_some_and(|rest| contents.has(rest.trim_start_matches('/')))
+        };
+        if page.folder != home
+            && self.has_children(page)
+            && !is_listed(page.file())
+            && !is_listed(&page.place)
+        {
+            let folder = page.folder.rsplit('/').next().filter(|_| is_generic(&page.title));
+            self.pages[index].label = folder.map(title_of_name);
+        }
     }
 
     /// Gives a folder the name, the page and the description that Docusaurus is told.

@@ -51,7 +51,18 @@ pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &C
     let label = listed.map(str::to_owned).or_else(|| said.label.as_deref().filter(is_read).map(plain));
     let has_markup = config.tool.kind.is_some() && said.title.is_some();
     let title = if has_markup { plain(&document.title) } else { document.title.clone() };
+    // All that is left of a heading with gaps to fill in.
+    let is_blank = title.trim_matches(['-', ' ']).is_empty() && !place.is_index();
+    let label = label.or_else(|| is_blank.then(|| title_of_name(place.stem())));
     Called { title, label, document }
+}
+
+/// Whether a name would fit a page or the folder of any project.
+pub(crate) fn is_generic(name: &str) -> bool {
+    const NAMES: &str = "about,book,content,doc,docs,documentation,getting started,guide,home,index,installation,intro,\
+                         introduction,overview,readme,site,src,website,welcome";
+    let name = name.trim_matches(|c: char| !c.is_alphanumeric());
+    NAMES.split(',').any(|generic| generic.eq_ignore_ascii_case(name))
 }
 
 /// A name without the HTML and Markdown that other tools allow in it. `<Suspense>` and `__init__` alone are names.

@@ -1,4 +1,5 @@
-//! The order of a folder: a list of the whole site, then what pages say, then module numbers, then the index's links, then names.
+//! The order of a folder: a list of the whole site, then what pages or a menu say, then module numbers, then the index's links, then
+//! names, or titles with numbers.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -13,14 +14,23 @@ pub(super) fn ordered(
     shelf: &Shelf,
     shelves: &BTreeMap<String, Shelf>,
     contents: &Contents,
+    menu: &BTreeMap<String, i64>,
 ) -> Vec<String> {
     let linked = shelf.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
     let position = |name: &str| linked.iter().position(|linked| linked == name);
     let original = path[home.len()..].trim_start_matches('/');
     let listed =
         |name: &str| contents.place(&join(path, name)).or_else(|| contents.place(&join(original, name)));
+    let in_menu = |name: &str| {
+        let keys = [format!("/{}", join(original, name)), name.to_owned()];
+        let weight = keys.iter().find_map(|key| menu.get(&key.to_lowercase()))?;
+        i32::try_from(*weight).ok().map(f64::from)
+    };
     let pages = shelf.pages.iter().map(|(name, placed)| {
-        (Rank::of(name, placed.document.front_matter.order, position(name), listed(name)), name)
+        let Document { front_matter, title, .. } = &*placed.document;
+        let said = front_matter.order.or_else(|| in_menu(placed.place.stem()));
+        let is_by_title = numbered(title).is_some() && !name.contains(|c: char| c.is_ascii_digit());
+        (Rank::of(name, said, position(name), listed(name)), if is_by_title { title } else { name }, name)
     });
     let folders = shelf.folders.iter().map(|name| {
         let index = shelves.get(&join(path, name)).and_then(|shelf| Some(&*shelf.index.as_ref()?.document));
@@ -28,11 +38,12 @@ pub(super) fn ordered(
         let beside = index.filter(|index| index.path.stem() == name.as_str()).map(|index| index.path.name());
         let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
         let said = shelves.get(&join(path, name)).and_then(|shelf| shelf.category["position"].as_f64());
-        (Rank::of(name, said.or_else(|| index?.front_matter.order), either(&position), either(&listed)), name)
+        let said = said.or_else(|| index?.front_matter.order).or_else(|| in_menu(name));
+        (Rank::of(name, said, either(&position), either(&listed)), name, name)
     });
     let mut ranked: Vec<_> = pages.chain(folders).collect();
     ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1)));
-    ranked.into_iter().map(|(_, name)| name.clone()).collect()
+    ranked.into_iter().map(|(.., name)| name.clone()).collect()
 }
 
 /// Whether a file name is a lesson's: `module-…`.
@@ -98,6 +109,22 @@ fn module_numbers(name: &str) -> Option<Vec<u64>> {
     module_number(name)?.split('.').map(|number| number.parse().ok()).collect()
 }
 
+/// `Module 5.1: What Makes …` and `5.1 What Makes …` as number and name. A number that may mean something else, as in
+/// `12 Factors`, stays in the title.
+pub(crate) fn numbered(title: &str) -> Option<(&str, &str)> {
+    let kinds = ["Module ", "Lesson ", "Chapter ", "Part ", "Unit "];
+    let of_kind = kinds.iter().find_map(|kind| title.strip_prefix(kind));
+    let rest = of_kind.unwrap_or(title);
+    let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
+    let number = rest[..end].trim_end_matches('.');
+    let is_number = number.starts_with(|first: char| first.is_ascii_digit());
+    let behind = &rest[number.len()..];
+    let name = behind.trim_start_matches([':', '.', '-', '–', '—', ' ']);
+    let is_parted = behind.len() > name.len() && !name.is_empty();
+    let is_sure = of_kind.is_some() || number.contains('.') || behind.starts_with(['.', ':']);
+    (is_number && is_parted && is_sure).then_some((number, name))
+}
+
 /// The first step of each link of an index: the name of a page or folder beside it.
 fn linked_names(index: &Document) -> Vec<String> {
     let links = index.links.iter().filter(|link| !link.is_image);
@@ -134,6 +161,17 @@ mod tests {
         assert_eq!(module_numbers("module-3-x.md"), Some(vec![3]));
         assert_eq!(module_numbers("module-x.md"), None);
         assert_eq!(module_numbers("1.2-x.md"), None);
+    }
+
+    #[test]
+    fn numbers_of_modules_are_told_from_numbers_in_titles() {
+        assert_eq!(numbered("Module 5.1: What Makes It"), Some(("5.1", "What Makes It")));
+        assert_eq!(numbered("Module 3 — Clocks"), Some(("3", "Clocks")));
+        assert_eq!(numbered("1.10 Tooling"), Some(("1.10", "Tooling")));
+        assert_eq!(numbered("2. Clocks"), Some(("2", "Clocks")));
+        for title in ["12 Factors", "Module 5.1", "Clocks", "3D printing", "Part of a whole", "5.1"] {
+            assert_eq!(numbered(title), None, "{title}");
+        }
     }
 
     #[test]

@@ -10,10 +10,11 @@ use super::contents::{BESIDE_MAX, ENTRIES, UNWRITTEN};
 use super::links::{decoded, normal, without_numbers};
 use super::names::plain;
 use crate::Diagnostic;
-use crate::parse::Document;
+use crate::language::is_tag;
+use crate::parse::{Document, title_of_name};
 use crate::script::{self, Node};
 use crate::source::SourcePath;
-use crate::tool::{Script, Tool};
+use crate::tool::{Kind, Script, Tool};
 
 /// So deep lists, and names that stand for lists, are followed.
 const DEPTH_MAX: usize = 64;
@@ -25,13 +26,14 @@ pub(crate) fn sidebar(tool: &Tool, language: &str, documents: &[Arc<Document>]) 
         declared: files.iter().map(|file| script::declarations(file).collect()).collect(),
         imported: imported(&tool.scripts, &files),
         pages: by_address(documents),
+        labels: files.iter().flat_map(|file| labels(file)).rev().collect(),
         language,
         routes: &tool.routes,
         contents: Contents::whole(),
         missing: Vec::new(),
     };
     for (file, (script, nodes)) in tool.scripts.iter().zip(&files).enumerate() {
-        let at = At { file, base: "", indent: 0, depth: 0, is_topic: false };
+        let at = At { file, base: "", indent: 0, depth: 0, is_topic: false, has_ids: false };
         for value in script::objects(nodes).filter_map(|object| script::property(object, "sidebar")) {
             reader.value(value, at);
         }
@@ -39,12 +41,33 @@ pub(crate) fn sidebar(tool: &Tool, language: &str, documents: &[Arc<Document>]) 
             reader.value(topics, At { is_topic: true, ..at });
         }
         if script.is_sidebar {
-            reader.name("default", at);
+            reader.name("default", At { has_ids: tool.is(Kind::Docusaurus), ..at });
         }
     }
     let unfound = reader.missing.into_iter().take(BESIDE_MAX);
     let unfound = unfound.map(|(file, address, path)| (path, missing(&tool.scripts[file], address)));
     reader.contents.with_the_rest(unfound.collect())
+}
+
+/// What Docusaurus' top bar calls sidebars: by their ids, or by the last step of the address that it leads to.
+fn labels(file: &[Node]) -> Vec<(&str, &str)> {
+    let bars = script::objects(file).find_map(|object| script::property(object, "navbar"));
+    let labels = script::objects(bars.unwrap_or_default()).filter_map(|item| {
+        let key = ["sidebarId", "to"].iter().find_map(|key| script::text(item, key))?;
+        Some((key.trim_end_matches('/').rsplit('/').next()?, script::text(item, "label")?))
+    });
+    labels.collect()
+}
+
+/// Whether one of VitePress' sidebars is for a version, by its address: `/v2/`, `/guide/1.x/`.
+fn is_of_version(address: &str) -> bool {
+    let is_version = |step: &str| {
+        let number = step.strip_prefix('v').unwrap_or(step);
+        (number != step || step.contains('.'))
+            && number.starts_with(|first: char| first.is_ascii_digit())
+            && number.chars().all(|c| c.is_ascii_digit() || matches!(c, '.' | 'x'))
+    };
+    address.contains('/') && address.split('/').any(is_version)
 }
 
 /// The list that Starlight's plugin for several sidebars is called with.
@@ -117,6 +140,7 @@ struct Reader<'a> {
     declared: Vec<HashMap<&'a str, &'a [Node]>>,
     imported: HashMap<(usize, &'a str), (usize, &'a str)>,
     pages: HashMap<String, &'a str>,
+    labels: HashMap<&'a str, &'a str>,
     language: &'a str,
     routes: &'a [String],
     contents: Contents,
@@ -136,6 +160,8 @@ struct At<'a> {
     depth: usize,
     /// Whether it is a whole sidebar, whose link only repeats one of its entries.
     is_topic: bool,
+    /// Whether it has all of Docusaurus' sidebars, by their ids.
+    has_ids: bool,
 }
 
 impl<'a> Reader<'a> {
@@ -156,7 +182,9 @@ impl<'a> Reader<'a> {
                     }
                     _ => self.name(name, at),
                 },
-                Node::Group('[', list) => script::items(list).for_each(|item| self.value(item, at)),
+                Node::Group('[', list) => {
+                    script::items(list).for_each(|item| self.value(item, At { has_ids: false, ..at }))
+                }
                 Node::Group('{', object) => self.object(object, at),
                 Node::Text(_) | Node::Group(..) | Node::Sign(_) => {}
             }
@@ -215,15 +243,41 @@ impl<'a> Reader<'a> {
     /// Several sidebars by their ids or addresses, or Docusaurus' categories by their labels, which begin with a capital.
     fn lists(&mut self, object: &'a [Node], at: At<'a>) {
         let is_only = at.depth <= 2 && script::properties(object).count() == 1;
-        for (key, value) in script::properties(object).filter(|(_, value)| !matches!(value, [Node::Text(_)]))
-        {
+        let mut lists: Vec<_> =
+            script::properties(object).filter(|(_, value)| !matches!(value, [Node::Text(_)])).collect();
+        // A page is listed once: in the sidebar for the whole site or language, rather than in an old version's.
+        let is_root = |key: &str| key == "/" || key.starts_with('/') && is_tag(key.trim_matches('/'));
+        lists.sort_by_key(|(key, _)| (is_of_version(key), !is_root(key)));
+        for (place, (key, value)) in lists.into_iter().enumerate() {
             let is_label =
                 !is_only && key.starts_with(|first: char| first.is_alphabetic() && !first.is_lowercase());
             if is_label {
                 self.contents.add(String::new(), Some(key.to_owned()), at.indent);
             }
-            self.value(value, At { indent: at.indent + usize::from(is_label), ..at });
+            let name = self.further_name(key, at).filter(|_| place > 0 && !is_label);
+            let part = name.map(|name| self.contents.open_part(name, at.indent));
+            let indent = at.indent + usize::from(is_label || part.is_some());
+            self.value(value, At { indent, has_ids: false, ..at });
+            if let Some(part) = part {
+                self.contents.close_part(part);
+            }
         }
+    }
+
+    /// The name of a sidebar that follows another, where its entries would be taken for that one's.
+    fn further_name(&self, key: &str, at: At<'_>) -> Option<String> {
+        if !at.has_ids {
+            return is_of_version(key).then(|| title_of_name(&key.replace('/', " ")));
+        }
+        let by_id = || {
+            let mut words = String::new();
+            for letter in key.replace("Sidebar", "").replace("sidebar", "").chars() {
+                let is_new_word = letter.is_uppercase() && words.ends_with(char::is_lowercase);
+                words.extend(is_new_word.then_some(' ').into_iter().chain([letter]));
+            }
+            words.contains(char::is_alphabetic).then(|| title_of_name(&words))
+        };
+        self.labels.get(key).map(|label| plain(label)).or_else(by_id)
     }
 
     /// The page, the part of one, the file or the other site at an address; empty for none of them, which is noted.

@@ -79,6 +79,10 @@ impl FrontMatter {
         // Hugo's weight of 0 is none.
         let order =
             order.and_then(Value::as_f64).filter(|order| *order != 0.0 || !self.extra.contains_key("weight"));
+        // A page may be in several of Hugo's menus.
+        let menus = said(&["menu", "menus"]).and_then(Value::as_object);
+        let menu = menus.and_then(|menus| menus.get("main").or_else(|| menus.values().next()));
+        let order = order.or_else(|| menu?["weight"].as_f64().filter(|weight| *weight != 0.0));
         let label = label.and_then(Value::as_str).map(str::to_owned);
         let is_unlisted =
             said(&["build.list", "_build.list"]).is_some_and(|list| *list == "never" || *list == false);

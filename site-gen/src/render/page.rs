@@ -20,7 +20,7 @@ use crate::cache::{Cache, Key, Parts};
 use crate::config::Config;
 use crate::demos::Bundle;
 use crate::language;
-use crate::model::{Page, PageIndex, PageKind, Site, Target, relative_url};
+use crate::model::{Listed, Page, PageIndex, PageKind, Site, Target, relative_url};
 use crate::parse::{Asked, DemoFence, Document, Piece};
 use crate::words::{Tables, say};
 
@@ -111,6 +111,7 @@ impl Shared<'_> {
         parts.add(surroundings).add(nav).add(format!("{card:?}{:?}", self.whole_url(page)));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
+        parts.add(self.written_listing(page).unwrap_or_default());
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
         let translations = site.homes.keys().map(|home| site.translation(page, home));
@@ -532,6 +533,9 @@ impl Shared<'_> {
             _ => format!("<p>{}</p>\n", escaped(&self.description(page))),
         };
         html.push_str("<ul class=\"listing\">\n");
+        if let Some(written) = self.written_listing(page) {
+            return html + &written + "</ul>\n";
+        }
         for child in self.children(page) {
             html.push_str(&format!("<li><a href=\"{}\">{}</a>", escaped(&child.url), escaped(child.title)));
             if !child.description.is_empty() {
@@ -540,6 +544,31 @@ impl Shared<'_> {
             html.push_str("</li>\n");
         }
         html + "</ul>\n"
+    }
+
+    /// The items of that list on a first page, where the author wrote a navigation: its two outermost levels.
+    fn written_listing(&self, page: &Page) -> Option<String> {
+        let site = self.site;
+        let listed = site.listed(page);
+        if listed.is_empty() || !page.is_index() || page.folder != site.home(&page.folder) {
+            return None;
+        }
+        // What has no page of its own leads to its first one.
+        let link = |group: &[Listed]| {
+            let to = &site.pages[group.iter().find_map(|entry| entry.page)?];
+            let name = group[0].page.map_or(&group[0].name, |_| to.label.as_ref().unwrap_or(&to.title));
+            Some(format!("<a href=\"{}\">{}</a>", escaped(&relative_url(&page.url, &to.url)), escaped(name)))
+        };
+        let items = listed.chunk_by(|_, next| next.depth > 0).filter_map(|group| {
+            let below: Vec<_> = group[1..].chunk_by(|_, next| next.depth > 1).filter_map(link).collect();
+            let about = match group[0].page.filter(|_| below.is_empty()) {
+                Some(own) => escaped(&self.description(&site.pages[own])),
+                None => below.join(" · "),
+            };
+            let about = if about.is_empty() { about } else { format!("<p>{about}</p>") };
+            Some(format!("<li>{}{about}</li>\n", link(group)?))
+        });
+        Some(items.collect())
     }
 }
 

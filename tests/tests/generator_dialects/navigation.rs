@@ -362,3 +362,148 @@ fn a_heading_that_opens_a_page_without_a_title_is_its_title() {
         assert!(html.starts_with(title) && html.contains("id=\"calls\"") == (title == "Page"), "{html}");
     }
 }
+
+#[test]
+fn a_site_has_the_title_of_its_configuration_and_not_of_what_stands_beside_it() {
+    for rest in [
+        "export default define({ integrations: [starlight({ title: 'Logs' })] })",
+        "const docs = starlight({ title: { de: 'Akten', en: 'Logs' } })",
+        "const all = { title: 'Logs' }\nexport default define(all)",
+    ] {
+        let config = format!("const author = {{ title: 'Doctor' }}\n{rest}");
+        let site = project(&[("astro.config.mjs", &config), ("src/content/docs/index.md", "# H")]);
+        assert!(page(&site, "").starts_with("Logs|"), "{rest}");
+    }
+}
+
+#[test]
+fn the_heading_of_a_section_is_no_name_for_a_site() {
+    let prose = "Some more words. ".repeat(6);
+    for (text, name) in [
+        ("# Getting started".to_owned(), "relay"),
+        (format!("{prose}\n\n# Building"), "relay"),
+        (format!("{prose}\n\n# The Relay"), "The Relay"),
+        ("Also in [German](https://a.example)\n\n# Messages".to_owned(), "Messages"),
+    ] {
+        let site = project(&[("go.mod", "module a.example/relay/v2\n"), ("README.md", &text)]);
+        assert!(page(&site, "").starts_with(&format!("{name}|")), "{text}");
+    }
+}
+
+#[test]
+fn menus_of_hugo_order_pages_without_a_weight_and_empty_pages_are_not_listed() {
+    let (shown, site) = navigation(&[
+        (
+            "hugo.yaml",
+            "title: H\nmenu:\n  main:\n  - { pageRef: /c, weight: 2 }\n  - { identifier: z, weight: 1 }",
+        ),
+        ("content/a.md", "Text"),
+        ("content/b.md", "---\nmenu: { main: { weight: 3 } }\n---\nText"),
+        ("content/c.md", "Text"),
+        ("content/d.md", "---\nweight: 4\nmenu: { main: { weight: -1 } }\n---\nText"),
+        ("content/find.md", "---\nlayout: search\n---\n"),
+        ("content/y/_index.md", "---\ntitle: Y\n---\n"),
+        ("content/z/_index.md", "---\ntitle: Z\n---\n"),
+        ("content/z/e.md", "Text"),
+    ]);
+    assert_eq!(shown, "(H(Z C B D A))");
+    assert!(site.output.files.contains_key("find/index.html"));
+}
+
+#[test]
+fn titles_with_numbers_are_in_order_and_a_dash_is_no_name() {
+    let files = [
+        ("index.md", "# H"),
+        ("a.md", "# Part 10: A"),
+        ("b.md", "# Part 9: B"),
+        ("t.md", "# <!-- a -->-<!-- b -->"),
+    ];
+    assert_eq!(navigation(&files).0, "(H(9 B 10 A T))");
+}
+
+#[test]
+fn the_sidebar_of_an_old_version_comes_last_and_has_only_its_own_pages() {
+    let (shown, _) = navigation(&[
+        (
+            "docs/.vitepress/config.ts",
+            "export default { sidebar: { '/1.x/': ['/1.x/a', '/1.x/b', '/c'], '/g/': ['/g/d'], '/': ['/c'] } }",
+        ),
+        ("docs/index.md", "# H"),
+        ("docs/1.x/a.md", ""),
+        ("docs/1.x/b.md", ""),
+        ("docs/c.md", ""),
+        ("docs/g/d.md", ""),
+    ]);
+    assert_eq!(shown, "(H(C D 1.x(A B)))");
+}
+
+#[test]
+fn further_sidebars_of_docusaurus_have_names() {
+    let (shown, _) = navigation(&[
+        (
+            "docusaurus.config.js",
+            "export default { navbar: { items: [{ sidebarId: 'q', label: 'Questions' }] } }",
+        ),
+        (
+            "sidebars.js",
+            "export default { docs: ['a'], q: [{ dirName: 'x' }], oldNotesSidebar: ['c', 'd'], one: [{ Own: ['e'] }] }",
+        ),
+        ("docs/index.md", "# H"),
+        ("docs/a.md", ""),
+        ("docs/x/b.md", ""),
+        ("docs/c.md", ""),
+        ("docs/d.md", ""),
+        ("docs/e.md", ""),
+    ]);
+    assert_eq!(shown, "(H(A Questions(B) Old Notes(C D) Own(E)))");
+}
+
+#[test]
+fn a_group_of_starlight_is_not_called_by_the_label_of_its_index() {
+    let index = "---\ntitle: Tests\nsidebar: { label: Overview }\n---\n";
+    let (shown, _) = navigation(&[
+        ("astro.config.mjs", "f({ sidebar: [{ label: 'Go', autogenerate: { directory: 'g' } }] })"),
+        ("src/content/docs/index.md", "# H"),
+        ("src/content/docs/g/index.md", index),
+        ("src/content/docs/g/t/index.md", index),
+        ("src/content/docs/g/t/a.md", ""),
+    ]);
+    assert_eq!(shown, "(H(Go(Overview Tests(A))))");
+}
+
+#[test]
+fn a_part_called_home_is_the_first_page_that_it_begins_with() {
+    let (shown, _) = navigation(&[
+        ("mkdocs.yml", "nav:\n- Home:\n  - Why: index.md\n  - a.md\n- More:\n  - b.md"),
+        ("docs/index.md", "# H"),
+        ("docs/a.md", ""),
+        ("docs/b.md", ""),
+    ]);
+    assert_eq!(shown, "(Home(A More(B)))");
+}
+
+#[test]
+fn a_first_page_that_nobody_wrote_shows_the_written_navigation() {
+    let site = project(&[
+        ("astro.config.mjs", "f({ sidebar: [{ label: 'Begin', items: ['v/b', 'v/a'] }] })"),
+        ("src/pages/index.astro", ""),
+        ("src/content/docs/v/a.md", ""),
+        ("src/content/docs/v/b.md", ""),
+    ]);
+    let html = page(&site, "");
+    assert!(html.contains("v/b/index.html\">Begin</a><p><a href=\"v/b/index.html\">B</a> · "), "{html}");
+    assert!(matches!(&told(&site)[..], [note] if note.file.ends_with("index.astro")));
+}
+
+#[test]
+fn a_sidebar_of_docsify_is_the_navigation_and_a_page_about_sidebars_is_not() {
+    let list = "* [Start](/)\n* **Use**\n  * [Zed](/g/z)\n  * [Gone](/gone.md)\n* [Ay](a.md)";
+    for (name, text, expected, told) in [
+        ("_sidebar.md", list, "(Start(Use(Zed) Ay))", &["dead-link"][..]),
+        ("look/sidebar.md", list, "(Start(Use(Zed) Ay))", &["dead-link"]),
+        ("sidebar.md", "It has:\n\n* [Ay](a.md)", "(H(A G Sidebar))", &[]),
+    ] {
+        let (shown, site) = navigation(&[(name, text), ("README.md", "# H"), ("a.md", ""), ("g/z.md", "")]);
+        assert_eq!((shown.as_str(), &rules(&site)[..]), (expected, told), "{name}");
+    }
+}
