@@ -165,7 +165,7 @@ impl Config {
         }
         let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
         let mut unread = Vec::from_iter(self.tool.unread_front_page());
-        if let Some(script) = self.tool.sidebar_file().filter(|_| !has_summary && !self.tool.lacks_docs) {
+        if let Some(script) = self.tool.sidebar_file().filter(|_| !has_summary) {
             let message =
                 "this sidebar is computed, or names no page that is here: the navigation follows the folders";
             let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";

@@ -98,7 +98,7 @@ pub(crate) struct Tool {
     /// Whether VitePress gives pages other addresses than their files have.
     pub(crate) has_rewrites: bool,
     /// Whether Docusaurus has its pages above the folder that we run in, where they aren't read.
-    pub(crate) lacks_docs: bool,
+    lacks_docs: bool,
     /// Folders outside the content with the pages of a language, by its tag.
     pub(crate) translations: Vec<(String, PathBuf)>,
     /// The languages that it declares: the name of a folder or in a file's name → the tag.
