@@ -214,12 +214,12 @@ fn checked(
     site.excuse(&kept_back);
     if !config.wants_advice {
         let content = options.content_dir();
-        let is_link_to_file = |problem: &&mut Diagnostic| {
+        let leads_to_no_page = |problem: &&mut Diagnostic| {
             problem.rule == "symlink"
                 && !SourcePath::new(&problem.file).is_markdown()
-                && !content.join(&problem.file).is_dir()
+                && !tool::has_pages(&content.join(&problem.file).join("."))
         };
-        site.note_unmissed(problems.content.iter_mut().filter(is_link_to_file).chain(&mut kept_back));
+        site.note_unmissed(problems.content.iter_mut().filter(leads_to_no_page).chain(&mut kept_back));
     }
     problems.content.extend(kept_back);
     problems

@@ -55,7 +55,9 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
         .filter(|below| written.starts_with('/') && below.contains('/'));
     let paths = std::iter::once(path.as_str()).chain(below);
     // Bundlers take a picture among the sources from the project's root.
-    let source = (written.starts_with("/src/") && is_picture(Path::new(&path))).then(|| project.join(&path));
+    let source = ((written.starts_with("/src/") || written.starts_with("/public/"))
+        && is_picture(Path::new(&path)))
+    .then(|| project.join(&path));
     paths
         .flat_map(|path| folders.iter().map(move |folder| project.join(folder).join(path)))
         .chain(source)

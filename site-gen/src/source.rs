@@ -204,13 +204,13 @@ impl SourceTree {
         let (Ok(root), Ok(content)) = (fs::canonicalize(project), fs::canonicalize(content)) else { return };
         let site = tool.folder.as_ref().and_then(|folder| fs::canonicalize(folder).ok());
         let project = Project { site: site.unwrap_or_else(|| root.clone()), root, content, tool };
-        // Many projects make their README the first page by a symbolic link. It may lead where an include may.
-        let is_page = |file: &Path| SourcePath(file.display().to_string()).is_markdown();
+        // Many projects make their README the first page by a symbolic link, or show their logo so. It may lead where an include may.
+        let kind = |file: &Path| (SourcePath(file.display().to_string()).is_markdown(), is_picture(file));
         let followed = self.problems.extract_if(.., |problem| {
             let link = project.content.join(&problem.file);
             problem.rule == "symlink"
-                && is_page(&link)
-                && project.open(&link).is_some_and(|file| is_page(&file))
+                && kind(&link) != (false, false)
+                && project.open(&link).is_some_and(|file| kind(&file) == kind(&link))
         });
         for link in followed.collect::<Vec<_>>() {
             self.add(&project.content, &project.content.join(link.file));

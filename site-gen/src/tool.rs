@@ -474,9 +474,14 @@ pub(crate) fn templates(options: &BuildOptions) -> Option<PathBuf> {
 }
 
 /// Whether there is Markdown in a folder, at any depth.
-fn has_pages(folder: &Path) -> bool {
-    let mut files = WalkDir::new(folder).follow_root_links(false).into_iter().flatten();
-    files.any(|file| SourcePath::new(file.file_name().to_string_lossy()).is_markdown())
+pub(crate) fn has_pages(folder: &Path) -> bool {
+    const FILES_MAX: usize = 10_000;
+    let files = WalkDir::new(folder).follow_root_links(false).into_iter().flatten();
+    // That one comes with every new project of Docusaurus.
+    files
+        .take(FILES_MAX)
+        .map(|file| SourcePath::new(file.file_name().to_string_lossy()))
+        .any(|path| path.is_markdown() && path.name() != "markdown-page.md")
 }
 
 /// VitePress' own folder: among the pages, or above them in the project.

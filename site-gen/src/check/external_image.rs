@@ -6,7 +6,18 @@ use crate::Diagnostic;
 use crate::model::{Site, Target};
 
 /// What the addresses of badges and buttons have in them.
-const BADGES: [&str; 6] = ["shields.io/", "badge", "button", "powered-by", "get-it-from", "get-it-on"];
+const BADGES: [&str; 10] = [
+    "shields.io/",
+    "badge",
+    "/license/",
+    "travis-ci.",
+    "codecov.io/",
+    "coveralls.io/",
+    "button",
+    "powered-by",
+    "get-it-from",
+    "get-it-on",
+];
 
 /// So many bytes behind an image's address are looked through for the end of a link around it.
 const BEHIND_MAX: usize = 300;

@@ -94,6 +94,11 @@ impl<'a> Named<'a> {
                 by_url.entry(as_served(&page.url)).or_insert(index);
                 by_url.entry(normal(&page.place, "index.html")).or_insert(index);
             }
+            // Astro makes of each name what GitHub makes of a heading.
+            if tool.is(Kind::Starlight) {
+                let names: Vec<_> = page.place.split('/').map(slug).collect();
+                by_url.entry(normal(&names.join("/"), "index.html")).or_insert(index);
+            }
             for address in other_addresses(page, tool) {
                 by_url
                     .entry(
@@ -323,7 +328,13 @@ impl<'a, 's> Resolver<'a, 's> {
         let base = if path.starts_with('/') { "" } else { self.folder };
         let written = path;
         let path = normal(base, &written);
-        if let Some(page) = self.page_at(&path) {
+        // Hugo and Astro leave a link to a folder as it is, and a browser follows it from the page's address.
+        let is_by_browser = matches!(self.tool.kind, Some(Kind::Hugo | Kind::Starlight))
+            && written.split('/').all(|step| ["", ".."].contains(&step))
+            && !written.starts_with('/');
+        let from_address =
+            || self.page_by_address(&normal(self.page.url.trim_end_matches("index.html"), &written));
+        if let Some(page) = is_by_browser.then(from_address).flatten().or_else(|| self.page_at(&path)) {
             return self.in_page(page, &fragment);
         }
         if let Some(file) = self.site.file_of(outside_url(&path).as_deref().unwrap_or(&path)) {
@@ -434,6 +445,10 @@ impl<'a, 's> Resolver<'a, 's> {
             paths.push(normal(self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder), written));
             if matches!(self.tool.kind, Some(Kind::Docusaurus | Kind::Hugo)) {
                 paths.push(normal("", written));
+            }
+            // Without a slash behind its address, the page of a folder lies beside that folder.
+            if self.page.is_index() && matches!(self.tool.kind, Some(Kind::Docusaurus | Kind::Starlight)) {
+                paths.push(normal(self.folder, &format!("../{written}")));
             }
         }
         // VitePress may publish a folder at the root.

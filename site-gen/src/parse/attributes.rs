@@ -21,7 +21,7 @@ pub(super) fn length(text: &str) -> usize {
     let is_attribute = |word: &str| {
         let name = word.split('=').next().unwrap_or(word);
         match word.strip_prefix(['.', '#']) {
-            Some(name) => is_name(name),
+            Some(name) => name.split('.').all(is_name),
             None => word.contains('=') && is_name(name),
         }
     };
@@ -41,7 +41,7 @@ pub(super) fn is_line(line: &str) -> bool {
 /// The id in a list of attributes.
 pub(super) fn id(list: &str) -> Option<&str> {
     let words = quoted_words(list.trim_matches(['{', '}', ':', ' ']));
-    words.into_iter().find_map(|word| word.strip_prefix('#')).filter(|id| is_name(id))
+    words.into_iter().find_map(|word| word.strip_prefix('#')).filter(|id| id.split('.').all(is_name))
 }
 
 /// Words apart by blanks that aren't in quotes.

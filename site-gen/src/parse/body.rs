@@ -552,6 +552,9 @@ impl<'a> Walker<'a> {
             "d2" | "goat" | "plantuml" | "puml" => {
                 format!("a `{label}` diagram isn't drawn: its source is shown")
             }
+            _ if matches!(attributes::value(info, "exec"), Some("1" | "on" | "true" | "yes")) => {
+                "this code isn't run: it is shown in the place of what it would write".to_owned()
+            }
             _ if is_address => "code from another site isn't fetched: it is shown as a link".to_owned(),
             // It only holds code for other fences.
             _ => return info.starts_with("twoslash include"),

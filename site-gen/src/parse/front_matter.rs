@@ -211,7 +211,9 @@ fn yaml(source: &str) -> Result<Values, Failure> {
     if source.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         return Ok(Values::new());
     }
-    serde_saphyr::from_str::<Values>(source).map_err(|error| {
+    // As in most tools, the last of a key counts.
+    let options = serde_saphyr::options! { duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins };
+    serde_saphyr::from_str_with_options::<Values>(source, options).map_err(|error| {
         let place = error.location().map_or(0, |location| {
             let line = usize::try_from(location.line()).unwrap_or(1).max(1);
             let column = usize::try_from(location.column()).unwrap_or(1).max(1);
@@ -244,7 +246,9 @@ impl Reader<'_> {
     fn read(&mut self, mut values: Values) -> FrontMatter {
         FrontMatter {
             title: self.text(&mut values, "title").map(without_backticks),
-            description: self.text(&mut values, "description").map(without_backticks),
+            description: self
+                .text(&mut values, "description")
+                .map(|text| without_backticks(text).replace("**", "")),
             order: self.take(&mut values, "order", "a number", Value::as_f64),
             label: None,
             is_hidden: false,

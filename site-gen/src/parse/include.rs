@@ -40,7 +40,8 @@ const MARKS: [(&str, &str); 3] =
     [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
 
 /// Every line that [`include()`] reads has one of these.
-const INCLUDING: [&str; 8] = ["import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
+const INCLUDING: [&str; 10] =
+    ["block:", ") lines:", "import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
 
 /// What stands above and under a list of files in MkDocs.
 pub(super) const SCISSORS: &str = "--8<--";
@@ -79,6 +80,13 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
         let file = shortcode.file()?.trim_start_matches('/');
         return Some(Include { file, part: "", is_block: !SourcePath::new(file).is_markdown() });
     }
+    // codeinclude: `[Title](x.java) inside_block:name`.
+    if let Some((file, part)) =
+        line.strip_prefix('[').and_then(|rest| rest.split_once("](")?.1.split_once(") "))
+        && ["block:", "inside_block:", "lines:"].iter().any(|start| part.starts_with(start))
+    {
+        return Some(Include { file, part: part.split(' ').next()?, is_block: true });
+    }
     let (written, is_block) = if let Some(inside) = inside("{{#", "}}") {
         let (name, file) = inside.split_once(' ')?;
         match name {
@@ -102,7 +110,8 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     } else if let Some(file) = inside("{%", "%}") {
         // One with options brings in only a part.
         (
-            file.strip_prefix("include-markdown ")?
+            file.strip_prefix("include-markdown ")
+                .or_else(|| file.strip_prefix("include "))?
                 .trim()
                 .strip_prefix(['"', '\''])?
                 .strip_suffix(['"', '\''])
@@ -192,7 +201,12 @@ impl Include<'_> {
             let (first, last) = written.split_once([':', '-']).unwrap_or((written, written));
             Some(first.trim().parse().ok()?..=last.trim().parse().unwrap_or(usize::MAX))
         };
-        let written = self.part.strip_prefix("ln")?.strip_prefix(['[', ':'])?.split(',');
+        let written = self
+            .part
+            .strip_prefix("lines")
+            .or_else(|| self.part.strip_prefix("ln"))?
+            .strip_prefix(['[', ':'])?
+            .split(',');
         let stretches: Vec<_> = written.take(STRETCHES_MAX).map(stretch).collect::<Option<_>>()?;
         let kept =
             (1..).zip(lines).filter(|(number, _)| stretches.iter().any(|stretch| stretch.contains(number)));
@@ -202,6 +216,10 @@ impl Include<'_> {
     fn chosen<'t>(&self, lines: &'t [&'t str]) -> Option<&'t [&'t str]> {
         if self.part.is_empty() {
             return Some(lines);
+        }
+        if let Some((kind, word)) = self.part.split_once("block:") {
+            let block = braced(lines, word)?;
+            return if kind.is_empty() { Some(block) } else { block.get(1..block.len() - 1) };
         }
         let (first, last) = self.part.split_once([':', ',']).unwrap_or((self.part, self.part));
         if first.bytes().chain(last.bytes()).all(|byte| byte.is_ascii_digit()) {
@@ -213,6 +231,17 @@ impl Include<'_> {
         let (start, end) = MARKS.iter().find_map(|(start, end)| Some((at(start)? + 1, at(end))))?;
         Some(&lines[start..end.unwrap_or(lines.len()).max(start)])
     }
+}
+
+/// From the first line with a word and an opening brace to the line that closes it.
+fn braced<'t>(lines: &'t [&'t str], word: &str) -> Option<&'t [&'t str]> {
+    let first = lines.iter().position(|line| line.contains(word) && line.contains('{'))?;
+    let mut depth = 0;
+    let length = lines[first..].iter().position(|line| {
+        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+        depth == 0
+    })?;
+    Some(&lines[first..=first + length])
 }
 
 /// Whole lines of code in a fence that none of them closes.

@@ -64,6 +64,9 @@ use crate::{Diagnostic, Severity};
 /// So deep elements, boxes and alerts may lie in each other; what begins deeper is text. Each looks at all that are around it.
 const DEPTH_MAX: usize = 100;
 
+/// A page with fewer words is only there to be filled by something else.
+const WORDS_OF_A_STUB: usize = 30;
+
 /// A page as its author wrote it, understood but not yet placed in a site.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Document {
@@ -404,6 +407,16 @@ pub fn parse_with(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
+    if options.dialect.is(Kind::MkDocs)
+        && let Some(start) = text[..markdown_start].find("\ntemplate:")
+    {
+        let message = "this page has a template of its own, and what that adds isn't shown".to_owned();
+        let problem = Problem::warning("unsupported", start + 1..start + "\ntemplate".len(), message);
+        let problem = problem.hint("write it as Markdown");
+        problems.push(
+            if body.words < WORDS_OF_A_STUB { problem } else { problem.note() }.diagnostic(path, place),
+        );
+    }
     // What stands on a line of its own and isn't shown may stand for whole sections.
     let is_block = |problem: &Problem| {
         let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);

@@ -1,6 +1,7 @@
 //! Values that a text asks for by name: `{{< param version >}}` and `{{< version >}}` of Hugo, `{{ version }}` of MkDocs' macros,
 //! `{{ $frontmatter.version }}` of VitePress.
 
+use super::html::{self, Token};
 use super::prepare::Prepared;
 use super::shortcode::Shortcode;
 
@@ -83,7 +84,13 @@ impl Prepared<'_> {
             // `${{ … }}` is an expression of GitHub's workflows.
             let filled = self.filled(&code[at..]).filter(|_| at >= end && !code[..at].ends_with('$'))?;
             end = at + filled.length;
-            Some((at, filled))
+            // In code, the tags of a shortcode only colour it.
+            let texts = html::tokens(&filled.text).into_iter().filter_map(|(token, _)| match token {
+                Token::Text(text) => Some(html::unescaped(text)),
+                _ => None,
+            });
+            let text = if filled.is_markup { texts.collect() } else { filled.text.clone() };
+            Some((at, Filled { text, ..filled }))
         });
         found.collect()
     }

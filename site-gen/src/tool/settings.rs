@@ -90,18 +90,24 @@ fn values(file: &Path, text: &str) -> Map<String, Value> {
 
 /// What can't be read costs only the outermost key that it stands under.
 fn yaml(text: &str) -> Map<String, Value> {
-    let read = |lines: &[&str]| -> Option<Map<String, Value>> {
+    let read = |lines: &[String]| -> Option<Map<String, Value>> {
         tried(|| serde_saphyr::from_str(&lines.join("\n")).ok()).flatten()
     };
-    let lines: Vec<&str> = text.lines().map(without_tag).collect();
+    let lines: Vec<String> = text.lines().map(without_tag).collect();
     read(&lines).unwrap_or_else(|| {
         lines.chunk_by(|_, next| !next.starts_with(char::is_alphabetic)).filter_map(read).flatten().collect()
     })
 }
 
-/// A line without a value that only Python can tell, such as `!ENV NAME` or `!!python/name:a.b`.
-fn without_tag(line: &str) -> &str {
-    let Some((before, _)) = line.split_once(" !") else { return line };
+/// A line without a value that only Python can tell, such as `!ENV NAME` or `!!python/name:a.b`. `!ENV [NAME, b]` is `b`.
+fn without_tag(line: &str) -> String {
+    let Some((before, tag)) = line.split_once(" !") else { return line.to_owned() };
+    let usual =
+        tag.strip_prefix("ENV [").and_then(|list| list.trim_end().strip_suffix(']')?.rsplit_once(','));
     let is_value = before.trim_end().ends_with([':', '-']) && !before.contains(['"', '\'', '[', '{']);
-    if is_value { before } else { line }
+    if is_value {
+        format!("{before}{}", usual.map_or(String::new(), |(_, value)| format!(" {value}")))
+    } else {
+        line.to_owned()
+    }
 }

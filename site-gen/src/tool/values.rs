@@ -42,7 +42,12 @@ impl Tool {
         let own = name.strip_prefix("config.").and_then(|name| self.mkdocs.get(name));
         let said =
             || self.hugo.get(&format!("params.{name}")).or_else(|| self.mkdocs.get(&format!("extra.{name}")));
-        match own.or_else(said)? {
+        let in_language = || {
+            let tag = self.hugo.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned());
+            // Where there are several, each page would need its own.
+            self.hugo.get(&format!("languages.{tag}.params.{name}")).filter(|_| self.locales.len() <= 1)
+        };
+        match own.or_else(said).or_else(in_language)? {
             Value::String(text) => Some(text.clone()),
             value @ (Value::Number(_) | Value::Bool(_)) => Some(value.to_string()),
             Value::Null | Value::Array(_) | Value::Object(_) => None,

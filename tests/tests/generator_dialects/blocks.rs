@@ -450,3 +450,40 @@ fn a_table_outside_of_a_cell_ends_the_one_before_it() {
         check(&format!("<table><tr>\n\n{second}"), &["</tr></table></div>"], &["</div></tr>"], &[]);
     }
 }
+
+#[test]
+fn a_sentence_goes_on_behind_a_call_or_a_component_in_it() {
+    check_in(HUGO, "[a]({{% relref\n\"page.md\" %}}#top).\n", &["a</a>."], &["]("], &[]);
+    check_in(
+        MDX,
+        "To <Tell label=\"a/b\">report</Tell> <Link\n  to=\"https://a.org\">it</Link>.\n",
+        &["To report ", "</a>."],
+        &[],
+        &[],
+    );
+}
+
+#[test]
+fn comments_hide_components_and_fences() {
+    check_in(VITEPRESS, "a <!-- <Sponsors /> -->\n", &["<p>a"], &[], &[]);
+    check_in(MDX, "a\n\n{/* ## Old\n\n```js\nx\n``` */}\n\n## Next\n", &["id=\"next\""], &["Old", "{"], &[]);
+}
+
+#[test]
+fn what_a_shell_or_a_yaml_reader_forgives_stays_text() {
+    check("Set \"https://${URL}/cb\" and (${ID}).", &["${URL}"], &["<math"], &[]);
+    check("---\nweight: 1\nweight: 2\n---\n[](){#v3.x} [a](#v3.x)", &["id=\"v3.x\""], &[], &[]);
+}
+
+#[test]
+fn what_mkdocs_would_run_or_draw_for_a_page_is_told() {
+    check_in(MKDOCS, "```python exec=\"true\"\nprint(1)\n```\n", &["<pre"], &[], &["isn't run"]);
+    check_in(MKDOCS, "---\ntemplate: home.html\n---\n", &[], &[], &["template of its own"]);
+    check_in(
+        (MKDOCS.0, "plugins: [macros]\nextra:\n  v: !ENV [V, '2.1']\n", MKDOCS.2),
+        "{{ v }}",
+        &["2.1"],
+        &[],
+        &[],
+    );
+}

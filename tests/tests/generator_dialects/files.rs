@@ -264,3 +264,22 @@ fn a_file_is_brought_in_by_any_name_and_is_never_a_demo() {
         page(&site, "").contains("words") && page(&site, "").contains("kubectl") && rules(&site).is_empty()
     );
 }
+
+#[test]
+fn plugins_of_mkdocs_bring_in_a_block_of_code_or_a_page() {
+    let code = "class A {\n  // vote {\n  if (a) { b(); }\n  // }\n}\n";
+    for (line, has, lacks) in [
+        ("[T](../A.txt) inside_block:vote", "if (a) { b(); }", "vote"),
+        ("[T](../A.txt) block:vote", "// vote {", "class A"),
+        ("[T](../A.txt) lines:1", "class A", "vote"),
+        ("{% include 'part.md' %}", "<em>a", "{%"),
+    ] {
+        let site =
+            project(&[("mkdocs.yml", ""), ("docs/index.md", line), ("A.txt", code), ("docs/part.md", "*a*")]);
+        assert!(
+            page(&site, "").contains(has) && !page(&site, "").contains(lacks),
+            "{line}: {}",
+            page(&site, "")
+        );
+    }
+}

@@ -421,3 +421,34 @@ fn a_button_from_another_site_is_no_warning() {
     assert_eq!(project(&[("index.md", text)]).report.warnings(), 0);
     check("![a](https://a.org/a.png) [b](https://a.org)", &[], &[], &["external-image"]);
 }
+
+#[test]
+fn an_address_means_what_a_browser_makes_of_it_in_the_tools_own_site() {
+    for (config, content, from, link, to) in [
+        ("astro.config.mjs", "src/content/docs", "a", "/x/netrecon/", "../x/net.recon/"),
+        ("docusaurus.config.js", "docs", "x/y/index", "./net.recon", "../net.recon/"),
+        ("hugo.toml", "content", "x/a", "../", "../"),
+    ] {
+        let [page_file, target, index] =
+            [from, "x/net.recon", "x/index"].map(|name| format!("{content}/{name}.md"));
+        let site =
+            project(&[(config, ""), (&page_file, &format!("[a]({link})")), (&target, "b"), (&index, "c")]);
+        let html = page(&site, &format!("{}/", from.trim_end_matches("/index")));
+        assert!(html.contains(&format!("href=\"{to}index.html\"")), "{config}: {html}");
+    }
+}
+
+#[test]
+fn addresses_in_expressions_are_found_or_told_once() {
+    let table = "<table>\n    <tr><td>\n        <img\n          src={require(\"./a.png\").default}\n        />\n    </td></tr>\n</table>\n";
+    for (text, count) in [
+        (table, 1),
+        ("<Images all={[import('./a.png'), import('./b.png')]} />", 2),
+        ("export const at = './a.png'\n\n<img src={at} />", 1),
+    ] {
+        let site =
+            project(&[(DOCUSAURUS.0, ""), (DOCUSAURUS.2, text), ("docs/a.png", ""), ("docs/b.png", "")]);
+        assert_eq!((page(&site, "page/").matches("<img").count(), rules(&site)), (count, vec![]), "{text}");
+    }
+    check_in(MDX, "<a href={SITE.URL}>a</a>\n", &[], &["SITE"], &["computed"]);
+}

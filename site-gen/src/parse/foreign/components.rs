@@ -2,11 +2,12 @@
 
 use std::ops::Range;
 
+use foldhash::HashSet;
+
 use super::program::{LONGEST, braces, component, quoted};
 use super::{Found, icon, is_ornament, literal};
 use crate::parse::html::{self, Tag, Token};
 use crate::parse::include::fenced;
-use crate::parse::prepare::Prepared;
 use crate::parse::{DEPTH_MAX, Problem, attributes};
 use crate::pictures::named_in;
 
@@ -14,6 +15,10 @@ impl<'a> Found<'a> {
     /// A tag of MDX: one with a capital is a component, and another may have expressions among its attributes.
     pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
         let rest = &self.text[start..];
+        if rest.starts_with("<!--") {
+            let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
+            return Some(start + line.find("-->")?);
+        }
         // On a page that was as likely written for GitHub, `<KEY>` is a placeholder.
         let is_component = |tag: &str| {
             let mut name = tag.chars().take_while(char::is_ascii_alphanumeric);
@@ -42,7 +47,14 @@ impl<'a> Found<'a> {
             return Some(end + length);
         }
         // On one line, or Markdown would find a quote in a `>` that begins one.
-        let html = without_expressions(tag, self.page).replace(['\n', '\r'], " ");
+        let html = self.without_expressions(start..end).replace(['\n', '\r'], " ");
+        let html = match html
+            .split_once(":src=\"withBase('")
+            .and_then(|(before, rest)| Some((before, rest.split_once("')")?)))
+        {
+            Some((before, (path, behind))) => format!("{before}src=\"{path}{behind}"),
+            None => html,
+        };
         // Vue's handlers and slots, which CommonMark doesn't take for attributes.
         let html = html.replace(" @click", " data-click").replace("<template #", "<template data-");
         if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
@@ -74,7 +86,10 @@ impl<'a> Found<'a> {
                     && (self.text.starts_with(char::is_alphabetic)
                         || self.text[..start].ends_with(['(', '*', '_']));
                 self.problems.extend(lost);
-                Some(words(tag))
+                // In a sentence, what it holds are its words.
+                let holds_words =
+                    !tag.source.ends_with("/>") && !is_empty && self.text.starts_with(char::is_alphabetic);
+                Some(if holds_words { String::new() } else { words(tag) })
                     .filter(|words| !words.is_empty() || !is_hole)
                     .unwrap_or_else(|| "…".to_owned())
             }
@@ -89,6 +104,49 @@ impl<'a> Found<'a> {
         let is_block = self.text[..start].trim().is_empty() && !words.is_empty();
         self.change(start..end, words + if is_block { "\n" } else { "" });
         Some(end)
+    }
+
+    /// A tag without attributes that have an expression as their value; numbers, texts and imported files are values like others.
+    fn without_expressions(&mut self, tag: Range<usize>) -> String {
+        let mut html = String::new();
+        let mut rest = &self.text[tag.clone()];
+        while let Some(equals) = rest.find("={") {
+            let (before, value) = rest.split_at(equals);
+            let length = braces(&value[1..]).unwrap_or(value.len() - 1);
+            match self
+                .said(value[1..=length].trim_matches(['{', '}', ' ']))
+                .filter(|_| !before.ends_with("style"))
+            {
+                Some(said) => html.push_str(&format!("{before}=\"{}\"", said.replace('"', "&quot;"))),
+                None => {
+                    if before.ends_with(" href")
+                        || before.ends_with(" src")
+                            && html.chars().chain(before.chars()).nth(1).is_some_and(char::is_lowercase)
+                    {
+                        let message =
+                            "an address in `{…}` is computed by another tool, and is left out".to_owned();
+                        let problem = Problem::warning("unsupported", tag.clone(), message);
+                        self.problems.push(problem.hint("write the address itself"));
+                    }
+                    html.push_str(
+                        before.rsplit_once(char::is_whitespace).map_or(before, |(before, _)| before),
+                    );
+                }
+            }
+            rest = &value[length + 1..];
+        }
+        html + rest
+    }
+
+    /// The text that an attribute's expression comes to, where nothing has to be run for it.
+    fn said(&self, expression: &'a str) -> Option<&'a str> {
+        let called =
+            ["require(", "useBaseUrl("].iter().find_map(|call| quoted(expression.strip_prefix(call)?));
+        let whole = || quoted(expression).filter(|text| text.len() + "''".len() == expression.len());
+        let number = || expression.parse::<f64>().ok().map(|_| expression);
+        let imported = || self.page.imports.get(expression.trim_end_matches(".src")).copied();
+        let said = called.or_else(whole).or_else(number).or_else(imported).or_else(|| inner_text(expression));
+        said.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
     }
 
     /// What a name in braces stands for: a text that the page exports, or a value of its front matter.
@@ -134,7 +192,11 @@ impl<'a> Found<'a> {
             }
         };
         let others = tag.replacen(code, "", 1);
-        let said = |key| attributes::value(&others, key).filter(|value| !value.contains(['{', '\n']));
+        let said = |key| {
+            let value = attributes::value(&others, key)?;
+            let value = value.strip_prefix('{').map_or(Some(value), |name| self.constant(name))?;
+            (!value.contains(['\n', '"'])).then_some(value)
+        };
         let label = said("lang").or_else(|| said("language")).unwrap_or("text");
         let title = said("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
         Some((length, format!("{label}{title}"), code))
@@ -167,9 +229,15 @@ fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
 fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
     let is_for_pictures =
         ["image", "img", "picture", "figure", "screenshot"].iter().any(|word| tag.name.contains(word));
-    let mut files = named_in(tag.source).chain(named_in(written));
-    let file = files.find(|file| is_for_pictures && file.starts_with(['.', '/', '@', '~']))?;
-    Some(format!("![{}](<{file}>) {}", literal(tag.attribute("alt").unwrap_or_default()), words(tag)))
+    let mut seen = HashSet::default();
+    let files = named_in(tag.source)
+        .chain(named_in(written))
+        .filter(|file| is_for_pictures && file.starts_with(['.', '/', '@', '~']) && seen.insert(*file));
+    // Of one for light and one for dark, the first.
+    let files = files.take(if written.contains("dark") { 1 } else { DEPTH_MAX });
+    let alternative = literal(tag.attribute("alt").unwrap_or_default());
+    let pictures: String = files.map(|file| format!("![{alternative}](<{file}>) ")).collect();
+    (!pictures.is_empty()).then(|| pictures + &words(tag))
 }
 
 /// The warning for a component that would have drawn something itself; none for a link, a label, an icon or an outline.
@@ -249,33 +317,6 @@ fn without_member(tag: &str) -> (String, &str) {
 fn inner_text(element: &str) -> Option<&str> {
     let (name, rest) = element.strip_prefix('<')?.split_once('>')?;
     rest.strip_suffix(&format!("</{name}>"))
-}
-
-/// A tag without attributes that have an expression as their value; numbers, texts and imported files are values like others.
-fn without_expressions(tag: &str, page: &Prepared<'_>) -> String {
-    let mut html = String::new();
-    let mut rest = tag;
-    while let Some(equals) = rest.find("={") {
-        let (before, value) = rest.split_at(equals);
-        let length = braces(&value[1..]).unwrap_or(value.len() - 1);
-        let inside = value[1..=length].trim_matches(['{', '}', '"', '\'', '`', ' ']);
-        let inside = inner_text(inside).unwrap_or(inside);
-        let called = ["require(", "useBaseUrl("]
-            .iter()
-            .find_map(|call| inside.strip_prefix(call)?.split(['"', '\'']).nth(1));
-        let inside =
-            called.or_else(|| page.imports.get(inside.trim_end_matches(".src")).copied()).unwrap_or(inside);
-        let is_plain = !inside.is_empty()
-            && !before.ends_with("style")
-            && inside.chars().all(|c| c.is_alphanumeric() || "-_./ %@~".contains(c));
-        if is_plain {
-            html.push_str(&format!("{before}=\"{inside}\""));
-        } else {
-            html.push_str(before.rsplit_once(char::is_whitespace).map_or(before, |(before, _)| before));
-        }
-        rest = &value[length + 1..];
-    }
-    html + rest
 }
 
 /// How the names of React's icons begin.

@@ -210,7 +210,11 @@ impl Found<'_> {
             let end = start + rest.find("*/}")? + 3;
             // Docusaurus says ids of headings so.
             let said = rest[3..end - start - 3].trim();
-            let id = if said.starts_with('#') { format!("{{{said}}}") } else { String::new() };
+            let id = if said.starts_with('#') && !said.contains(char::is_whitespace) {
+                format!("{{{said}}}")
+            } else {
+                String::new()
+            };
             self.change(start..end, id);
             return Some(end);
         }
@@ -355,7 +359,9 @@ fn holds_blocks(line: &str) -> bool {
 
 /// Whether a component or a shortcode, by a word of its name, only lays a page out, or is about the site and not about the page.
 fn is_ornament(name: &str) -> bool {
-    const WORDS: [&str; 27] = [
+    const WORDS: [&str; 29] = [
+        "footer",
+        "header",
         "badge",
         "badges",
         "banner",

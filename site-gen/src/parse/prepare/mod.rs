@@ -234,6 +234,8 @@ struct Writer<'a> {
     /// What stands before each further part of a line that is read in several.
     line_prefix: String,
     last_was_blank: bool,
+    /// Whether a tag has begun a line since the last blank one: what is indented under it is no code.
+    is_in_html: bool,
     /// The next line must be blank, or become so.
     owes_blank: bool,
     /// Where the last line begins that can end a `:::` block.
@@ -275,6 +277,7 @@ impl<'a> Writer<'a> {
             shortcode_end: 0,
             line_prefix: String::new(),
             last_was_blank: true,
+            is_in_html: false,
             owes_blank: false,
             last_end,
             spare_ends: OnceCell::new(),
@@ -349,7 +352,7 @@ impl<'a> Writer<'a> {
         let line = &self.prepared.source[self.at..end];
         if line.trim().is_empty() {
             self.copy(end);
-            (self.last_was_blank, self.owes_blank) = (true, false);
+            (self.last_was_blank, self.owes_blank, self.is_in_html) = (true, false, false);
             return;
         }
         let is_whole = self.at == 0 || self.prepared.source[..self.at].ends_with('\n');
@@ -429,10 +432,11 @@ impl<'a> Writer<'a> {
             let cut = comment.strip_prefix("---cut");
             *is_cut = cut.map_or(*is_cut, |cut| matches!(cut, "-start---" | "-after---"));
             // These are written for the reader.
-            let is_said =
-                ["@annotate", "@error", "@log", "@ts-", "@warn"].iter().any(|word| comment.starts_with(word));
-            if comment == "^?" {
-                let message = "the types that Twoslash would show aren't shown".to_owned();
+            let is_said = ["@annotate", "@error:", "@log", "@ts-", "@warn"]
+                .iter()
+                .any(|word| comment.starts_with(word));
+            if comment == "^?" || comment.starts_with("@errors") {
+                let message = "the types and errors that Twoslash would find aren't shown".to_owned();
                 let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
                 self.prepared.problems.push(problem.hint("write them in a comment").note());
             }
@@ -476,7 +480,8 @@ impl<'a> Writer<'a> {
         if let Some((at, _)) = calls.find(|(at, _)| self.prepared.filled(&text[*at..]).is_none()) {
             let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
             let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
-            let name = Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name);
+            let name =
+                Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name.trim_start_matches('/'));
             self.prepared
                 .problems
                 .push(problem.hint("write what it should say").one_of(&format!("uses of `{name}`")));
@@ -527,8 +532,8 @@ impl<'a> Writer<'a> {
         if self.details > 0 || content.starts_with("<details") {
             return self.details_line(end, prefix);
         }
-        // Under a line of HTML it is more of that.
-        self.text(end, is_code && (self.last_was_blank || !content.starts_with("{{<")));
+        self.is_in_html |= !is_code && content.starts_with('<');
+        self.text(end, is_code && !self.is_in_html);
     }
 
     /// Whether a line begins or ends a fence `mdx-code-block`.
@@ -582,7 +587,18 @@ impl<'a> Writer<'a> {
     }
 
     /// Copies a line of text, with what only other tools understand as they mean it.
-    fn text(&mut self, end: usize, is_code: bool) {
+    fn text(&mut self, mut end: usize, is_code: bool) {
+        self.text_of_line(end, is_code);
+        // Where a tag or a call has taken several lines, its sentence goes on in the last of them.
+        let source = self.prepared.source;
+        while self.at > end && !source[..self.at].ends_with('\n') && !self.prepared.text.ends_with('\n') {
+            end = source[self.at..].find('\n').map_or(source.len(), |end| self.at + end + 1);
+            self.last_was_blank = false;
+            self.text_of_line(end, false);
+        }
+    }
+
+    fn text_of_line(&mut self, end: usize, is_code: bool) {
         let line = &self.prepared.source[self.at..end];
         let mut changes = if is_code { Vec::new() } else { emphasis::hinges(line) };
         if !is_code {
