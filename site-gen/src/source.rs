@@ -16,7 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
 use crate::parallel;
-use crate::parse::{Included, MACROS, Wanted, folder_of, includes};
+use crate::parse::{DEFINITIONS, Included, MACROS, Wanted, folder_of, includes};
 use crate::pictures::{self, is_picture, mounted_files, outside_url, shared_files, shared_url};
 use crate::tool::{Kind, Tool, placed};
 use crate::words::Tables;
@@ -216,6 +216,15 @@ impl SourceTree {
             self.add(&project.content, &project.content.join(link.file));
         }
         let macros = project.text(macros).map(|(_, text)| text);
+        let appended = tool.appended().filter_map(|file| {
+            places_of(file, &project.content, &project.content, &project.site)
+                .find_map(|file| project.text(&file))
+        });
+        let appended: Vec<String> = appended.map(|(_, text)| text).collect();
+        let definitions = appended.iter().flat_map(|text| text.lines());
+        let definitions: BTreeMap<_, _> = definitions
+            .filter_map(|line| Some((line.strip_prefix('[')?.split_once("]:")?.0.to_lowercase(), line)))
+            .collect();
         let read = parallel::map(&self.pages, |(path, text)| {
             let (mut included, brought) = project.included(path, text);
             let mut shown = project.shown(path.folder(), text, &self.files);
@@ -234,6 +243,14 @@ impl SourceTree {
             let values =
                 values.filter_map(|(name, wanted)| Some((name, tool.value(wanted, &project.site, read)?)));
             included.extend(values.collect::<Vec<_>>());
+            let labels = text.split('[').take_while(|_| !definitions.is_empty());
+            let named: BTreeSet<_> = labels
+                .filter_map(|rest| definitions.get(&rest.split_once(']')?.0.to_lowercase()))
+                .copied()
+                .collect();
+            included.extend(
+                (!named.is_empty()).then(|| (DEFINITIONS.to_owned(), Vec::from_iter(named).join("\n"))),
+            );
             included.extend(
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
@@ -324,7 +341,7 @@ impl Project<'_> {
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
                     continue;
                 }
-                let places = places_of(include.file, &beside, &self.content, &self.site);
+                let places = places_of(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
                 let places = placed(&self.tool.aliases, include.file).chain(places);
                 let mut files = places.chain([home.join(include.file), self.root.join(include.file)]);
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };

@@ -382,9 +382,12 @@ impl Site {
         exact.or_else(similar).map(String::as_str)
     }
 
-    /// Whether a file has given way to another that stands for its folder.
+    /// Whether a file has given way to another that stands for its folder, or to our page for missing addresses.
     pub(crate) fn has_left_out(&self, file: &str) -> bool {
-        self.by_source.get(&SourcePath::new(file)).is_some_and(|page| self.pages[*page].file() != file)
+        let path = SourcePath::new(file);
+        self.by_source
+            .get(&path)
+            .map_or(path.stem() == "404" && path.is_markdown(), |page| self.pages[*page].file() != file)
     }
 
     /// Whether a file is a page or is published, or a link misses it for a reason that is told.

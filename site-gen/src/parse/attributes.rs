@@ -68,7 +68,8 @@ pub(super) fn sizes(list: &str) -> String {
 
 /// The title of a code block: `js [config.js]`, `js title="config.js"`.
 pub(super) fn title(info: &str) -> Option<&str> {
-    let named = ["tab", "title", "filename"].into_iter().find_map(|key| value(info, key));
+    let label = info.split_once("tab={\"label\":").and_then(|(_, rest)| rest.split('"').nth(1));
+    let named = label.or_else(|| ["tab", "title", "filename"].into_iter().find_map(|key| value(info, key)));
     named.or_else(|| Some(info.split_once(" [")?.1.rsplit_once(']')?.0)).filter(|title| !title.is_empty())
 }
 
@@ -134,7 +135,14 @@ pub(super) fn without_icons(text: &str) -> Option<String> {
             at = text.len() - rest[length(rest)..].trim_start().len();
         }
     }
-    (at > 0).then(|| without + &text[at..])
+    if at == 0 {
+        return None;
+    }
+    without += &text[at..];
+    // Alone, as in a cell of a table, it says yes or no.
+    let mut signs = [("check", "✓"), ("xmark", "✗"), ("close", "✗"), ("-x-", "✗")].into_iter();
+    let sign = signs.find(|(name, _)| without.trim().is_empty() && text.contains(name));
+    Some(sign.map_or(without, |(_, sign)| sign.to_owned()))
 }
 
 /// A text with the emoji that it names, such as `:tada:`.

@@ -143,8 +143,11 @@ fn description(events: &[Located]) -> String {
     for (index, (event, _)) in events.iter().enumerate() {
         match event {
             Event::Start(Tag::Paragraph) if depth == 0 => {
-                let text = plain_text(contents(&events[index..]).iter().map(|(event, _)| event));
-                if text.trim().len() > 20 {
+                let inside = contents(&events[index..]);
+                let is_link =
+                    matches!(inside, [(Event::Start(Tag::Link { .. }), _), _, (Event::End(TagEnd::Link), _)]);
+                let text = name(inside.iter().map(|(event, _)| event));
+                if text.trim().len() > 20 && !is_link {
                     return shortened(text.trim());
                 }
                 depth += 1;
@@ -528,6 +531,12 @@ impl<'a> Walker<'a> {
         if self.options.dialect.tool.is_some() && self.is_for_plugin(info, text.text.trim(), span) {
             return;
         }
+        if let Some(id) = attributes::value(info, "{id")
+            .or_else(|| attributes::value(info, " id"))
+            .filter(|id| slug(id) == *id && !id.is_empty())
+        {
+            self.anchor(id);
+        }
         let mut fence = Fence::new(info, span.clone(), self.source, text);
         let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
         attributes::title(info).filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
@@ -587,6 +596,11 @@ impl<'a> Walker<'a> {
         if let Some(id) = attributes::id(&text[..taken]) {
             self.anchor(id);
         }
+        // A cell of a table has its list at its end.
+        let last = text.rfind(" {:").filter(|at| *at >= taken && attributes::is_line(&text[at + 1..]));
+        let is_in_cell =
+            || self.source.get(span.end..).is_some_and(|rest| rest.trim_start_matches(' ').starts_with('|'));
+        let text = &text[..last.filter(|_| is_in_cell()).unwrap_or(text.len())];
         let without_icons = attributes::without_icons(&text[taken..]);
         if without_icons.is_some() {
             self.body.problems.push(foreign::icon(span.clone()));

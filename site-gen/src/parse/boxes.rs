@@ -131,7 +131,7 @@ fn indented(line: &str) -> Option<Opening<'_>> {
     // Without a blank, only a name that is known tells it from an outcry.
     let is_known = || look(rest.split([' ', '"']).next().unwrap_or_default()).is_some();
     let rest = (rest.starts_with([' ', '\t', '"']) || is_known()).then(|| rest.trim())?;
-    let quoted = rest.split_once('"').and_then(|(_, title)| title.strip_suffix('"'));
+    let quoted = rest.split_once('"').and_then(|(_, title)| Some(title.rsplit_once('"')?.0));
     let title = quoted.unwrap_or_default();
     if matches!(signs, "===" | "===+" | "===!") {
         return quoted.map(|title| Opening { kind: BoxKind::Tab, title, end: End::Indented });
@@ -143,6 +143,7 @@ fn indented(line: &str) -> Option<Opening<'_>> {
         .find_map(|name| Some((look(name)?, name)))
         .or_else(|| Some((AlertKind::Note, first.or(quoted.and(Some("")))?)))?;
     let kind = match signs {
+        "!!!" if quoted == Some("") => BoxKind::Alert(look, String::new()),
         "!!!" => BoxKind::Alert(look, as_title(name)),
         "???" => BoxKind::Fold(as_title(name), false),
         "???+" => BoxKind::Fold(as_title(name), true),

@@ -41,8 +41,13 @@ pub(super) fn markdown(extra: &BTreeMap<String, Value>) -> String {
         let Some(title) = said(feature, "title") else { continue };
         let details = said(feature, "details").map_or(String::new(), |details| format!(": {details}"));
         // At the start of an item, a tag could make all of it raw HTML.
-        let icon = picture(feature, "icon", ICON_WIDTH)
-            .map(|icon| if icon.starts_with('<') { format!("<span>{icon}</span> ") } else { icon + " " });
+        let icon = picture(feature, "icon", ICON_WIDTH).map(|icon| {
+            if icon.starts_with('<') {
+                format!("<span>{}</span> ", icon.replace("<svg ", "<svg aria-hidden=\"true\" "))
+            } else {
+                icon + " "
+            }
+        });
         let icon = icon.unwrap_or_default();
         text.push_str(&format!("- {icon}**{}**{details}\n", linked(title, feature)));
     }

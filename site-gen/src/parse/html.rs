@@ -309,10 +309,18 @@ pub(super) fn is_look(tag: &Tag<'_>) -> bool {
     };
     let mut drawn = tag.attribute("viewbox").unwrap_or_default().split(' ').skip(2).peekable();
     let is_icon = tag.attribute("aria-hidden").is_some()
-        || tag.attribute("height").map_or_else(|| drawn.peek().is_some() && drawn.all(is_small), is_small);
+        || tag.attribute("height").map_or_else(|| drawn.peek().is_some() && drawn.all(is_small), is_small)
+            && tag.attribute("width").is_none_or(is_small);
     match tag.name.as_str() {
         "style" | "link" | "meta" | "title" | "base" => true,
         "svg" => is_icon,
+        // They dress what is shown anyway, or count its readers.
+        "script" => {
+            let address = tag.attribute("src").unwrap_or_default().to_lowercase();
+            ["analytics", "gtag", "katex", "mathjax", "mermaid", "polyfill", "widgets.js"]
+                .iter()
+                .any(|name| address.contains(name))
+        }
         // How tabs and folds are made without script.
         "input" => matches!(tag.attribute("type"), Some("radio" | "hidden")),
         _ => false,

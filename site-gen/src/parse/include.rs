@@ -13,6 +13,9 @@ pub type Included = BTreeMap<String, String>;
 /// The name there of the site's macros for formulas. No file can be asked for by it.
 pub(crate) const MACROS: &str = ":macros";
 
+/// Likewise, of the definitions of links that the project has for all its pages, as far as this one names them.
+pub(crate) const DEFINITIONS: &str = ":definitions";
+
 /// The name there of the folder that a file of Markdown lies in, from the content folder.
 pub(crate) fn folder_of(file: &str) -> String {
     format!(":folder {file}")
@@ -83,7 +86,9 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     // codeinclude: `[Title](x.java) inside_block:name`.
     if let Some((file, part)) =
         line.strip_prefix('[').and_then(|rest| rest.split_once("](")?.1.split_once(") "))
-        && ["block:", "inside_block:", "lines:"].iter().any(|start| part.starts_with(start))
+        && ["block:", "inside_block:", "lines:"]
+            .iter()
+            .any(|start| part.strip_prefix(start).is_some_and(|name| name.starts_with(char::is_alphanumeric)))
     {
         return Some(Include { file, part: part.split(' ').next()?, is_block: true });
     }

@@ -48,7 +48,7 @@ pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use html::is_harmless_address;
 pub use include::Included;
-pub(crate) use include::{MACROS, folder_of, includes};
+pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes};
 pub(crate) use marks::MARKS;
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
@@ -407,16 +407,9 @@ pub fn parse_with(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
-    if options.dialect.is(Kind::MkDocs)
-        && let Some(start) = text[..markdown_start].find("\ntemplate:")
-    {
-        let message = "this page has a template of its own, and what that adds isn't shown".to_owned();
-        let problem = Problem::warning("unsupported", start + 1..start + "\ntemplate".len(), message);
-        let problem = problem.hint("write it as Markdown");
-        problems.push(
-            if body.words < WORDS_OF_A_STUB { problem } else { problem.note() }.diagnostic(path, place),
-        );
-    }
+    let template =
+        own_template(&text[..markdown_start], body.words).filter(|_| options.dialect.is(Kind::MkDocs));
+    problems.extend(template.map(|problem| problem.diagnostic(path, place)));
     // What stands on a line of its own and isn't shown may stand for whole sections.
     let is_block = |problem: &Problem| {
         let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
@@ -468,6 +461,15 @@ pub fn parse_with(
         start: markdown_start,
         key: key(path, text, options, included),
     }
+}
+
+/// What is told of a page whose front matter asks for a template of MkDocs.
+fn own_template(front_matter: &str, words: usize) -> Option<Problem> {
+    let start = front_matter.find("\ntemplate:")? + 1;
+    let message = "this page has a template of its own, and what that adds isn't shown".to_owned();
+    let problem = Problem::warning("unsupported", start..start + "template".len(), message)
+        .hint("write it as Markdown");
+    Some(if words < WORDS_OF_A_STUB { problem } else { problem.note() })
 }
 
 /// A hash of all that a document is made from.

@@ -258,7 +258,8 @@ impl Walker<'_> {
         let is_capital = tag.source[1..].starts_with(|first: char| first.is_ascii_uppercase());
         let has_value = tag.attributes.iter().any(|(_, value)| !value.is_empty());
         let is_custom = tag.name.contains('-')
-            && (has_value || self.options.dialect.has_components || tag.source.ends_with("/>"));
+            && (has_value || self.options.dialect.has_components || tag.source.ends_with("/>"))
+            || has_value && self.options.dialect.has_components && html::verdict(&tag.name) == Verdict::Text;
         let is_sure =
             self.is_mdx || self.options.dialect.has_components && tag.source.contains(char::is_lowercase);
         is_custom || is_capital && (is_sure || !tag.attributes.is_empty() || tag.source.ends_with("/>"))

@@ -115,10 +115,10 @@ impl<'a> Shortcode<'a> {
         Some(language.split_whitespace().next().unwrap_or_default().to_lowercase())
     }
 
-    /// Whether it holds some of the text that follows it.
+    /// Whether it holds some of the text that follows it, if it ends at all.
     pub(super) fn holds(&self, following: &str) -> bool {
         !self.written.ends_with("/>}}")
-            && end(following, self.name).is_some_and(|end| !following[..end].trim().is_empty())
+            && end(following, self.name).is_none_or(|end| !following[..end].trim().is_empty())
     }
 
     /// Whether its arguments, if it has any, only say how it looks.

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::Tool;
+use super::settings::member;
 use crate::parse::{Wanted, is_plain};
 
 /// The most bytes of such a value: a page may ask for it thousands of times.
@@ -36,6 +37,15 @@ impl Tool {
         };
         (text.len() <= VALUE_MAX && !text.trim().contains("\n\n"))
             .then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
+    }
+
+    /// The files that MkDocs puts under every page.
+    pub(crate) fn appended(&self) -> impl Iterator<Item = &str> {
+        const FILES_MAX: usize = 16;
+        let snippets =
+            self.mkdocs.get("markdown_extensions").and_then(|all| member(all, "pymdownx.snippets"));
+        let files = snippets.and_then(|snippets| snippets["auto_append"].as_array());
+        files.into_iter().flatten().filter_map(Value::as_str).take(FILES_MAX)
     }
 
     fn setting(&self, name: &str) -> Option<String> {

@@ -487,3 +487,27 @@ fn what_mkdocs_would_run_or_draw_for_a_page_is_told() {
         &[],
     );
 }
+
+#[test]
+fn boxes_and_fences_keep_their_ids_and_their_titles() {
+    for start in [
+        "!!! tip \"T\" {#b}\n    c\n",
+        "/// tip | T\n    attrs: {id: b}\n\nc\n///\n",
+        "```sh {id=b title=T}\nc\n```\n",
+    ] {
+        check_in(MKDOCS, &format!("[a](#b)\n\n{start}"), &["id=\"b\"", ">T<"], &["{"], &[]);
+    }
+    check_in(MKDOCS, "!!! quote \"\"\n    a\n", &["alert"], &["Quote"], &[]);
+    check_in(MDX, "```ts tab={\"label\":\"As a module\"}\na\n```\n", &["As a module</label>"], &[], &[]);
+}
+
+#[test]
+fn markdown_goes_on_under_a_line_of_html_and_a_lone_icon_says_yes_or_no() {
+    check_in(MKDOCS, "a\n\n<h3>H</h3>\n* *b*\n\n<br>\n*c*\n", &["<li><em>b", "<em>c"], &[], &[]);
+    check_in(MKDOCS, "|a|b|\n|-|-|\n|:material-check:|c {: .red }|\n", &["✓", ">c<"], &["red"], &["icons"]);
+}
+
+#[test]
+fn a_line_that_only_looks_like_a_call_for_code_stays() {
+    check("See\n[it](https://a.org/) block:one\n", &["block:one"], &[], &[]);
+}

@@ -283,3 +283,20 @@ fn plugins_of_mkdocs_bring_in_a_block_of_code_or_a_page() {
         );
     }
 }
+
+#[test]
+fn imported_code_is_shown_with_its_title_however_its_tag_is_broken() {
+    for tag in ["<Code\n  code={a}\n  title=\"T\"\n/>", "<CodeBlock title=\"T\">\n  {a}\n</CodeBlock>"] {
+        let text = format!("import a from './\\_a.txt?raw'\n\n{tag}\n\nafter\n");
+        let html = page(&project(&[("index.mdx", &text), ("_a.txt", "votes")]), "");
+        assert!(["votes", ">T<", "<p>after"].iter().all(|part| html.contains(part)), "{html}");
+    }
+}
+
+#[test]
+fn links_that_mkdocs_defines_under_every_page_are_links() {
+    let config = "markdown_extensions:\n  - pymdownx.snippets:\n      auto_append: [all.md]\n";
+    let site =
+        project(&[("mkdocs.yml", config), ("all.md", "[B]: https://a.org\n"), ("docs/index.md", "[a][b]")]);
+    assert!(page(&site, "").contains("href=\"https://a.org\"") && rules(&site).is_empty());
+}

@@ -46,17 +46,7 @@ impl<'a> Found<'a> {
             self.change(start..end + length, shown);
             return Some(end + length);
         }
-        // On one line, or Markdown would find a quote in a `>` that begins one.
-        let html = self.without_expressions(start..end).replace(['\n', '\r'], " ");
-        let html = match html
-            .split_once(":src=\"withBase('")
-            .and_then(|(before, rest)| Some((before, rest.split_once("')")?)))
-        {
-            Some((before, (path, behind))) => format!("{before}src=\"{path}{behind}"),
-            None => html,
-        };
-        // Vue's handlers and slots, which CommonMark doesn't take for attributes.
-        let html = html.replace(" @click", " data-click").replace("<template #", "<template data-");
+        let html = as_html(&self.without_expressions(start..end));
         if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
             self.change(start..end, format!("<img {rest}"));
             return Some(end);
@@ -120,8 +110,7 @@ impl<'a> Found<'a> {
                 Some(said) => html.push_str(&format!("{before}=\"{}\"", said.replace('"', "&quot;"))),
                 None => {
                     if before.ends_with(" href")
-                        || before.ends_with(" src")
-                            && html.chars().chain(before.chars()).nth(1).is_some_and(char::is_lowercase)
+                        || before.ends_with(" src") && self.text[tag.start..].starts_with("<img")
                     {
                         let message =
                             "an address in `{…}` is computed by another tool, and is left out".to_owned();
@@ -213,6 +202,18 @@ impl<'a> Found<'a> {
         let is_bare = words.is_empty() && tag.source.ends_with("/>");
         self.change(range, if is_bare { member.to_owned() } else { words });
     }
+}
+
+/// A tag as CommonMark can read it: without Vue's signs, and on one line, or a `>` that begins one would be a quote.
+fn as_html(tag: &str) -> String {
+    let html = tag
+        .replace(['\n', '\r'], " ")
+        .replace(" @click", " data-click")
+        .replace("<template #", "<template data-");
+    let based = html
+        .split_once(":src=\"withBase('")
+        .and_then(|(before, rest)| Some((before, rest.split_once("')")?)));
+    based.map(|(before, (path, behind))| format!("{before}src=\"{path}{behind}")).unwrap_or(html)
 }
 
 /// A component with an address around a few words: how many bytes behind its tag belong to it, and the link as Markdown.

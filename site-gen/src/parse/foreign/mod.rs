@@ -259,7 +259,7 @@ impl Found<'_> {
 
     /// What is shown of a shortcode that only the author's theme knows, with a warning unless nothing is lost.
     fn unknown_shortcode(&mut self, range: Range<usize>, shortcode: &Shortcode<'_>) -> String {
-        let holds_text = shortcode.holds(&self.text[range.end..]);
+        let holds_text = self.page.has_end(shortcode.name) && shortcode.holds(&self.text[range.end..]);
         if holds_text && shortcode.is_layout() {
             return String::new();
         }
@@ -270,11 +270,9 @@ impl Found<'_> {
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
         let problem = problem.hint("write what it should show as Markdown");
-        self.problems.push(if holds_text || !words.is_empty() || is_ornament(shortcode.name) {
-            problem.note()
-        } else {
-            problem
-        });
+        let is_picture = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
+        let is_small = (holds_text || !words.is_empty()) && !is_picture || is_ornament(shortcode.name);
+        self.problems.push(if is_small { problem.note() } else { problem });
         // In a sentence, what it is about is better than a hole.
         let is_hole =
             words.is_empty() && !holds_text && self.text[..range.start].contains(char::is_alphabetic);
@@ -359,7 +357,8 @@ fn holds_blocks(line: &str) -> bool {
 
 /// Whether a component or a shortcode, by a word of its name, only lays a page out, or is about the site and not about the page.
 fn is_ornament(name: &str) -> bool {
-    const WORDS: [&str; 29] = [
+    const WORDS: [&str; 30] = [
+        "popup",
         "footer",
         "header",
         "badge",

@@ -6,9 +6,11 @@ use foldhash::HashSet;
 
 use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::{Box, Prepared, State, Writer};
-use crate::parse::include::{Include, SCISSORS, fenced, folder_of, import, imported, include, named};
+use crate::parse::include::{
+    DEFINITIONS, Include, SCISSORS, fenced, folder_of, import, imported, include, named,
+};
 use crate::parse::shortcode::{self, Pane, Shortcode};
-use crate::parse::{DEPTH_MAX, Problem, foreign};
+use crate::parse::{DEPTH_MAX, Problem, attributes, foreign};
 use crate::tool::Kind;
 
 /// The most bytes that a page may bring in.
@@ -32,14 +34,18 @@ impl<'a> Writer<'a> {
             .or_else(|| named(content, false).filter(|_| self.lists_files))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
             // A theme's shortcode may look elsewhere, and is told by its name then.
-            .filter(|asked| Shortcode::at(content).is_none() || self.file(asked.file).is_some())
+            .filter(|asked| {
+                !content.starts_with('[') && Shortcode::at(content).is_none()
+                    || self.file(asked.file).is_some()
+            })
             // In code, a comment that names no file is an example.
             .filter(|asked| {
                 self.state == State::Markdown
                     || !content.starts_with("<!--")
                     || self.file(asked.file).is_some()
             });
-        let Some(include) = asked.or_else(|| self.uses_import(content)) else { return false };
+        let asked = asked.map(|asked| (asked, end)).or_else(|| self.uses_import(self.at + prefix.len()));
+        let Some((include, end)) = asked else { return false };
         let place = self.at + prefix.len()..end;
         let file = self.file(include.file);
         self.read += file.map_or(0, String::len);
@@ -52,6 +58,10 @@ impl<'a> Writer<'a> {
                 "this page brings in more than a megabyte, and here it ends".to_owned()
             }
             Some(text) => {
+                let title = caption(&self.prepared.source[place.clone()]).filter(|_| include.is_block);
+                let text = title
+                    .map(|title| text.replacen('\n', &format!(" title=\"{title}\"\n"), 1))
+                    .unwrap_or(text);
                 let text = if self.state == State::Markdown {
                     self.markdown_of(include.file, &text, &place)
                 } else {
@@ -74,6 +84,9 @@ impl<'a> Writer<'a> {
         let problem = Problem::warning("unsupported", place, problem).one_of("files that aren't brought in");
         let hint = match file {
             Some(_) => "bring in less, or a part that the file has",
+            None if include.file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) => {
+                "what has a dot before its name may be a secret, and is never read: move it, or rename it"
+            }
             None if include.file.starts_with("../") => {
                 "to reach above the project's folder, run from there with `--content`"
             }
@@ -92,14 +105,24 @@ impl<'a> Writer<'a> {
         self.included.get(&format!("{}{name}", self.scope))
     }
 
-    /// The imported file that a line shows: `<Part />`, `<Code code={name} />` or `<CodeBlock>{name}</CodeBlock>`.
-    fn uses_import(&self, content: &str) -> Option<Include<'a>> {
-        let is_whole = content.ends_with("</CodeBlock>")
-            || content.starts_with('<') && foreign::component(content) == Some(content.len());
-        let tag = content.strip_prefix('<').filter(|_| is_whole && self.state == State::Markdown)?;
-        let name = tag.split([' ', '/', '>']).next()?;
-        let names = if matches!(name, "Code" | "CodeBlock") { tag } else { name };
-        names.split(['{', '}', '(', ')']).find_map(|name| imported(self.prepared.imports.get(name)?))
+    /// The imported file that whole lines show from an offset on, and where they end: `<Part />`, `<Code code={name} />` or
+    /// `<CodeBlock>{name}</CodeBlock>`.
+    fn uses_import(&self, start: usize) -> Option<(Include<'a>, usize)> {
+        const USE_MAX: usize = 512;
+        let rest = &self.prepared.source[start..];
+        let tag = rest
+            .strip_prefix('<')
+            .filter(|_| self.state == State::Markdown && !self.prepared.imports.is_empty())?;
+        let name = tag.split(|c: char| !c.is_alphanumeric() && c != '_').next()?;
+        let mut length = foreign::component(rest)?;
+        if name == "CodeBlock" && !rest[..length].ends_with("/>") {
+            length = rest[..rest.floor_char_boundary(USE_MAX)].find("</CodeBlock>")? + "</CodeBlock>".len();
+        }
+        let behind = rest[length..].split_inclusive('\n').next().unwrap_or_default();
+        let names = if matches!(name, "Code" | "CodeBlock") { &rest[..length] } else { name };
+        let mut names = names.split(['{', '}', '(', ')']).filter(|_| behind.trim().is_empty());
+        let include = names.find_map(|name| imported(self.prepared.imports.get(name.trim())?))?;
+        Some((include, start + length + behind.len()))
     }
 
     /// The Markdown of another file as CommonMark. Its boxes get numbers of their own; what it loses is told at the line that asks for it.
@@ -191,8 +214,21 @@ impl<'a> Writer<'a> {
         self.at += length;
     }
 
+    /// Adds the definitions of links that the project has for all its pages.
+    pub(super) fn append_definitions(&mut self) {
+        if let Some(lines) = self.included.get(DEFINITIONS).filter(|_| self.state == State::Markdown) {
+            self.insert(&format!("\n\n{lines}"));
+        }
+    }
+
     /// Puts in a block of code, without the columns of its margin.
     fn insert_code(&mut self, prefix: &str, label: &str, code: &str, margin: usize) {
+        let (mut filled, mut at) = (String::new(), 0);
+        for (start, value) in self.prepared.filled_in(code) {
+            filled.extend([&code[at..start], &value.text]);
+            at = start + value.length;
+        }
+        let code = filled + &code[at..];
         let lines = code.lines().map(|line| line[outdented(line, margin)..].to_owned() + "\n");
         let block = fenced(label, &lines.collect::<String>());
         self.insert(&format!(
@@ -200,4 +236,12 @@ impl<'a> Writer<'a> {
             block.trim_end().replace('\n', &format!("\n{}", continued(prefix)))
         ));
     }
+}
+
+/// What a line calls the code that it brings in.
+fn caption(line: &str) -> Option<&str> {
+    let linked = || Some(line.strip_prefix('[')?.split_once("](")?.0);
+    attributes::value(line, "title")
+        .or_else(linked)
+        .filter(|title| !title.is_empty() && !title.contains(['"', '{', '\n']))
 }

@@ -54,6 +54,8 @@ pub(super) struct Prepared<'a> {
     pub(super) front_matter: Option<&'a FrontMatter>,
     /// Those that the project has for it, among what it brings in.
     pub(super) values: Option<&'a Included>,
+    /// The shortcodes that have an end somewhere, once one has asked.
+    pub(super) ended: OnceCell<HashSet<String>>,
     /// The bytes of the values that were put in so far.
     pub(super) filled: Cell<usize>,
     /// Where the last shortcode begins that ends a comment, once a comment has asked.
@@ -122,6 +124,20 @@ impl<'a> Prepared<'a> {
         Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }
     }
 
+    /// Whether the page ends a shortcode of this name anywhere.
+    pub(super) fn has_end(&self, name: &str) -> bool {
+        let source = self.source;
+        let ended = self.ended.get_or_init(|| {
+            let starts = source.match_indices("{{").map(|(at, _)| &source[at + 2..]);
+            let ends =
+                starts.filter_map(|rest| rest.strip_prefix(['<', '%'])?.trim_start().strip_prefix('/'));
+            ends.filter_map(|rest| rest.trim_start().split([' ', '>', '%', '{']).next())
+                .map(str::to_owned)
+                .collect()
+        });
+        ended.contains(name)
+    }
+
     /// The original offset of an offset in `text`; inside an insertion, where it was made.
     pub(super) fn original(&self, offset: usize) -> usize {
         let behind = self.stretches.partition_point(|stretch| stretch.text <= offset);
@@ -159,6 +175,7 @@ pub(super) fn prepare<'a>(
         writer.insert(opening);
     }
     writer.read_all();
+    writer.append_definitions();
     writer.finish()
 }
 
@@ -225,8 +242,6 @@ struct Writer<'a> {
     bare_fence: Option<State>,
     /// Whether the lines here name files, between two lines `--8<--`.
     lists_files: bool,
-    /// The shortcodes that have an end somewhere, once a box has asked.
-    ended: OnceCell<HashSet<&'a str>>,
     /// In MDX, the column that the list, or else the line, begins at: components are indented as programs are.
     margin: usize,
     /// Where the outermost open shortcode ends: up to there lines are indented as in MDX.
@@ -272,7 +287,6 @@ impl<'a> Writer<'a> {
             list_boxes: 0,
             bare_fence: None,
             lists_files: false,
-            ended: OnceCell::new(),
             margin: 0,
             shortcode_end: 0,
             line_prefix: String::new(),
@@ -501,8 +515,9 @@ impl<'a> Writer<'a> {
                 self.insert(&blank(prefix));
             }
             self.state = fence;
-            let mut code =
-                self.prepared.source[end..].lines().take_while(|line| !line.contains(&content[..3]));
+            let mut code = self.prepared.source[end..]
+                .lines()
+                .take_while(|line| !line.trim_start().starts_with(&content[..3]));
             self.twoslash =
                 content.contains(" twoslash").then(|| code.any(|line| line.contains("---cut---")));
             self.fence_prefix = continued(prefix);
@@ -561,9 +576,12 @@ impl<'a> Writer<'a> {
         let holds_text = self.prepared.is_mdx
             && !self.prepared.is_loose
             && matches!(tag.as_str(), "div" | "p" | "section");
+        let holds_text = holds_text
+            || self.prepared.dialect.is(Kind::MkDocs)
+                && (html::is_heading(&tag) || tag == "br" || tag == "hr");
         content.starts_with('|')
             || content.starts_with("##")
-            || prefix.contains(['-', '1'])
+            || prefix.contains(['-', '*', '1'])
             || boxes::opening(content).is_some()
             || holds_text && !content.starts_with('<')
     }
@@ -579,7 +597,11 @@ impl<'a> Writer<'a> {
         let name = match tokens.as_slice() {
             [.., (html::Token::Open(tag), _)] => &tag.name,
             [(html::Token::Close(name), _)] => name,
-            [_, (html::Token::Close(name), _)] if self.is_lenient() => name,
+            [(html::Token::Open(tag), _), .., (html::Token::Close(name), _)]
+                if self.is_lenient() && tag.name == *name =>
+            {
+                name
+            }
             _ => return None,
         };
         (html::verdict(name) == html::Verdict::Keep && !matches!(name.as_str(), "pre" | "code"))

@@ -22,7 +22,7 @@ impl<'a> Writer<'a> {
         }
         let shortcode = Shortcode::at(content);
         // A theme may have one of this name that holds nothing.
-        if shortcode.as_ref().is_some_and(|shortcode| !self.has_end(shortcode.name)) {
+        if shortcode.as_ref().is_some_and(|shortcode| !self.prepared.has_end(shortcode.name)) {
             return false;
         }
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
@@ -35,11 +35,13 @@ impl<'a> Writer<'a> {
             self.summary(end).filter(|_| is_untitled).unwrap_or((title, title_at, end));
         let label =
             self.open.last_mut().filter(|_| kind == BoxKind::Tab).and_then(|tabs| tabs.labels.remove(title));
-        self.mark(
-            end,
-            prefix,
-            Box::Start { kind, title: label.unwrap_or_else(|| title.to_owned()), title_at },
-        );
+        let mut shown = label.unwrap_or_else(|| title.to_owned());
+        if let (Some(id), BoxKind::Alert(_, name) | BoxKind::Fold(name, _)) =
+            (id(&self.prepared.source[place.start..end]), &kind)
+        {
+            shown = format!("{}[](){{#{id}}}", if shown.is_empty() { name } else { &shown });
+        }
+        self.mark(end, prefix, Box::Start { kind, title: shown, title_at });
         if let Some(shortcode) = &shortcode {
             self.tab_of_code(prefix, shortcode, title);
         }
@@ -63,18 +65,6 @@ impl<'a> Writer<'a> {
         let (tag, rest) =
             line.split_once('>').filter(|(tag, _)| tag.ends_with("summary") || tag.ends_with("summary\""))?;
         Some((rest.rsplit_once("</")?.0, start + tag.len() + 1, start + line.len()))
-    }
-
-    /// Whether the page ends a shortcode of this name anywhere.
-    fn has_end(&self, name: &str) -> bool {
-        let source = self.prepared.source;
-        let ended = self.ended.get_or_init(|| {
-            let starts = source.match_indices("{{").map(|(at, _)| &source[at + 2..]);
-            let ends =
-                starts.filter_map(|rest| rest.strip_prefix(['<', '%'])?.trim_start().strip_prefix('/'));
-            ends.filter_map(|rest| rest.trim_start().split([' ', '>', '%', '{']).next()).collect()
-        });
-        ended.contains(name)
     }
 
     /// A box of Zensical with the options that are indented right under its line, and where those end.
@@ -259,6 +249,15 @@ impl<'a> Writer<'a> {
         }
         self.prepared
     }
+}
+
+/// The id in the lines that begin a box: `{#id}`, or `attrs: {id: name}`.
+fn id(lines: &str) -> Option<&str> {
+    let rest = ["{#", "{ #", "{id: ", "{ id: "].iter().find_map(|start| Some(lines.rsplit_once(start)?.1))?;
+    rest.trim_start_matches(['"', '\''])
+        .split([' ', '}', ',', '"', '\''])
+        .next()
+        .filter(|id| !id.is_empty() && !lines.starts_with("{{"))
 }
 
 /// Those of Docusaurus' `<Tabs values={[{ value: "a", label: "A" }]}>`.
