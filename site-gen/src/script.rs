@@ -83,6 +83,11 @@ pub(crate) fn properties(object: &[Node]) -> impl Iterator<Item = (&str, &[Node]
     })
 }
 
+/// What an object takes over from others: `...other`.
+pub(crate) fn spreads(object: &[Node]) -> impl Iterator<Item = &[Node]> {
+    items(object).filter_map(|item| item.strip_prefix(&[Node::Sign('.'), Node::Sign('.'), Node::Sign('.')]))
+}
+
 /// The value of a key in an object.
 pub(crate) fn property<'a>(object: &'a [Node], key: &str) -> Option<&'a [Node]> {
     properties(object).find_map(|(other, value)| (other == key).then_some(value))

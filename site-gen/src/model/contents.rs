@@ -19,6 +19,9 @@ pub(super) const BESIDE_MAX: usize = 300;
 pub(super) const UNWRITTEN: &str = "if a program writes it, run that first; else take it off the list";
 pub(super) const ENTRIES: &str = "entries without a page";
 
+/// A name in other languages, by their tags in lower case.
+type Translations = BTreeMap<String, String>;
+
 /// The list as it was written.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Contents {
@@ -29,19 +32,22 @@ pub struct Contents {
     is_whole: bool,
     /// Name and text of the file that it stands in.
     source: (String, String),
-    /// Names in other languages, by the name as it is listed and the language's tag in lower case.
-    translations: BTreeMap<String, BTreeMap<String, String>>,
+    /// Whether a name may stand alone: for a chapter that isn't written yet, or over a part that isn't indented.
+    has_bare_names: bool,
+    /// For all entries with a name, as MkDocs has them.
+    by_name: BTreeMap<String, Translations>,
     /// The paths in a sidebar that are no page's, each with its warning. A file may lie there.
     unfound: Vec<(String, Diagnostic)>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct Entry {
     /// Whether it stands for all pages in a folder that aren't listed elsewhere.
     is_folder: bool,
     /// Of its page in the content folder, or the address of another site; empty for a part, or a chapter that isn't written yet.
     path: String,
     name: Option<String>,
+    translations: Translations,
     /// How far it is indented.
     indent: usize,
 }
@@ -61,6 +67,9 @@ pub struct Listed {
     pub depth: usize,
     /// Whether it comes from a folder, and not from the author's list.
     pub is_added: bool,
+    /// Whether it is meant to lead nowhere.
+    is_bare: bool,
+    translations: Translations,
 }
 
 impl Contents {
@@ -83,6 +92,7 @@ impl Contents {
     pub(super) fn add_list(&mut self, document: &Document, mut find: impl FnMut(&Link, &str) -> String) {
         let mut open: Option<(usize, String)> = None;
         let mut lists = 0usize;
+        self.has_bare_names = true;
         let pieces = document.pieces();
         for (place, piece) in pieces.iter().enumerate() {
             match (piece, &mut open) {
@@ -155,13 +165,15 @@ impl Contents {
                 ends.entry(folder).or_insert((place, place)).1 = place;
             }
         }
-        let mut all = Self { translations: self.translations.clone(), unfound, ..Self::whole() };
-        for (place, Entry { is_folder, path, name, indent }) in self.entries.iter().enumerate() {
+        let mut all = Self { unfound, ..Self::whole() };
+        for (place, Entry { is_folder, path, name, translations, indent }) in self.entries.iter().enumerate()
+        {
             let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
             if *is_folder {
                 all.add_folder(path.clone(), *indent);
             } else if has_more || !path.is_empty() {
                 all.add(path.clone(), name.clone(), *indent);
+                all.translate_last(translations.iter());
             }
             let page = SourcePath::new(path);
             if let Some((first, _)) = ends.get(page.folder()).filter(|(_, last)| !has_more && *last == place)
@@ -181,7 +193,8 @@ impl Contents {
     pub(crate) fn missing(&self, site: &Site) -> Vec<Diagnostic> {
         let (file, text) = &self.source;
         let is_gone = |path: &str| {
-            path.strip_suffix('/').is_some_and(|folder| !site.folders.contains_key(folder))
+            !path.contains('#')
+                && path.strip_suffix('/').is_none_or(|folder| !site.folders.contains_key(folder))
                 && listed_file(site, path).is_none()
         };
         let paths = self.places.keys().map(SourcePath::new);
@@ -224,7 +237,12 @@ impl Contents {
         for language in plugin["languages"].as_array().into_iter().flatten() {
             let tag = language["locale"].as_str().unwrap_or_default();
             for (name, other) in language["nav_translations"].as_object().into_iter().flatten() {
-                contents.translate(&plain(name), tag, other.as_str().unwrap_or_default());
+                let other = translation(tag, other.as_str().unwrap_or_default());
+                contents
+                    .by_name
+                    .entry(plain(name))
+                    .or_default()
+                    .extend(other.map(|(tag, other)| (tag, plain(&other))));
             }
         }
         contents
@@ -307,32 +325,53 @@ impl Contents {
             self.places.insert(path.clone(), self.entries.len());
         }
         self.entries.push(Entry {
-            is_folder: false,
             path,
             name: name.filter(|name| !name.trim().is_empty()),
             indent,
+            ..Entry::default()
         });
+    }
+
+    /// Takes a page off the list, so that it can be added elsewhere. What stands under it keeps its name.
+    pub(super) fn remove(&mut self, path: &str) {
+        if let Some(place) = self.places.remove(path) {
+            self.entries[place].path.clear();
+        }
     }
 
     /// Adds the pages of a folder, in their own order.
     pub(super) fn add_folder(&mut self, path: String, indent: usize) {
         if !self.has(&format!("{path}/")) {
             self.places.insert(format!("{path}/"), self.entries.len());
-            self.entries.push(Entry { is_folder: true, path, name: None, indent });
+            self.entries.push(Entry { is_folder: true, path, indent, ..Entry::default() });
         }
     }
 
-    /// Notes what a name is in a language.
-    pub(super) fn translate(&mut self, name: &str, tag: &str, other: &str) {
-        if name.len() <= NAME_MAX && (1..=NAME_MAX).contains(&other.trim().len()) {
-            let others = self.translations.entry(name.to_owned()).or_default();
-            others.insert(tag.replace('_', "-").to_lowercase(), plain(other));
+    /// Notes what the last entry is called in other languages, by their tags.
+    pub(super) fn translate_last(
+        &mut self,
+        others: impl Iterator<Item = (impl AsRef<str>, impl AsRef<str>)>,
+    ) {
+        if let Some(last) = self.entries.last_mut() {
+            last.translations
+                .extend(others.filter_map(|(tag, other)| translation(tag.as_ref(), other.as_ref())));
         }
+    }
+
+    /// Those of a page's own entry.
+    pub(super) fn translations(&self, path: &str) -> Option<&Translations> {
+        Some(&self.entries[*self.places.get(path)?].translations)
     }
 
     /// A name in the language that begins at a folder. The folder `zh-cn` may be the language `zh`, and the other way round.
-    pub(super) fn translated(&self, site: &Site, home: &str, name: &str) -> Option<&str> {
-        let (others, tag) = (self.translations.get(name)?, site.homes.get(home)?.to_lowercase());
+    pub(super) fn translated<'a>(
+        &'a self,
+        site: &Site,
+        home: &str,
+        name: &str,
+        own: Option<&'a Translations>,
+    ) -> Option<&'a str> {
+        let (others, tag) = (self.by_name.get(name).or(own)?, site.homes.get(home)?.to_lowercase());
         let wider = || others.get(tag.split_once('-')?.0);
         let narrower = || others.range(format!("{tag}-")..format!("{tag}.")).next().map(|(_, name)| name);
         others.get(&tag).or_else(wider).or_else(narrower).map(String::as_str)
@@ -377,7 +416,11 @@ impl Contents {
     }
 
     /// What an entry stands for in the navigation. Depths are indentations so far.
-    fn shown(&self, site: &Site, Entry { is_folder, path, name, indent }: &Entry) -> Vec<Listed> {
+    fn shown(
+        &self,
+        site: &Site,
+        Entry { is_folder, path, name, translations, indent }: &Entry,
+    ) -> Vec<Listed> {
         let added = |(page, name, depth): (_, &str, _)| Listed {
             page,
             name: name.to_owned(),
@@ -385,6 +428,8 @@ impl Contents {
             section: None,
             depth,
             is_added: true,
+            is_bare: false,
+            translations: Translations::new(),
         };
         let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
         if *is_folder {
@@ -417,6 +462,8 @@ impl Contents {
             section,
             depth: *indent,
             is_added: false,
+            is_bare: self.has_bare_names && path.is_empty(),
+            translations: translations.clone(),
         }]
     }
 
@@ -483,7 +530,7 @@ impl Contents {
             let mut entries = if *home == site.own_home {
                 original.clone()
             } else if has_own.contains(home.as_str()) {
-                let rest = Entry { is_folder: true, path: home.clone(), name: None, indent: 0 };
+                let rest = Entry { is_folder: true, path: home.clone(), ..Entry::default() };
                 let has_rest = is_sidebar && site.own_home.is_empty() && !self.has(&format!("{home}/"));
                 let rest = self
                     .shown(site, &rest)
@@ -497,8 +544,8 @@ impl Contents {
             if is_sidebar {
                 entries = only(&entries, |page| !is_foreign(page));
             }
-            for Listed { name, .. } in &mut entries {
-                if let Some(translated) = self.translated(site, home, name) {
+            for Listed { name, translations, .. } in &mut entries {
+                if let Some(translated) = self.translated(site, home, name, Some(translations)) {
                     translated.clone_into(name);
                 }
             }
@@ -506,6 +553,13 @@ impl Contents {
         });
         each.collect()
     }
+}
+
+/// An item of [`Translations`]; none for a name that is empty or too long.
+fn translation(tag: &str, name: &str) -> Option<(String, String)> {
+    (1..=NAME_MAX)
+        .contains(&name.trim().len())
+        .then(|| (tag.replace('_', "-").to_lowercase(), name.to_owned()))
 }
 
 /// The page of an entry. With several languages, the list may leave out the folder or the ending of the site's own.
@@ -575,6 +629,18 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
             groups.push(group.to_vec());
             continue;
         }
+        // The author's group has the place, also where the folder comes first.
+        let is_folder = |first: &usize| groups[*first][0].is_added && groups[*first][0].page.is_none();
+        if let Some(first) = by_name
+            .get(&name)
+            .copied()
+            .filter(|first| !head.is_added && !below.is_empty() && is_folder(first))
+        {
+            let added = std::mem::take(&mut groups[first]);
+            by_name.insert(name, groups.len());
+            groups.push([group, &added[1..]].concat());
+            continue;
+        }
         let fits = |first: &&mut Vec<Listed>| {
             first[0].page.and(head.page).is_none() && (head.is_added || first.len() == 1 || below.is_empty())
         };
@@ -613,6 +679,22 @@ fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
     kept
 }
 
+/// The entries that lead somewhere, or have one under them that does, or aren't meant to.
+fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed> {
+    let mut kept: Vec<Listed> = Vec::new();
+    // The depth of the next one that is kept.
+    let mut below = 0;
+    for entry in entries.rev() {
+        let leads_on = entry.page.is_some() || entry.address.is_some() || entry.section.is_some();
+        if leads_on || entry.is_bare || below > entry.depth {
+            below = entry.depth;
+            kept.push(entry);
+        }
+    }
+    kept.reverse();
+    kept
+}
+
 /// Entries with their depths in place of their indentations, without the first page of their language, which stands above them. Empty
 /// where too many stand beside each other: there folders do better.
 fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
@@ -620,11 +702,10 @@ fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let mut listed = Vec::new();
     // How far the current entry and those that it stands under are indented, and how many stand beside each so far.
     let mut open: Vec<(usize, usize)> = Vec::new();
-    for entry in entries {
-        let Listed { page, name, depth: indent, .. } = &entry;
-        if page.is_some() && *page == home || page.is_none() && name.is_empty() {
-            continue;
-        }
+    let is_shown =
+        |entry: &Listed| if entry.page.is_some() { entry.page != home } else { !entry.name.is_empty() };
+    for entry in without_empty(entries.into_iter().filter(is_shown)) {
+        let indent = &entry.depth;
         while open.pop_if(|(other, _)| *other > *indent).is_some() {}
         match open.last_mut() {
             Some((other, beside)) if *other == *indent => *beside += 1,

@@ -272,6 +272,9 @@ impl Site {
         let mut shelves = shelve(placed, config, &mut problems);
         problems.extend(site.take_categories(&mut shelves));
         site.add_folder("", config, &contents, &mut shelves);
+        if config.tool.is(Kind::Hugo) {
+            site.list_hidden_sections();
+        }
         let is_foreign = config.tool.kind.is_some() || config.tool.is_bare;
         if is_foreign {
             site.part_urls();
@@ -581,6 +584,27 @@ impl Site {
             && document.text.get(document.start..).is_some_and(|text| text.trim().is_empty())
         {
             Arc::make_mut(document).front_matter.is_hidden = true;
+        }
+    }
+
+    /// Lists the pages of a hidden section in its place, where they are most of their language's: the theme made it the menu.
+    fn list_hidden_sections(&mut self) {
+        let mut totals: BTreeMap<String, usize> = BTreeMap::new();
+        for page in self.pages.iter().filter(|page| !page.is_hidden()) {
+            *totals.entry(self.home(&page.folder).to_owned()).or_default() += 1;
+        }
+        // How many pages are listed under each. A folder comes after those in it.
+        let mut sizes = vec![0; self.pages.len()];
+        for path in self.folders.keys().rev().cloned().collect::<Vec<_>>() {
+            let Folder { index, children, .. } = self.folders[&path].clone();
+            sizes[index] = children.iter().map(|child| 1 + sizes[*child]).sum();
+            let home = self.home(&path);
+            let is_most = path != home && totals.get(home).is_some_and(|total| 2 * sizes[index] > *total);
+            let above = parent(&path).filter(|_| is_most && self.pages[index].is_hidden());
+            if let Some(above) = above.and_then(|above| self.folders.get_mut(above)) {
+                above.children.extend(children);
+                above.children.sort_unstable();
+            }
         }
     }
 

@@ -28,8 +28,13 @@ pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &C
         contents.name(path).or_else(|| folder().filter(|_| place.is_index()))
     };
     let own = name(document.path.as_str());
-    let original = own.or_else(|| name(place.as_str()[home.len()..].trim_start_matches('/')));
-    let listed = original.and_then(|name| contents.translated(site, home, name)).or(own);
+    let path = match own {
+        Some(_) => document.path.as_str(),
+        None => place.as_str()[home.len()..].trim_start_matches('/'),
+    };
+    let original = name(path);
+    let listed =
+        original.and_then(|name| contents.translated(site, home, name, contents.translations(path))).or(own);
     let is_front = place.is_index() && place.folder() == home;
     let document = match listed
         .or(original)

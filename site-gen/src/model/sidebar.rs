@@ -30,10 +30,11 @@ pub(crate) fn sidebar(tool: &Tool, language: &str, documents: &[Arc<Document>]) 
         language,
         routes: &tool.routes,
         contents: Contents::whole(),
+        fits: HashMap::default(),
         missing: Vec::new(),
     };
     for (file, (script, nodes)) in tool.scripts.iter().zip(&files).enumerate() {
-        let at = At { file, base: "", indent: 0, depth: 0, is_topic: false, has_ids: false };
+        let at = At { file, base: "", key: "", indent: 0, depth: 0, is_topic: false, has_ids: false };
         for value in script::objects(nodes).filter_map(|object| script::property(object, "sidebar")) {
             reader.value(value, at);
         }
@@ -57,6 +58,11 @@ fn labels(file: &[Node]) -> Vec<(&str, &str)> {
         Some((key.trim_end_matches('/').rsplit('/').next()?, script::text(item, "label")?))
     });
     labels.collect()
+}
+
+/// Whether one of VitePress' sidebars is for the whole site or a whole language, by its address.
+fn is_root(address: &str) -> bool {
+    address == "/" || address.starts_with('/') && is_tag(address.trim_matches('/'))
 }
 
 /// Whether one of VitePress' sidebars is for a version, by its address: `/v2/`, `/guide/1.x/`.
@@ -136,7 +142,7 @@ fn by_address(documents: &[Arc<Document>]) -> HashMap<String, &str> {
 }
 
 struct Reader<'a> {
-    /// By file. Each is taken out when it is read, so that nothing leads in a circle.
+    /// By file. Each is emptied when it is read, so that nothing leads in a circle.
     declared: Vec<HashMap<&'a str, &'a [Node]>>,
     imported: HashMap<(usize, &'a str), (usize, &'a str)>,
     pages: HashMap<String, &'a str>,
@@ -144,6 +150,8 @@ struct Reader<'a> {
     language: &'a str,
     routes: &'a [String],
     contents: Contents,
+    /// For each page that is listed, how well its sidebar fits it.
+    fits: HashMap<String, usize>,
     /// The addresses without a page, each with the file that it stands in and the path that it means.
     missing: Vec<(usize, &'a str, String)>,
 }
@@ -154,6 +162,8 @@ struct At<'a> {
     file: usize,
     /// What VitePress puts before each link.
     base: &'a str,
+    /// The address that its sidebar is for, where VitePress has several.
+    key: &'a str,
     /// How many entries it stands under.
     indent: usize,
     /// How many values it stands in.
@@ -172,6 +182,7 @@ impl<'a> Reader<'a> {
                 // Beside anything else, a text is a part of what is computed.
                 Node::Text(address) if value.len() == 1 => {
                     let path = self.path(address, at);
+                    let path = self.claim(path, at);
                     self.contents.add(path, None, at.indent);
                 }
                 Node::Name(name) => match &value[..place] {
@@ -195,7 +206,8 @@ impl<'a> Reader<'a> {
     fn name(&mut self, name: &'a str, at: At<'a>) {
         let (own, name) = self.imported.get(&(at.file, name)).copied().unwrap_or((at.file, name));
         let mut files = std::iter::once(own).chain((0..self.declared.len()).filter(|_| name != "default"));
-        if let Some((file, value)) = files.find_map(|file| Some((file, self.declared[file].remove(name)?))) {
+        let take = |file: usize| Some((file, std::mem::take(self.declared[file].get_mut(name)?)));
+        if let Some((file, value)) = files.find_map(take) {
             self.value(value, At { file, ..at });
         }
     }
@@ -211,26 +223,23 @@ impl<'a> Reader<'a> {
         let (items, folder) =
             (script::property(object, "items"), said(&["autogenerate.directory", "dirName"]));
         if items.is_none() && name.or(address).or(folder).is_none() {
-            return self.lists(object, at);
+            self.lists(object, at);
+            return script::spreads(object).for_each(|other| self.value(other, at));
         }
         let has_more = items.is_some() || folder.is_some();
         let is_empty = matches!(items, Some([Node::Group(_, list)]) if list.is_empty());
         let address = address.filter(|_| !at.is_topic || !has_more || is_empty);
         let path = address.map(|address| self.path(address, at)).unwrap_or_default();
         // A page is listed once, but a part that leads to it keeps its name.
-        let path = if self.contents.has(&path) { String::new() } else { path };
+        let path = self.claim(path, at);
         let is_entry = !path.is_empty() || name.is_some() && has_more;
         if is_entry {
             self.contents.add(path, name.map(plain), at.indent);
-        }
-        if let (Some(name), Some([Node::Group('{', others)])) =
-            (name, script::property(object, "translations"))
-        {
-            let name = plain(name);
-            for (tag, other) in script::properties(others) {
-                if let [Node::Text(other)] = other {
-                    self.contents.translate(&name, tag, other);
-                }
+            if let Some([Node::Group('{', others)]) = script::property(object, "translations") {
+                self.contents.translate_last(script::properties(others).filter_map(|other| match other {
+                    (tag, [Node::Text(name)]) => Some((tag, plain(name))),
+                    _ => None,
+                }));
             }
         }
         let inside = At { indent: at.indent + usize::from(is_entry), is_topic: false, ..at };
@@ -240,13 +249,26 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// The path, or nothing where its page stays in another place. It belongs to the sidebar for the whole site, else to that for
+    /// the nearest folder: the others only refer to it.
+    fn claim(&mut self, path: String, at: At<'_>) -> String {
+        let is_inside = path.starts_with(at.key.trim_start_matches('/'));
+        let fit =
+            if is_inside && is_root(at.key) { usize::MAX } else { at.key.len() * usize::from(is_inside) };
+        if self.contents.has(&path) && self.fits.get(&path).is_none_or(|first| *first >= fit) {
+            return String::new();
+        }
+        self.contents.remove(&path);
+        self.fits.insert(path.clone(), fit);
+        path
+    }
+
     /// Several sidebars by their ids or addresses, or Docusaurus' categories by their labels, which begin with a capital.
     fn lists(&mut self, object: &'a [Node], at: At<'a>) {
         let is_only = at.depth <= 2 && script::properties(object).count() == 1;
         let mut lists: Vec<_> =
             script::properties(object).filter(|(_, value)| !matches!(value, [Node::Text(_)])).collect();
         // A page is listed once: in the sidebar for the whole site or language, rather than in an old version's.
-        let is_root = |key: &str| key == "/" || key.starts_with('/') && is_tag(key.trim_matches('/'));
         lists.sort_by_key(|(key, _)| (is_of_version(key), !is_root(key)));
         for (place, (key, value)) in lists.into_iter().enumerate() {
             let is_label =
@@ -257,7 +279,8 @@ impl<'a> Reader<'a> {
             let name = self.further_name(key, at).filter(|_| place > 0 && !is_label);
             let part = name.map(|name| self.contents.open_part(name, at.indent));
             let indent = at.indent + usize::from(is_label || part.is_some());
-            self.value(value, At { indent, has_ids: false, ..at });
+            let key = if key.contains('/') && key.len() <= super::NAME_MAX { key } else { at.key };
+            self.value(value, At { key, indent, has_ids: false, ..at });
             if let Some(part) = part {
                 self.contents.close_part(part);
             }

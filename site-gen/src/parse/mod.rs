@@ -142,7 +142,7 @@ impl Document {
     /// that only says the title again is the title from then on, or a reader would see it twice.
     #[must_use]
     pub(crate) fn called(self: Arc<Self>, listed: Option<&str>) -> Arc<Self> {
-        let is_by_file = self.title_id.is_empty() && self.title == title_of_file(&self.path);
+        let is_by_file = self.is_called_by_file();
         let title = listed.filter(|_| is_by_file).unwrap_or(&self.title);
         let may_repeat = self.title_id.is_empty()
             && self.headings.iter().any(|heading| structure::say_the_same(&heading.text, title));
@@ -166,12 +166,18 @@ impl Document {
         Arc::new(document)
     }
 
+    /// Whether its author gave it no title.
+    fn is_called_by_file(&self) -> bool {
+        self.front_matter.title.is_none()
+            && self.title_id.is_empty()
+            && self.title == title_of_file(&self.path)
+    }
+
     /// The page with its first heading for a title, where it has none, no prose stands before that heading, and all others lie
     /// under it, or beside it where it `may_have_peers`.
     #[must_use]
     pub(crate) fn called_by_heading(self: Arc<Self>, may_have_peers: bool) -> Arc<Self> {
-        let is_by_file = self.title_id.is_empty() && self.title == title_of_file(&self.path);
-        let first = self.headings.first().filter(|_| is_by_file && self.front_matter.title.is_none());
+        let first = self.headings.first().filter(|_| self.is_called_by_file());
         let Some(first) = first.filter(|first| !first.text.is_empty()) else { return self };
         let mut body = self.pieces();
         let place = |piece: Piece| body.iter().position(|other| *other == piece);

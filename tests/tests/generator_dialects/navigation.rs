@@ -311,10 +311,7 @@ fn mkdocs_may_list_folders_and_have_markup_in_names() {
         ("docs/a.md", ""),
         ("docs/api/b.md", ""),
     ]);
-    assert_eq!(
-        (shown.as_str(), rules(&site)),
-        ("(H(Calls(B) __init__ of &lt;T&gt; Old))", vec!["dead-link"])
-    );
+    assert_eq!((shown.as_str(), rules(&site)), ("(H(Calls(B) __init__ of &lt;T&gt;))", vec!["dead-link"]));
 }
 
 #[test]
@@ -506,4 +503,83 @@ fn a_sidebar_of_docsify_is_the_navigation_and_a_page_about_sidebars_is_not() {
         let (shown, site) = navigation(&[(name, text), ("README.md", "# H"), ("a.md", ""), ("g/z.md", "")]);
         assert_eq!((shown.as_str(), &rules(&site)[..]), (expected, told), "{name}");
     }
+}
+
+#[test]
+fn a_written_title_stays_though_it_is_the_name_of_its_file() {
+    let site = project(&[
+        (PAGE, "{{ page.title }}"),
+        ("mkdocs.yml", "site_name: H\nnav:\n- Overview: logs.md"),
+        ("docs/logs.md", "---\ntitle: Logs\n---\nText"),
+    ]);
+    assert_eq!(page(&site, "logs/"), "Logs");
+}
+
+#[test]
+fn entries_with_one_label_keep_their_own_translations() {
+    let config = "export default f({ sidebar: [\
+        { label: 'Log', translations: { es: 'Uno' }, items: [{ label: 'Log', translations: { es: 'Dos' }, slug: 'a' }, \
+        { label: 'Log', translations: { es: 'Tres' }, slug: 'b' }] }] })";
+    let (_, site) = navigation(&[
+        ("astro.config.mjs", config),
+        ("src/content/docs/index.md", "# H"),
+        ("src/content/docs/a.md", "# A"),
+        ("src/content/docs/b.md", "# B"),
+        ("src/content/docs/es/a.md", "---\nlang: es\n---\n# A"),
+    ]);
+    assert_eq!(navigation_in(&site, "es/"), "(H(Uno(Dos Tres)))");
+}
+
+#[test]
+fn entries_without_pages_are_told_and_leave_no_empty_groups() {
+    let config = "site_name: H\nnav:\n- Calls:\n  - Deep:\n    - Gone: api/index.html\n- Guide:\n  - Lost: lost.md\n  - A: a.md";
+    let (shown, site) = navigation(&[("mkdocs.yml", config), ("docs/a.md", "")]);
+    assert_eq!((shown.as_str(), site.report.diagnostics.len()), ("(H(Guide(A)))", 2));
+    let (shown, _) =
+        navigation(&[("index.md", "# H"), ("SUMMARY.md", "- [A](a.md)\n- [Later]()"), ("a.md", "")]);
+    assert_eq!(shown, "(H(A Later))");
+}
+
+#[test]
+fn a_hidden_section_with_most_of_the_site_has_its_pages_listed() {
+    let hidden = "---\nbookHidden: true\n---\nText";
+    let (shown, _) = navigation(&[
+        ("hugo.toml", "title = 'H'"),
+        ("content/most/_index.md", hidden),
+        ("content/most/a.md", "# A"),
+        ("content/most/b.md", "# B"),
+        ("content/most/c.md", "# C"),
+        ("content/few/_index.md", hidden),
+        ("content/few/d.md", "# D"),
+    ]);
+    assert_eq!(shown, "(H(A B C))");
+}
+
+#[test]
+fn a_spread_group_is_read_and_a_page_stands_in_the_sidebar_of_its_folder() {
+    let config = "const guide = { text: 'Guide', items: [{ text: 'About', link: '/g/a' }] }\n\
+        export default { themeConfig: { sidebar: { \
+        '/r/': [{ text: 'B', link: '/r/b' }, { text: 'More', items: [{ text: 'Back', link: '/g/a' }] }], \
+        '/g/': [{ collapsed: false, ...guide }] } } }";
+    let (shown, _) = navigation(&[
+        (VITEPRESS.0, config),
+        ("docs/index.md", "# H"),
+        ("docs/g/a.md", ""),
+        ("docs/r/b.md", ""),
+    ]);
+    assert_eq!(shown, "(H(B Guide(About)))");
+}
+
+#[test]
+fn unlisted_pages_join_a_later_group_of_their_name() {
+    let config = "export default { themeConfig: { sidebar: [{ text: 'A', link: '/d/a' }, \
+        { text: 'Parts', items: [{ text: 'B', link: '/d/e/x/b' }] }] } }";
+    let (shown, _) = navigation(&[
+        (VITEPRESS.0, config),
+        ("docs/index.md", "# H"),
+        ("docs/d/a.md", ""),
+        ("docs/d/e/x/b.md", ""),
+        ("docs/d/e/c.md", "# C"),
+    ]);
+    assert_eq!(shown, "(H(A Parts(B C)))");
 }
