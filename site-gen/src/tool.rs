@@ -494,7 +494,7 @@ fn vitepress_folder(options: &BuildOptions, content: &Path) -> Option<PathBuf> {
 
 fn vitepress_scripts(folder: &Path) -> Vec<Script> {
     let beside = ENDINGS.map(|ending| folder.with_file_name(format!("config.{ending}")));
-    let inside = WalkDir::new(folder).follow_root_links(false).max_depth(2).sort_by_file_name().into_iter();
+    let inside = WalkDir::new(folder).follow_root_links(false).max_depth(3).sort_by_file_name().into_iter();
     let inside = inside
         .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
     let files = beside.into_iter().chain(inside.flatten().map(walkdir::DirEntry::into_path));

@@ -199,10 +199,8 @@ impl Contents {
         };
         let paths = self.places.keys().map(SourcePath::new);
         let paths = paths.filter(|path| !file.is_empty() && (path.is_markdown() || is_gone(path.as_str())));
-        // With several languages, a page may lie elsewhere than the list says.
-        let missing = paths.filter(|path| {
-            listed_page(site, path.as_str()).is_none() && site.homes.is_empty() && path.name() != "SUMMARY.md"
-        });
+        let missing =
+            paths.filter(|path| listed_page(site, path.as_str()).is_none() && path.name() != "SUMMARY.md");
         let missed = std::cell::LazyCell::new(|| Missed::of(site));
         let told = missing.take(BESIDE_MAX).map(|path| {
             let problem = Diagnostic::warning(
