@@ -52,13 +52,15 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     let own = own.filter(|_| documents.iter().all(is_inside)).map(|folder| format!("{folder}/"));
     let mut placed: Vec<Placed> = Vec::with_capacity(documents.len());
     for document in &documents {
+        let inside = || {
+            let path = plain(&document.path);
+            SourcePath::new(own.as_ref().and_then(|own| path.strip_prefix(own)).unwrap_or(path))
+        };
         let place = match beside(&document.path, &paths, declared) {
             Some((tag, path)) if tag != config.language => SourcePath::new(format!("{tag}/{path}")),
             Some((_, path)) if !paths.contains(path.as_str()) => SourcePath::new(path),
-            _ => match own.as_ref().and_then(|own| plain(&document.path).strip_prefix(own)) {
-                Some(rest) => SourcePath::new(rest),
-                None => SourcePath::new(plain(&document.path)),
-            },
+            None if config.tool.is(Kind::Hugo) => without_tag(inside(), &config.language),
+            _ => inside(),
         };
         placed.push(Placed { document: document.clone(), place, borrowed: None });
     }
@@ -79,6 +81,16 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     }
     borrow(&mut placed, &homes, &own.unwrap_or_default());
     (placed, homes)
+}
+
+/// `a.en.md` → `a.md`: to Hugo the site's own language is no part of a name, even without a translation beside it.
+fn without_tag(path: SourcePath, tag: &str) -> SourcePath {
+    match path.stem().rsplit_once('.').filter(|(name, last)| *last == tag && !name.is_empty()) {
+        Some((name, _)) => {
+            SourcePath::new(super::join(path.folder(), name) + &path.name()[path.stem().len()..])
+        }
+        None => path,
+    }
 }
 
 /// The language of `content.uk/guide.md`.

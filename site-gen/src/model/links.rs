@@ -9,8 +9,8 @@ use foldhash::{HashMap, HashSet};
 use unicode_normalization::UnicodeNormalization as _;
 
 use super::missed::DEPTH_MAX;
-use super::permalinks::Permalinks;
-use super::{Page, PageIndex, Site, redirects};
+use super::permalinks::{Permalinks, urlized};
+use super::{NAME_MAX, Page, PageIndex, Site, redirects};
 use crate::config::{Config, is_address};
 use crate::parse::{FrontMatter, Heading, Link, authors_id, is_harmless_address, slug};
 use crate::pictures::{outside_url, shared_url};
@@ -94,9 +94,10 @@ impl<'a> Named<'a> {
                 by_url.entry(as_served(&page.url)).or_insert(index);
                 by_url.entry(normal(&page.place, "index.html")).or_insert(index);
             }
-            // Astro makes of each name what GitHub makes of a heading.
-            if tool.is(Kind::Starlight) {
-                let names: Vec<_> = page.place.split('/').map(slug).collect();
+            // Astro makes of each name what GitHub makes of a heading, and Hugo leaves out most signs.
+            if matches!(tool.kind, Some(Kind::Starlight | Kind::Hugo)) {
+                let served = |name| if tool.is(Kind::Hugo) { urlized(name) } else { slug(name) };
+                let names: Vec<_> = page.place.split('/').map(served).collect();
                 by_url.entry(normal(&names.join("/"), "index.html")).or_insert(index);
             }
             for address in other_addresses(page, tool) {
@@ -217,9 +218,18 @@ pub(super) fn targets<'a>(
 ) -> Vec<Target> {
     let Some(document) = &page.document else { return Vec::new() };
     let resolver = Resolver::of(site, page, &document.path, config, named);
-    // Hugo looks for what `ref` and `relref` name from the root, too, and then anywhere.
+    // Hugo looks for what `ref` and `relref` name from the root, too, beside a page's bundle, and then anywhere.
     let refs = LazyCell::new(|| -> HashSet<&str> {
-        document.text.split("ref \"").skip(1).filter_map(|rest| rest.split(['"', '#']).next()).collect()
+        let arguments =
+            document.text.match_indices("ref").map(|(at, sign)| &document.text[at + sign.len()..]);
+        let arguments = arguments
+            .filter(|rest| rest.starts_with(char::is_whitespace))
+            .map(|rest| &rest[..rest.floor_char_boundary(NAME_MAX)]);
+        let named = arguments.map(str::trim_start).filter_map(|rest| match rest.strip_prefix(['"', '`']) {
+            Some(quoted) => quoted.split(['"', '`', '#']).next(),
+            None => rest.split([' ', '\n', '%', '>', '#']).next().filter(|_| config.tool.is(Kind::Hugo)),
+        });
+        named.collect()
     });
     // What was brought in names files as its own file does, or else as the page does.
     let resolved = |link: &'a Link| {
@@ -230,8 +240,17 @@ pub(super) fn targets<'a>(
     };
     let targets = document.links.iter().map(|link| match resolved(link) {
         Target::Dead(_) if link.destination.split('#').next().is_some_and(|path| refs.contains(path)) => {
-            match resolver.resolve(&format!("/{}", link.destination.trim_start_matches('/'))) {
-                dead @ Target::Dead(_) => resolver.anywhere(&link.destination).unwrap_or(dead),
+            let from = |start: &str| {
+                resolver.resolve(&format!("{start}{}", link.destination.trim_start_matches('/')))
+            };
+            let beside = || {
+                Some(from("../"))
+                    .filter(|target| document.path.stem() == "index" && !matches!(target, Target::Dead(_)))
+            };
+            match from("/") {
+                dead @ Target::Dead(_) => {
+                    beside().or_else(|| resolver.anywhere(&link.destination)).unwrap_or(dead)
+                }
                 target => target,
             }
         }
@@ -350,7 +369,8 @@ impl<'a, 's> Resolver<'a, 's> {
             .find_map(|path| self.at(path, &fragment).or_else(|| self.untranslated(path, &fragment)));
         let ours = || meant.iter().find(|path| self.is_ours(path)).cloned().map(Target::File);
         let by_pattern = || {
-            let page = self.named.permalinks.find(self.site.home(&self.page.folder), &path)?;
+            let home = self.site.home(&self.page.folder);
+            let page = meant.iter().find_map(|path| self.named.permalinks.find(home, path))?;
             Some(self.in_page(page, &fragment))
         };
         let moved = || {
@@ -446,6 +466,10 @@ impl<'a, 's> Resolver<'a, 's> {
             if matches!(self.tool.kind, Some(Kind::Docusaurus | Kind::Hugo)) {
                 paths.push(normal("", written));
             }
+            // The files of `p.md` may lie in `p/`, whatever its address.
+            if self.tool.is(Kind::Hugo) {
+                paths.push(normal(&self.page.place, written));
+            }
             // Without a slash behind its address, the page of a folder lies beside that folder.
             if self.page.is_index() && matches!(self.tool.kind, Some(Kind::Docusaurus | Kind::Starlight)) {
                 paths.push(normal(self.folder, &format!("../{written}")));
@@ -530,6 +554,8 @@ impl<'a, 's> Resolver<'a, 's> {
 struct Anchors<'a> {
     ids: BTreeSet<&'a str>,
     headings: &'a [Heading],
+    /// The Markdown that they stand in.
+    text: &'a str,
     /// Headings by what Python-Markdown calls them, once somebody has written one that isn't there.
     python: OnceLock<HashMap<String, &'a Heading>>,
     /// Likewise, by what VitePress calls them.
@@ -546,6 +572,7 @@ impl<'a> Anchors<'a> {
         Self {
             ids: page.anchors().collect(),
             headings,
+            text: page.document.as_deref().map_or("", |document| &document.text),
             python: OnceLock::new(),
             vitepress: OnceLock::new(),
             by_letters: OnceLock::new(),
@@ -604,7 +631,21 @@ impl<'a> Anchors<'a> {
     fn vitepress(&self) -> &HashMap<String, &'a Heading> {
         // Backwards, so that the first of a name stays.
         let slugs = self.headings.iter().rev().map(|heading| (vitepress_slug(&heading.text), heading));
-        self.vitepress.get_or_init(|| slugs.collect())
+        // It leaves out `:smile:`, and takes `&rarr;` for a word.
+        let others = self.headings.iter().rev().flat_map(|heading| {
+            let is_emoji = |word: &&str| word.len() > 2 && word.starts_with(':') && word.ends_with(':');
+            let words: Vec<_> = heading.text.split(' ').filter(|word| !is_emoji(word)).collect();
+            let written = self
+                .text
+                .get(heading.span.clone())
+                .filter(|line| line.len() <= NAME_MAX && line.contains('&'));
+            written
+                .map(vitepress_slug)
+                .into_iter()
+                .chain([vitepress_slug(&words.join(" "))])
+                .map(move |slug| (slug, heading))
+        });
+        self.vitepress.get_or_init(|| others.chain(slugs).collect())
     }
 }
 

@@ -57,8 +57,8 @@ fn endings(page: &Page, home: &str) -> Vec<String> {
     endings
 }
 
-/// A title as Hugo has it in an address.
-fn urlized(title: &str) -> String {
+/// A title or a name as Hugo has it in an address.
+pub(super) fn urlized(title: &str) -> String {
     let mut kept = title.to_lowercase();
     kept.retain(|c| c.is_alphanumeric() || c.is_whitespace() || "._-+~@".contains(c));
     let words = kept.split(|c: char| c.is_whitespace() || c == '-').filter(|word| !word.is_empty());
