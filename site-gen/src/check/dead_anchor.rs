@@ -20,7 +20,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let owners = LazyCell::new(|| owners(site));
     for page in site.pages.iter().filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
-        let home = site.home(&page.folder);
+        let (home, folder) = (site.home(&page.folder), &page.folder);
         for (link, target) in document.links.iter().zip(&page.targets) {
             let Target::Page { page, anchor: Some(anchor) } = target else { continue };
             let written = link.destination.split_once('#').map_or("", |(_, fragment)| fragment);
@@ -51,11 +51,15 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let original = site.original_url(target);
             let is_bare = hint.is_none() && link.destination.starts_with('#');
             let owner = is_bare.then(|| *owners.get(&(home, letters(&anchor.id)))?).flatten();
+            // Far away, a heading of that name is chance; but a preprocessor looks everywhere.
+            let is_text = written.contains(' ');
+            let owner =
+                owner.filter(|(page, id)| is_text || site.pages[*page].folder == *folder && *id == anchor.id);
             let owner =
                 owner.map(|(page, id)| (relative_url(document.path.as_str(), site.pages[page].file()), id));
             let cause = match missed.get(original).map_or(0, HashSet::len) {
                 // Only a preprocessor takes a heading's text for its anchor, and looks for it in the whole book.
-                _ if owner.is_some() || !is_advice && written.contains(' ') => {
+                count if owner.is_some() && count < MISSED_TOGETHER || !is_advice && is_text => {
                     "links to headings of other pages".to_owned()
                 }
                 ..MISSED_TOGETHER => {

@@ -23,7 +23,7 @@ const BADGES: [&str; 10] = [
 const BEHIND_MAX: usize = 300;
 
 /// The most pixels of an icon's side.
-const ICON_MAX: u32 = 32;
+const ICON_MAX: u32 = 48;
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let mut found = Vec::new();

@@ -17,8 +17,13 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let pages = pages.map(|page| (page.url.as_str(), page.file()));
     for (url, file) in pages.chain(site.files.keys().map(|file| (file.as_str(), file.as_str()))) {
         let named = |message: String| Diagnostic::warning("portable-name", file, message);
-        if let Some(reason) = file.split('/').find_map(unwritable) {
-            found.push(named(format!("Windows can't have this file: {reason}")).hint("rename it"));
+        let mut names = file.split('/').enumerate();
+        if let Some((depth, reason)) = names.find_map(|(depth, name)| Some((depth, unwritable(name)?))) {
+            let path = file.split('/').take(depth + 1).collect::<Vec<_>>().join("/");
+            let hint =
+                if path == file { "rename it".to_owned() } else { format!("rename the folder `{path}`") };
+            let problem = named(format!("Windows can't have this file: {reason}")).hint(hint);
+            found.push(problem.one_of(format!("files in `{path}`")));
         }
         // Pages with the very same URL are told as that.
         if let Some(other) = seen.insert(url.to_lowercase(), file).filter(|other| *other != file) {
