@@ -233,7 +233,7 @@ fn checked(
         problems.content.retain(|problem| !model::is_aside(&problem.file) || site.is_named(&problem.file));
     }
     problems.content.extend(aside);
-    problems.elsewhere.extend(config.contents.missing(&site));
+    problems.elsewhere.extend(site.missing_entries(&config.contents));
     let is_final = history::mark_outdated(&mut site, &options.content_dir(), &config);
 
     progress.stage("checking");
@@ -304,6 +304,7 @@ fn read(options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error
         tree.mount_from(place, folder)?;
     }
     config.tool.leave_out(&mut tree);
+    config.tool.add_theme_pictures(&mut tree);
     tree.include(&options.content_dir(), options.root(), &config.tool.macros(options), &config.tool);
     config.wants_advice |= tree.pages.keys().any(|path| model::module_number(path.name()).is_some());
     let mut problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: misconfigured };

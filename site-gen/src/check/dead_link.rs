@@ -48,16 +48,30 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         if site.absence(path) == Some(Absence::Outside) {
             return outside(document, link);
         }
+        if site.absence(path) == Some(Absence::Draft) {
+            return draft(document, link).one_of("links to drafts");
+        }
         let slip = slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)));
         if let Some(hint) = slip {
             return told(site, document, link, path, None)
                 .hint(hint)
                 .one_of(format!("links to `{}`", link.destination));
         }
-        let nearest = files.nearest(path).filter(|file| can_be_meant(site, link, file));
+        let nearest = files
+            .nearest(path)
+            .filter(|file| *file != document.path.as_str() && can_be_meant(site, link, file));
         // The macro in it is told, or that its target is left out.
         let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Told);
         let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
+        let problem = match missed
+            .whole_folder(path)
+            .filter(|_| !link.is_image && nearest.is_none() && problem.cause.is_none())
+        {
+            Some(folder) => {
+                problem.hint(format!("if a program writes `{folder}/`, run that first; {ELSEWHERE}"))
+            }
+            None => problem,
+        };
         match problem.cause {
             Some(_) => problem,
             None if nearest.is_some() || link.is_image => problem.one_of(missed.place(path)),
@@ -112,6 +126,13 @@ fn outside(document: &Document, link: &Link) -> Diagnostic {
         .warning("dead-link", link.span.clone(), message)
         .hint("run `site-gen` in a folder that has both ends of it, and name the pages with `--content`")
         .one_of("such symbolic links")
+}
+
+fn draft(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!("link to `{}` leads to a draft, which isn't published", link.destination);
+    document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("take `draft` out of that page's front matter, or the link out of this one")
 }
 
 fn generated(document: &Document, link: &Link) -> Diagnostic {

@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
 
-use super::{Site, Target};
+use super::{Contents, Site, Target, join};
+use crate::config::Config;
+use crate::parse::Document;
 use crate::tool::{Absence, Kind, Tool};
 use crate::{Diagnostic, Severity};
 
@@ -28,7 +31,7 @@ impl<'a> Missed<'a> {
         for target in site.pages.iter().filter(|page| !page.is_borrowed).flat_map(|page| &page.targets) {
             if let Target::Dead(path) = target {
                 let (folder, is_there) = folder(site, path);
-                by_folder.entry(folder).or_default().insert(untranslated(site, path));
+                by_folder.entry(folder).or_default().insert(inner(site, path));
                 if let Some(around) = around_gone(folder, is_there) {
                     gone.entry(around).or_default().insert(folder);
                 }
@@ -41,13 +44,22 @@ impl<'a> Missed<'a> {
     pub(super) fn has(&self, path: &str) -> bool {
         let paths = self.by_folder.get(folder(self.site, path).0);
         self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
-            || paths.is_some_and(|paths| paths.contains(untranslated(self.site, path)))
+            || paths.is_some_and(|paths| paths.contains(inner(self.site, path)))
+            || explained(self.site, path) == Some(Absence::Told)
+    }
+
+    /// The folder of a path that isn't there at all, where several links miss something in it.
+    pub(crate) fn whole_folder(&self, path: &str) -> Option<&'a str> {
+        let whole = format!("{path}/");
+        [path, &whole].into_iter().find_map(|path| self.common(path).filter(|_| !folder(self.site, path).1))
     }
 
     /// What a link to it is one of.
     pub(crate) fn cause(&self, path: &str) -> String {
         if self.site.absence(path) == Some(Absence::Generated) {
             "links to such pages".to_owned()
+        } else if explained(self.site, path) == Some(Absence::Told) {
+            UNREAD.to_owned()
         } else if self.site.had_all_pages {
             "links to pages that aren't among the Markdown".to_owned()
         } else {
@@ -64,7 +76,7 @@ impl<'a> Missed<'a> {
             .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
         match around.or_else(|| self.common(path)).or_else(|| self.common(&format!("{path}/"))) {
             Some(folder) => format!("dead links into `{folder}/`"),
-            None => format!("links to `{}`", untranslated(self.site, path)),
+            None => format!("links to `{}`", inner(self.site, path)),
         }
     }
 
@@ -84,33 +96,67 @@ fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
 /// So many folders of an address are looked up in what a tool has beside the content.
 pub(super) const DEPTH_MAX: usize = 8;
 
-/// The paths of dead links that the other tool would answer.
-pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
+/// What entries of the navigation are one of, where it is told already that their pages aren't read.
+const UNREAD: &str = "entries for pages that aren't read";
+
+/// What has an address and is no page here: what the other tool has beside the content, and drafts.
+pub(super) fn beside(documents: &[Arc<Document>], config: &Config) -> BTreeMap<String, Absence> {
+    let drafts = documents.iter().filter(|document| document.front_matter.draft && !config.drafts);
+    let names = drafts.flat_map(|document| {
+        let path = &document.path;
+        let address =
+            if path.is_index() { path.folder().to_owned() } else { join(path.folder(), path.stem()) };
+        [path.as_str().to_owned(), address]
+    });
+    names.map(|name| (name, Absence::Draft)).chain(config.tool.absent.clone()).collect()
+}
+
+/// Why there is no page at a path, by what lies beside the content.
+fn explained(site: &Site, path: &str) -> Option<Absence> {
     let at = |address: &Path| {
         let address = untranslated(site, address.to_str()?).trim_end_matches(".html");
         let whole = format!("{address}/");
         let folders = whole.match_indices('/').take(DEPTH_MAX).map(|(end, _)| &whole[..end]);
         // In a folder of the content, it is a mistake after all.
         let mut folders = folders.filter(|folder| !site.folders.contains_key(*folder));
-        let below = || folders.find_map(|folder| tool.absent.get(&format!("{folder}/")));
-        tool.absent.get(address).or_else(below).copied()
+        let below = || folders.find_map(|folder| site.beside.get(&format!("{folder}/")));
+        site.beside.get(address).or_else(below).copied()
     };
-    let absence = |path: &str| {
-        let mut address = Path::new(path.trim_start_matches("../"));
-        if tool.is(Kind::Hugo) && address.ends_with("index.xml") {
-            return Some(Absence::Generated);
-        }
-        at(address).or_else(|| {
-            tool.routes.iter().find_map(|route| {
-                address = address.strip_prefix(route).ok()?;
-                at(address)
-            })
+    let mut address = Path::new(path.trim_start_matches("../"));
+    // The tool may have a folder of its own, beside the content.
+    let in_its_folder = || {
+        let (_, rest) = path.strip_prefix("../")?.trim_start_matches("../").split_once('/')?;
+        at(Path::new(rest)).filter(|absence| *absence == Absence::Told)
+    };
+    let found = at(address).or_else(|| {
+        site.routes.iter().find_map(|route| {
+            address = address.strip_prefix(route).ok()?;
+            at(address)
         })
+    });
+    // No draft lies outside the content.
+    found.filter(|absence| *absence != Absence::Draft || !path.starts_with("../")).or_else(in_its_folder)
+}
+
+/// The paths of dead links that are no slips.
+pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
+    let absence = |path: &str| match tool.is(Kind::Hugo) && Path::new(path).ends_with("index.xml") {
+        true => Some(Absence::Generated),
+        false => explained(site, path),
     };
     site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
 }
 
 impl Site {
+    /// `dead-link` for the navigation in another tool's configuration.
+    pub(crate) fn missing_entries(&self, contents: &Contents) -> Vec<Diagnostic> {
+        let mut problems = contents.missing(self);
+        for problem in &mut problems {
+            problem.is_advice |= problem.cause.as_deref() == Some(UNREAD);
+        }
+        problems
+    }
+
     /// Notes files of which it is told that they are left out.
     pub(crate) fn excuse(&mut self, told: &[Diagnostic]) {
         let paths = told.iter().flat_map(|Diagnostic { file, .. }| {
@@ -146,8 +192,22 @@ fn untranslated<'a>(site: &Site, path: &'a str) -> &'a str {
     path[site.home(path).len()..].trim_start_matches('/')
 }
 
+/// A path without what only says where the site is published.
+fn below_routes<'a>(site: &Site, path: &'a str) -> &'a str {
+    let routes = site.routes.iter().filter(|route| !site.folders.contains_key(*route));
+    routes.fold(path, |path, route| {
+        path.strip_prefix(route).and_then(|rest| rest.strip_prefix('/')).unwrap_or(path)
+    })
+}
+
+/// A path without either.
+fn inner<'a>(site: &Site, path: &'a str) -> &'a str {
+    untranslated(site, below_routes(site, path))
+}
+
 /// The outermost folder of a path that has no pages, or else its own; and whether it has pages.
 fn folder<'a>(site: &Site, path: &'a str) -> (&'a str, bool) {
+    let path = below_routes(site, path);
     let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
     let missing = folders.clone().find(|folder| !site.folders.contains_key(*folder));
     (untranslated(site, missing.or_else(|| folders.next_back()).unwrap_or_default()), missing.is_none())

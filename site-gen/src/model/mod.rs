@@ -73,6 +73,10 @@ pub struct Site {
     only_files: BTreeSet<String>,
     /// What dead links miss through no mistake of their authors.
     absent: BTreeMap<String, Absence>,
+    /// What the other tool has beside the content, and the addresses of drafts.
+    beside: BTreeMap<String, Absence>,
+    /// What links from the root may begin with, though no folder is called so.
+    routes: Vec<String>,
     /// Whether the other tool would have refused dead links, so that it must have had their pages.
     had_all_pages: bool,
     /// Folders whose own page is in HTML, and left out.
@@ -232,6 +236,7 @@ impl Site {
         files: BTreeMap<SourcePath, Vec<u8>>,
         config: &Config,
     ) -> (Self, Vec<Diagnostic>) {
+        let beside = missed::beside(&documents, config);
         let (mut documents, bundles) = match config.tool.is(Kind::Hugo) && !config.drafts {
             true => withheld::published(&documents, config),
             false => (documents, withheld::Bundles::default()),
@@ -254,6 +259,8 @@ impl Site {
         let contents = take_contents(&mut documents, config);
         let mut site = Self {
             files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
+            beside,
+            routes: config.tool.routes.clone(),
             had_all_pages: config.tool.refuses_dead_links(),
             ..Self::default()
         };
@@ -700,7 +707,10 @@ fn shelve(placed: Vec<Placed>, config: &Config, problems: &mut Vec<Diagnostic>) 
         if !placed.place.is_index() {
             shelf.pages.insert(placed.place.name().to_owned(), placed);
         } else if let Some(first) = shelf.index.take() {
-            let (kept, left) = if first.is_readme() { (placed, first) } else { (first, placed) };
+            // Only Hugo knows `_index.md`.
+            let gives_way = first.is_readme()
+                || first.place.stem() == "_index" && !placed.is_readme() && !config.tool.is(Kind::Hugo);
+            let (kept, left) = if gives_way { (placed, first) } else { (first, placed) };
             if has_readme_pages && left.is_readme() && !kept.is_readme() {
                 let place = SourcePath::new(join(&folder, "readme.md"));
                 shelf.pages.insert(left.place.name().to_owned(), Placed { place, ..left });
@@ -732,7 +742,8 @@ fn left_out(left: &SourcePath, kept: &SourcePath, config: &Config) -> Diagnostic
         Diagnostic::warning("same-url", left.as_str(), format!("`{kept}` stands for this folder already"));
     // At the top of another tool's content, nobody meant it as a page.
     let is_advice = config.tool.kind.is_some() && left.as_str().eq_ignore_ascii_case("readme.md");
-    Diagnostic { is_advice, ..problem.hint("this page is left out; rename it to have both") }
+    let problem = problem.hint("this page is left out; rename it to have both");
+    Diagnostic { is_advice, ..problem.one_of(format!("`{}` beside `{}`", left.name(), kept.name())) }
 }
 
 /// Lets `guide.md` stand for the folder `guide` beside it, as its address does, unless a page in there does.

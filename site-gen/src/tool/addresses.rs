@@ -28,6 +28,8 @@ pub(crate) enum Absence {
     Generated,
     /// It is a symbolic link among the static files, and leads out of the project.
     Outside,
+    /// Its author calls it a draft.
+    Draft,
 }
 
 impl Tool {

@@ -11,6 +11,7 @@ use super::{
 use crate::glob::{self, PATTERNS_MAX};
 use crate::model::linked_path;
 use crate::parse::is_plain;
+use crate::pictures::is_picture;
 use crate::source::{SourcePath, SourceTree, is_open};
 use crate::{BuildOptions, Diagnostic, language, script};
 
@@ -135,10 +136,32 @@ impl Tool {
         let themes = self.hugo.items("theme").chain(self.hugo.get("theme")).filter_map(Value::as_str);
         let themes =
             themes.take(PATTERNS_MAX).filter_map(|name| inside(options, &format!("themes/{name}/static")));
+        let own = self
+            .mkdocs
+            .text(&["theme.custom_dir"])
+            .and_then(|folder| inside(options, &linked_path("", &folder)));
+        let themes = themes.chain(own);
         self.read_mounts(options, "static")
             .into_iter()
             .chain(themes.map(|folder| (String::new(), folder)))
             .collect()
+    }
+
+    /// Adds the pictures in the folder of MkDocs' theme, which it publishes among those of the content.
+    pub(crate) fn add_theme_pictures(&self, tree: &mut SourceTree) {
+        for (_, folder) in self.statics.iter().filter(|_| self.is(Kind::MkDocs)) {
+            let files = walkdir::WalkDir::new(folder).follow_root_links(false).min_depth(1).into_iter();
+            let files = files.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+            let pictures =
+                files.flatten().filter(|file| file.file_type().is_file() && is_picture(file.path()));
+            let read = pictures.filter_map(|file| {
+                let path = file.path().strip_prefix(folder).ok()?.to_str()?.replace('\\', "/");
+                Some((SourcePath::new(path), std::fs::read(file.path()).ok()?))
+            });
+            for (path, bytes) in read {
+                tree.files.entry(path).or_insert(bytes);
+            }
+        }
     }
 
     /// How imports may begin by `paths` in `tsconfig.json`, and the folders that this means.

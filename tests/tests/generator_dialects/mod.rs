@@ -5,6 +5,7 @@ mod files;
 mod formulas;
 mod languages;
 mod links;
+mod missed;
 mod navigation;
 mod places;
 mod told;
