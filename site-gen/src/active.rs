@@ -6,6 +6,7 @@
 
 use crate::Diagnostic;
 use crate::model::is_html_page;
+use crate::pictures::is_picture;
 use crate::source::SourceTree;
 use crate::tool::{Kind, Tool};
 
@@ -18,8 +19,13 @@ const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "ap
 /// Takes the files away that could run script, and says so. Hugo's pages in HTML are left out anyway, as what they are.
 pub(crate) fn without_script(tree: &mut SourceTree, tool: &Tool) -> Vec<Diagnostic> {
     let active = tree.files.extract_if(.., |path, bytes| {
-        let ending = path.name().rsplit_once('.').map_or("", |(_, ending)| ending);
-        (ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)) || is_xml(bytes))
+        // Some hosts go by any of a name's endings, and without one a browser guesses.
+        let mut endings = path.name().split('.').skip(1);
+        let is_guessed = !path.name().contains('.') && bytes.trim_ascii_start().starts_with(b"<");
+        (is_guessed
+            || is_xml(bytes)
+            || endings.any(|ending| ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)))
+                && !is_packed(path.name()))
             && !(tool.is(Kind::Hugo) && is_html_page(path.as_str(), bytes))
             && runs_script(bytes)
     });
@@ -31,6 +37,13 @@ pub(crate) fn without_script(tree: &mut SourceTree, tool: &Tool) -> Vec<Diagnost
     told.collect()
 }
 
+/// Whether the last ending says that a file is no text, as in `a.svg.png`.
+fn is_packed(name: &str) -> bool {
+    is_picture(name.as_ref()) && !name.to_lowercase().ends_with("svg")
+        || name.ends_with(".zip")
+        || name.ends_with(".pdf")
+}
+
 /// Whether a file may be XML with elements that a browser knows. Hosts send dozens of endings as XML, so the ending can't tell.
 fn is_xml(bytes: &[u8]) -> bool {
     // Without byte order marks, and the zeros of UTF-16.
@@ -40,7 +53,7 @@ fn is_xml(bytes: &[u8]) -> bool {
         return false;
     }
     let text: String = signs.map(char::from).collect();
-    ["xmlns", "!ENTITY", "?xml-stylesheet"].iter().any(|sign| text.contains(sign))
+    ["xmlns", "!ATTLIST", "!ENTITY", "?xml-stylesheet"].iter().any(|sign| text.contains(sign))
 }
 
 /// Whether a document may run script, whatever way it is written.
@@ -48,8 +61,10 @@ fn runs_script(bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else { return true };
     let written = text.to_lowercase();
     let text = with_characters(&written);
-    // What hides the rest: entities of its own, another encoding, a transformation.
-    if text.contains("<!entity") || text.contains("<?xml-stylesheet") || has_odd_encoding(&text) {
+    // What hides the rest: entities and attributes of its own, another encoding, a transformation.
+    if ["<!entity", "<!attlist", "<?xml-stylesheet", "\0"].iter().any(|sign| text.contains(sign))
+        || has_odd_encoding(&text)
+    {
         return true;
     }
     let squeezed: String = text.chars().filter(|c| !c.is_whitespace() && !c.is_control()).collect();
@@ -63,9 +78,8 @@ fn runs_script(bytes: &[u8]) -> bool {
 
 fn has_element(text: &str) -> bool {
     text.match_indices('<').any(|(at, _)| {
-        let name = text[at + 1..]
-            .split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, ':' | '-' | '_'))
-            .next();
+        let name =
+            text[at + 1..].split(|c: char| c.is_ascii_whitespace() || matches!(c, '/' | '<' | '>')).next();
         // With a prefix for its name space, as in `<svg:script>`.
         let name = name.unwrap_or_default().rsplit(':').next().unwrap_or_default();
         ELEMENTS.contains(&name)
@@ -152,6 +166,9 @@ mod tests {
             "<svg/onload = x>",
             "<svg a='b'onload='x'>",
             "<svg a='<b>' onload=x>",
+            "<é.a:script xmlns:é.a='http://www.w3.org/2000/svg'>x</é.a:script>",
+            "<!DOCTYPE svg [<!ATTLIST svg onload CDATA 'x'>]><svg/>",
+            "<\0s\0v\0g\0",
             "<svg a=&#62; onload=x>",
             "<textarea><a b='</textarea><img c='>' onerror=x>",
             "<a href='java&#10;script:x'>",

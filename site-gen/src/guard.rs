@@ -73,6 +73,15 @@ fn said(cause: &(dyn Any + Send)) -> &str {
     text.or_else(|| cause.downcast_ref::<String>().map(String::as_str)).unwrap_or("no reason given")
 }
 
+/// Reads YAML. As in most tools the last of a key counts, and aliases of aliases don't multiply a few lines.
+pub(crate) fn yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Box<serde_saphyr::Error>> {
+    let options = serde_saphyr::options! {
+        duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins,
+        alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: 1_000 + 4 * text.len() },
+    };
+    serde_saphyr::from_str_with_options(text, options).map_err(Box::new)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::config::Config;
+use crate::source::is_open;
 use crate::tool::{self, Tool};
 
 /// How the demos' bundle is made.
@@ -110,7 +111,11 @@ impl BuildOptions {
         let usual = ["docs", "website", "book", "guide", "site"]
             .into_iter()
             .filter_map(|name| tool::inside(self, name));
-        let has_pages = |own: &Self| own.found_content() != own.root() || own.beside(".vitepress").is_dir();
+        let has_pages = |own: &Self| {
+            let content = own.found_content();
+            let [root, real] = [self.root(), &content].map(|path| path.canonicalize().unwrap_or_default());
+            is_open(&root, &real) && (content != own.root() || own.beside(".vitepress").is_dir())
+        };
         let mut sites = usual.filter(|folder| tool::is_configured(folder)).map(at).filter(has_pages);
         sites.next().filter(|_| sites.next().is_none()).unwrap_or_else(|| self.clone())
     }
@@ -156,7 +161,13 @@ impl BuildOptions {
             ("website/siteConfig.js", "docs"),
             ("docs/.vitepress", "docs"),
         ];
-        let usual = signs.iter().find(|(sign, folder)| exists(sign) && exists(folder));
+        // An owner may keep the pages anywhere by a symbolic link, but nobody means what is hidden in the project.
+        let is_hidden = |folder: &str| {
+            let [root, folder] =
+                [self.root(), &self.beside(folder)].map(|path| path.canonicalize().unwrap_or_default());
+            folder.starts_with(&root) && !is_open(&root, &folder)
+        };
+        let usual = signs.iter().find(|(sign, folder)| exists(sign) && exists(folder) && !is_hidden(folder));
         match usual {
             // Hugo's, with room for languages that haven't come.
             Some((_, "content"))

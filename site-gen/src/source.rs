@@ -341,9 +341,14 @@ impl Project<'_> {
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
                     continue;
                 }
+                let named = self.tool.include_folders().flat_map(|folder| {
+                    [self.site.join(folder), self.content.join("..").join(folder)]
+                        .map(|folder| folder.join(include.file))
+                });
                 let places = places_of(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
                 let places = placed(&self.tool.aliases, include.file).chain(places);
-                let mut files = places.chain([home.join(include.file), self.root.join(include.file)]);
+                let mut files =
+                    places.chain(named).chain([home.join(include.file), self.root.join(include.file)]);
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
                 bytes += text.len();
                 let path = self.path_of(&file);
@@ -399,6 +404,10 @@ impl Project<'_> {
                 false => [shared_files(&self.site, written), mounted_files(self.tool, written)].concat(),
                 true if self.tool.is(Kind::Hugo) => {
                     shared_files(&self.site, written.trim_start_matches("../"))
+                }
+                // In a browser no address leads above the root.
+                true if self.tool.kind.is_some() && written.starts_with("../") => {
+                    shared_files(&self.site, &format!("/{}", written.trim_start_matches("../")))
                 }
                 true => Vec::new(),
             };

@@ -59,6 +59,9 @@ const SCRIPTS: [(&str, Kind, bool); 5] = [
     ("website/sidebars", Kind::Docusaurus, true),
 ];
 
+/// So many languages can be declared.
+const LOCALES_MAX: usize = 50;
+
 /// Where Docusaurus has the pages of a language, below `i18n/<language>/`.
 const TRANSLATED: &str = "docusaurus-plugin-content-docs/current";
 
@@ -246,11 +249,7 @@ impl Tool {
         let file = names.iter().map(|name| main.file.with_file_name(name)).find(|file| file.is_file())?;
         let message = "this front page is a program, and isn't read";
         let problem = Diagnostic::warning("unsupported", file.display().to_string(), message);
-        Some(
-            problem
-                .hint("the site begins with the content's `index.md`, or else with a list of its pages")
-                .note(),
-        )
+        Some(problem.hint("the site begins with the content's `index.md`, or else with a list of its pages"))
     }
 
     /// The site's language, where it isn't English: that stands in every new project, whatever is written in it later.
@@ -286,7 +285,8 @@ impl Tool {
             let tag = language::declared(&name, said.as_deref())?;
             Some((name, tag))
         });
-        tagged.collect()
+        // Each has a page for every page of the site.
+        tagged.take(LOCALES_MAX).collect()
     }
 
     /// What Hugo's configuration hands down to pages.
@@ -358,7 +358,8 @@ impl Tool {
                 || self.macros(options).exists()
                 || scripts.iter().any(|script| loads_math(&script.text)),
             has_macros: matches!(self.kind, Some(Kind::VitePress | Kind::Jekyll))
-                || mkdocs.has(&["macros", "hooks", "jinja", "markdownextradata"]),
+                || mkdocs.has(&["macros", "hooks", "jinja", "markdownextradata"])
+                    && !mkdocs.has(&["j2_variable_start_string"]),
             has_shared_references: mkdocs.has(&["mkdocstrings", "autorefs", "auto_append"]),
             has_shortcodes: self.is(Kind::Hugo),
             has_components: matches!(self.kind, Some(Kind::VitePress | Kind::Docusaurus)),

@@ -93,6 +93,10 @@ fn owners(site: &Site) -> HashMap<(&str, String), Option<(PageIndex, &str)>> {
 
 /// Whether a link in HTML is only there to give a symbol its title, as in tables of contributors.
 fn is_placeholder(document: &Document, link: &Link) -> bool {
+    // Of what was brought in, only the title is known.
+    if link.span.is_empty() {
+        return link.destination.starts_with('#') && !link.title.is_empty();
+    }
     let behind = document.text.get(link.span.end..).unwrap_or_default();
     let inside = behind[..behind.floor_char_boundary(BEHIND_MAX)].split_once("</a>");
     inside.and_then(|(inside, _)| inside.split_once('>')).is_some_and(|(tag, text)| {

@@ -295,7 +295,12 @@ impl Contents {
     fn list(&mut self, value: &Value, name: Option<&str>, indent: usize) {
         match value {
             Value::String(path) => self.add(
-                path.trim_start_matches("./").trim_start_matches('/').to_owned(),
+                // To literate-nav, `a/*` is all of a folder.
+                path.trim_start_matches("./")
+                    .trim_start_matches('/')
+                    .trim_end_matches("*.md")
+                    .trim_end_matches('*')
+                    .to_owned(),
                 name.map(plain),
                 indent,
             ),
@@ -589,7 +594,7 @@ fn yaml_part(text: &str, start: &str) -> Value {
         rest.is_empty() || rest.starts_with('#') || indent(line) > own || !is_item && rest.starts_with('-')
     };
     let part = std::iter::once(first).chain(lines.take_while(belongs)).collect::<Vec<_>>().join("\n");
-    serde_saphyr::from_str(&part).unwrap_or_default()
+    crate::guard::yaml(&part).unwrap_or_default()
 }
 
 /// Lets a part lead to the index that would be added under it with the same name.

@@ -9,7 +9,7 @@ use foldhash::{HashMap, HashSet};
 use super::{Contents, Site, Target, join};
 use crate::config::Config;
 use crate::parse::Document;
-use crate::tool::{Absence, Kind, Tool};
+use crate::tool::{Absence, Tool};
 use crate::{Diagnostic, Severity};
 
 /// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
@@ -140,10 +140,12 @@ fn explained(site: &Site, path: &str) -> Option<Absence> {
 
 /// The paths of dead links that are no slips.
 pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
-    let absence = |path: &str| match tool.is(Kind::Hugo) && Path::new(path).ends_with("index.xml") {
-        true => Some(Absence::Generated),
-        false => explained(site, path),
-    };
+    const FEEDS: [&str; 4] = ["atom.xml", "feed.xml", "index.xml", "rss.xml"];
+    let absence =
+        |path: &str| match tool.kind.is_some() && FEEDS.iter().any(|feed| Path::new(path).ends_with(feed)) {
+            true => Some(Absence::Generated),
+            false => explained(site, path),
+        };
     site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
 }
 
@@ -162,7 +164,7 @@ impl Site {
         let paths = told.iter().flat_map(|Diagnostic { file, .. }| {
             let address =
                 ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
-            address.into_iter().chain([file.as_str()])
+            address.into_iter().chain([file.as_str()]).chain(file.strip_prefix("public/"))
         });
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Told)));
     }

@@ -315,7 +315,7 @@ impl Site {
             else {
                 continue;
             };
-            match tried(|| serde_saphyr::from_slice(&bytes).ok()).flatten() {
+            match tried(|| crate::guard::yaml(&String::from_utf8_lossy(&bytes)).ok()).flatten() {
                 Some(category) => shelf.category = category,
                 None => problems.push(
                     Diagnostic::warning("config", name, "this is neither JSON nor YAML")

@@ -60,7 +60,7 @@ fn endings(page: &Page, home: &str) -> Vec<String> {
 /// A title or a name as Hugo has it in an address.
 pub(super) fn urlized(title: &str) -> String {
     let mut kept = title.to_lowercase();
-    kept.retain(|c| c.is_alphanumeric() || c.is_whitespace() || "._-+~@".contains(c));
+    kept.retain(|c| c.is_alphanumeric() || c.is_whitespace() || "._-+~@/".contains(c));
     let words = kept.split(|c: char| c.is_whitespace() || c == '-').filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
 }

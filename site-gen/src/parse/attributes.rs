@@ -140,7 +140,8 @@ pub(super) fn without_icons(text: &str) -> Option<String> {
     }
     without += &text[at..];
     // Alone, as in a cell of a table, it says yes or no.
-    let mut signs = [("check", "✓"), ("xmark", "✗"), ("close", "✗"), ("-x-", "✗")].into_iter();
+    let mut signs =
+        [("check", "✓"), ("xmark", "✗"), ("close", "✗"), ("-x-", "✗"), ("alert", "⚠")].into_iter();
     let sign = signs.find(|(name, _)| without.trim().is_empty() && text.contains(name));
     Some(sign.map_or(without, |(_, sign)| sign.to_owned()))
 }

@@ -533,7 +533,8 @@ impl<'a> Walker<'a> {
         }
         if let Some(id) = attributes::value(info, "{id")
             .or_else(|| attributes::value(info, " id"))
-            .filter(|id| slug(id) == *id && !id.is_empty())
+            .or_else(|| attributes::id(&info[info.find('{')?..]))
+            .filter(|id| !id.is_empty() && id.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c)))
         {
             self.anchor(id);
         }
@@ -558,7 +559,7 @@ impl<'a> Walker<'a> {
         let label = fence::label(info);
         let is_address = info.contains(" reference") && code.starts_with("https://") && !code.contains('\n');
         let message = match label {
-            "d2" | "goat" | "plantuml" | "puml" => {
+            "d2" | "plantuml" | "puml" => {
                 format!("a `{label}` diagram isn't drawn: its source is shown")
             }
             _ if matches!(attributes::value(info, "exec"), Some("1" | "on" | "true" | "yes")) => {

@@ -161,7 +161,9 @@ fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     }
     let blank = text.len() - text.trim_start().len();
     let mark = ["---", "+++"].into_iter().find(|mark| text[blank..].starts_with(mark))?;
-    let start = blank + text[blank..].find('\n')? + 1;
+    // TOML may begin on the line of its mark.
+    let is_begun = text.starts_with("+++ ") && text.lines().next()?.contains('=');
+    let start = if is_begun { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
     // Hugo allows blank lines above it. For all others that is a rule, but no title follows one.
     if text[..start].trim() != mark
         || blank > 0 && !text[start..].split(mark).next()?.lines().any(|line| line.starts_with("title"))
@@ -211,9 +213,7 @@ fn yaml(source: &str) -> Result<Values, Failure> {
     if source.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
         return Ok(Values::new());
     }
-    // As in most tools, the last of a key counts.
-    let options = serde_saphyr::options! { duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins };
-    serde_saphyr::from_str_with_options::<Values>(source, options).map_err(|error| {
+    crate::guard::yaml::<Values>(source).map_err(|error| {
         let place = error.location().map_or(0, |location| {
             let line = usize::try_from(location.line()).unwrap_or(1).max(1);
             let column = usize::try_from(location.column()).unwrap_or(1).max(1);

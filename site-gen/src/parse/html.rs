@@ -327,9 +327,11 @@ pub(super) fn is_look(tag: &Tag<'_>) -> bool {
     }
 }
 
-/// Whether an attribute that is left out would have led somewhere or run something.
+/// Whether an attribute that is left out would have led somewhere, run something, or been text.
 pub(super) fn does_something(attribute: &str) -> bool {
-    is_address(attribute.trim_start_matches(':'))
+    is_address(attribute) || attribute == ":src"
+        // Where a quote is missing, the text behind it is read as attributes.
+        || attribute.contains(['<', '(', ';'])
         || attribute.starts_with("on") && !attribute.starts_with("onmouse")
 }
 

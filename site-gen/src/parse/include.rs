@@ -46,19 +46,28 @@ const MARKS: [(&str, &str); 3] =
 const INCLUDING: [&str; 10] =
     ["block:", ") lines:", "import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
 
-/// What stands above and under a list of files in MkDocs.
-pub(super) const SCISSORS: &str = "--8<--";
+/// What stands above and under a list of files in MkDocs: those of snippets, and of codeinclude.
+pub(super) const LIST_EDGES: [&str; 3] = ["--8<--", "<!--codeinclude-->", "<!--/codeinclude-->"];
 
 /// All files that a text may bring in.
 pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
     let lines = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
     let mut is_list = false;
-    let has_list = lines_with(text, SCISSORS).any(|line| line.trim() == SCISSORS);
-    let listed = text.lines().take_while(move |_| has_list).filter(move |line| {
-        is_list ^= line.trim() == SCISSORS;
-        is_list && line.trim() != SCISSORS
+    let is_edge = |line: &str| LIST_EDGES.contains(&line.trim());
+    let has_list = LIST_EDGES.iter().flat_map(|edge| lines_with(text, edge)).any(is_edge);
+    let inside = text.lines().take_while(move |_| has_list).filter(move |line| {
+        is_list ^= is_edge(line);
+        is_list && !is_edge(line)
     });
-    lines.chain(listed.filter_map(|line| named(line.trim(), false)))
+    lines.chain(inside.filter_map(|line| listed(line.trim())))
+}
+
+/// The file that a line of such a list names.
+pub(super) fn listed(line: &str) -> Option<Include<'_>> {
+    match line.strip_prefix('[') {
+        Some(link) => named(link.split_once("](")?.1.strip_suffix(')')?, true),
+        None => named(line, false),
+    }
 }
 
 /// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.
@@ -141,7 +150,7 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
 }
 
 /// A file by its name, with that of a part behind it.
-pub(super) fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
+fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
     let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
     (!file.is_empty() && !written.contains("://")).then_some(Include { file, part, is_block })
 }

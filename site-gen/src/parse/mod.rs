@@ -413,8 +413,8 @@ pub fn parse_with(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
-    let template =
-        own_template(&text[..markdown_start], body.words).filter(|_| options.dialect.is(Kind::MkDocs));
+    let template = own_template(&text[..markdown_start], path.is_index() || body.words < WORDS_OF_A_STUB)
+        .filter(|_| options.dialect.is(Kind::MkDocs));
     problems.extend(template.map(|problem| problem.diagnostic(path, place)));
     // What stands on a line of its own and isn't shown may stand for whole sections.
     let is_block = |problem: &Problem| {
@@ -469,13 +469,13 @@ pub fn parse_with(
     }
 }
 
-/// What is told of a page whose front matter asks for a template of MkDocs.
-fn own_template(front_matter: &str, words: usize) -> Option<Problem> {
+/// What is told of a page whose front matter asks for a template of MkDocs. `is_much` says that this makes most of it.
+fn own_template(front_matter: &str, is_much: bool) -> Option<Problem> {
     let start = front_matter.find("\ntemplate:")? + 1;
     let message = "this page has a template of its own, and what that adds isn't shown".to_owned();
     let problem = Problem::warning("unsupported", start..start + "template".len(), message)
         .hint("write it as Markdown");
-    Some(if words < WORDS_OF_A_STUB { problem } else { problem.note() })
+    Some(if is_much { problem } else { problem.note() })
 }
 
 /// A hash of all that a document is made from.
@@ -572,12 +572,14 @@ fn plain_text<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> Strin
     plain
 }
 
-/// As [`plain_text`], without what images say to those who can't see them: no part of a name.
+/// As [`plain_text`], without badges, and what images say to those who can't see them: no part of a name.
 fn name<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> String {
     let mut images = 0usize;
     plain_text(events.into_iter().filter(|event| {
         match event {
             Event::Start(Tag::Image { .. }) => images += 1,
+            Event::InlineHtml(tag) if **tag == *foreign::BADGE => images += 1,
+            Event::InlineHtml(tag) if **tag == *"</sup>" => images = images.saturating_sub(1),
             Event::End(TagEnd::Image) => images = images.saturating_sub(1),
             _ => {}
         }

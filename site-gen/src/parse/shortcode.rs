@@ -207,8 +207,9 @@ impl<'a> Shortcode<'a> {
         let Some(title) = self.said(&["text", "title", "content"]).or_else(bare) else {
             return String::new();
         };
-        let title =
-            self.said(&["link", "href"]).map_or(title.to_owned(), |link| format!("[{title}](<{link}>)"));
+        let title = self
+            .said(&["link", "href", "url"])
+            .map_or(title.to_owned(), |link| format!("[{title}](<{link}>)"));
         match self.said(&["subtitle", "description"]) {
             Some(more) => format!("{title}: {more}"),
             None => title,

@@ -56,6 +56,7 @@ impl Tool {
             all.extend(text.lines().filter_map(of_line));
         }
         let is_plain = |address: &str| !address.contains(['*', ':', '[', '(', '?']);
+        all.retain(|(_, to)| to.len() <= ADDRESS_MAX);
         all.retain(|(from, to)| is_plain(from) && !from.contains('#') && (is_address(to) || is_plain(to)));
         all
     }

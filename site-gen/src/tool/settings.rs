@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use serde_json::{Map, Value};
 
 use crate::BuildOptions;
-use crate::guard::tried;
+use crate::guard::{tried, yaml as read_yaml};
+use crate::source::is_open;
 
 /// The files of one tool. Empty where there is none.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -23,7 +24,11 @@ impl Settings {
 
     /// The same, but empty unless a word stands in them: some keys are asked for often, and are seldom there.
     pub(super) fn about(options: &BuildOptions, names: &[&str], word: &str) -> Self {
-        let files = names.iter().map(|name| options.beside(name));
+        let is_inside = |file: &PathBuf| {
+            file.canonicalize()
+                .is_ok_and(|file| options.root().canonicalize().is_ok_and(|root| is_open(&root, &file)))
+        };
+        let files = names.iter().map(|name| options.beside(name)).filter(is_inside);
         let files: Vec<_> =
             files.filter_map(|file| std::fs::read_to_string(&file).ok().map(|text| (file, text))).collect();
         if !files.iter().any(|(_, text)| text.contains(word)) {
@@ -91,7 +96,7 @@ fn values(file: &Path, text: &str) -> Map<String, Value> {
 /// What can't be read costs only the outermost key that it stands under.
 fn yaml(text: &str) -> Map<String, Value> {
     let read = |lines: &[String]| -> Option<Map<String, Value>> {
-        tried(|| serde_saphyr::from_str(&lines.join("\n")).ok()).flatten()
+        tried(|| read_yaml(&lines.join("\n")).ok()).flatten()
     };
     let lines: Vec<String> = text.lines().map(without_tag).collect();
     read(&lines).unwrap_or_else(|| {

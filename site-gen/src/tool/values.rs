@@ -11,6 +11,9 @@ use crate::parse::{Wanted, is_plain};
 /// The most bytes of such a value: a page may ask for it thousands of times.
 const VALUE_MAX: usize = 1_024;
 
+/// So many files or folders of a list count.
+const FILES_MAX: usize = 16;
+
 /// The folders of Hugo's shortcodes in a project.
 pub(super) fn shortcode_folders(project: &Path) -> [PathBuf; 2] {
     ["layouts/shortcodes", "layouts/_shortcodes"].map(|folder| project.join(folder))
@@ -31,7 +34,9 @@ impl Tool {
                 let mut files =
                     folders.flat_map(|folder| ["html", "md"].map(|end| folder.join(format!("{name}.{end}"))));
                 self.without_calls(
-                    &files.find_map(|file| read(&file)).filter(|text| text.len() <= VALUE_MAX)?,
+                    &files
+                        .find_map(|file| read(&file))
+                        .filter(|text| text.len() <= VALUE_MAX && !text.contains("<script"))?,
                 )?
             }
         };
@@ -41,11 +46,21 @@ impl Tool {
 
     /// The files that MkDocs puts under every page.
     pub(crate) fn appended(&self) -> impl Iterator<Item = &str> {
-        const FILES_MAX: usize = 16;
         let snippets =
             self.mkdocs.get("markdown_extensions").and_then(|all| member(all, "pymdownx.snippets"));
         let files = snippets.and_then(|snippets| snippets["auto_append"].as_array());
         files.into_iter().flatten().filter_map(Value::as_str).take(FILES_MAX)
+    }
+
+    /// The folders in which plugins of MkDocs look for what is brought in.
+    pub(crate) fn include_folders(&self) -> impl Iterator<Item = &str> {
+        let snippets =
+            self.mkdocs.get("markdown_extensions").and_then(|all| member(all, "pymdownx.snippets"));
+        let said = snippets.and_then(|snippets| snippets.get("base_path")).into_iter();
+        let said = said.chain(self.mkdocs.get("plugins.macros.include_dir"));
+        said.flat_map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice))
+            .filter_map(Value::as_str)
+            .take(FILES_MAX)
     }
 
     fn setting(&self, name: &str) -> Option<String> {

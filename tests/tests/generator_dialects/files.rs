@@ -300,3 +300,63 @@ fn links_that_mkdocs_defines_under_every_page_are_links() {
         project(&[("mkdocs.yml", config), ("all.md", "[B]: https://a.org\n"), ("docs/index.md", "[a][b]")]);
     assert!(page(&site, "").contains("href=\"https://a.org\"") && rules(&site).is_empty());
 }
+
+#[cfg(unix)]
+#[test]
+fn no_symbolic_link_makes_secrets_the_content_or_the_configuration() {
+    for (link, target, beside) in [
+        ("content", ".git", "README.md"),
+        ("website/content", "../../outside", "website/hugo.toml"),
+        ("mkdocs.yml", "../outside/config", "docs/index.md"),
+    ] {
+        let around = tempfile::tempdir().unwrap();
+        let root = around.path().join("project");
+        for (name, text) in
+            [(beside, ""), (".git/config", "site_name: secret"), ("../outside/config", "site_name: secret")]
+        {
+            fs::create_dir_all(root.join(name).parent().unwrap()).unwrap();
+            fs::write(root.join(name), text).unwrap();
+        }
+        std::os::unix::fs::symlink(target, root.join(link)).unwrap();
+        let options = BuildOptions { config_required: false, ..BuildOptions::new(root.join("site.toml")) };
+        let files = generate(&options, &Silent).unwrap().output.files;
+        assert!(files.values().all(|bytes| !String::from_utf8_lossy(bytes).contains("secret")), "{link}");
+    }
+}
+
+#[test]
+fn script_is_kept_back_under_any_name_that_a_host_may_send_as_html() {
+    for name in ["a.html.en", "a", "a.html."] {
+        let site = project(&[("content/index.md", ""), (&format!("content/{name}"), "<script>x</script>")]);
+        assert!(!site.output.files.contains_key(name), "{name}");
+    }
+}
+
+#[test]
+fn a_few_lines_of_configuration_are_not_multiplied() {
+    let config = format!(
+        "plugins:\n- redirects:\n    redirect_maps:\n      r.md: https://a.org/{}\n",
+        "a".repeat(30_000)
+    );
+    let site = project(&[("mkdocs.yml", &config), ("docs/index.md", &"[a](r.md) ".repeat(300))]);
+    assert!(page(&site, "").len() < 100_000);
+    let aliases: String =
+        (1..4).map(|n| format!("a{n}: &a{n} [{}]\n", format!("*a{},", n - 1).repeat(20))).collect();
+    assert_eq!(
+        rules(&project(&[("index.md", &format!("---\na0: &a0 [x]\n{aliases}---\n"))])),
+        ["front-matter"]
+    );
+}
+
+#[test]
+fn plugins_of_mkdocs_look_for_files_where_they_are_told_to() {
+    for (config, text) in [
+        ("plugins:\n- macros: {include_dir: parts}", "{% include 'a.txt' %}"),
+        ("markdown_extensions:\n- pymdownx.snippets: {base_path: [parts]}", "--8<-- \"a.txt\""),
+        ("", "<!--codeinclude-->\n[A](../parts/a.txt)\n<!--/codeinclude-->"),
+    ] {
+        let site = project(&[("mkdocs.yml", config), ("docs/index.md", text), ("parts/a.txt", "votes")]);
+        assert!(page(&site, "").contains("votes") && rules(&site).is_empty(), "{text}");
+    }
+    check_in(MKDOCS, "```\n{% include 'a.txt' %}\n```\n", &["include"], &[], &[]);
+}

@@ -452,3 +452,24 @@ fn addresses_in_expressions_are_found_or_told_once() {
     }
     check_in(MDX, "<a href={SITE.URL}>a</a>\n", &[], &["SITE"], &["computed"]);
 }
+
+#[test]
+fn a_badge_is_no_part_of_a_headings_name_and_a_fence_may_have_an_id() {
+    let text = "See [a](#votes).\n\n## <Badge text=\"new\" /> Votes\n";
+    check_in(VITEPRESS, text, &["id=\"votes\"", "<sup>new</sup>"], &[], &[]);
+    check_in(MKDOCS, "[a](#b.c)\n\n``` { .ini #b.c }\nd\n```\n", &["id=\"b.c\""], &[], &[]);
+}
+
+#[test]
+fn an_image_from_elsewhere_is_a_note_by_its_size_or_its_link_however_it_is_written() {
+    for (text, warnings) in [
+        ("![a](https://a.org/a.png){ width=\"36\" }", 0),
+        (
+            "<a href=\"https://a.org\"><picture><source srcset=\"https://a.org/b.png\"><img src=\"https://a.org/a.png\"></picture> a</a>",
+            0,
+        ),
+        ("![a](https://a.org/a.png){ width=\"360\" }", 1),
+    ] {
+        assert_eq!(project(&[("index.md", text)]).report.warnings(), warnings, "{text}");
+    }
+}

@@ -5,7 +5,7 @@ use std::ops::Range;
 use foldhash::HashSet;
 
 use super::program::{LONGEST, braces, component, quoted};
-use super::{Found, icon, is_ornament, literal};
+use super::{BADGE, Found, icon, is_ornament, literal};
 use crate::parse::html::{self, Tag, Token};
 use crate::parse::include::fenced;
 use crate::parse::{DEPTH_MAX, Problem, attributes};
@@ -66,6 +66,11 @@ impl<'a> Found<'a> {
             Some((Token::Open(tag), _)) if let Some((length, link)) = link(tag, &self.text[end..]) => {
                 self.change(start..end + length, link);
                 return Some(end + length);
+            }
+            Some((Token::Open(tag), _))
+                if tag.name == "badge" && self.text.starts_with('#') && tag.source.ends_with("/>") =>
+            {
+                format!("{BADGE}{}</sup>", words(tag))
             }
             Some((Token::Open(parsed), _)) if let Some(picture) = picture(parsed, tag) => picture,
             Some((Token::Open(tag), _)) => {
@@ -255,7 +260,9 @@ pub(in crate::parse) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) 
             || rest.contains('-')
                 && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty())
     });
-    if is_of_set || tag.name.contains("icon") {
+    let is_only_sized =
+        matches!(&tag.attributes[..], [(key, size)] if key == "size" && size.parse::<u8>().is_ok());
+    if is_of_set || is_only_sized || tag.name.contains("icon") {
         return Some(icon(span));
     }
     let message = format!("`<{name}>` is a component of another tool, and isn't shown");

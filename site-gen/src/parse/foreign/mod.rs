@@ -18,6 +18,9 @@ use super::values::Filled;
 /// Stands in an address for a part that only another tool knows. It can't be seen, should the address turn out to be text.
 pub(super) const GAP: char = '\u{2063}';
 
+/// How a badge begins in a heading, of whose name it is no part.
+pub(super) const BADGE: &str = "<sup data-badge>";
+
 /// A range of a text and what stands there instead.
 pub(super) type Change = (Range<usize>, String);
 
@@ -271,7 +274,9 @@ impl Found<'_> {
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
         let problem = problem.hint("write what it should show as Markdown");
         let is_picture = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
-        let is_small = (holds_text || !words.is_empty()) && !is_picture || is_ornament(shortcode.name);
+        let is_small = (holds_text || !words.is_empty()) && !is_picture
+            || is_ornament(shortcode.name)
+            || shortcode.name.starts_with("page/");
         self.problems.push(if is_small { problem.note() } else { problem });
         // In a sentence, what it is about is better than a hole.
         let is_hole =
@@ -360,11 +365,11 @@ fn is_ornament(name: &str) -> bool {
     const WORDS: [&str; 30] = [
         "popup",
         "footer",
-        "header",
+        "pagination",
         "badge",
         "badges",
         "banner",
-        "button",
+        "navigation",
         "redirect",
         "star",
         "title",

@@ -7,7 +7,7 @@ use foldhash::HashSet;
 use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::{Box, Prepared, State, Writer};
 use crate::parse::include::{
-    DEFINITIONS, Include, SCISSORS, fenced, folder_of, import, imported, include, named,
+    DEFINITIONS, Include, LIST_EDGES, fenced, folder_of, import, imported, include, listed,
 };
 use crate::parse::shortcode::{self, Pane, Shortcode};
 use crate::parse::{DEPTH_MAX, Problem, attributes, foreign};
@@ -23,7 +23,7 @@ impl<'a> Writer<'a> {
     /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
     /// stays.
     pub(super) fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let switches = content == SCISSORS && self.prepared.dialect.is(Kind::MkDocs);
+        let switches = LIST_EDGES.contains(&content) && self.prepared.dialect.is(Kind::MkDocs);
         // A semicolon keeps a file of the list out.
         if switches || self.lists_files && content.starts_with(';') {
             self.lists_files ^= switches;
@@ -31,11 +31,16 @@ impl<'a> Writer<'a> {
             return true;
         }
         let asked = include(content)
-            .or_else(|| named(content, false).filter(|_| self.lists_files))
+            .or_else(|| listed(content).filter(|_| self.lists_files))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
             // A theme's shortcode may look elsewhere, and is told by its name then.
             .filter(|asked| {
                 !content.starts_with('[') && Shortcode::at(content).is_none()
+                    || self.file(asked.file).is_some()
+            })
+            .filter(|asked| {
+                !content.starts_with("{% include ")
+                    || self.prepared.dialect.has_macros
                     || self.file(asked.file).is_some()
             })
             // In code, a comment that names no file is an example.

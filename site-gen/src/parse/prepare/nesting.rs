@@ -142,7 +142,11 @@ impl<'a> Writer<'a> {
             let problem = Problem::warning("unsupported", place, message);
             // An element with a class only lays out.
             if !matches!(name.split(['{', ' ']).next(), Some("div" | "section")) {
-                self.prepared.problems.push(problem.hint("what it holds is shown without one").note());
+                let problem = problem.hint("what it holds is shown without one");
+                // With a title, or nearly the name of one, a box was meant.
+                let is_meant = name.contains(' ') && !name.contains(['{', '='])
+                    || boxes::look(name.trim_end_matches('s')).is_some();
+                self.prepared.problems.push(if is_meant { problem } else { problem.note() });
             }
             Opening { kind: BoxKind::Group, title: "", end: End::Line(":::") }
         })
