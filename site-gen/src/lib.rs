@@ -209,7 +209,7 @@ fn checked(
         site.keep_linked_files();
         // Nobody misses a file that no page links to.
         let missed = site.missed_files();
-        kept_back.retain(|problem| missed.contains(problem.file.as_str()));
+        kept_back.retain(|problem| missed.contains(model::published_at(&problem.file)));
     }
     site.excuse(&kept_back);
     if !config.wants_advice {
@@ -221,7 +221,13 @@ fn checked(
         };
         site.note_unmissed(problems.content.iter_mut().filter(leads_to_no_page).chain(&mut kept_back));
     }
-    problems.content.extend(kept_back);
+    // What came from outside the content is called by its address.
+    problems.content.extend(kept_back.into_iter().map(|problem| {
+        match problem.file.strip_prefix(pictures::OUTSIDE) {
+            Some(address) => Diagnostic { file: format!("/{address}"), ..problem },
+            None => problem,
+        }
+    }));
     problems
         .content
         .retain(|problem| problem.severity == Severity::Error || !site.has_left_out(&problem.file));

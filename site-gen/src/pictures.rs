@@ -49,10 +49,8 @@ pub(crate) fn shared_files(project: &Path, written: &str) -> Vec<PathBuf> {
         return Vec::new();
     }
     // A site that is published below `/name/` has that in its links, too.
-    let below = path
-        .split_once('/')
-        .map(|(_, below)| below)
-        .filter(|below| written.starts_with('/') && below.contains('/'));
+    let below = path.match_indices('/').take(2).map(|(slash, _)| &path[slash + 1..]);
+    let below = below.filter(|below| written.starts_with('/') && below.contains('/'));
     let paths = std::iter::once(path.as_str()).chain(below);
     // Bundlers take a picture among the sources from the project's root.
     let source = ((written.starts_with("/src/") || written.starts_with("/public/"))

@@ -247,6 +247,8 @@ impl Tool {
         let main = self.scripts.iter().find(|script| !script.is_sidebar && self.absent.contains_key(""))?;
         let names = ["astro", "js", "jsx", "tsx"].map(|ending| format!("src/pages/index.{ending}"));
         let file = names.iter().map(|name| main.file.with_file_name(name)).find(|file| file.is_file())?;
+        text_of(&file)
+            .filter(|program| !program.contains("<Redirect") && !program.contains("Astro.redirect"))?;
         let message = "this front page is a program, and isn't read";
         let problem = Diagnostic::warning("unsupported", file.display().to_string(), message);
         Some(problem.hint("the site begins with the content's `index.md`, or else with a list of its pages"))
@@ -358,7 +360,7 @@ impl Tool {
                 || self.macros(options).exists()
                 || scripts.iter().any(|script| loads_math(&script.text)),
             has_macros: matches!(self.kind, Some(Kind::VitePress | Kind::Jekyll))
-                || mkdocs.has(&["macros", "hooks", "jinja", "markdownextradata"])
+                || mkdocs.has(&["macros", "hooks", "- jinja", "markdownextradata"])
                     && !mkdocs.has(&["j2_variable_start_string"]),
             has_shared_references: mkdocs.has(&["mkdocstrings", "autorefs", "auto_append"]),
             has_shortcodes: self.is(Kind::Hugo),
@@ -405,7 +407,9 @@ impl Tool {
     /// Warnings for the pages that Docusaurus or Hugo keep outside the content folder.
     pub(crate) fn unread_folders(&self, options: &BuildOptions) -> Vec<Diagnostic> {
         let options = &options.at_tool();
-        let Some(config) = self.docusaurus() else { return self.unread_mounts(options) };
+        let Some(config) = self.docusaurus() else {
+            return self.unread_mounts(options).into_iter().chain(self.unread_macros()).collect();
+        };
         let warning =
             |file: &Path, message| Diagnostic::warning("unsupported", file.display().to_string(), message);
         let told = self.unread(options).into_iter().map(|(name, hint)| {

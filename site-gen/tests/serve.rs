@@ -344,12 +344,16 @@ fn an_output_folder_that_is_not_ours_is_refused_before_anything_else() {
 #[cfg(unix)]
 fn a_second_ctrl_c_ends_it_at_once_while_it_builds() {
     let book = book();
-    // Only a build reads this, and reading it never ends.
-    let endless = book.path().join("hugo.toml");
-    assert!(Command::new("mkfifo").arg(&endless).status().unwrap().success());
     let mut program = command(book.path()).args(["--port", "0"]).spawn().unwrap();
     let mut lines = BufReader::new(program.stderr.take().unwrap()).lines().map_while(Result::ok);
     assert!(lines.any(|line| line.contains("watching")));
+    // The next build reads this, which opens it for us, and reading never ends.
+    let endless = book.path().join("hugo.toml");
+    assert!(Command::new("mkfifo").arg(&endless).status().unwrap().success());
+    fs::write(book.path().join("content/new.md"), "# New").unwrap();
+    let (opened, waiting) = mpsc::channel();
+    std::thread::spawn(move || opened.send(fs::File::options().write(true).open(&endless).unwrap()));
+    let _open = waiting.recv_timeout(PATIENCE).unwrap();
     let pid = program.id().to_string();
     let deadline = Instant::now() + PATIENCE;
     let status = loop {

@@ -53,8 +53,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let owner = is_bare.then(|| *owners.get(&(home, letters(&anchor.id)))?).flatten();
             // Far away, a heading of that name is chance; but a preprocessor looks everywhere.
             let is_text = written.contains(' ');
-            let owner =
-                owner.filter(|(page, id)| is_text || site.pages[*page].folder == *folder && *id == anchor.id);
+            let owner = owner.filter(|(page, id)| {
+                is_text || site.pages[*page].folder == *folder && id.eq_ignore_ascii_case(&anchor.id)
+            });
             let owner =
                 owner.map(|(page, id)| (relative_url(document.path.as_str(), site.pages[page].file()), id));
             let cause = match missed.get(original).map_or(0, HashSet::len) {

@@ -57,9 +57,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 .hint(hint)
                 .one_of(format!("links to `{}`", link.destination));
         }
-        let nearest = files
-            .nearest(path)
-            .filter(|file| *file != document.path.as_str() && can_be_meant(site, link, file));
+        // A page that is only called alike doesn't mean itself.
+        let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
+        let nearest = files.nearest(path).filter(|file| is_other(file) && can_be_meant(site, link, file));
         // The macro in it is told, or that its target is left out.
         let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Told);
         let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };

@@ -22,6 +22,9 @@ const BADGES: [&str; 10] = [
     "get-it-on",
 ];
 
+/// Likewise, those of pictures that only stand for a name.
+const EMBLEMS: [&str; 4] = ["//avatars", "/favicon", "/icon", "logo"];
+
 /// The most pixels of an icon's side.
 const ICON_MAX: u32 = 48;
 
@@ -46,6 +49,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             found.push(match roles.get(&number) {
                 Some(Role::Small) => problem.one_of("icons, and images in links").note(),
                 Some(Role::Source) => problem.one_of("such sources").note(),
+                None if EMBLEMS.iter().any(|word| address.contains(word)) => {
+                    problem.one_of("icons, and images in links").note()
+                }
                 None => problem.one_of("images on other sites"),
             });
         }

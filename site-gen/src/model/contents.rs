@@ -213,7 +213,9 @@ impl Contents {
                 if missed.has(path.as_str()) { missed.cause(path.as_str()) } else { ENTRIES.to_owned() };
             problem.at(text, place.unwrap_or_default()).hint(UNWRITTEN).one_of(cause)
         });
-        let unfound = self.unfound.iter().filter(|(path, _)| listed_file(site, path).is_none());
+        let unfound = self.unfound.iter().filter(|(path, _)| {
+            listed_file(site, path).is_none() && !site.folders.contains_key(path.as_str())
+        });
         let unfound = unfound.map(|(path, problem)| {
             let mut paths = ["", ".md", ".html"].into_iter().map(|ending| format!("{path}{ending}"));
             match paths.find(|path| missed.has(path)) {
@@ -294,16 +296,13 @@ impl Contents {
 
     fn list(&mut self, value: &Value, name: Option<&str>, indent: usize) {
         match value {
-            Value::String(path) => self.add(
-                // To literate-nav, `a/*` is all of a folder.
-                path.trim_start_matches("./")
-                    .trim_start_matches('/')
-                    .trim_end_matches("*.md")
-                    .trim_end_matches('*')
-                    .to_owned(),
-                name.map(plain),
-                indent,
-            ),
+            Value::String(path) => {
+                let path = path.trim_start_matches("./").trim_start_matches('/');
+                // To literate-nav, `a/*.md` is all of a folder.
+                let folder =
+                    path.find('*').map(|star| &path[..path[..star].rfind('/').map_or(0, |slash| slash + 1)]);
+                self.add(folder.unwrap_or(path).to_owned(), name.map(plain), indent);
+            }
             Value::Array(items) => {
                 let name = name.filter(|name| !name.trim().is_empty());
                 if let Some(name) = name {

@@ -351,6 +351,8 @@ impl<'a, 's> Resolver<'a, 's> {
         let is_by_browser = matches!(self.tool.kind, Some(Kind::Hugo | Kind::Starlight))
             && written.split('/').all(|step| ["", ".."].contains(&step))
             && !written.starts_with('/');
+        let is_by_browser =
+            is_by_browser || self.tool.is(Kind::MkDocs) && written == "./" && !fragment.is_empty();
         let from_address =
             || self.page_by_address(&normal(self.page.url.trim_end_matches("index.html"), &written));
         if let Some(page) = is_by_browser.then(from_address).flatten().or_else(|| self.page_at(&path)) {

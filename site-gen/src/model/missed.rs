@@ -9,6 +9,7 @@ use foldhash::{HashMap, HashSet};
 use super::{Contents, Site, Target, join};
 use crate::config::Config;
 use crate::parse::Document;
+use crate::pictures::OUTSIDE;
 use crate::tool::{Absence, Tool};
 use crate::{Diagnostic, Severity};
 
@@ -149,6 +150,11 @@ pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
     site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
 }
 
+/// The address by which links name a file, which may lie in a folder that a tool publishes at the root.
+pub(crate) fn published_at(file: &str) -> &str {
+    ["public/", OUTSIDE].iter().find_map(|folder| file.strip_prefix(folder)).unwrap_or(file)
+}
+
 impl Site {
     /// `dead-link` for the navigation in another tool's configuration.
     pub(crate) fn missing_entries(&self, contents: &Contents) -> Vec<Diagnostic> {
@@ -164,7 +170,7 @@ impl Site {
         let paths = told.iter().flat_map(|Diagnostic { file, .. }| {
             let address =
                 ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
-            address.into_iter().chain([file.as_str()]).chain(file.strip_prefix("public/"))
+            address.into_iter().chain([file.as_str()]).chain([published_at(file)])
         });
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Told)));
     }

@@ -26,7 +26,7 @@ pub use contents::{Contents, Listed};
 pub use languages::Homes;
 pub use links::{Anchor, AnchorState, Target, relative_url};
 pub(crate) use links::{letters, linked_path};
-pub(crate) use missed::{MISSED_TOGETHER, Missed};
+pub(crate) use missed::{MISSED_TOGETHER, Missed, published_at};
 pub(crate) use names::is_generic;
 pub use order::module_number;
 pub(crate) use order::numbered;

@@ -147,6 +147,7 @@ fn description(events: &[Located]) -> String {
                 let is_link =
                     matches!(inside, [(Event::Start(Tag::Link { .. }), _), _, (Event::End(TagEnd::Link), _)]);
                 let text = name(inside.iter().map(|(event, _)| event));
+                let text = attributes::without_icons(&text).unwrap_or(text);
                 if text.trim().len() > 20 && !is_link {
                     return shortened(text.trim());
                 }
@@ -517,6 +518,14 @@ impl<'a> Walker<'a> {
         for (event, span) in inside {
             match event {
                 Event::Text(part) if is_rust => shown_rust(part, span.start, &mut text),
+                Event::Text(part)
+                    if let Some(sign) =
+                        attributes::value(info, "hidelines").filter(|sign| !sign.is_empty()) =>
+                {
+                    let shown =
+                        part.split_inclusive('\n').filter(|line| !line.trim_start().starts_with(sign));
+                    text.push(&shown.collect::<String>(), span.start);
+                }
                 Event::Text(part) => text.push(part, span.start),
                 _ => {}
             }

@@ -117,7 +117,7 @@ fn named(name: &str) -> Option<BoxKind> {
         "details" | "collapse" | "expand" | "spoiler" | "accordion" => {
             BoxKind::Fold("Details".to_owned(), false)
         }
-        "tab" | "tabitem" | "tab-item" | "codegroupitem" | "tabpanel" => BoxKind::Tab,
+        "tab" | "tabitem" | "tab-item" | "codegroupitem" | "code-group-item" | "tabpanel" => BoxKind::Tab,
         "code-group" | "codegroup" => BoxKind::CodeTabs,
         "tabs" | "tabpane" | "raw" | "v-pre" | "steps" | "cardgrid" | "cards" | "filetree" | "html"
         | "columns" | "caption" | "figure-caption" | "table-caption" | "define" => BoxKind::Group,

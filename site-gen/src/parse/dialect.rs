@@ -147,7 +147,9 @@ impl Dialect {
         {
             return None;
         }
-        let statement = between("{%", "%}").map(|found| (found, "{% … %}"));
+        let statement = between("{%", "%}")
+            .or(Some("{%").filter(|start| text.trim() == *start))
+            .map(|found| (found, "{% … %}"));
         if !self.has_macros {
             // What a preprocessor of mdBook fills in.
             let name = between("{{#", "}}").filter(|name| {

@@ -317,7 +317,7 @@ pub(super) fn is_look(tag: &Tag<'_>) -> bool {
         // They dress what is shown anyway, or count its readers.
         "script" => {
             let address = tag.attribute("src").unwrap_or_default().to_lowercase();
-            ["analytics", "gtag", "katex", "mathjax", "mermaid", "polyfill", "widgets.js"]
+            ["analytics", "buttons.js", "gtag", "katex", "mathjax", "mermaid", "polyfill", "widgets.js"]
                 .iter()
                 .any(|name| address.contains(name))
         }

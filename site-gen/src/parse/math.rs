@@ -180,7 +180,10 @@ pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
     {
         return true;
     }
-    if behind.starts_with(char::is_alphanumeric) || tex.starts_with('{') && behind.starts_with('{') {
+    if behind.starts_with(char::is_alphanumeric)
+        || tex.starts_with('/')
+        || tex.starts_with('{') && behind.starts_with('{')
+    {
         return false;
     }
     let has_sign = tex.contains(['\\', '^', '_', '=', '{', '+', '<', '>']);

@@ -290,10 +290,11 @@ impl Walker<'_> {
             None if html::is_unseen(&tag.name) => {}
             None => {
                 let message = format!("`<{}>` is left out", tag.name);
-                let problem = refusal(span, &message, html::family(&tag.name));
+                let problem = refusal(span.clone(), &message, html::family(&tag.name));
+                let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
                 // A script there only serves components, which are told where they stand.
-                let is_look =
-                    html::is_look(tag) || tag.name == "script" && self.options.dialect.has_components;
+                let is_look = html::is_look(tag)
+                    || tag.name == "script" && (self.options.dialect.has_components || has_other_way);
                 self.body.problems.push(if is_look { problem.note() } else { problem });
             }
         }
@@ -403,6 +404,11 @@ impl Walker<'_> {
             let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
             let problem = refusal(span.clone(), &message, html::family(attribute));
             self.body.problems.push(if html::does_something(attribute) { problem } else { problem.note() });
+        }
+        if classes.contains(&"mxgraph") {
+            let problem =
+                Problem::warning("unsupported", span.clone(), "a drawing of draw.io isn't shown".to_owned());
+            self.body.problems.push(problem.hint("export it as a picture"));
         }
         if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
             self.body.problems.push(foreign::icon(span.clone()));

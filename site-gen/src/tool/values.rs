@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::Tool;
 use super::settings::member;
+use crate::Diagnostic;
 use crate::parse::{Wanted, is_plain};
 
 /// The most bytes of such a value: a page may ask for it thousands of times.
@@ -61,6 +62,15 @@ impl Tool {
         said.flat_map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice))
             .filter_map(Value::as_str)
             .take(FILES_MAX)
+    }
+
+    /// The warning for macros that we can't find, because they stand between signs of the project's own.
+    pub(super) fn unread_macros(&self) -> Option<Diagnostic> {
+        let start = self.mkdocs.text(&["plugins.macros.j2_variable_start_string"])?;
+        let message = format!("macros begin with `{start}` here, and are shown as they are written");
+        let problem =
+            Diagnostic::warning("unsupported", self.mkdocs.files.first()?.0.display().to_string(), message);
+        Some(problem.hint("write what they should say"))
     }
 
     fn setting(&self, name: &str) -> Option<String> {

@@ -381,3 +381,46 @@ fn a_fence_that_swallows_the_ends_of_boxes_is_the_one_mistake() {
     check_in(MDX, "<Tabs>\n<TabItem>\n````\na\n</TabItem>\n</Tabs>\n\n## B\n", &[], &[], &["this fence"]);
     check_in(VITEPRESS, "::: code-group\n```\na\n```\n\n## B\n", &[], &[], &[]);
 }
+
+#[test]
+fn what_would_be_left_raw_or_empty_is_told() {
+    for (config, text, told) in [
+        ("plugins:\n- macros: {j2_variable_start_string: '[['}", "[[ a ]] {{ b }}", "macros begin with `[[`"),
+        ("", "{%\n  include-markdown \"a.md\"\n%}\n", "a macro"),
+        ("", "```\n--8<-- \"https://a.org/a\"\n```\n", "another site"),
+        ("", "<div class=\"mxgraph\"></div>\n", "draw.io"),
+    ] {
+        check_in((MKDOCS.0, config, MKDOCS.2), text, &[], &[], &[told]);
+    }
+}
+
+#[test]
+fn a_box_of_an_unknown_name_keeps_its_title_and_is_one_kind() {
+    let site = project(&[("index.md", "::: card One\na\n:::\n\n::: card Two {.wide}\nb\n:::\n")]);
+    assert!(page(&site, "").contains(">Two</p>") && told(&site).len() == 1, "{:?}", told(&site));
+}
+
+#[test]
+fn a_picture_with_script_is_told_as_that_wherever_its_tool_keeps_it() {
+    for (config, page, picture) in
+        [("hugo.toml", "content/a.md", "static/i/a.svg"), (".vitepress/config.js", "a.md", "public/i/a.svg")]
+    {
+        let site = project(&[(config, ""), (page, "![a](/i/a.svg)"), (picture, "<svg><script/></svg>")]);
+        assert_eq!((rules(&site), site.report.failed(true)), (vec!["raw-html"], true), "{config}");
+    }
+}
+
+#[test]
+fn what_works_as_it_is_written_is_not_told() {
+    check_in(
+        MKDOCS,
+        "See [a](./#1-0), /a$/ or /^\\b$/.\n\n##1.0 {#1-0}\n",
+        &["href=\"#1-0\"", "/a$/"],
+        &[],
+        &[],
+    );
+    check_in(MDBOOK, "```text,hidelines=~\n~one\ntwo\n```\n", &["two"], &["one"], &[]);
+    check_in((MKDOCS.0, "nav:\n- All: a/0*.md\n- page.md\n", "docs/page.md"), "a", &[], &[], &["`a/`"]);
+    let front = ("src/pages/index.js", "export default () => <Redirect to=\"/a\" />");
+    assert_eq!(rules(&project(&[(DOCUSAURUS.0, ""), ("docs/a.md", ""), front])), [""; 0]);
+}

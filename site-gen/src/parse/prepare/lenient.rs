@@ -37,7 +37,10 @@ impl Writer<'_> {
         }
         let title = content.trim_start_matches('#');
         let level = content.len() - title.len();
-        if prefix.is_empty() && (1..=6).contains(&level) && title.starts_with(char::is_alphabetic) {
+        if prefix.is_empty()
+            && (1..=6).contains(&level)
+            && title.starts_with(|first: char| first.is_alphabetic() || level > 1 && first.is_ascii_digit())
+        {
             self.copy(self.at + level);
             self.insert(" ");
         }

@@ -467,6 +467,12 @@ impl<'a> Writer<'a> {
             self.at = end;
             return;
         }
+        if self.prepared.dialect.is(Kind::MkDocs) && content.starts_with("--8<--") && content.contains("://")
+        {
+            let message = "what lies on another site isn't brought in".to_owned();
+            let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
+            self.prepared.problems.push(problem.hint("copy it into the project"));
+        }
         self.tell_shortcode(self.at..end);
         // How mdBook's authors write what mdBook would follow.
         if content.starts_with("\\{{#") {

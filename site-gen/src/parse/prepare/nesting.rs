@@ -6,7 +6,7 @@ use super::lines::{INDENTATION, closes_fence, column, continued, opens_fence, pr
 use super::{Box, MARK, Open, Prepared, State, Writer};
 use crate::parse::boxes::{self, BoxKind, End, Opening};
 use crate::parse::shortcode::{Pane, Shortcode};
-use crate::parse::{DEPTH_MAX, Problem};
+use crate::parse::{AlertKind, DEPTH_MAX, Problem};
 use crate::script;
 
 impl<'a> Writer<'a> {
@@ -138,17 +138,25 @@ impl<'a> Writer<'a> {
         let is_name = name.starts_with(|first: char| first.is_alphabetic() || matches!(first, '{' | '.'));
         (is_name && self.at < self.last_end).then(|| {
             let place = self.at..self.at + 1;
-            let message = format!("no box is called `{name}`");
-            let problem = Problem::warning("unsupported", place, message);
+            let (name, behind) =
+                name.split_at(name.find([' ', '{', '[']).filter(|end| *end > 0).unwrap_or(name.len()));
+            let title = behind.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
+            let problem = Problem::warning("unsupported", place, format!("no box is called `{name}`"));
+            let problem = problem.hint("what it holds is shown, in a plain one where it has a title");
+            let is_slip = boxes::look(name.trim_end_matches('s')).is_some();
             // An element with a class only lays out.
-            if !matches!(name.split(['{', ' ']).next(), Some("div" | "section")) {
-                let problem = problem.hint("what it holds is shown without one");
-                // With a title, or nearly the name of one, a box was meant.
-                let is_meant = name.contains(' ') && !name.contains(['{', '='])
-                    || boxes::look(name.trim_end_matches('s')).is_some();
-                self.prepared.problems.push(if is_meant { problem } else { problem.note() });
+            let is_element = matches!(name, "div" | "section");
+            if !is_element {
+                self.prepared.problems.push(if is_slip { problem } else { problem.note() });
             }
-            Opening { kind: BoxKind::Group, title: "", end: End::Line(":::") }
+            match title.is_empty() || title.contains('=') || is_element {
+                true => Opening { kind: BoxKind::Group, title: "", end: End::Line(":::") },
+                false => Opening {
+                    kind: BoxKind::Alert(AlertKind::Note, String::new()),
+                    title,
+                    end: End::Line(":::"),
+                },
+            }
         })
     }
 
