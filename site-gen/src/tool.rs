@@ -360,7 +360,7 @@ impl Tool {
                 || self.macros(options).exists()
                 || scripts.iter().any(|script| loads_math(&script.text)),
             has_macros: matches!(self.kind, Some(Kind::VitePress | Kind::Jekyll))
-                || mkdocs.has(&["macros", "hooks", "- jinja", "markdownextradata"])
+                || (mkdocs.has(&["macros", "- jinja", "markdownextradata"]) || mkdocs.get("hooks").is_some())
                     && !mkdocs.has(&["j2_variable_start_string"]),
             has_shared_references: mkdocs.has(&["mkdocstrings", "autorefs", "auto_append"]),
             has_shortcodes: self.is(Kind::Hugo),

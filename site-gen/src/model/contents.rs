@@ -208,9 +208,12 @@ impl Contents {
                 file,
                 format!("the navigation lists `{path}`, and there is no such page"),
             );
-            let place = text.find(path.as_str()).map(|start| start..start + path.as_str().len());
+            let mut starts = text.match_indices(path.as_str()).map(|(start, _)| start);
+            let start = starts.find(|start| !text[..*start].ends_with(char::is_alphanumeric));
+            let place = start.map(|start| start..start + path.as_str().len());
+            let mut paths = [path.to_string(), format!("{path}index.md")].into_iter();
             let cause =
-                if missed.has(path.as_str()) { missed.cause(path.as_str()) } else { ENTRIES.to_owned() };
+                paths.find(|path| missed.has(path)).map_or(ENTRIES.to_owned(), |path| missed.cause(&path));
             problem.at(text, place.unwrap_or_default()).hint(UNWRITTEN).one_of(cause)
         });
         let unfound = self.unfound.iter().filter(|(path, _)| {

@@ -353,6 +353,8 @@ impl<'a, 's> Resolver<'a, 's> {
             && !written.starts_with('/');
         let is_by_browser =
             is_by_browser || self.tool.is(Kind::MkDocs) && written == "./" && !fragment.is_empty();
+        let is_by_browser = is_by_browser
+            || self.tool.is(Kind::Starlight) && written.starts_with("../") && written.ends_with('/');
         let from_address =
             || self.page_by_address(&normal(self.page.url.trim_end_matches("index.html"), &written));
         if let Some(page) = is_by_browser.then(from_address).flatten().or_else(|| self.page_at(&path)) {

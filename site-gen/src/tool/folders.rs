@@ -63,7 +63,16 @@ fn named_content(options: &BuildOptions) -> Option<String> {
         .or_else(|| said(MDBOOK, "src", &["book.src", "src"]))
         .or_else(|| ["", "docs/"].into_iter().find_map(of_vitepress))
         .or_else(|| ["", "website/"].into_iter().find_map(of_docusaurus))
+        .or_else(|| newest_version(options))
         .or_else(|| of_hugo(options))
+}
+
+/// The folder of the first version that Docusaurus lists, where it has nothing but versions.
+fn newest_version(options: &BuildOptions) -> Option<String> {
+    let has_docs = ["docs", "../docs"].iter().any(|name| options.beside(name).exists());
+    let versions = super::text_of(&options.beside("versions.json")).filter(|_| !has_docs)?;
+    let versions: Vec<String> = serde_json::from_str(&versions).ok()?;
+    Some(format!("versioned_docs/version-{}", versions.first()?))
 }
 
 /// Hugo's content; where languages lie beside each other, the folder around them.

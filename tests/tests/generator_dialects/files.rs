@@ -358,5 +358,19 @@ fn plugins_of_mkdocs_look_for_files_where_they_are_told_to() {
         let site = project(&[("mkdocs.yml", config), ("docs/index.md", text), ("parts/a.txt", "votes")]);
         assert!(page(&site, "").contains("votes") && rules(&site).is_empty(), "{text}");
     }
-    check_in(MKDOCS, "```\n{% include 'a.txt' %}\n```\n", &["include"], &[], &[]);
+    check_in(
+        (MKDOCS.0, "hooks: [a.py]", MKDOCS.2),
+        "```\n{% include 'a.txt' %}\n```\n",
+        &["include"],
+        &[],
+        &[],
+    );
+}
+
+#[test]
+fn docusaurus_with_nothing_but_versions_shows_the_newest() {
+    let [new, old] = ["2", "1"].map(|version| format!("versioned_docs/version-{version}/a.md"));
+    let site =
+        project(&[(DOCUSAURUS.0, ""), ("versions.json", "[\"2\", \"1\"]"), (&new, "new"), (&old, "old")]);
+    assert!(page(&site, "a/").contains("new") && site.report.pages == 2);
 }

@@ -473,3 +473,10 @@ fn an_image_from_elsewhere_is_a_note_by_its_size_or_its_link_however_it_is_writt
         assert_eq!(project(&[("index.md", text)]).report.warnings(), warnings, "{text}");
     }
 }
+
+#[test]
+fn starlight_leaves_a_link_to_a_neighbour_to_the_browser() {
+    let [from, to] = ["a", "x"].map(|name| format!("src/content/docs/x/{name}.md"));
+    let site = project(&[("astro.config.mjs", ""), (&from, "[b](../x/)"), (&to, "c")]);
+    assert!(page(&site, "x/a/").contains("href=\"../x/index.html\""), "{}", page(&site, "x/a/"));
+}

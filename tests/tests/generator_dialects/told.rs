@@ -424,3 +424,11 @@ fn what_works_as_it_is_written_is_not_told() {
     let front = ("src/pages/index.js", "export default () => <Redirect to=\"/a\" />");
     assert_eq!(rules(&project(&[(DOCUSAURUS.0, ""), ("docs/a.md", ""), front])), [""; 0]);
 }
+
+#[test]
+fn a_folder_that_the_navigation_and_a_link_miss_is_told_once_at_its_own_line() {
+    let config = ("mkdocs.yml", "nav:\n- fastapi/index.md\n- API: api/\n");
+    let site = project(&[config, ("docs/fastapi/index.md", "[a](../api/index.md)")]);
+    let entry = site.report.diagnostics.iter().find(|told| told.file.ends_with(".yml")).unwrap();
+    assert_eq!((told(&site).len(), entry.place.as_ref().unwrap().line), (1, 3));
+}

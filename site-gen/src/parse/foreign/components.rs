@@ -260,8 +260,8 @@ pub(in crate::parse) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) 
             || rest.contains('-')
                 && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty())
     });
-    let is_only_sized =
-        matches!(&tag.attributes[..], [(key, size)] if key == "size" && size.parse::<u8>().is_ok());
+    let is_only_sized = tag.attribute("size").is_some_and(|size| size.parse::<u8>().is_ok())
+        && tag.attributes.iter().all(|(key, _)| key == "size" || key == "class");
     if is_of_set || is_only_sized || tag.name.contains("icon") {
         return Some(icon(span));
     }

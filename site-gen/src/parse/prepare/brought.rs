@@ -40,7 +40,7 @@ impl<'a> Writer<'a> {
             })
             .filter(|asked| {
                 !content.starts_with("{% include ")
-                    || self.prepared.dialect.has_macros
+                    || self.prepared.dialect.has_macros && self.state == State::Markdown
                     || self.file(asked.file).is_some()
             })
             // In code, a comment that names no file is an example.
