@@ -16,7 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 
 use crate::model::linked_path;
 use crate::parallel;
-use crate::parse::{DEFINITIONS, Included, MACROS, Wanted, folder_of, includes};
+use crate::parse::{DEFINITIONS, Included, MACROS, Wanted, folder_of, includes, link_definition};
 use crate::pictures::{self, is_picture, mounted_files, outside_url, shared_files, shared_url};
 use crate::tool::{Kind, Tool, placed};
 use crate::words::Tables;
@@ -222,9 +222,8 @@ impl SourceTree {
         });
         let appended: Vec<String> = appended.map(|(_, text)| text).collect();
         let definitions = appended.iter().flat_map(|text| text.lines());
-        let definitions: BTreeMap<_, _> = definitions
-            .filter_map(|line| Some((line.strip_prefix('[')?.split_once("]:")?.0.to_lowercase(), line)))
-            .collect();
+        let definitions: BTreeMap<_, _> =
+            definitions.filter_map(|line| Some((link_definition(line)?.0, line))).collect();
         let read = parallel::map(&self.pages, |(path, text)| {
             let (mut included, brought) = project.included(path, text);
             let mut shown = project.shown(path.folder(), text, &self.files);

@@ -7,7 +7,7 @@ use foldhash::{HashMap, HashSet};
 use super::suggestions::Files;
 use crate::Diagnostic;
 use crate::model::{Missed, Site, Target, relative_url};
-use crate::parse::{Document, Link};
+use crate::parse::{Document, Link, link_definition};
 use crate::source::SourcePath;
 use crate::tool::Absence;
 
@@ -99,9 +99,7 @@ fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnos
 
 /// The labels that a page defines addresses for, in small letters.
 fn labels(document: &Document) -> HashSet<String> {
-    let defined =
-        document.text.lines().filter_map(|line| line.trim_start().strip_prefix('[')?.split_once("]:"));
-    defined.map(|(label, _)| label.to_lowercase()).collect()
+    document.text.lines().filter_map(|line| Some(link_definition(line)?.0)).collect()
 }
 
 /// The hint for a link that isn't meant as a path at all.

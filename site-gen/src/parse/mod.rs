@@ -559,6 +559,12 @@ pub fn title_of_name(name: &str) -> String {
     }
 }
 
+/// The label in lower case, and what follows it, of a line such as `[Label]: address`.
+pub(crate) fn link_definition(line: &str) -> Option<(String, &str)> {
+    let (label, rest) = line.trim_start().strip_prefix('[')?.split_once("]:")?;
+    Some((label.to_lowercase(), rest.trim()))
+}
+
 /// The text of inline events, without markup.
 fn plain_text<'a>(events: impl IntoIterator<Item = &'a Event<'static>>) -> String {
     let mut plain = String::new();

@@ -33,22 +33,7 @@ impl<'a> Writer<'a> {
         let asked = include(content)
             .or_else(|| listed(content).filter(|_| self.lists_files))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
-            // A theme's shortcode may look elsewhere, and is told by its name then.
-            .filter(|asked| {
-                !content.starts_with('[') && Shortcode::at(content).is_none()
-                    || self.file(asked.file).is_some()
-            })
-            .filter(|asked| {
-                !content.starts_with("{% include ")
-                    || self.prepared.dialect.has_macros && self.state == State::Markdown
-                    || self.file(asked.file).is_some()
-            })
-            // In code, a comment that names no file is an example.
-            .filter(|asked| {
-                self.state == State::Markdown
-                    || !content.starts_with("<!--")
-                    || self.file(asked.file).is_some()
-            });
+            .filter(|asked| self.is_sure_call(content) || self.file(asked.file).is_some());
         let asked = asked.map(|asked| (asked, end)).or_else(|| self.uses_import(self.at + prefix.len()));
         let Some((include, end)) = asked else { return false };
         let place = self.at + prefix.len()..end;
@@ -103,6 +88,17 @@ impl<'a> Writer<'a> {
             return true;
         }
         false
+    }
+
+    /// Whether a line asks for a file even if there is none. A link stays a link then, a theme's shortcode may look elsewhere and is
+    /// told by its name, and in code a comment or a statement of Jinja is an example.
+    fn is_sure_call(&self, content: &str) -> bool {
+        let is_text = self.state == State::Markdown;
+        match content {
+            _ if content.starts_with("<!--") => is_text,
+            _ if content.starts_with("{% include ") => is_text && self.prepared.dialect.has_macros,
+            _ => !content.starts_with('[') && Shortcode::at(content).is_none(),
+        }
     }
 
     /// The text of a file, by its name in what is being read.

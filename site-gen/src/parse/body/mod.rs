@@ -1,16 +1,17 @@
 //! pulldown-cmark's events → [`Piece`]s.
 
+mod alerts;
+mod code;
+
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use foldhash::{HashMap, HashSet};
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, LinkType, Tag, TagEnd};
+use pulldown_cmark::{Event, HeadingLevel, LinkType, Tag, TagEnd};
 
 use super::attributes;
-use super::boxes::{self, BoxKind};
 use super::emphasis::unhinged;
-use super::fence;
 use super::foreign::{self, GAP};
 use super::macros::Macros;
 use super::marks::with_marks;
@@ -23,8 +24,8 @@ use super::signs;
 use super::slug::Slugs;
 use super::stretched::Stretched;
 use super::{
-    AlertKind, DEPTH_MAX, Dialect, Fence, Field, Heading, Link, ParseOptions, Piece, Problem, authors_id,
-    name, plain_text, slug,
+    Dialect, Fence, Field, Heading, Link, ParseOptions, Piece, Problem, authors_id, link_definition, name,
+    plain_text, slug,
 };
 use crate::language::{is_ideograph, is_letter};
 use crate::tool::Kind;
@@ -113,7 +114,8 @@ fn events(markdown: &str, dialect: Dialect, place: impl Fn(Range<usize>) -> Rang
             let mut rest = String::new();
             // A backslash before `_` only keeps it from emphasis.
             while let Some((Event::Text(more), next)) = read.next_if(|(event, next)| {
-                matches!(event, Event::Text(more) if next.start == range.end + usize::from(more.starts_with('_')) || next.start == range.end)
+                let Event::Text(more) = event else { return false };
+                next.start == range.end || more.starts_with('_') && next.start == range.end + 1
             }) {
                 rest.push_str(&more);
                 range.end = next.end;
@@ -508,84 +510,6 @@ impl<'a> Walker<'a> {
         name(&events.collect::<Vec<_>>())
     }
 
-    fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
-        let info = match kind {
-            CodeBlockKind::Fenced(info) => info,
-            CodeBlockKind::Indented => "",
-        };
-        let mut text = Stretched::default();
-        let is_rust = matches!(fence::label(info), "rust" | "rs");
-        for (event, span) in inside {
-            match event {
-                Event::Text(part) if is_rust => shown_rust(part, span.start, &mut text),
-                Event::Text(part)
-                    if let Some(sign) =
-                        attributes::value(info, "hidelines").filter(|sign| !sign.is_empty()) =>
-                {
-                    let shown =
-                        part.split_inclusive('\n').filter(|line| !line.trim_start().starts_with(sign));
-                    text.push(&shown.collect::<String>(), span.start);
-                }
-                Event::Text(part) => text.push(part, span.start),
-                _ => {}
-            }
-        }
-        // Indented code is never blank: this held nothing but the ends of boxes.
-        if matches!(kind, CodeBlockKind::Indented) && text.text.trim().is_empty() {
-            return;
-        }
-        if info.trim() == "math" {
-            return self.math(&text.text, true, span);
-        }
-        if self.options.dialect.tool.is_some() && self.is_for_plugin(info, text.text.trim(), span) {
-            return;
-        }
-        if let Some(id) = attributes::value(info, "{id")
-            .or_else(|| attributes::value(info, " id"))
-            .or_else(|| attributes::id(&info[info.find('{')?..]))
-            .filter(|id| !id.is_empty() && id.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c)))
-        {
-            self.anchor(id);
-        }
-        let mut fence = Fence::new(info, span.clone(), self.source, text);
-        let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
-        attributes::title(info).filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
-        self.body.fences.push(fence);
-        if is_tab {
-            let title = attributes::title(info).unwrap_or(info.split_whitespace().next().unwrap_or("…"));
-            self.tab_start();
-            self.piece(Piece::Markdown(Event::Text(title.to_owned().into())));
-            self.piece(Piece::TabTitleEnd);
-        }
-        self.piece(Piece::Fence(self.body.fences.len() - 1));
-        if is_tab {
-            self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
-        }
-    }
-
-    /// Tells a fence that a plugin of another tool would draw or fill. True where it is no block of code.
-    fn is_for_plugin(&mut self, info: &str, code: &str, span: &Range<usize>) -> bool {
-        let label = fence::label(info);
-        let is_address = info.contains(" reference") && code.starts_with("https://") && !code.contains('\n');
-        let message = match label {
-            "d2" | "plantuml" | "puml" => {
-                format!("a `{label}` diagram isn't drawn: its source is shown")
-            }
-            _ if matches!(attributes::value(info, "exec"), Some("1" | "on" | "true" | "yes")) => {
-                "this code isn't run: it is shown in the place of what it would write".to_owned()
-            }
-            _ if is_address => "code from another site isn't fetched: it is shown as a link".to_owned(),
-            // It only holds code for other fences.
-            _ => return info.starts_with("twoslash include"),
-        };
-        let problem = Problem::warning("unsupported", span.clone(), message);
-        self.body.problems.push(problem.hint("put what it should show into the page"));
-        if is_address {
-            self.fragment(code, |_| span.start..span.start);
-        }
-        is_address
-    }
-
     /// A text with its bare addresses as links, its emoji, and without lists of attributes.
     fn text(&mut self, text: &str, span: &Range<usize>) {
         let is_behind = matches!(
@@ -721,86 +645,6 @@ impl<'a> Walker<'a> {
         }
     }
 
-    /// A quote whose first line is `[!kind] Title` is an alert, and so is one under `**Note**`; the line itself isn't part
-    /// of its text.
-    fn quote(&mut self, events: &[Located], span: &Range<usize>) -> usize {
-        self.html.enter();
-        let written = if self.quotes.len() < DEPTH_MAX { self.written(span) } else { "" };
-        let first_line = written.lines().next().unwrap_or_default();
-        let Some((kind, name, title)) = alert(first_line) else {
-            self.quotes.push(Quote::Plain);
-            self.piece(Piece::Markdown(events[0].0.clone()));
-            return 1;
-        };
-        self.quotes.push(Quote::Alert);
-        let title_at = span.start + first_line.rfind(title).unwrap_or(0);
-        self.alert_start(kind, name, title, title_at);
-        let is_line_end = |event: &Event<'_>| {
-            matches!(event, Event::SoftBreak | Event::HardBreak | Event::End(TagEnd::Paragraph))
-        };
-        let line = events.iter().position(|(event, _)| is_line_end(event)).unwrap_or(0);
-        if !matches!(events[line].0, Event::End(_)) {
-            self.html.enter();
-            self.piece(Piece::Markdown(Event::Start(Tag::Paragraph)));
-        }
-        line + 1
-    }
-
-    fn alert_start(&mut self, kind: AlertKind, name: String, title: &str, title_at: usize) {
-        self.piece(Piece::AlertStart(kind));
-        if title.is_empty() && name.is_empty() {
-            return;
-        }
-        self.piece(Piece::Html("<p class=\"alert-title\">".to_owned()));
-        self.box_title(name, title, title_at);
-        self.piece(Piece::Html("</p>\n".to_owned()));
-    }
-
-    /// The author's title, or the name of what it is.
-    fn box_title(&mut self, name: String, title: &str, title_at: usize) {
-        if title.is_empty() {
-            return self.piece(Piece::Word(name));
-        }
-        self.inline_fragment(title, title_at);
-    }
-
-    /// Begins what a mark stands for. Returns how it ends.
-    pub(super) fn box_start(&mut self, kind: &BoxKind, title: &str, title_at: usize) -> Vec<Piece> {
-        match kind {
-            BoxKind::Alert(kind, name) => {
-                self.alert_start(*kind, name.clone(), title, title_at);
-                vec![Piece::AlertEnd]
-            }
-            BoxKind::Fold(name, is_open) => {
-                let open = if *is_open { " open" } else { "" };
-                self.body.summaries.push(title_at..title_at + title.len());
-                self.piece(Piece::Html(format!("<details{open}>")));
-                self.piece(Piece::Html("<summary><span>".to_owned()));
-                self.box_title(name.clone(), title, title_at);
-                self.piece(Piece::Html("</span></summary>".to_owned()));
-                vec![Piece::Html("</details>\n".to_owned())]
-            }
-            BoxKind::Tab => {
-                self.tab_start();
-                self.box_title("Tab".to_owned(), title, title_at);
-                self.piece(Piece::TabTitleEnd);
-                vec![Piece::TabEnd, Piece::TabsEnd]
-            }
-            BoxKind::CodeTabs | BoxKind::Group => Vec::new(),
-        }
-    }
-
-    /// Begins a tab: beside the last one, where nothing stands between them.
-    fn tab_start(&mut self) {
-        let is_blank = |piece: &Piece| matches!(piece, Piece::Html(html) if html.trim().is_empty());
-        let last = self.body.pieces.iter().rposition(|piece| !is_blank(piece));
-        match last.filter(|last| self.body.pieces[*last] == Piece::TabsEnd) {
-            Some(last) => self.body.pieces.truncate(last),
-            None => self.piece(Piece::TabsStart),
-        }
-        self.piece(Piece::TabStart);
-    }
-
     fn finish(mut self) -> Body {
         self.close_html();
         self.name_raw_headings();
@@ -846,9 +690,9 @@ impl<'a> Walker<'a> {
                 let lines =
                     self.source.lines().rev().map(str::trim).filter(|line| line.len() <= DEFINITION_MAX);
                 let named = lines.filter_map(|line| {
-                    let (name, address) = line.strip_prefix('[')?.split_once("]: ")?;
-                    (!name.starts_with('^') && !address.trim().contains([' ', '<']))
-                        .then(|| (name.to_lowercase(), line))
+                    let (name, address) = link_definition(line)?;
+                    (!name.starts_with('^') && !address.is_empty() && !address.contains([' ', '<']))
+                        .then_some((name, line))
                 });
                 named.collect()
             });
@@ -862,13 +706,8 @@ impl<'a> Walker<'a> {
         // Behind a full stop nothing begins a list or a heading; it is taken away again.
         let guarded = format!(".{text}{}", self.definitions_for(text));
         // What was brought in has no room in the file.
-        let room = if self.written(&(offset..offset + text.ceil_char_boundary(1)))
-            == &text[..text.ceil_char_boundary(1)]
-        {
-            text.len()
-        } else {
-            0
-        };
+        let first = &text[..text.ceil_char_boundary(1)];
+        let room = if self.written(&(offset..offset + first.len())) == first { text.len() } else { 0 };
         let in_file = |at: usize| offset + at.saturating_sub(1).min(room);
         let mut events =
             events(&guarded, self.options.dialect, |range| in_file(range.start)..in_file(range.end));
@@ -880,38 +719,6 @@ impl<'a> Walker<'a> {
         }
         self.walk(&events);
     }
-}
-
-/// Rust without the lines behind `# `, which are there to be compiled and not to be read; `##` is how to write a `#` there.
-fn shown_rust(code: &str, offset: usize, text: &mut Stretched) {
-    if !code.contains('#') {
-        return text.push(code, offset);
-    }
-    let mut at = offset;
-    for line in code.split_inclusive('\n') {
-        let content = line.trim_start();
-        let indentation = line.len() - content.len();
-        if content.starts_with("##") {
-            text.push(&line[..indentation], at);
-            text.push(&content[1..], at + indentation + 1);
-        } else if !content.starts_with("# ") && content.trim_end() != "#" {
-            text.push(line, at);
-        }
-        at += line.len();
-    }
-}
-
-/// `> [!note] Title` → its look, its name and its title. GitHub's first notes were `> **Note**`.
-fn alert(line: &str) -> Option<(AlertKind, String, &str)> {
-    let line = line.trim_start_matches(['>', ' ', '\t']).trim_end();
-    let (name, title) = match line.strip_prefix("[!") {
-        // Obsidian's can be folded.
-        Some(marker) => {
-            marker.split_once(']').map(|(name, title)| (name, title.trim_start_matches(['-', '+'])))?
-        }
-        None => (line.strip_prefix("**")?.strip_suffix("**")?, ""),
-    };
-    Some((boxes::look(name)?, boxes::as_title(name), title.trim()))
 }
 
 fn table_label(inside: &[Located]) -> String {
