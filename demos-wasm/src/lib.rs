@@ -1,28 +1,19 @@
-//! Distributed protocols as pure state machines, the simulation around them, and the figures made of both.
+//! The book's demos: distributed protocols as pure state machines, built on the public API of `demos-engine`.
 //!
-//! Compiled twice: natively (tests, `site-gen`) and for `wasm32-unknown-unknown` (the page). `ARCHITECTURE.md` tells
-//! the data flow.
-//! What the page loads is `demos-wasm/page`.
+//! The crate compiles natively, for tests and `site-gen`, and for `wasm32-unknown-unknown`, where `demos-wasm/page` loads it.
+//! It re-exports the engine, so `demos::sim` and `demos_engine::sim` are the same module.
 
-pub mod check;
-pub mod demo_cluster;
 pub mod demos;
-pub mod editor;
-pub mod explore;
-pub mod figure;
-pub mod hint;
-pub mod invariant;
-pub mod lesson;
-pub mod model;
-pub mod names;
-pub mod narration;
-pub mod order;
 pub mod parts;
-pub mod run;
-pub mod settings;
-pub mod shell;
-pub mod sim;
-pub mod view;
+
+pub use demos_engine::*;
+
+/// The [`Demo`](figure::Demo) trait and its supporting types, with the registry of the book's demos.
+pub mod figure {
+    pub use demos_engine::figure::*;
+
+    pub use crate::demos::{REGISTRY, find, find_run};
+}
 
 /// Simulations spend much of their time in the system's allocator.
 #[cfg(test)]

@@ -28,7 +28,7 @@ fn module(file: &Path, root: &Path) -> String {
 
 #[test]
 fn no_module_uses_one_above_it() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("engine/src");
     let files = sources(&root);
     let modules: Vec<String> = files.iter().map(|file| module(file, &root)).collect();
     let mut seen = 0;

@@ -15,6 +15,7 @@ mod layers;
 mod linearizability;
 mod missions;
 mod pace;
+mod previews;
 mod shiviz;
 mod side_by_side;
 mod stateright;

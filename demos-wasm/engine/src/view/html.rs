@@ -1,8 +1,8 @@
 //! HTML as text with holes: what stands in the source is trusted, what goes into a hole never is.
 //!
 //! ```
-//! use demos::put;
-//! use demos::view::html::{Flag, Html};
+//! use demos_engine::put;
+//! use demos_engine::view::html::{Flag, Html};
 //!
 //! let (mut html, label) = (Html::new(), "<Go>");
 //! put!(html, "<button data-do=\"goto:{}\"{}>{}</button>", 7, Flag("disabled", true), label);
@@ -25,22 +25,22 @@ pub struct Html(String);
 /// A literal with more or fewer holes than arguments does not compile:
 ///
 /// ```compile_fail
-/// let mut html = demos::view::html::Html::new();
-/// demos::put!(html, "<p>{}</p>");
+/// let mut html = demos_engine::view::html::Html::new();
+/// demos_engine::put!(html, "<p>{}</p>");
 /// ```
 ///
 /// Nor does text that isn't a literal, or a name inside a hole:
 ///
 /// ```compile_fail
-/// let mut html = demos::view::html::Html::new();
+/// let mut html = demos_engine::view::html::Html::new();
 /// let from_somewhere = String::from("<p>");
-/// demos::put!(html, from_somewhere);
+/// demos_engine::put!(html, from_somewhere);
 /// ```
 ///
 /// ```compile_fail
-/// let mut html = demos::view::html::Html::new();
+/// let mut html = demos_engine::view::html::Html::new();
 /// let name = 1;
-/// demos::put!(html, "<p>{name}</p>", name);
+/// demos_engine::put!(html, "<p>{name}</p>", name);
 /// ```
 #[macro_export]
 macro_rules! put {

@@ -215,26 +215,5 @@ mod tests {
             inert(stage),
             "<g class=\"a\" x=\"1\"></g><line x1=\"2\"/><p data-key=\"b\"> data-do= </p>"
         );
-        for &entry in crate::demos::REGISTRY {
-            let still = still(entry, &Settings::default(), None, None, None).unwrap();
-            let is_left = LIVE.iter().find(|name| still.stage.contains(*name) && **name != " data-key=\"");
-            assert_eq!(is_left, None, "{}", entry.info().id);
-            let mut tags = still.stage.split('<').filter_map(|tag| tag.split('>').next());
-            let is_mark = |tag: &str| tag.split(' ').next().is_some_and(|name| MARKS.contains(&name));
-            assert!(
-                tags.all(|tag| !is_mark(tag) || !tag.contains(LIVE[1])) && !still.stage.contains("<title>")
-            );
-        }
-    }
-
-    #[test]
-    fn the_stills_of_all_demos_hold_nothing_that_is_closed() {
-        for &entry in crate::demos::REGISTRY {
-            let still = still(entry, &Settings::default(), None, None, None).unwrap();
-            let summaries = still.stage.matches("</summary>").count();
-            let closed = still.stage.matches("</summary></details>").count();
-            let open = still.stage.matches(" open><summary>").count();
-            assert!(closed + open == summaries, "{}", entry.info().id);
-        }
     }
 }

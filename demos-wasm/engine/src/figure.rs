@@ -414,5 +414,3 @@ impl<D: Demo> Figure for Entry<D> {
         Ok(DemoRun::new(Box::new(cluster), links, settings.seed))
     }
 }
-
-pub use crate::demos::{REGISTRY, find, find_run};

@@ -202,10 +202,7 @@ pub trait Document {
 ///
 /// # Errors
 /// The first key that is unknown, out of range or of the wrong type.
-pub(crate) fn prepare(
-    sheet: &dyn Editor,
-    settings: &Settings,
-) -> Result<(usize, Opening, Values), SettingsError> {
+pub fn prepare(sheet: &dyn Editor, settings: &Settings) -> Result<(usize, Opening, Values), SettingsError> {
     let openings = sheet.openings();
     let place = match &settings.scenario {
         None => Some(0),
