@@ -5,8 +5,22 @@
 use std::path::{Path, PathBuf};
 
 /// From the lowest on. What isn't listed stands above them all.
-const LAYERS: [&str; 11] =
-    ["order", "sim", "names", "narration", "view", "settings", "invariant", "lesson", "hint", "model", "run"];
+const LAYERS: [&str; 14] = [
+    "order",
+    "sim",
+    "names",
+    "narration",
+    "view",
+    "scene",
+    "settings",
+    "options",
+    "invariant",
+    "liveness",
+    "lesson",
+    "hint",
+    "model",
+    "run",
+];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::figure::{Demo, Frame, Now, Scenario, Typing, Values};
 use crate::lesson::{Choice, Judgement, Mission, ScenarioText, Standing};
+use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::narration;
 use crate::run::{ClusterView, RunText};
@@ -326,5 +327,16 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
 
     fn state(&self, html: &mut Html) {
         self.demo.state(&self.world, html);
+    }
+
+    fn liveness(&self, baseline: u64) -> Option<LivenessStatus> {
+        let property = self.demo.liveness()?;
+        Some(LivenessStatus {
+            claim: property.claim,
+            within: property.within,
+            unmet: (property.unmet)(&self.world, &self.ghost, baseline).map(|text| self.in_words(text)),
+            baseline: (property.baseline)(&self.world, &self.ghost),
+            requests: (property.requests)(&self.world),
+        })
     }
 }

@@ -18,9 +18,21 @@ use crate::view::{Html, RenderContext};
 pub use crate::invariant::{Invariant, InvariantInfo, Judge};
 pub use crate::lesson::{Cue, Now, Scenario, ScenarioInfo, ScenarioText};
 use crate::lesson::{Mission, MissionInfo, Question};
+pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
 pub use crate::settings::{OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
+
+/// A guided run of the demo `D`.
+pub type ScenarioOf<D> = Scenario<<D as Demo>::Process, <D as Demo>::GhostState>;
+/// A step in a guided run of the demo `D`.
+pub type CueOf<D> = Cue<<D as Demo>::Process, <D as Demo>::GhostState>;
+/// A question of the demo `D`.
+pub type QuestionOf<D> = Question<<D as Demo>::Process, <D as Demo>::GhostState>;
+/// A mission of the demo `D`.
+pub type MissionOf<D> = Mission<<D as Demo>::Process, <D as Demo>::GhostState>;
+/// The state that cues, questions and missions of the demo `D` look at.
+pub type NowOf<'a, D> = Now<'a, <D as Demo>::Process, <D as Demo>::GhostState>;
 
 /// What a demo is: shown in the registry, in captions and by `site-gen demos`.
 #[derive(Debug, Clone, Copy)]
@@ -197,6 +209,11 @@ pub trait Demo: Sized + Clone + 'static {
     /// The place of an invariant of which it isn't known whether it holds, because finding out would take too long, and why. It
     /// counts neither as broken nor as holding.
     fn undecided(_: &Self::GhostState) -> Option<(usize, String)> {
+        None
+    }
+    /// What must happen once faults stop. Return `None` for options that give up liveness on purpose, such as a livelock that a
+    /// lesson demonstrates.
+    fn liveness(&self) -> Option<Liveness<Self::Process, Self::GhostState>> {
         None
     }
     /// Remembers what the invariants need of a step; `world` is as it is after it.

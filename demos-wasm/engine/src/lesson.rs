@@ -234,6 +234,22 @@ pub struct ScenarioText {
 }
 
 impl<P: Process, W> Scenario<P, W> {
+    /// A scenario that opens at once and has no questions, options or cues. Use it as the base of a struct literal:
+    /// `Scenario { cues: &[…], ..Scenario::new("id", "Title") }`.
+    pub const fn new(id: &'static str, title: &'static str) -> Self {
+        Self {
+            id,
+            title,
+            questions: &[],
+            answer: "",
+            now_try: "",
+            options: &[],
+            requires: &[],
+            opening: |_| true,
+            cues: &[],
+        }
+    }
+
     /// Its words.
     pub(crate) fn lesson(&self) -> ScenarioText {
         ScenarioText {

@@ -8,7 +8,7 @@
 //! | [`sim`] | a deterministic simulator with virtual time, a faulty network, disks and rewinding |
 //! | [`lesson`] | guided runs, questions and missions |
 //! | [`shell`] | the player: playback, fault injection, share links and static previews |
-//! | [`explore`] | random and exhaustive searches for invariant violations |
+//! | [`explore`] | random and exhaustive searches for violations of [invariants](invariant) and [liveness] properties |
 //! | [`check`] | a linearizability checker |
 //! | [`editor`] | demos that readers edit instead of playing |
 //!
@@ -22,9 +22,11 @@ pub mod figure;
 pub mod hint;
 pub mod invariant;
 pub mod lesson;
+pub mod liveness;
 pub mod model;
 pub mod names;
 pub mod narration;
+pub mod options;
 pub mod order;
 pub mod run;
 pub mod settings;

@@ -4,6 +4,7 @@
 
 use crate::invariant::InvariantInfo;
 use crate::lesson::{Choice, Judgement, MissionInfo, QuestionInfo, ScenarioText, Standing};
+use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
@@ -74,6 +75,10 @@ pub trait ClusterView: Cluster {
     fn describe(&self) -> String;
     /// Writes the state of all nodes.
     fn state(&self, html: &mut Html);
+    /// Evaluates the demo's liveness property against an earlier [`LivenessStatus::baseline`]; `None` if it claims none.
+    fn liveness(&self, _baseline: u64) -> Option<LivenessStatus> {
+        None
+    }
 }
 
 impl Clone for Box<dyn ClusterView> {

@@ -17,6 +17,7 @@ mod counterexample;
 mod exhaustive;
 mod random;
 mod shrink;
+mod stall;
 #[cfg(feature = "exhaustive")]
 mod used_bounds;
 #[cfg(feature = "exhaustive")]
@@ -29,6 +30,7 @@ pub use counterexample::{Counterexample, CounterexampleSearch, Phase, Progress};
 pub use exhaustive::Exhaustive;
 pub use random::{Find, Hunt};
 pub use shrink::{Shrinker, Trimmer};
+pub use stall::{RunLength, Stall, find_stall};
 #[cfg(feature = "exhaustive")]
 pub use used_bounds::UsedBounds;
 #[cfg(feature = "exhaustive")]

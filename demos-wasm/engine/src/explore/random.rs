@@ -109,6 +109,15 @@ impl Hunt {
     }
 }
 
+/// Continues a run with random faults for up to `events` events, with up to `stretch_max` events between two faults.
+pub(super) fn run_with_faults(mut run: DemoRun, seed: u64, events: usize, stretch_max: u64) -> DemoRun {
+    run.intervene(run.now(), Intervention::TakeOver);
+    let mut chase = Chase::new(run, Hint { stretch_max, echoes: 0, ..Hint::ANYTHING }, seed);
+    chase.end = chase.run.position() + 1 + chase.fate.below(events as u64);
+    while chase.step() {}
+    chase.run
+}
+
 /// One random schedule.
 struct Chase {
     run: DemoRun,
