@@ -6,8 +6,10 @@ use demos::run::DemoRun;
 use demos::shell::{LinkError, REGIONS, Shell, renewed_link, run_of_link, sound_settings, still, trace};
 use demos::sim::{EventKind, Generator, Intervention, MessageId};
 
+use crate::selected;
+
 fn runs() -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
-    REGISTRY.iter().filter_map(|entry| entry.run()).flat_map(|figure| {
+    selected().filter_map(|entry| entry.run()).flat_map(|figure| {
         figure.scenarios().into_iter().map(move |scenario| {
             let settings = Settings { seed: 7, scenario: Some(scenario.id.to_owned()), options: Vec::new() };
             (figure, settings)
@@ -17,7 +19,7 @@ fn runs() -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
 
 /// So many runs of each demo: its guided runs in turn, each with a seed of its own.
 fn many(count: u64) -> impl Iterator<Item = (&'static dyn Figure, Settings, u64)> {
-    REGISTRY.iter().filter_map(|entry| entry.run()).flat_map(move |figure| {
+    selected().filter_map(|entry| entry.run()).flat_map(move |figure| {
         let scenarios = figure.scenarios();
         (0..count).zip(scenarios.into_iter().cycle()).map(move |(seed, scenario)| {
             let scenario = Some(scenario.id.to_owned());
@@ -58,59 +60,15 @@ fn ids_and_options_and_scenarios_are_named_once() {
 }
 
 #[test]
-fn the_name_of_an_invariant_is_the_promise_that_breaks_with_it() {
-    // Read in the sentence that a violation is told with, `Promise broken: …`.
-    let reviewed = [
-        "Adherence to promises",
-        "Agreement",
-        "Associative merge",
-        "Availability",
-        "Backward non-interleaving",
-        "Causal order of vectors",
-        "Commutative merge",
-        "Commutativity of operations",
-        "Completeness",
-        "Continuity of watches",
-        "Convergence",
-        "Correction of mistakes",
-        "Durability",
-        "Expiry of ephemeral znodes",
-        "Expiry of keys",
-        "Forward non-interleaving",
-        "Freedom from false siblings",
-        "Freedom from herds",
-        "Freedom from lost updates",
-        "Freshness after a sync",
-        "Growth of tokens",
-        "Idempotent merge",
-        "Inflation by updates",
-        "Linearizability",
-        "List order",
-        "One payment for one lamp",
-        "Order of changes",
-        "Order of writes",
-        "Overlap of quorums",
-        "Read your writes",
-        "Safekeeping of orders",
-        "Specification of the type",
-        "Strong Eventual Consistency",
-        "The shop’s word",
-        "Uniqueness of names",
-        "Uniqueness of places",
-        "Uniqueness of the leader",
-        "Uniqueness within an epoch",
-        "Validity",
-    ];
-    let mut names: Vec<&str> = Vec::new();
-    // Raft’s are named as in its papers.
-    let is_raft = |figure: &&dyn Figure| figure.info().id.starts_with("raft");
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()).filter(|figure| !is_raft(figure)) {
-        names
-            .extend(figure.open(&Settings::default()).unwrap().verdicts().iter().map(|verdict| verdict.name));
+fn invariant_names_are_distinct_and_fit_the_violation_message() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        let verdicts = figure.open(&Settings::default()).unwrap().verdicts();
+        for (index, verdict) in verdicts.iter().enumerate() {
+            let name = verdict.name;
+            assert!(name.starts_with(char::is_uppercase) && !name.ends_with('.'), "{name}");
+            assert!(verdicts[..index].iter().all(|earlier| earlier.name != name), "{name}");
+        }
     }
-    names.sort_unstable();
-    names.dedup();
-    assert_eq!(names, reviewed);
 }
 
 #[test]
@@ -317,7 +275,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
 #[test]
 fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_one() {
     let deeds = |step: usize, count: usize| format!("do={step}.9.h{}", ",h".repeat(count - 1));
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
         let here = shell.fragment();
         for state in [
@@ -469,7 +427,7 @@ fn other_runs(figure: &dyn Figure) -> Vec<(String, String)> {
 
 #[test]
 fn what_is_selected_in_a_run_and_gone_in_the_next_is_let_go() {
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let mut others = other_runs(figure);
         // In the largest cluster first.
         others.sort_by_key(|(command, _)| command != "option:nodes" && command != "option:replicas");
@@ -598,12 +556,12 @@ fn what_a_reader_has_done_can_be_come_back_to_from_any_other_run() {
     while shell.is_busy() {
         shell.advance(16_000);
     }
-    assert!(shell.region("story").as_str().contains("Promise broken"));
+    assert!(shell.region("story").as_str().contains("Invariant violated"));
     shell.handle("return:0", "");
     assert_eq!(shell.fragment(), mine, "a counterexample takes nothing away");
     let found = action(&shell, "return:").unwrap();
     shell.handle(&found, "");
-    assert!(shell.region("story").as_str().contains("Promise broken"), "and is kept, too");
+    assert!(shell.region("story").as_str().contains("Invariant violated"), "and is kept, too");
     shell.handle("return:99", "");
 }
 
@@ -633,7 +591,7 @@ fn a_place_in_the_run_of_the_author_is_still_in_the_run_of_the_author() {
 
 #[test]
 fn what_can_be_done_to_a_node_keeps_its_place_however_the_node_stands() {
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
         shell.handle("select:1", "");
         let places = |shell: &Shell| {
@@ -672,7 +630,7 @@ fn what_can_be_done_to_a_node_keeps_its_place_however_the_node_stands() {
 
 #[test]
 fn for_each_rule_a_counterexample_is_found_from_the_page_as_it_opens() {
-    let figures = REGISTRY.iter().filter_map(|entry| entry.run());
+    let figures = selected().filter_map(|entry| entry.run());
     for (figure, rule) in figures.flat_map(|figure| {
         let rules = figure.options().iter().filter(|option| option.is_rule());
         rules.map(move |rule| (figure, rule.name))
@@ -686,7 +644,7 @@ fn for_each_rule_a_counterexample_is_found_from_the_page_as_it_opens() {
         }
         let told = shell.region("ask").into_string();
         assert!(told.contains("Without the rule"), "{what}: {told}");
-        assert!(shell.region("story").as_str().contains("Promise broken"), "{what}");
+        assert!(shell.region("story").as_str().contains("Invariant violated"), "{what}");
     }
 }
 
@@ -825,7 +783,7 @@ fn a_trace_that_was_exported_reads_in_again_on_any_page() {
 
 #[test]
 fn a_link_brings_back_both_of_two_runs_whatever_was_done() {
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let scenarios = figure.scenarios();
         for (option, scenario) in figure.options().iter().zip(scenarios.iter().cycle()) {
             let settings = Settings { seed: 7, scenario: Some(scenario.id.to_owned()), options: Vec::new() };
@@ -883,12 +841,12 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
         frames += 1;
         assert!(frames < 5_000, "no end of it");
     }
-    assert!(shell.region("story").as_str().contains("Promise broken"));
+    assert!(shell.region("story").as_str().contains("Invariant violated"));
     assert!(shell.region("ask").as_str().contains("Without the rule “one-vote”"));
     assert!(shell.fragment().contains("one-vote=false"), "{}", shell.fragment());
     let mut other = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
     assert!(other.restore(&shell.fragment()), "what was found can be shared");
-    assert!(other.region("story").as_str().contains("Promise broken"));
+    assert!(other.region("story").as_str().contains("Invariant violated"));
 
     shell.handle("find:commit-rule", "");
     shell.advance(16_000);
@@ -976,7 +934,7 @@ fn picture(shell: &Shell) -> String {
 
 #[test]
 fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let options = vec![("nodes".to_owned(), Value::Integer(5))];
         let settings = Settings { options, ..Settings::default() };
         let Ok(shell) = Shell::new(figure, "figure", settings, None) else { continue };
@@ -997,7 +955,7 @@ fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
 
 #[test]
 fn what_is_wrong_with_a_clock_or_a_link_is_written_in_the_picture_and_beside_its_lane() {
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let mut shell = in_lab(Shell::new(figure, "figure", Settings::default(), None).unwrap());
         shell.handle("select:2", "");
         assert!(shell.region("tools").as_str().contains("data-do=\"skew:2:300\""));
@@ -1031,6 +989,6 @@ fn a_counterexample_is_one_of_what_the_reader_looks_at_where_the_rule_matters_to
             shell.advance(16_000);
         }
         assert!(shell.fragment().contains(found), "{kind} without {rule}: {}", shell.fragment());
-        assert!(shell.region("story").as_str().contains("Promise broken"), "{kind} without {rule}");
+        assert!(shell.region("story").as_str().contains("Invariant violated"), "{kind} without {rule}");
     }
 }

@@ -4,8 +4,10 @@
 
 use demos::demos::find_run;
 use demos::explore::{Fault, Hint, Hunt};
-use demos::figure::{REGISTRY, Settings};
+use demos::figure::Settings;
 use demos::shell::{Shell, sound_settings};
+
+use crate::selected;
 
 /// For each demo.
 const SCHEDULES: u64 = 60;
@@ -57,7 +59,7 @@ fn old_messages_that_come_again_break_no_promise_of_any_demo() {
     let harms = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];
     let hint = Hint { harms, echoes: 100, stretch_max: 80, ..Hint::NONE };
     let mut broken = Vec::new();
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         let mut hunt = Hunt::new(figure, sound_settings(figure, &Settings::default()), hint, SCHEDULES);
         hunt.advance(usize::MAX);
         match hunt.take_found() {

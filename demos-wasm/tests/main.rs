@@ -13,6 +13,7 @@ mod judgements;
 mod late;
 mod layers;
 mod linearizability;
+mod liveness;
 mod missions;
 mod pace;
 mod previews;
@@ -24,3 +25,11 @@ mod versions;
 /// Simulations spend much of their time in the system's allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+/// The demos that the generic tests cover: all of them, or those listed in `DEMOS`, such as `DEMOS=lock,paxos`.
+fn selected() -> impl Iterator<Item = demos::editor::DemoEntry> {
+    let ids = std::env::var("DEMOS").ok();
+    let is_selected =
+        move |id: &str| ids.as_ref().is_none_or(|ids| ids.split(',').any(|listed| listed == id));
+    demos::figure::REGISTRY.iter().copied().filter(move |entry| is_selected(entry.info().id))
+}

@@ -3,12 +3,14 @@
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
 use demos::explore::{Bounds, CounterexampleSearch, Phase, Progress};
-use demos::figure::{Figure, REGISTRY, Settings};
+use demos::figure::{Figure, Settings};
 use demos::lesson::{MissionInfo, Solution};
 use demos::shell::{PageRequest, Shell};
 
+use crate::selected;
+
 fn missions() -> impl Iterator<Item = (&'static dyn Figure, MissionInfo)> {
-    let runs = REGISTRY.iter().filter_map(|entry| entry.run());
+    let runs = selected().filter_map(|entry| entry.run());
     runs.flat_map(|figure| figure.missions().into_iter().map(move |mission| (figure, mission)))
 }
 

@@ -1,9 +1,11 @@
 //! How guided runs are shown at 1×: long enough to be seen, and never long for nothing.
 
-use demos::figure::{Figure, REGISTRY, Settings};
+use demos::figure::{Figure, Settings};
 use demos::run::DemoRun;
 use demos::shell::Shell;
 use demos::shell::pace::{self, CALM, FLIGHT, HOLD, Show, is_stop, stretches};
+
+use crate::selected;
 
 /// Real microseconds in which something new must be seen, said or left out: no longer than this passes without.
 const DULL_MAX: u64 = 6_000_000;
@@ -14,7 +16,7 @@ const FIRST_MAX: u64 = 6_000_000;
 /// Every guided run, played to its answer.
 fn guided() -> Vec<(String, DemoRun)> {
     let mut runs = Vec::new();
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         for scenario in figure.scenarios() {
             for seed in [0, 7] {
                 runs.push((
@@ -59,7 +61,7 @@ fn pace_in_numbers() {
 /// However much happens at the same time, and however quickly what comes before it passes.
 #[test]
 fn playing_stops_at_everything_that_is_explained() {
-    for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+    for figure in selected().filter_map(|entry| entry.run()) {
         for scenario in figure.scenarios() {
             let run = play(figure, scenario.id, 0);
             let stops = run.records().iter().enumerate().filter(|(_, record)| is_stop(record, true));

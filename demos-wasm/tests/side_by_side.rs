@@ -2,11 +2,13 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
-use demos::figure::{Figure, OptionSpec, REGISTRY, Settings, find_run};
+use demos::figure::{Figure, OptionSpec, Settings, find_run};
 use demos::run::DemoRun;
 use demos::shell::{Shell, parse_settings};
 use demos::sim::{Record, Tick, Weight};
 use demos::view::Html;
+
+use crate::selected;
 
 /// What happens so much earlier or later in the other run, in milliseconds, happens there, too.
 const NEAR: u64 = 100;
@@ -35,7 +37,7 @@ impl Pair {
 
     /// One for every option of every demo, in its guided runs by turns.
     fn all() -> impl Iterator<Item = Self> {
-        REGISTRY.iter().filter_map(|entry| entry.run()).flat_map(|figure| {
+        selected().filter_map(|entry| entry.run()).flat_map(|figure| {
             let scenarios = figure.scenarios();
             figure.options().iter().enumerate().filter_map(move |(place, option)| {
                 let mut turns = scenarios.iter().cycle().skip(place).take(scenarios.len());
@@ -186,8 +188,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         }
     }
     differing.dedup();
-    let all: Vec<&str> =
-        REGISTRY.iter().filter_map(|entry| entry.run()).map(|figure| figure.info().id).collect();
+    let all: Vec<&str> = selected().filter_map(|entry| entry.run()).map(|figure| figure.info().id).collect();
     assert_eq!(differing, all, "each demo has a setting that makes a difference");
 }
 

@@ -54,7 +54,7 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
         }
         let card = region(&browser, "story").await;
         assert!(
-            card.contains("Your turn:") && card.contains("Promise broken: freedom from lost updates"),
+            card.contains("Your turn:") && card.contains("Invariant violated: freedom from lost updates"),
             "{card}"
         );
         assert_eq!(region(&browser, "lamps").await.matches('✗').count(), 2);
@@ -142,7 +142,7 @@ fn a_merge_that_adds_up_breaks_a_lamp_and_the_smallest_history_is_shown() {
         for _ in 0..10 {
             browser.click("[data-do=next]").await;
         }
-        assert!(region(&browser, "story").await.contains("Promise broken: idempotent merge"));
+        assert!(region(&browser, "story").await.contains("Invariant violated: idempotent merge"));
         assert_eq!(browser.script("return document.querySelectorAll('.lamp.broken').length").await, 2);
         // The search in the page finds a run of the protocol too.
         browser.click("[data-do=\"find:max\"]").await;

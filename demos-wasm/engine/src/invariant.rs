@@ -34,7 +34,7 @@ impl<P: Process, W> Invariant<P, W> {
     }
 }
 
-/// Tells readers that an invariant was broken, and how where that is known: “Promise broken: one payment for one lamp. Ann has paid
+/// Tells readers that an invariant was broken, and how where that is known: “Invariant violated: one payment for one lamp. Ann has paid
 /// twice.” A name with capitals, such as “Election Safety”, keeps them.
 pub fn broken_promise(name: &str, how: Option<&str>) -> String {
     let mut name = name.to_owned();
@@ -44,7 +44,7 @@ pub fn broken_promise(name: &str, how: Option<&str>) -> String {
         first.make_ascii_lowercase();
     }
     let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
-    format!("Promise broken: {name}.{how}")
+    format!("Invariant violated: {name}.{how}")
 }
 
 /// Looks for a breach in a state; `None` while the invariant holds.
@@ -59,9 +59,9 @@ mod tests {
         let told = |name| broken_promise(name, Some("payment was asked twice"));
         assert_eq!(
             told("One payment for one lamp"),
-            "Promise broken: one payment for one lamp. Payment was asked twice."
+            "Invariant violated: one payment for one lamp. Payment was asked twice."
         );
-        assert_eq!(broken_promise("Election Safety", None), "Promise broken: Election Safety.");
-        assert_eq!(broken_promise("CAP theorem", None), "Promise broken: CAP theorem.");
+        assert_eq!(broken_promise("Election Safety", None), "Invariant violated: Election Safety.");
+        assert_eq!(broken_promise("CAP theorem", None), "Invariant violated: CAP theorem.");
     }
 }

@@ -1,0 +1,68 @@
+//! The right answers to the questions of `uncertain-call` and `failure-detector`.
+
+use super::*;
+
+/// How often payment has taken a buyer's money.
+fn charges(run: &DemoRun, buyer: &str) -> usize {
+    let words = format!("takes €30 from {buyer}.");
+    run.records()[..run.position()].iter().filter(|record| record.sentence.contains(&words)).count()
+}
+
+fn price_of_a_lamp(run: &DemoRun) -> Choice {
+    Choice::Answer(match charges(run, "Ann") {
+        0 => 2,
+        1 => 0,
+        _ => 1,
+    })
+}
+
+/// How often somebody was taken for dead who wasn't; none where a curtain hides some of it.
+fn false_alarms(run: &DemoRun) -> Option<usize> {
+    let records = &run.records()[..run.position()];
+    let crash = records.iter().position(|record| record.happening == EventKind::Crash);
+    let alarms = records.iter().enumerate().filter(|(step, record)| {
+        let is_right =
+            crash.is_some_and(|crash| *step > crash) && record.sentence.contains("nothing of payment");
+        record.sentence.contains("takes it for dead") && !is_right
+    });
+    (!run.values().is_on("curtain")).then_some(alarms.count())
+}
+
+pub(super) const TRUTHS: &[Truth] = &[
+    ("uncertain-call", "how-much", price_of_a_lamp),
+    ("uncertain-call", "how-much-with-ids", price_of_a_lamp),
+    ("uncertain-call", "who-has-paid", |run| {
+        let buyers = ["Ann", "Ben", "Cleo", "Dan", "Eve"];
+        Choice::Answer(match buyers.iter().filter(|buyer| charges(run, buyer) > 0).count() {
+            0 => 0,
+            5 => 2,
+            _ => 1,
+        })
+    }),
+    // Somebody comes every 40 ms.
+    ("uncertain-call", "when-in-order", |run| {
+        let is_lamp = |record: &&Record| record.sentence.contains("hands over the lamp");
+        let last = run.records()[..run.position()].iter().rfind(is_lamp);
+        Choice::Answer(if last.is_some_and(|lamp| lamp.at.0 + 1_000 > run.now().0) { 1 } else { 2 })
+    }),
+    ("failure-detector", "what-is-wrong", |run| {
+        let payment = NodeId(1);
+        Choice::Answer(match (run.is_up(payment), run.is_paused(payment)) {
+            (false, _) => 0,
+            (true, true) => 1,
+            (true, false) => 2,
+        })
+    }),
+    ("failure-detector", "how-many-false-alarms", |run| match false_alarms(run) {
+        None => UNKNOWN,
+        Some(alarms) => Choice::Answer(alarms.div_ceil(2).min(2)),
+    }),
+    ("failure-detector", "one-broken-link", |run| {
+        false_alarms(run).map_or(UNKNOWN, |alarms| first_if(alarms > 0))
+    }),
+    ("failure-detector", "ten-times-slower", |run| match false_alarms(run) {
+        Some(0) => Choice::Answer(0),
+        // Whether it goes on, the run doesn't say.
+        _ => UNKNOWN,
+    }),
+];

@@ -1,0 +1,26 @@
+//! The right answers to the questions of `kubernetes`.
+
+use super::*;
+
+pub(super) const TRUTHS: &[Truth] = &[
+    // Cut off soon after 10 s, when all leases are renewed.
+    ("kubernetes", "when-elsewhere", |run| {
+        let said = |words: &str| {
+            let mut records = run.records()[..run.position()].iter();
+            records.find(|record| record.sentence.contains(words)).map(|record| record.at.0)
+        };
+        let started = said("Node 2 starts payment");
+        Choice::Answer(started.map_or(8, |at| usize::try_from((at - 10_100) / 60_000).expect("a few").min(7)))
+    }),
+    // Machines that run payment are drawn as leaders are.
+    ("kubernetes", "how-many-run", |run| Choice::Answer(leaders(run).0)),
+    ("kubernetes", "moved-by-itself", |run| first_if(is_broken(run, "Uniqueness of names"))),
+    ("kubernetes", "will-it-start", |run| first_if(leaders(run).1 == 2)),
+    ("kubernetes", "taken-back", |run| {
+        Choice::Answer(match leaders(run) {
+            (1, ..) => 0,
+            (_, 1, _) => 1,
+            _ => 2,
+        })
+    }),
+];

@@ -1,0 +1,70 @@
+//! The right answers to the questions of the Raft demos.
+
+use super::*;
+
+/// The servers that have led, one after the other.
+fn reigns(run: &DemoRun) -> usize {
+    let mut terms = BTreeSet::new();
+    for record in &run.records()[..run.position()] {
+        if let Some(lane) = record.lane.as_ref().filter(|lane| lane.class == "leader") {
+            terms.insert(lane.label.clone());
+        }
+    }
+    terms.len()
+}
+
+/// Of how many servers the leader knew that they had a write when it answered: itself and all that had acknowledged an entry.
+fn holders(run: &DemoRun) -> usize {
+    let Some(answer) = arrived(run, "client-answer").next() else { return 0 };
+    let asked =
+        arrived(run, "client-ask").filter(|ask| ask.to == answer.from && ask.ended_by < Some(answer.sent_by));
+    let asked = asked.last().and_then(|ask| ask.ended_by).unwrap_or(0);
+    let has_entry = |ack: &&MessageRecord| {
+        arrived(run, "entries").any(|sent| sent.sent_by >= asked && sent.ended_by == Some(ack.sent_by))
+    };
+    let known =
+        arrived(run, "ack").filter(|ack| ack.to == answer.from && ack.ended_by <= Some(answer.sent_by));
+    1 + known.filter(has_entry).map(|ack| ack.from).collect::<BTreeSet<_>>().len()
+}
+
+pub(super) const TRUTHS: &[Truth] = &[
+    ("raft", "first-leader", |run| server(leaders(run).2)),
+    ("raft", "next-leader", |run| server(leaders(run).2)),
+    ("raft", "equal-timeouts", |run| match (leaders(run).2, says(run, "leads term 1")) {
+        (None, _) => Choice::Answer(2),
+        (Some(_), is_first) => first_if(is_first),
+    }),
+    // The second write is the old leader's, the third one is on the larger side.
+    ("raft", "which-write", |run| first_if(cell(run, "S1", "log").contains("write of 2"))),
+    ("raft", "returning-server", |run| first_if(reigns(run) == 1)),
+    ("raft", "deaf-leader", |run| Choice::Answer(if reigns(run) > 1 { 0 } else { 2 })),
+    ("raft", "old-entry", |run| first_if(!cell(run, "S2", "log").contains("of term 3"))),
+    ("raft", "when-to-answer", |run| match holders(run) {
+        0 => UNKNOWN,
+        1 => Choice::Answer(0),
+        most if most == run.nodes() => Choice::Answer(2),
+        _ => Choice::Answer(1),
+    }),
+    ("raft", "other-logs", |run| {
+        // Not all know the same of what is committed.
+        let logs =
+            all(run, "log").into_iter().map(|log| log.replace("not known to be committed", "committed"));
+        Choice::Answer(if logs.collect::<BTreeSet<_>>().len() == 1 { 1 } else { 2 })
+    }),
+    ("raft", "old-leader-read", |run| {
+        let healed = run.records().iter().position(|record| record.sentence == "All links are mended.");
+        let mut answers = arrived(run, "client-answer").filter(|answer| answer.to == NodeId::client(1));
+        Choice::Answer(if answers.any(|answer| answer.ended_by < healed) { 0 } else { 2 })
+    }),
+    ("raft", "asked-twice", |run| first_if(is_broken(run, "Linearizability"))),
+    ("raft", "when-to-vote", |run| {
+        let votes = run.records().iter().position(|record| record.sentence.contains("{S1, S2, S3, S4}"));
+        let stores = did(run, "S4", "stores");
+        first_if(stores.is_none() || stores > votes)
+    }),
+    ("raft", "two-leaders-two-changes", |run| first_if(!is_broken(run, "Quorum overlap"))),
+    ("raft", "who-decides", |run| Choice::Answer(if says(run, "a majority of both has it") { 2 } else { 0 })),
+    ("raft", "missing-entries", |run| {
+        Choice::Answer(if did(run, "S3", "takes over the snapshot").is_some() { 2 } else { 1 })
+    }),
+];

@@ -1,0 +1,52 @@
+//! The right answers to the questions of `version-vectors` and the CRDT demos.
+
+use super::*;
+
+fn milk(run: &DemoRun) -> Choice {
+    first_if(cell(run, "S1", "merged").contains("milk"))
+}
+
+pub(super) const TRUTHS: &[Truth] = &[
+    ("version-vectors", "two-writes", |run| match cell(run, "S1", "versions").as_str() {
+        "1" => Choice::Answer(if cell(run, "S1", "merged").contains("milk") { 2 } else { 0 }),
+        _ => Choice::Answer(1),
+    }),
+    ("version-vectors", "is-the-milk-there", milk),
+    ("version-vectors", "is-the-milk-back", milk),
+    ("version-vectors", "lost-cookie", milk),
+    ("version-vectors", "how-many-versions", |run| {
+        Choice::Answer(cell(run, "S1", "versions").parse::<usize>().expect("it is there").clamp(1, 3) - 1)
+    }),
+    ("version-vectors", "taken-out", |run| {
+        let cart = cell(run, "C1", "merged");
+        Choice::Answer(match (cart.contains("book"), cart.contains("bread")) {
+            (true, _) => 1,
+            (false, true) => 0,
+            (false, false) => 2,
+        })
+    }),
+    ("crdt", "twice", |run| {
+        let is_wrong = is_broken(run, "Specification of the type");
+        Choice::Answer(if all(run, "reads").len() > 1 { 2 } else { usize::from(is_wrong) })
+    }),
+    ("crdt", "added-and-removed", |run| first_if(cell(run, "S1", "reads").contains('a'))),
+    ("crdt", "fast-clock", |run| match cell(run, "S1", "reads").as_str() {
+        "a" => Choice::Answer(0),
+        "b" => Choice::Answer(1),
+        _ => Choice::Answer(2),
+    }),
+    ("crdt", "how-much-is-sent", |run| first_if(arrived(run, "sync").next().is_some())),
+    ("crdt-text", "two-names", |run| {
+        let text = run.describe();
+        let names = ["Ann", "Bob"].iter().filter(|name| text.contains(**name)).count();
+        Choice::Answer(if names == 2 { 1 } else { 2 })
+    }),
+    ("crdt-text", "mixed-letters", |run| {
+        first_if(["tea", "jam"].iter().all(|word| run.describe().contains(word)))
+    }),
+    ("crdt-text", "place-is-gone", |run| {
+        let place = ["“cart”", "“crt”"].iter().position(|text| run.describe().contains(text));
+        Choice::Answer(place.unwrap_or(2))
+    }),
+    ("crdt-text", "same-letter", |run| first_if(run.describe().contains("“book”"))),
+];

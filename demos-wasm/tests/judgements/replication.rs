@@ -1,0 +1,8 @@
+//! The right answers to the questions of `replication`.
+
+use super::*;
+
+pub(super) const TRUTHS: &[Truth] = &[("replication", "which-survive", |run| {
+    let is_kept = |order: char| all(run, "orders").iter().any(|orders| orders.contains(order));
+    Choice::Answer(usize::from(is_kept('1')) + 2 * usize::from(is_kept('2')))
+})];
