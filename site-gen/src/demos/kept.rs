@@ -7,7 +7,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::disk;
+use crate::base::disk_cache;
 
 /// Script and module of each family, as a tool made them.
 pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;
@@ -16,7 +16,7 @@ pub(super) type Modules = Vec<(Vec<u8>, Vec<u8>)>;
 const KEPT_MAX: usize = 6;
 
 /// A place for one result.
-pub(super) struct Kept(disk::Kept);
+pub(super) struct Kept(disk_cache::Kept);
 
 impl Kept {
     /// The place for what these sources give, made in this way with the compiler of the workspace; none when there is no
@@ -25,14 +25,17 @@ impl Kept {
         let compiler = Command::new("rustc").arg("-vV").current_dir(workspace).output().ok()?;
         let mut hasher = blake3::Hasher::new();
         // How a tool is called stands in this program's own source.
-        for part in [sources.as_bytes(), made_by.as_bytes(), &compiler.stdout, include_bytes!("../demos.rs")]
-        {
+        for part in [sources.as_bytes(), made_by.as_bytes(), &compiler.stdout, include_bytes!("mod.rs")] {
             hasher.update(&(part.len() as u64).to_le_bytes());
             hasher.update(part);
         }
         let target =
             std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| workspace.join("target"), PathBuf::from);
-        Some(Self(disk::Kept::new(&target.join("demos"), hasher.finalize().to_hex().as_str(), KEPT_MAX)))
+        Some(Self(disk_cache::Kept::new(
+            &target.join("demos"),
+            hasher.finalize().to_hex().as_str(),
+            KEPT_MAX,
+        )))
     }
 
     /// What is kept here, if it is whole.
@@ -73,7 +76,7 @@ mod tests {
     #[test]
     fn what_was_kept_comes_back() {
         let folder = tempfile::tempdir().unwrap();
-        let kept = Kept(disk::Kept::new(folder.path(), "a", KEPT_MAX));
+        let kept = Kept(disk_cache::Kept::new(folder.path(), "a", KEPT_MAX));
         assert_eq!(kept.read(), None);
         let modules = vec![(b"glue".to_vec(), b"\0asm".to_vec()), (Vec::new(), b"x".to_vec())];
         kept.write(&modules);

@@ -2,15 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::slim;
 use crate::Output;
-use crate::model::relative_url;
-use crate::source;
+pub use crate::base::hash::hashed_name;
+use crate::base::minify;
+use crate::site::{relative_url, source};
 
 /// Logical name (path in `static/`) → URL from the site's root.
 pub type AssetUrls = BTreeMap<String, String>;
-
-const HASH_DIGITS: usize = 12;
 
 /// Adds static files to an output, style sheets and our own scripts without their comments. Addresses in style sheets are
 /// rewritten to the hashed names.
@@ -20,19 +18,6 @@ pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrl
         assets.place(name, &mut Vec::new());
     }
     assets.urls
-}
-
-/// `a/style.css` and its bytes → `assets/a/style-0123456789ab.css`.
-#[must_use]
-pub fn hashed_name(name: &str, bytes: &[u8]) -> String {
-    let hash = blake3::hash(bytes).to_hex();
-    let hash = &hash[..HASH_DIGITS];
-    let (folder, file) = name.rsplit_once('/').map_or(("", name), |(folder, file)| (folder, file));
-    let slash = if folder.is_empty() { "" } else { "/" };
-    match file.rsplit_once('.') {
-        Some((stem, extension)) => format!("assets/{folder}{slash}{stem}-{hash}.{extension}"),
-        None => format!("assets/{folder}{slash}{file}-{hash}"),
-    }
 }
 
 struct Assets<'a> {
@@ -54,9 +39,9 @@ impl Assets<'_> {
         }
         open.push(name.to_owned());
         let bytes = match std::str::from_utf8(original) {
-            Ok(css) if name.ends_with(".css") => self.rewritten(name, &slim::css(css), open).into_bytes(),
+            Ok(css) if name.ends_with(".css") => self.rewritten(name, &minify::css(css), open).into_bytes(),
             Ok(script) if name.ends_with(".js") && source::is_built_in(name, original) => {
-                slim::script(script).into_bytes()
+                minify::script(script).into_bytes()
             }
             _ => original.clone(),
         };
@@ -133,6 +118,9 @@ mod tests {
     fn a_name_changes_with_the_content_and_with_nothing_else() {
         assert_eq!(hashed_name("a.js", b"1"), hashed_name("a.js", b"1"));
         assert_ne!(hashed_name("a.js", b"1"), hashed_name("a.js", b"2"));
-        assert_eq!(hashed_name("x/a.js", b"1").len(), "assets/x/a-.js".len() + HASH_DIGITS);
+        assert_eq!(
+            hashed_name("x/a.js", b"1").len(),
+            "assets/x/a-.js".len() + crate::base::hash::HASH_DIGITS
+        );
     }
 }

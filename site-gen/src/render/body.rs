@@ -9,11 +9,11 @@ use super::text::escaped;
 use super::tokens::{self, Tokens};
 use super::{demo, diagram, highlight, mermaid, modules};
 use crate::Diagnostic;
-use crate::cache::Cache;
-use crate::model::{AnchorState, Page, Site, Target, module_number, relative_url};
-use crate::parse::{AlertKind, Document, Fence, Link, Mark, Piece, Value};
-use crate::typography::Typography;
-use crate::words::{Words, say};
+use crate::base::typography::Typography;
+use crate::base::words::{Words, say};
+use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, Value};
+use crate::site::cache::Cache;
+use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 
 /// What pieces are written on.
 #[derive(Clone, Copy)]

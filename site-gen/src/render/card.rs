@@ -9,7 +9,7 @@ use ttf_parser::{Face, GlyphId, OutlineBuilder, Tag};
 
 use self::sheet::{HEIGHT, Ink, Rgb, Sheet, TOKENS, WIDTH};
 use super::tokens::Tokens;
-use crate::source::Theme;
+use crate::site::source::Theme;
 
 const LEFT: f32 = 84.0;
 /// What a title may take; the cluster stands beside it.

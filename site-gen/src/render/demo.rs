@@ -4,7 +4,7 @@ use demos::figure::{self, Settings, Value};
 use demos::shell;
 
 use super::text::escaped;
-use crate::parse::DemoFence;
+use crate::markdown::DemoFence;
 
 /// The figure of a demo. `id` is unique on the page.
 #[must_use]

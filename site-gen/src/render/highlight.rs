@@ -10,7 +10,7 @@ use syntect::parsing::{Scope, SyntaxReference, SyntaxSet};
 
 pub(super) use self::lines::forget;
 use super::text::{escaped_text as escaped, push_escaped};
-use crate::diagnostic::nearest;
+use crate::base::diagnostic::nearest;
 
 static SYNTAXES: LazyLock<SyntaxSet> = LazyLock::new(two_face::syntax::extra_newlines);
 

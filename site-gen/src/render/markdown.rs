@@ -3,13 +3,13 @@
 
 use std::ops::Range;
 
-use super::addresses;
-use crate::cache::{Key, Parts};
-use crate::config::Config;
-use crate::model::{AnchorState, Page, Site, Target, relative_url};
-use crate::output::Destination;
-use crate::parallel;
-use crate::parse::Document;
+use super::site_files;
+use crate::base::hash::{Key, Parts};
+use crate::base::output::Destination;
+use crate::base::parallel;
+use crate::markdown::Document;
+use crate::site::config::Config;
+use crate::site::{AnchorState, Page, Site, Target, relative_url};
 
 /// Where the Markdown of a page lies.
 pub(super) fn url(page: &Page) -> String {
@@ -69,7 +69,7 @@ struct PageCopy<'a> {
 impl<'a> PageCopy<'a> {
     fn of(site: &Site, config: &Config, page: &'a Page) -> Option<Self> {
         let (document, url) = (page.document.as_deref()?, url(page));
-        let address = addresses::published(config, &url).unwrap_or_else(|| relative_url("llms.txt", &url));
+        let address = site_files::published(config, &url).unwrap_or_else(|| relative_url("llms.txt", &url));
         Some(Self {
             title: &page.title,
             document,

@@ -1,6 +1,5 @@
 //! `Site → Output`: every page through its template, in parallel.
 
-mod addresses;
 pub mod assets;
 mod body;
 mod card;
@@ -13,11 +12,12 @@ mod modules;
 mod navigation;
 mod outline;
 mod page;
-pub(crate) mod slim;
+pub(crate) mod search;
+mod single_page;
+mod site_files;
 mod templates;
 mod text;
 pub(crate) mod tokens;
-mod whole;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -26,15 +26,16 @@ use bytes::Bytes;
 
 pub use page::{CONTENT_SECURITY_POLICY, TRUSTING_POLICY, has_demo};
 
-use crate::cache::{self, Cache, Key, Parts};
-use crate::config::Config;
+use crate::base::guard::guarded;
+use crate::base::hash::{Key, Parts};
+use crate::base::output::Destination;
+use crate::base::parallel;
 use crate::demos::Bundle;
-use crate::guard::guarded;
-use crate::model::{PageKind, Site};
-use crate::output::Destination;
-use crate::parallel;
-use crate::source::Theme;
-use crate::{Diagnostic, Output, search};
+use crate::site::cache::Cache;
+use crate::site::config::Config;
+use crate::site::source::Theme;
+use crate::site::{EMBEDDED, PageKind, Site};
+use crate::{Diagnostic, Output};
 use card::{Painter, Words};
 use navigation::Navigation;
 use page::Shared;
@@ -46,9 +47,6 @@ const WHOLE: &str = "whole.html";
 
 /// The bytes of a card's name, at most.
 const CARD_NAME: usize = 120;
-
-/// The folder of pages that show a demo alone.
-pub(crate) const EMBEDDED: &str = "embed/";
 
 /// Renders every page. `templates` is where a person would look for a template that is wrong; `cache` has
 /// blocks that were made before, and gets those that weren't.
@@ -91,7 +89,7 @@ pub(crate) fn render(
     };
     let cards = cards(site, config, theme, &tokens, cache);
     output.files.extend(cards.iter().flatten().cloned());
-    addresses::add(site, config, &mut output);
+    site_files::add(site, config, &mut output);
     output.add_to(destination);
     let card = |index: usize| cards.get(index)?.as_ref().map(|(name, _)| name.as_str());
     let surroundings = surroundings(site, config, theme, &assets, bundle);
@@ -251,7 +249,7 @@ fn cards(
     parallel::map(&site.pages, |page| {
         let words = Words { site: &config.title, title: &page.title };
         let parts = ["card", painter.key(), words.site, words.title];
-        let bytes = Bytes::from(cache.result(cache::key(&parts), || painter.draw(&words))?);
+        let bytes = Bytes::from(cache.result(crate::base::hash::key(&parts), || painter.draw(&words))?);
         let name = page.url.trim_end_matches("index.html").trim_end_matches('/').replace('/', "-");
         // Systems take names of 255 bytes; the hash tells the pages apart.
         let name = if name.is_empty() { "front" } else { &name[..name.floor_char_boundary(CARD_NAME)] };

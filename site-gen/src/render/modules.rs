@@ -5,8 +5,8 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::body::Sheet;
 use super::text::escaped;
-use crate::model::{Page, PageIndex, PageKind, Site, Target, module_number, relative_url};
-use crate::parse::Piece;
+use crate::markdown::Piece;
+use crate::site::{Page, PageIndex, PageKind, Site, Target, module_number, relative_url};
 
 /// A table's cells: rows, the header first, each a stretch of pieces per column.
 struct Table<'a> {

@@ -16,11 +16,11 @@ use foldhash::HashMap;
 
 use super::page::named;
 use super::text::escaped;
-use crate::cache::{Key, Parts};
-use crate::config::is_address;
-use crate::model::{Listed, Page, PageIndex, Site, numbered, relative_url, trail};
-use crate::parallel;
-use crate::words::{Tables, say};
+use crate::base::hash::{Key, Parts};
+use crate::base::parallel;
+use crate::base::url::is_address;
+use crate::base::words::{Tables, say};
+use crate::site::{Listed, Page, PageIndex, Site, numbered, relative_url, trail};
 
 /// The most entries that a list has. A longer one is cut into stretches of so many, of which a page shows its own.
 const LISTED_MAX: usize = 100;

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use crate::config::Config;
-use crate::parse::Document;
+use crate::markdown::Document;
+use crate::site::config::Config;
 
 /// A heading and what stands under it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -45,8 +45,8 @@ fn insert(entries: &mut Vec<Entry>, entry: Entry) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::parse::{ParseOptions, parse};
-    use crate::source::SourcePath;
+    use crate::base::path::SourcePath;
+    use crate::markdown::{ParseOptions, parse};
 
     #[test]
     fn headings_nest_by_level_and_the_title_is_not_among_them() {

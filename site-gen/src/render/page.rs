@@ -12,17 +12,18 @@ use super::assets::AssetUrls;
 use super::body::Sheet;
 use super::navigation::Navigation;
 use super::outline::{self, Entry};
+use super::single_page::Move;
 use super::text::escaped;
 use super::tokens::Tokens;
-use super::whole::Move;
-use super::{addresses, demo, markdown};
-use crate::cache::{Cache, Key, Parts};
-use crate::config::Config;
+use super::{demo, markdown, site_files};
+use crate::base::hash::{Key, Parts};
+use crate::base::language;
+use crate::base::words::{Tables, say};
 use crate::demos::Bundle;
-use crate::language;
-use crate::model::{Listed, Page, PageIndex, PageKind, Site, Target, relative_url};
-use crate::parse::{Asked, DemoFence, Document, Piece};
-use crate::words::{Tables, say};
+use crate::markdown::{Asked, DemoFence, Document, Piece};
+use crate::site::cache::Cache;
+use crate::site::config::Config;
+use crate::site::{Listed, Page, PageIndex, PageKind, Site, Target, relative_url};
 
 /// No inline script or style, nothing from elsewhere.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; \
@@ -321,7 +322,7 @@ impl Shared<'_> {
                 language: tag.clone(),
                 name: language::name(tag),
                 url: relative_url(&page.url, &other.url),
-                canonical: addresses::canonical(self.config, other),
+                canonical: site_files::canonical(self.config, other),
                 is_current: other.url == page.url,
                 is_borrowed: other.is_borrowed,
                 notice: None,
@@ -379,7 +380,7 @@ impl Shared<'_> {
     }
 
     fn page_values(&self, page: &Page, card: Option<&str>) -> Value {
-        let card = card.and_then(|file| addresses::published(self.config, file));
+        let card = card.and_then(|file| site_files::published(self.config, file));
         let document = page.document.as_deref();
         let pieces = |pieces: &[Piece]| {
             document.map_or_else(String::new, |document| self.sheet(page, document).html(pieces))
@@ -421,7 +422,7 @@ impl Shared<'_> {
             ("direction", Value::from(language::direction(&page.language).unwrap_or("ltr"))),
             ("is_borrowed", Value::from(page.is_borrowed)),
             ("is_outdated", Value::from(page.is_outdated)),
-            ("canonical", addresses::canonical(self.config, page).map_or_else(Value::none, Value::from)),
+            ("canonical", site_files::canonical(self.config, page).map_or_else(Value::none, Value::from)),
             ("card", card.map_or_else(Value::none, Value::from)),
             ("html", Value::safe_string(&html)),
             (

@@ -8,8 +8,8 @@ use tera::{Context, ErrorKind, Kwargs, State, Tera};
 
 use super::text::sound;
 use crate::Diagnostic;
-use crate::source::Theme;
-use crate::words::say;
+use crate::base::words::say;
+use crate::site::source::Theme;
 
 /// Compiled templates.
 pub(super) struct Templates<'a> {

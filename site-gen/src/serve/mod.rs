@@ -17,9 +17,10 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 use std::time::Instant;
 
-use crate::diagnostic::for_people;
+use crate::base::diagnostic::for_people;
+use crate::base::output;
 use crate::{
-    BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress, demos, output,
+    BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress, demos,
 };
 
 mod answer;
@@ -164,7 +165,7 @@ impl Session<'_> {
                     "nothing to serve yet"
                 }
             ));
-            self.server.fail(crate::check::once_a_kind(faults).iter().map(Problem::of_diagnostic).collect());
+            self.server.fail(crate::lints::once_a_kind(faults).iter().map(Problem::of_diagnostic).collect());
             return Ok(None);
         }
         self.server.complete(output);

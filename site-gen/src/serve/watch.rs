@@ -11,11 +11,10 @@ use notify::{EventKind, RecommendedWatcher, RecursiveMode, Watcher as _};
 use walkdir::WalkDir;
 
 use super::Event;
-use crate::model::linked_path;
-use crate::parse::includes;
-use crate::pictures;
-use crate::source::places_of;
-use crate::source::{SourcePath, WELL_KNOWN};
+use crate::base::images;
+use crate::base::path::{SourcePath, linked_path};
+use crate::markdown::includes;
+use crate::site::source::{WELL_KNOWN, places_of};
 use crate::{BuildOptions, Error};
 
 /// So long nothing must have been saved before a build starts: an editor writes a file in several steps.
@@ -125,7 +124,7 @@ impl Sources {
         if let Ok(workspace) = crate::demos::workspace(&root) {
             folders.push(workspace.join("demos-wasm"));
         }
-        let (files, translations) = crate::tool::watched(options);
+        let (files, translations) = crate::adapters::watched(options);
         folders.extend(translations.into_iter().map(absolute));
         let outside = Arc::new(Mutex::new(files.into_iter().map(absolute).collect()));
         let config = root.join(options.config.file_name().unwrap_or_default());
@@ -139,14 +138,14 @@ impl Sources {
         let beside = page.parent().unwrap_or(page);
         let included =
             includes(&text).flat_map(|line| places_of(line.file, beside, &self.content, &self.root));
-        let shown = pictures::named_in(&text).chain(pictures::downloads_in(&text));
+        let shown = images::named_in(&text).chain(images::downloads_in(&text));
         let words = text.split(|c: char| c.is_whitespace() || "()<>\"'#?".contains(c));
         let above = words.filter(|word| word.contains("../")).map(|word| beside.join(linked_path("", word)));
         let files = included
             .chain(above)
             // The page itself may be a symbolic link.
             .chain(page.canonicalize())
-            .chain(shown.flat_map(|written| pictures::shared_files(&self.root, written)))
+            .chain(shown.flat_map(|written| images::shared_files(&self.root, written)))
             .filter_map(|file| Some(file.parent()?.canonicalize().ok()?.join(file.file_name()?)));
         let is_known =
             |file: &Path| self.folders.iter().chain([&self.out]).any(|folder| file.starts_with(folder));

@@ -12,8 +12,7 @@ use rusty_mermaid_diagrams::flowchart::ir::{
     ArrowEnd, FlowDiagram, FlowEdge, FlowLinkStyle, FlowSubGraph, FlowVertex, StrokeType,
 };
 
-use super::words;
-use super::{Fault, GROUPS_MAX, PARTS_MAX};
+use super::{Fault, GROUPS_MAX, PARTS_MAX, words};
 
 /// How the text of a node begins and ends, and what it is drawn as; longer beginnings first.
 const SHAPES: [(&str, &[&str], Shape); 12] = [

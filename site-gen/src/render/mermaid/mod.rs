@@ -28,7 +28,7 @@ use rusty_mermaid_core::{
 use rusty_mermaid_diagrams::{DiagramKind, flowchart};
 
 use super::text::{escaped, escaped_text};
-use crate::guard::tried;
+use crate::base::guard::tried;
 use names::Names;
 
 /// The label of a fence that is one.

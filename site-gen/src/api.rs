@@ -1,0 +1,85 @@
+//! The public module paths. They are stable, whichever folder an item lives in. Code inside the crate does not use them.
+
+/// Results that one build keeps for the next.
+pub mod cache {
+    pub use crate::base::hash::Key;
+    pub use crate::site::cache::*;
+}
+
+/// Checks that run on a whole site.
+pub mod check {
+    pub use crate::base::rules::RULES;
+    pub use crate::lints::*;
+}
+
+/// The settings of `site.toml`.
+pub mod config {
+    pub use crate::base::url::is_address;
+    pub use crate::site::config::*;
+}
+
+/// Problems in the content, and how they are displayed.
+pub mod diagnostic {
+    pub use crate::base::diagnostic::*;
+}
+
+/// The cache on disk.
+pub mod disk {
+    pub use crate::base::disk_cache::*;
+}
+
+/// Failures of the environment.
+pub mod error {
+    pub use crate::base::error::*;
+}
+
+/// Language tags.
+pub mod language {
+    pub use crate::base::language::*;
+}
+
+/// The site: its pages, their order and their links.
+pub mod model {
+    pub use crate::site::*;
+}
+
+/// The options of a build.
+pub mod options {
+    pub use crate::base::options::*;
+}
+
+/// The generated files, and how they are written.
+pub mod output {
+    pub use crate::base::output::*;
+}
+
+/// The Markdown parser.
+pub mod parse {
+    pub use crate::markdown::*;
+}
+
+/// Progress reports during a build.
+pub mod progress {
+    pub use crate::base::progress::*;
+}
+
+/// The search index.
+pub mod search {
+    pub use crate::render::search::*;
+}
+
+/// The content and the theme, as read from disk.
+pub mod source {
+    pub use crate::base::path::SourcePath;
+    pub use crate::site::source::*;
+}
+
+/// Typographic quotes, dashes and ellipses.
+pub mod typography {
+    pub use crate::base::typography::*;
+}
+
+/// Translations of the user interface.
+pub mod words {
+    pub use crate::base::words::*;
+}

@@ -1,0 +1,506 @@
+//! What is wrong with the content: `Diagnostic`, where it is (`Place`), how bad (`Severity`), and how it is shown.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::ops::Range;
+
+use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
+use serde::{Deserialize, Serialize};
+
+/// How bad it is: an error fails the build, a warning only with `--strict`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Severity {
+    /// The output would be wrong: nothing is written.
+    Error,
+    /// The output is usable, but the author will want to know.
+    Warning,
+    /// A style, an icon or the like is left out; the page says the same without it. To a track that is a warning.
+    Note,
+}
+
+/// A stretch of one line of a text file, with that line, so that it can be shown without the file.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Place {
+    /// Line, counted from 1.
+    pub line: usize,
+    /// Column in characters, counted from 1.
+    pub column: usize,
+    /// How many characters are meant; 0 is a point.
+    pub length: usize,
+    /// The line, without its end; of a long one, what stands around the place.
+    pub text: String,
+    /// How many characters of the line stand before `text`.
+    pub cut: usize,
+}
+
+impl Place {
+    /// The place of a byte range in a text. A range over several lines is cut at the end of its first; offsets
+    /// beyond the text or inside a character move down to the nearest valid one. For many places of one text, [`Lines`].
+    #[must_use]
+    pub fn of(text: &str, range: Range<usize>) -> Self {
+        Lines::of(text).place(text, range)
+    }
+}
+
+/// Bytes of a line that a place keeps, at most: ten thousand places may lie on one line.
+const LINE_KEPT: usize = 400;
+/// Of those, what stands before the place.
+const KEPT_BEFORE: usize = 120;
+
+/// Where the lines of a text begin: read once, however many places are asked for.
+#[derive(Debug, Clone, Default)]
+pub struct Lines {
+    /// The offset of each line.
+    starts: Box<[usize]>,
+    /// How many characters begin before each [`STEP`]th byte.
+    characters: Vec<usize>,
+}
+
+/// Bytes between two counts of characters.
+const STEP: usize = 512;
+
+impl Lines {
+    /// Reads a text.
+    #[must_use]
+    pub fn of(text: &str) -> Self {
+        let newlines = memchr::memchr_iter(b'\n', text.as_bytes());
+        let mut count = 0;
+        let counts = text.as_bytes().chunks(STEP).map(|chunk| {
+            let before = count;
+            count += characters(chunk);
+            before
+        });
+        let characters = counts.collect();
+        Self { starts: std::iter::once(0).chain(newlines.map(|at| at + 1)).collect(), characters }
+    }
+
+    /// As [`Place::of`], in the text that was read.
+    #[must_use]
+    pub fn place(&self, text: &str, range: Range<usize>) -> Place {
+        let start = text.floor_char_boundary(range.start);
+        let line = self.starts.partition_point(|line| *line <= start);
+        let line_start = self.starts[line - 1];
+        let line_end = self.starts.get(line).map_or(text.len(), |next| next - 1);
+        let end = text.floor_char_boundary(range.end).clamp(start, line_end);
+        let before = |at: usize| {
+            let counted = at / STEP * STEP;
+            self.characters.get(at / STEP).copied().unwrap_or_default()
+                + characters(&text.as_bytes()[counted..at])
+        };
+        let kept = match line_end - line_start > LINE_KEPT {
+            false => line_start..line_end,
+            true => {
+                let from = text.floor_char_boundary(start.saturating_sub(KEPT_BEFORE)).max(line_start);
+                from..text.floor_char_boundary(from + LINE_KEPT).min(line_end)
+            }
+        };
+        Place {
+            line,
+            column: before(start) - before(line_start) + 1,
+            length: before(end) - before(start),
+            cut: before(kept.start) - before(line_start),
+            text: text[kept].trim_end_matches('\r').to_owned(),
+        }
+    }
+}
+
+/// How many characters begin in some bytes.
+fn characters(bytes: &[u8]) -> usize {
+    // In sums that fit into a byte, many are counted at a time.
+    let sum = |bytes: &[u8]| {
+        bytes.iter().map(|byte| u8::from(byte & 0b1100_0000 != 0b1000_0000)).fold(0, u8::wrapping_add)
+    };
+    bytes.chunks(128).map(|bytes| usize::from(sum(bytes))).sum()
+}
+
+/// One problem of the content, with what to do about it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Diagnostic {
+    /// How bad.
+    pub severity: Severity,
+    /// Name of the rule, such as `dead-link`; `site.toml` can set its severity.
+    #[serde(deserialize_with = "known_rule")]
+    pub rule: Rule,
+    /// The file as a person would type it.
+    pub file: String,
+    /// Where in the file; none where the whole file is meant.
+    pub place: Option<Place>,
+    /// What is wrong: lower case, no final stop, the offender quoted.
+    pub message: String,
+    /// What to do next.
+    pub hint: Option<String>,
+    /// What all that have its cause are, such as ``links into `api/` ``: people are told only the first of them.
+    pub cause: Option<String>,
+    /// Whether it is a matter of taste: the page loses nothing. Projects that were written for other tools hear of it only if they ask.
+    pub is_advice: bool,
+}
+
+/// One of [`RULES`](crate::base::rules::RULES).
+pub type Rule = &'static str;
+
+fn known_rule<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
+    let name = <&str>::deserialize(deserializer)?;
+    let rule = crate::base::rules::RULES.iter().copied().find(|rule| *rule == name);
+    rule.ok_or_else(|| serde::de::Error::custom("no such rule"))
+}
+
+impl Diagnostic {
+    /// An error about a whole file; [`Diagnostic::at`] narrows it down.
+    #[must_use]
+    pub fn error(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
+        Self {
+            severity: Severity::Error,
+            rule,
+            file: file.into(),
+            place: None,
+            message: message.into(),
+            hint: None,
+            cause: None,
+            is_advice: false,
+        }
+    }
+
+    /// A warning about a whole file; [`Diagnostic::at`] narrows it down.
+    #[must_use]
+    pub fn warning(rule: &'static str, file: impl Into<String>, message: impl Into<String>) -> Self {
+        Self { severity: Severity::Warning, ..Self::error(rule, file, message) }
+    }
+
+    /// The same, at a byte range of the file's text.
+    #[must_use]
+    pub fn at(self, text: &str, range: Range<usize>) -> Self {
+        self.in_place(Place::of(text, range))
+    }
+
+    /// The same, at a place of the file.
+    #[must_use]
+    pub fn in_place(self, place: Place) -> Self {
+        Self { place: Some(place), ..self }
+    }
+
+    /// The same, with what to do.
+    #[must_use]
+    pub fn hint(self, hint: impl Into<String>) -> Self {
+        Self { hint: Some(hint.into()), ..self }
+    }
+
+    /// The same, as one of several with one cause.
+    #[must_use]
+    pub fn one_of(self, cause: impl Into<String>) -> Self {
+        Self { cause: Some(cause.into()), ..self }
+    }
+
+    /// The same, as a [`Severity::Note`].
+    #[must_use]
+    pub fn note(self) -> Self {
+        Self { severity: Severity::Note, ..self }
+    }
+
+    /// The same, with "did you mean" when one of `names` is close to what was written.
+    #[must_use]
+    pub fn did_you_mean<'a>(self, written: &str, names: impl IntoIterator<Item = &'a str>) -> Self {
+        match nearest(written, names) {
+            Some(name) => self.hint(format!("did you mean `{name}`?")),
+            None => self,
+        }
+    }
+
+    /// Order in reports: by file, then by place, then by rule.
+    #[must_use]
+    pub fn order(&self) -> (&str, Option<&Place>, &str, &str) {
+        (&self.file, self.place.as_ref(), self.rule, &self.message)
+    }
+
+    /// For people: `file:line:column`, the source line, a caret and the hint.
+    #[must_use]
+    pub fn to_text(&self, color: bool) -> String {
+        let level = match self.severity {
+            Severity::Error => Level::ERROR,
+            Severity::Warning => Level::WARNING,
+            Severity::Note => Level::NOTE,
+        };
+        // What an author has written begins no line of a log. Only a template's mistake takes several.
+        let line = |text: &str| {
+            if self.rule == "template" { text.to_owned() } else { text.replace(['\n', '\r'], " ") }
+        };
+        let file = line(&self.file);
+        let title = level.primary_title(line(&self.message)).id(self.rule);
+        let origin = Origin::path(&file);
+        let mut group = match &self.place {
+            Some(place) => {
+                let snippet = Snippet::source(&place.text)
+                    .line_start(place.line)
+                    .annotation(AnnotationKind::Primary.span(place.bytes()));
+                match place.cut {
+                    0 => title.element(snippet.path(&file)),
+                    // The column in what is shown isn't the one in the file.
+                    _ => title
+                        .element(origin.line(place.line).char_column(place.column))
+                        .element(snippet.path(None::<&str>)),
+                }
+            }
+            None => title.element(origin),
+        };
+        if let Some(hint) = &self.hint {
+            group = group.element(Level::HELP.message(line(hint)));
+        }
+        let renderer = if color { Renderer::styled() } else { Renderer::plain() };
+        renderer.decor_style(DecorStyle::Ascii).render(&[group])
+    }
+
+    /// For programs: one JSON object on one line.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        serde_json::json!({
+            "severity": self.severity,
+            "rule": self.rule,
+            "file": self.file,
+            "line": self.place.as_ref().map(|place| place.line),
+            "column": self.place.as_ref().map(|place| place.column),
+            "message": self.message,
+            "hint": self.hint,
+        })
+        .to_string()
+    }
+}
+
+/// Of each rule's findings, so many are shown to people; errors stop a build, and more of them are.
+const SHOWN: [(Severity, usize); 2] = [(Severity::Warning, 3), (Severity::Error, 10)];
+
+/// So many further kinds of what is left out get a line each: nothing else tells an author of them.
+const KINDS_LISTED: usize = 30;
+
+/// A report for people, each finding a text of its own: by rule, a few of each, errors last, where a terminal stays.
+#[must_use]
+pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
+    let diagnostics = crate::lints::commonest_first(diagnostics);
+    let notes = listed(diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note));
+    let mut texts = Vec::from_iter(
+        (!notes.is_empty())
+            .then(|| format!("note: small things that are left out, or shown otherwise:{notes}")),
+    );
+    for (severity, shown) in SHOWN {
+        let mut by_rule: BTreeMap<&str, Vec<&Diagnostic>> = BTreeMap::new();
+        for diagnostic in diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity) {
+            by_rule.entry(diagnostic.rule).or_default().push(diagnostic);
+        }
+        // What there is most of comes first, so that it doesn't push the rest out of sight.
+        let mut rules: Vec<_> = by_rule.into_iter().collect();
+        rules.sort_by_key(|(_, found)| std::cmp::Reverse(found.len()));
+        for (rule, found) in rules {
+            texts.extend(found.iter().take(shown).map(|diagnostic| diagnostic.to_text(color)));
+            if let Some(more) = found.get(shown..).filter(|more| !more.is_empty()) {
+                let kinds = listed(more.iter().copied().filter(|_| rule == "unsupported"));
+                texts.push(format!("… and {} more like it ({rule}){kinds}", thousands(more.len())));
+            }
+        }
+    }
+    texts
+}
+
+/// A line for each, with a line break before it.
+fn listed<'a>(found: impl Iterator<Item = &'a Diagnostic>) -> String {
+    let lines = found.take(KINDS_LISTED).map(|Diagnostic { file, place, message, .. }| {
+        let line = place.as_ref().map_or(String::new(), |place| format!(":{}", place.line));
+        // Authors' text must not steer the terminal.
+        format!("\n  {}", format!("{file}{line}: {message}").replace(char::is_control, " "))
+    });
+    lines.collect()
+}
+
+/// `4438` → `4,438`.
+fn thousands(number: usize) -> String {
+    let digits = number.to_string();
+    let mut text = String::new();
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
+
+impl Place {
+    fn bytes(&self) -> Range<usize> {
+        let offset = |characters: usize| {
+            self.text.char_indices().nth(characters).map_or(self.text.len(), |(at, _)| at)
+        };
+        let start = self.column - 1 - self.cut;
+        offset(start)..offset(start + self.length)
+    }
+}
+
+/// The name closest to what was written, if one is close enough to be meant.
+#[must_use]
+pub fn nearest<'a>(written: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    let written = (written.len() <= COMPARED_BYTES_MAX).then(|| written.to_lowercase())?;
+    let letters = Letters::of(&written);
+    let mut best: Option<(f64, &str)> = None;
+    for name in names {
+        let folded = name.to_lowercase();
+        let least = best.map_or(LIKE_ENOUGH, |(likeness, _)| likeness);
+        // Comparing letter by letter takes a hundred times as long as counting them.
+        if letters.likeness_at_most(&Letters::of(&folded)) < least {
+            continue;
+        }
+        let likeness = strsim::normalized_damerau_levenshtein(&written, &folded);
+        let is_better =
+            best.is_none_or(|(most, other)| likeness > most || (likeness == most && name < other));
+        if likeness >= LIKE_ENOUGH && is_better {
+            best = Some((likeness, name));
+        }
+    }
+    best.map(|(_, name)| name)
+}
+
+/// Nobody has mistyped what is longer, and comparing takes as long as the square of it.
+const COMPARED_BYTES_MAX: usize = 300;
+
+/// Of 1, for the same.
+const LIKE_ENOUGH: f64 = 0.6;
+
+/// How often each letter stands in a word; letters may share a place.
+struct Letters {
+    counts: [u8; 32],
+    length: usize,
+}
+
+impl Letters {
+    fn of(word: &str) -> Self {
+        let mut letters = Self { counts: [0; 32], length: 0 };
+        for letter in word.chars() {
+            let count = &mut letters.counts[letter as usize % 32];
+            *count = count.saturating_add(1);
+            letters.length += 1;
+        }
+        letters
+    }
+
+    /// Two words can't be more alike than their letters: each edit adds, drops or replaces one.
+    fn likeness_at_most(&self, other: &Self) -> f64 {
+        let counts = || self.counts.iter().zip(&other.counts);
+        let more: usize = counts().map(|(one, other)| usize::from(one.saturating_sub(*other))).sum();
+        let fewer: usize = counts().map(|(one, other)| usize::from(other.saturating_sub(*one))).sum();
+        let longest = self.length.max(other.length).max(1);
+        #[expect(clippy::cast_precision_loss, reason = "lengths of words")]
+        let likeness = 1.0 - more.max(fewer) as f64 / longest as f64;
+        likeness
+    }
+}
+
+/// Names for a message: `` `a`, `b` or `c` ``.
+#[must_use]
+pub fn alternatives<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+    let names: Vec<&str> = names.into_iter().collect();
+    let mut text = String::new();
+    for (index, name) in names.iter().enumerate() {
+        let separator = match index {
+            0 => "",
+            _ if index + 1 == names.len() => " or ",
+            _ => ", ",
+        };
+        // Writing to a `String` cannot fail.
+        let _ = write!(text, "{separator}`{name}`");
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_place_counts_lines_and_characters_from_one() {
+        let place = Place::of("eins\nzwei drüben\r\n", 12..17);
+        assert_eq!((place.line, place.column, place.text.as_str()), (2, 8, "zwei drüben"));
+        let past_umlaut = Place::of("dü b", 4..5);
+        assert_eq!((past_umlaut.column, past_umlaut.length), (4, 1));
+    }
+
+    #[test]
+    fn a_range_over_several_lines_marks_the_rest_of_its_first() {
+        let place = Place::of("ab\ncd", 1..5);
+        assert_eq!((place.line, place.column, place.length), (1, 2, 1));
+    }
+
+    #[test]
+    fn of_a_long_line_a_place_keeps_what_stands_around_it() {
+        let text = format!("one\n{}here{}\nthree", "ä ".repeat(40_000), " ö".repeat(40_000));
+        let start = text.find("here").unwrap();
+        let diagnostic = Diagnostic::warning("x", "a.md", "wrong").at(&text, start..start + 4);
+        let place = diagnostic.place.as_ref().unwrap();
+        assert_eq!((place.line, place.column, place.length), (2, 80_001, 4));
+        assert!(place.text.len() <= LINE_KEPT && place.text.contains(" here "), "{}", place.text);
+        let shown = diagnostic.to_text(false);
+        assert!(shown.contains("a.md:2:80001"), "{shown}");
+        let caret = shown.lines().find(|line| line.contains("^^^^")).unwrap();
+        let line = shown.lines().find(|line| line.contains("here")).unwrap();
+        let column = |line: &str, word: &str| line[..line.find(word).unwrap()].chars().count();
+        assert_eq!(column(caret, "^^^^"), column(line, "here"), "{shown}");
+    }
+
+    #[test]
+    fn many_places_are_found_as_one_is() {
+        let text = format!("a\r\nβ{}\n\n🦀{}", "é x".repeat(500), "y".repeat(2_000));
+        let lines = Lines::of(&text);
+        for start in (0..text.len() + 3).step_by(7) {
+            let place = lines.place(&text, start..start + 5);
+            let at = text.floor_char_boundary(start);
+            let line_start = text[..at].rfind('\n').map_or(0, |newline| newline + 1);
+            assert_eq!(place.line, text[..at].matches('\n').count() + 1);
+            assert_eq!(place.column, text[line_start..at].chars().count() + 1);
+        }
+    }
+
+    #[test]
+    fn people_see_the_line_the_caret_and_the_hint() {
+        let text =
+            Diagnostic::warning("dead-anchor", "content/raft.md", "link to `#electoins` has no heading")
+                .at("see [this](#electoins)\n", 11..21)
+                .did_you_mean("electoins", ["elections", "log"])
+                .to_text(false);
+        assert!(text.contains("content/raft.md:1:12"), "{text}");
+        assert!(text.contains("see [this](#electoins)"), "{text}");
+        assert!(text.contains("           ^^^^^^^^^^"), "{text}");
+        assert!(text.contains("did you mean `elections`?"), "{text}");
+    }
+
+    #[test]
+    fn people_see_a_few_of_each_rule_and_errors_last() {
+        let warning =
+            |number: usize| Diagnostic::warning("dead-link", "a.md", format!("no `{}`", number / 2000));
+        let mut all = vec![Diagnostic::error("encoding", "a.md", "not UTF-8")];
+        all.extend((0..4441).map(warning));
+        all.push(Diagnostic::warning("orphan-page", "b.md", "no page links here"));
+        let texts = for_people(&all, false);
+        let firsts: Vec<&str> = texts.iter().map(|text| text.lines().next().unwrap()).collect();
+        assert_eq!(
+            firsts,
+            [
+                "warning[dead-link]: no `0`",
+                "warning[dead-link]: no `1`",
+                "warning[dead-link]: no `2`",
+                "… and 4,438 more like it (dead-link)",
+                "warning[orphan-page]: no page links here",
+                "error[encoding]: not UTF-8",
+            ]
+        );
+    }
+
+    #[test]
+    fn far_names_are_not_suggested() {
+        assert_eq!(nearest("raft", ["paxos", "vector-clocks"]), None);
+        assert_eq!(nearest("raft-electoin", ["raft-election", "raft-log"]), Some("raft-election"));
+    }
+
+    #[test]
+    fn programs_get_one_object_a_line_with_nulls_for_what_is_unknown() {
+        let json = Diagnostic::error("encoding", "a.md", "not \"UTF-8\"").to_json();
+        let value: serde_json::Value = serde_json::from_str(&json).unwrap();
+        assert_eq!(value["severity"], "error");
+        assert!(value["line"].is_null() && value["hint"].is_null());
+        assert!(!json.contains('\n'));
+    }
+}

@@ -1,0 +1,117 @@
+//! The one guard around everything that reads what authors write: a panic costs a page or a block, and never the program,
+//! so that the other pages are still checked, and `serve` lives on.
+//!
+//! A panic can be caught; work without end can't. So who hands a text to a library asks for its size first: see
+//! [`highlight`](crate::render::highlight) and `render/mermaid/` for their limits.
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::panic::{self, AssertUnwindSafe, catch_unwind};
+use std::sync::Once;
+use std::thread;
+
+use crate::Diagnostic;
+
+thread_local! {
+    /// Within a guard: where the last panic was, once there is one.
+    static GUARDED: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Does some work for a file. Nothing half done can be seen afterwards: all of it is in what is returned, or in caches that
+/// only take finished values.
+pub(crate) fn guarded<T>(file: &str, make: impl FnOnce() -> T) -> Result<T, Box<Diagnostic>> {
+    caught(make).map_err(|said| {
+        let problem =
+            Diagnostic::error("crash", file, format!("this page made site-gen itself fail: {said}"));
+        Box::new(problem.hint("this is a bug of site-gen; please report it with the page"))
+    })
+}
+
+/// What a library makes of an author's text; none where it panics.
+pub(crate) fn tried<T>(make: impl FnOnce() -> T) -> Option<T> {
+    caught(make).ok()
+}
+
+/// As [`tried`], with a stack of so many bytes: a stack that overflows ends the program.
+pub(crate) fn tried_on_stack<T: Send>(bytes: usize, make: impl FnOnce() -> T + Send) -> Option<T> {
+    thread::scope(|scope| {
+        thread::Builder::new().stack_size(bytes).spawn_scoped(scope, || tried(make)).ok()?.join().ok()?
+    })
+}
+
+/// Catches a panic without a word on the terminal; what it says, and where, is the error.
+fn caught<T>(make: impl FnOnce() -> T) -> Result<T, String> {
+    static HOOK: Once = Once::new();
+    HOOK.call_once(|| {
+        let others = panic::take_hook();
+        panic::set_hook(Box::new(move |panic| {
+            let place = panic.location().map(|place| format!("{}:{}", place.file(), place.line()));
+            let is_guarded = GUARDED.with_borrow_mut(|guarded| match guarded {
+                Some(last) => {
+                    *last = place.unwrap_or_default();
+                    true
+                }
+                None => false,
+            });
+            if !is_guarded {
+                others(panic);
+            }
+        }));
+    });
+    let outer = GUARDED.replace(Some(String::new()));
+    let outcome = catch_unwind(AssertUnwindSafe(make));
+    let place = GUARDED.replace(outer).unwrap_or_default();
+    outcome.map_err(|cause| {
+        let said = said(cause.as_ref());
+        if place.is_empty() { said.to_owned() } else { format!("{said} ({place})") }
+    })
+}
+
+/// What a panic says, if it says it in words.
+fn said(cause: &(dyn Any + Send)) -> &str {
+    let text = cause.downcast_ref::<&str>().copied();
+    text.or_else(|| cause.downcast_ref::<String>().map(String::as_str)).unwrap_or("no reason given")
+}
+
+/// Reads YAML. As in most tools the last of a key counts, and aliases of aliases don't multiply a few lines.
+pub(crate) fn yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Box<serde_saphyr::Error>> {
+    let options = serde_saphyr::options! {
+        duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins,
+        alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: 1_000 + 4 * text.len() },
+    };
+    serde_saphyr::from_str_with_options(text, options).map_err(Box::new)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panic_is_an_error_that_names_the_file_and_says_what_happened_and_where() {
+        assert_eq!(guarded("a.md", || 1).ok(), Some(1));
+        let position = 7;
+        for (problem, said) in [
+            (
+                guarded("a.md", || -> () { panic!("no such note") }),
+                "fail: no such note (site-gen/src/base/guard.rs:",
+            ),
+            (
+                guarded("a.md", || -> () { panic!("no {position}") }),
+                "fail: no 7 (site-gen/src/base/guard.rs:",
+            ),
+        ] {
+            let problem = problem.unwrap_err();
+            assert_eq!((problem.rule, problem.file.as_str()), ("crash", "a.md"));
+            assert!(problem.message.contains(said), "{}", problem.message);
+        }
+    }
+
+    #[test]
+    fn a_guard_within_a_guard_leaves_the_outer_one_in_place() {
+        let outcome = guarded("a.md", || {
+            assert_eq!(tried(|| -> () { panic!("inside") }), None);
+            panic!("outside");
+        });
+        assert!(outcome.map(|(): ()| ()).unwrap_err().message.contains("outside (site-gen"));
+    }
+}

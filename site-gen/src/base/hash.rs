@@ -1,0 +1,59 @@
+//! Content hashes, for cache keys and asset names.
+
+use std::sync::LazyLock;
+
+/// A hash of everything that a result was made from.
+pub type Key = [u8; 32];
+
+/// A hash of some parts that no other parts have.
+pub(crate) fn key(parts: &[&str]) -> Key {
+    let mut all = Parts::default();
+    for part in parts {
+        all.add(part);
+    }
+    all.key()
+}
+
+/// The parts that something is made from.
+#[derive(Default)]
+pub(crate) struct Parts(blake3::Hasher);
+
+impl Parts {
+    pub(crate) fn add(&mut self, part: impl AsRef<[u8]>) -> &mut Self {
+        let part = part.as_ref();
+        // With its length, so that `ab`, `c` isn't `a`, `bc`.
+        self.0.update(&(part.len() as u64).to_le_bytes());
+        self.0.update(part);
+        self
+    }
+
+    pub(crate) fn key(&self) -> Key {
+        *self.0.finalize().as_bytes()
+    }
+}
+
+/// Path, size and date of this very program: what another one made may not be what this one would.
+pub(crate) fn program() -> Option<&'static str> {
+    static PROGRAM: LazyLock<Option<String>> = LazyLock::new(|| {
+        let path = std::env::current_exe().ok()?;
+        let meta = path.metadata().ok()?;
+        Some(format!("{} {} {:?}", path.display(), meta.len(), meta.modified().ok()?))
+    });
+    PROGRAM.as_deref()
+}
+
+/// The number of hexadecimal digits in an asset's name.
+pub(crate) const HASH_DIGITS: usize = 12;
+
+/// `a/style.css` and its bytes → `assets/a/style-0123456789ab.css`.
+#[must_use]
+pub fn hashed_name(name: &str, bytes: &[u8]) -> String {
+    let hash = blake3::hash(bytes).to_hex();
+    let hash = &hash[..HASH_DIGITS];
+    let (folder, file) = name.rsplit_once('/').map_or(("", name), |(folder, file)| (folder, file));
+    let slash = if folder.is_empty() { "" } else { "/" };
+    match file.rsplit_once('.') {
+        Some((stem, extension)) => format!("assets/{folder}{slash}{stem}-{hash}.{extension}"),
+        None => format!("assets/{folder}{slash}{file}-{hash}"),
+    }
+}

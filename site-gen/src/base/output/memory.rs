@@ -1,0 +1,62 @@
+//! A site that is built into memory, for `serve` and for `check`.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use bytes::Bytes;
+
+use super::{Destination, Manifest, Output, Staged};
+use crate::Error;
+use crate::base::hash::Key;
+use crate::base::parallel;
+
+type Files = BTreeMap<String, (Key, Bytes)>;
+
+/// The files of the current build, and those of the one before it.
+#[derive(Debug, Default)]
+pub(crate) struct Memory {
+    before: Files,
+    now: Mutex<Files>,
+    written: Manifest,
+}
+
+impl Memory {
+    /// The files so far. They share their bytes with this.
+    pub(crate) fn output(&self) -> Output {
+        Output { files: self.now().iter().map(|(name, (_, bytes))| (name.clone(), bytes.clone())).collect() }
+    }
+
+    /// Ends a build, and keeps its files for the next one.
+    pub(crate) fn end_build(&mut self) {
+        let now = std::mem::take(&mut *self.now());
+        self.before = now;
+    }
+
+    /// Writes the last build into the output folder, at once or not at all.
+    pub(crate) fn write(&mut self, out: &Path) -> Result<(), Error> {
+        let staged = Staged::begin(out, std::mem::take(&mut self.written))?;
+        parallel::map(&self.before, |(name, (key, bytes))| {
+            if !staged.reuse(name, *key) {
+                staged.put(name, *key, bytes.clone());
+            }
+        });
+        self.written = staged.commit()?;
+        Ok(())
+    }
+
+    fn now(&self) -> MutexGuard<'_, Files> {
+        self.now.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Destination for Memory {
+    fn reuse(&self, name: &str, key: Key) -> bool {
+        let same = self.before.get(name).filter(|(known, _)| *known == key);
+        same.inspect(|(_, bytes)| self.put(name, key, bytes.clone())).is_some()
+    }
+
+    fn put(&self, name: &str, key: Key, bytes: Bytes) {
+        self.now().insert(name.to_owned(), (key, bytes));
+    }
+}

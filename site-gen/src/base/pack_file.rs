@@ -1,0 +1,232 @@
+//! One growing file of texts by a hash of what they were made from: documents, blocks and counted words that another build may need.
+//!
+//! New ones are written at its end. Each has a sum of its own, so that one that was damaged is made anew, and the others stay. A
+//! file that is mostly of no use any more is begun anew; who else builds at the same time only reads.
+
+use std::fs::{self, File};
+use std::io::{self, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
+use std::path::Path;
+use std::sync::{Mutex, PoisonError};
+use std::time::SystemTime;
+
+use foldhash::HashMap;
+
+use crate::base::hash::Key;
+
+/// So large the file may become, and one text more: of a larger site, the rest is made each time.
+const BYTES_MAX: u64 = 512 << 20;
+/// So many bytes, and twice what a build has used, may lie there for others: for another branch, or for an edit that is taken back.
+const SPARE: u64 = 64 << 20;
+
+/// So many bytes are gathered before they are written: most texts are too short for a call to the system.
+const GATHERED: usize = 256 << 10;
+
+/// Key, sum and length stand before each text.
+const HEAD: usize = 32 + 8 + 8;
+
+/// Texts on disk.
+#[derive(Debug)]
+pub(crate) struct Pack {
+    open: Mutex<Open>,
+}
+
+#[derive(Debug)]
+struct Open {
+    file: File,
+    places: HashMap<Key, Place>,
+    /// Where the file ends; none where somebody else writes.
+    end: Option<u64>,
+    /// What will be written there.
+    gathered: Vec<u8>,
+}
+
+impl Open {
+    /// What can't be written isn't found later.
+    fn flush(&mut self) {
+        let Some(end) = self.end else { return };
+        let written = self.file.seek(SeekFrom::Start(end)).and_then(|_| self.file.write_all(&self.gathered));
+        // A disk that is full stays so: nothing more is tried.
+        self.end = written.is_ok().then_some(end + self.gathered.len() as u64);
+        self.gathered.clear();
+    }
+}
+
+impl Drop for Open {
+    fn drop(&mut self) {
+        self.flush();
+    }
+}
+
+/// Where a text lies.
+#[derive(Debug)]
+struct Place {
+    start: u64,
+    length: usize,
+    sum: [u8; 8],
+    /// Whether the current build has asked for it, or made it.
+    is_used: bool,
+}
+
+impl Pack {
+    /// Opens a file, or begins one; none where that can't be done.
+    pub(crate) fn open(path: &Path) -> Option<Self> {
+        fs::create_dir_all(path.parent()?).ok()?;
+        let file = File::options().read(true).write(true).create(true).truncate(false).open(path).ok()?;
+        Self::of(file).ok()
+    }
+
+    /// One that goes with this program.
+    pub(crate) fn temporary() -> Option<Self> {
+        Self::of(tempfile::tempfile().ok()?).ok()
+    }
+
+    fn of(file: File) -> io::Result<Self> {
+        let is_ours = file.try_lock().is_ok();
+        if is_ours {
+            // The latest files are kept.
+            file.set_modified(SystemTime::now())?;
+        }
+        let length = file.metadata()?.len();
+        let mut places = HashMap::default();
+        let mut end = 0_u64;
+        let mut reader = BufReader::new(&file);
+        let mut head = [0; HEAD];
+        while reader.read_exact(&mut head).is_ok() {
+            let (key, sum, size) = parts(&head);
+            let next = end.saturating_add(HEAD as u64).saturating_add(size);
+            // What follows a text that was cut off belongs to nothing.
+            let Ok(bytes) = usize::try_from(size) else { break };
+            let start = end + HEAD as u64;
+            if next > length {
+                break;
+            }
+            places.insert(key, Place { start, length: bytes, sum, is_used: false });
+            reader.seek_relative(i64::try_from(size).unwrap_or(i64::MAX))?;
+            end = next;
+        }
+        drop(reader);
+        Ok(Self {
+            open: Mutex::new(Open { file, places, end: is_ours.then_some(end), gathered: Vec::new() }),
+        })
+    }
+
+    /// A text, if it is there and whole.
+    pub(crate) fn get(&self, key: &Key) -> Option<Vec<u8>> {
+        let mut open = self.lock();
+        let place = open.places.get_mut(key)?;
+        place.is_used = true;
+        let Place { start, length, sum, .. } = *place;
+        if let Some(offset) = open.end.and_then(|end| usize::try_from(start.checked_sub(end)?).ok()) {
+            return open.gathered.get(offset..offset + length).map(<[u8]>::to_vec);
+        }
+        let mut bytes = vec![0; length];
+        open.file.seek(SeekFrom::Start(start)).ok()?;
+        open.file.read_exact(&mut bytes).ok()?;
+        drop(open);
+        (sum_of(&bytes) == sum).then_some(bytes)
+    }
+
+    /// Keeps a text; returns whether it could.
+    pub(crate) fn add(&self, key: Key, text: &[u8]) -> bool {
+        let sum = sum_of(text);
+        let mut open = self.lock();
+        let Some(end) = open.end.filter(|end| *end < BYTES_MAX) else { return false };
+        let start = end + (open.gathered.len() + HEAD) as u64;
+        for part in [&key[..], &sum, &(text.len() as u64).to_le_bytes(), text] {
+            open.gathered.extend_from_slice(part);
+        }
+        open.places.insert(key, Place { start, length: text.len(), sum, is_used: true });
+        if open.gathered.len() >= GATHERED {
+            open.flush();
+        }
+        open.end.is_some()
+    }
+
+    /// Whether it has reached its size: what is left over would be too much for memory, too.
+    pub(crate) fn is_full(&self) -> bool {
+        self.lock().end.is_some_and(|end| end >= BYTES_MAX)
+    }
+
+    /// Ends a build.
+    pub(crate) fn end_build(&self) {
+        let mut open = self.lock();
+        open.flush();
+        let used = open.places.values_mut().filter_map(|place| {
+            let is_used = std::mem::take(&mut place.is_used);
+            is_used.then_some(place.length as u64)
+        });
+        let most = SPARE + 3 * used.sum::<u64>();
+        if open.end.is_some_and(|end| end > most) && open.file.set_len(0).is_ok() {
+            open.places.clear();
+            open.end = Some(0);
+        }
+    }
+
+    // Whoever panicked in here had written whole texts, or none that is known.
+    fn lock(&self) -> std::sync::MutexGuard<'_, Open> {
+        self.open.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn parts(head: &[u8; HEAD]) -> (Key, [u8; 8], u64) {
+    let (mut key, mut sum, mut size) = ([0; 32], [0; 8], [0; 8]);
+    key.copy_from_slice(&head[..32]);
+    sum.copy_from_slice(&head[32..40]);
+    size.copy_from_slice(&head[40..]);
+    (key, sum, u64::from_le_bytes(size))
+}
+
+fn sum_of(bytes: &[u8]) -> [u8; 8] {
+    let mut sum = [0; 8];
+    sum.copy_from_slice(&blake3::hash(bytes).as_bytes()[..8]);
+    sum
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_come_back_in_another_run_and_a_damaged_one_does_not() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("deep/pack");
+        let pack = Pack::open(&path).unwrap();
+        for number in 0..20 {
+            pack.add([number; 32], format!("text {number}").repeat(9).as_bytes());
+        }
+        drop(pack);
+        let mut bytes = fs::read(&path).unwrap();
+        bytes[HEAD + 3] ^= 1;
+        // The last one was cut off by a sudden end.
+        bytes.pop();
+        fs::write(&path, &bytes).unwrap();
+        let pack = Pack::open(&path).unwrap();
+        assert_eq!((pack.get(&[0; 32]), pack.get(&[19; 32]), pack.get(&[99; 32])), (None, None, None));
+        assert_eq!(pack.get(&[7; 32]), Some(b"text 7".repeat(9)));
+        pack.add([0; 32], b"anew");
+        drop(pack);
+        assert_eq!(Pack::open(&path).unwrap().get(&[0; 32]).as_deref(), Some(&b"anew"[..]));
+    }
+
+    #[test]
+    fn a_text_is_found_before_and_after_it_is_written() {
+        let pack = Pack::temporary().unwrap();
+        let text = |number: u8| vec![number; usize::from(number) * GATHERED / 50];
+        for newest in 0..40 {
+            assert!(pack.add([newest; 32], &text(newest)));
+            assert!((0..=newest).all(|number| pack.get(&[number; 32]) == Some(text(number))));
+        }
+    }
+
+    #[test]
+    fn of_two_at_once_the_second_only_reads() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("pack");
+        let first = Pack::open(&path).unwrap();
+        first.add([1; 32], b"one");
+        first.end_build();
+        let second = Pack::open(&path).unwrap();
+        second.add([2; 32], b"two");
+        assert_eq!((second.get(&[1; 32]).as_deref(), second.get(&[2; 32])), (Some(&b"one"[..]), None));
+    }
+}

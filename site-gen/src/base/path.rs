@@ -1,0 +1,93 @@
+//! Paths relative to the content folder, and checks on paths in the file system.
+
+use std::fmt;
+use std::path::Path;
+
+use serde::{Deserialize, Serialize};
+
+use super::url::decoded;
+
+/// A file's path relative to the content folder, with `/` on every system. Never absolute, never with `..`.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct SourcePath(String);
+
+impl SourcePath {
+    /// Wraps a path that is already relative and normal.
+    #[must_use]
+    pub fn new(path: impl Into<String>) -> Self {
+        Self(path.into())
+    }
+
+    /// The path as text.
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// The folder it lies in; empty for the root.
+    #[must_use]
+    pub fn folder(&self) -> &str {
+        self.0.rsplit_once('/').map_or("", |(folder, _)| folder)
+    }
+
+    /// The file's name.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        self.0.rsplit_once('/').map_or(&self.0, |(_, name)| name)
+    }
+
+    /// The file's name without its extension.
+    #[must_use]
+    pub fn stem(&self) -> &str {
+        self.name().rsplit_once('.').map_or(self.name(), |(stem, _)| stem)
+    }
+
+    /// Whether this is Markdown, and so a page.
+    #[must_use]
+    pub fn is_markdown(&self) -> bool {
+        let extension = self.name().rsplit_once('.').map_or("", |(_, extension)| extension);
+        ["md", "markdown", "mdx"].iter().any(|known| extension.eq_ignore_ascii_case(known))
+    }
+
+    /// Whether this page stands for its folder: `README.md`, in any case, `index.md` or Hugo's `_index.md`.
+    #[must_use]
+    pub fn is_index(&self) -> bool {
+        self.is_markdown()
+            && ["readme", "index", "_index"].iter().any(|name| self.stem().eq_ignore_ascii_case(name))
+    }
+}
+
+impl fmt::Display for SourcePath {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.0)
+    }
+}
+
+/// Whether something lies in a folder and isn't hidden there, as a secret would be. Both paths are canonical.
+pub(crate) fn is_open(folder: &Path, path: &Path) -> bool {
+    path.strip_prefix(folder).is_ok_and(|inside| !inside.iter().any(is_hidden))
+}
+
+pub(crate) fn is_hidden(name: &std::ffi::OsStr) -> bool {
+    name.to_string_lossy().starts_with('.')
+}
+
+/// The path from the content folder that a relative link in a folder names.
+pub(crate) fn linked_path(folder: &str, written: &str) -> String {
+    normal(folder, &decoded(written))
+}
+
+/// A path from the content folder, without `.` and inner `..`; what leads out keeps its leading `..`.
+pub(crate) fn normal(folder: &str, path: &str) -> String {
+    let mut parts: Vec<&str> = folder.split('/').filter(|part| !part.is_empty()).collect();
+    for part in path.split('/') {
+        match part {
+            "" | "." => {}
+            ".." if parts.last().is_some_and(|last| *last != "..") => {
+                parts.pop();
+            }
+            part => parts.push(part),
+        }
+    }
+    parts.join("/")
+}

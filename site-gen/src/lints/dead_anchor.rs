@@ -1,0 +1,143 @@
+//! `dead-anchor`: a link's `#part` names no heading of its page.
+
+use std::cell::LazyCell;
+
+use foldhash::{HashMap, HashSet};
+
+use super::MISSED_TOGETHER;
+use super::suggestions::Guesses;
+use crate::Diagnostic;
+use crate::markdown::{Document, Link};
+use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
+
+/// So many bytes behind an address are looked through for the end of its link.
+const BEHIND_MAX: usize = 100;
+
+pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
+    let mut found = Vec::new();
+    let mut guesses = Guesses::default();
+    let missed = missed(site);
+    let owners = LazyCell::new(|| owners(site));
+    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+        let Some(document) = &page.document else { continue };
+        let (home, folder) = (site.home(&page.folder), &page.folder);
+        for (link, target) in document.links.iter().zip(&page.targets) {
+            let Target::Page { page, anchor: Some(anchor) } = target else { continue };
+            let written = link.destination.split_once('#').map_or("", |(_, fragment)| fragment);
+            let target = &site.pages[*page];
+            let title = &target.title;
+            let (message, hint) = match &anchor.state {
+                AnchorState::Found => continue,
+                // The cause is told, once.
+                AnchorState::Dead if target.document.as_ref().is_some_and(|target| target.is_incomplete) => {
+                    continue;
+                }
+                AnchorState::OtherDialect => (
+                    format!("link to `#{written}` uses another tool's name for a heading of `{title}`"),
+                    Some(format!("write `#{}`", anchor.id)),
+                ),
+                AnchorState::Dead => {
+                    let nearest = guesses
+                        .nearest(&anchor.id, target.anchors())
+                        .filter(|other| is_alike(&anchor.id, other));
+                    (
+                        format!("link to `#{written}` has no heading in `{title}`"),
+                        nearest.map(|nearest| format!("did you mean `#{nearest}`?")),
+                    )
+                }
+            };
+            let diagnostic = document.warning("dead-anchor", link.span.clone(), message);
+            let is_advice = anchor.state == AnchorState::OtherDialect;
+            let original = site.original_url(target);
+            let is_bare = hint.is_none() && link.destination.starts_with('#');
+            let owner = is_bare.then(|| *owners.get(&(home, letters(&anchor.id)))?).flatten();
+            // Far away, a heading of that name is chance; but a preprocessor looks everywhere.
+            let is_text = written.contains(' ');
+            let owner = owner.filter(|(page, id)| {
+                is_text || site.pages[*page].folder == *folder && id.eq_ignore_ascii_case(&anchor.id)
+            });
+            let owner =
+                owner.map(|(page, id)| (relative_url(document.path.as_str(), site.pages[page].file()), id));
+            let cause = match missed.get(original).map_or(0, HashSet::len) {
+                // Only a preprocessor takes a heading's text for its anchor, and looks for it in the whole book.
+                count if owner.is_some() && count < MISSED_TOGETHER || !is_advice && is_text => {
+                    "links to headings of other pages".to_owned()
+                }
+                ..MISSED_TOGETHER => {
+                    format!("links to `#{written}` in {}", name(site, target))
+                }
+                _ => format!("links to headings that {} lacks", name(site, target)),
+            };
+            let hint = hint.or_else(|| owner.map(|(file, id)| format!("did you mean `{file}#{id}`?")));
+            let diagnostic = Diagnostic { hint, is_advice, ..diagnostic };
+            found.push(match is_placeholder(document, link) {
+                true => diagnostic.one_of("such links around a symbol").note(),
+                false => diagnostic.one_of(cause),
+            });
+        }
+    }
+    found
+}
+
+/// By language and letters, the page and the id of each heading; none where several pages have it.
+fn owners(site: &Site) -> HashMap<(&str, String), Option<(PageIndex, &str)>> {
+    let mut owners = HashMap::default();
+    for (index, page) in site.pages.iter().enumerate() {
+        for heading in page.document.iter().flat_map(|document| &document.headings) {
+            let key = (site.home(&page.folder), letters(&heading.id));
+            let owner = owners.entry(key).or_insert(Some((index, heading.id.as_str())));
+            *owner = owner.filter(|(first, _)| *first == index);
+        }
+    }
+    owners
+}
+
+/// Whether a link in HTML is only there to give a symbol its title, as in tables of contributors.
+fn is_placeholder(document: &Document, link: &Link) -> bool {
+    // Of what was brought in, only the title is known.
+    if link.span.is_empty() {
+        return link.destination.starts_with('#') && !link.title.is_empty();
+    }
+    let behind = document.text.get(link.span.end..).unwrap_or_default();
+    let inside = behind[..behind.floor_char_boundary(BEHIND_MAX)].split_once("</a>");
+    inside.and_then(|(inside, _)| inside.split_once('>')).is_some_and(|(tag, text)| {
+        link.destination.starts_with('#') && tag.contains("title=") && !text.contains(char::is_alphanumeric)
+    })
+}
+
+/// The anchors that are missed on each page and its translations, by the URL of the original.
+fn missed(site: &Site) -> HashMap<&str, HashSet<&str>> {
+    let mut missed: HashMap<_, HashSet<_>> = HashMap::default();
+    for target in site.pages.iter().flat_map(|page| &page.targets) {
+        if let Target::Page { page, anchor: Some(Anchor { id, state: AnchorState::Dead }) } = target {
+            missed.entry(site.original_url(&site.pages[*page])).or_default().insert(id.as_str());
+        }
+    }
+    missed
+}
+
+/// The file of a page; of a translation, that of its original with a word that says so.
+fn name(site: &Site, page: &Page) -> String {
+    match site.original(page) {
+        Some(original) => format!("`{}` or a translation", site.pages[original].file()),
+        None => format!("`{}`", page.file()),
+    }
+}
+
+/// Whether one id is a slip for another, or has only more words. `client-options` is not `server-options`.
+fn is_alike(written: &str, other: &str) -> bool {
+    let has_all = |whole: &str, part: &str| {
+        let words: HashSet<&str> = whole.split('-').collect();
+        part.split('-').all(|word| words.contains(word))
+    };
+    let written = written.to_lowercase();
+    // Word by word: long headings on two topics share most of their letters, and in a short word one letter is all.
+    let is_slip = |(left, right): (&str, &str)| {
+        left == right
+            || left.len().min(right.len()) > 4 && strsim::normalized_damerau_levenshtein(left, right) >= 0.75
+    };
+    written.split('-').count() == other.split('-').count()
+        && written.split('-').zip(other.split('-')).all(is_slip)
+        || has_all(&written, other)
+        || has_all(other, &written)
+}

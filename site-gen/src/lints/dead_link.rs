@@ -1,0 +1,185 @@
+//! `dead-link`: a link or image leads to nothing.
+
+use std::cell::LazyCell;
+
+use foldhash::{HashMap, HashSet};
+
+use super::suggestions::Files;
+use crate::Diagnostic;
+use crate::adapters::Absence;
+use crate::base::path::SourcePath;
+use crate::markdown::{Document, Link, link_definition};
+use crate::site::{Missed, Site, Target, relative_url};
+
+/// So many anchors of a page are looked through for a hint.
+const ANCHORS_MAX: usize = 500;
+
+const ELSEWHERE: &str = "if it is published elsewhere, say where in `[external]` of `site.toml`";
+
+/// Schemes without `//` that browsers, or programs on a reader's machine, answer.
+const SCHEMES: &str = "about bitcoin blob callto chrome cid cursor data did doi edge ethereum facetime fax feed file ftp ftps geo \
+    git gopher http https im intent irc ircs itms jabber javascript ldap magnet mailto maps market matrix monero mumble news nntp nostr \
+    obsidian openpgp4fpr otpauth sftp sgnl sip sips skype slack sms spotify ssh steam svn tel telnet tg urn view-source vscode \
+    vscode-insiders vscodium webcal whatsapp xmpp zoommtg";
+
+/// How the names of hosts end, and those of files don't.
+const DOMAINS: [&str; 9] = ["ai", "app", "com", "dev", "edu", "gov", "io", "net", "org"];
+
+pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
+    let (mut dead, mut odd) = (Vec::new(), Vec::new());
+    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+        let Some(document) = &page.document else { continue };
+        dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
+            Target::Dead(path) => Some((document, link, path.as_str())),
+            Target::Other(address) => {
+                odd.extend(odd_scheme(document, link, address));
+                None
+            }
+            _ => None,
+        }));
+    }
+    let missed = Missed::of(site);
+    let mut files = LazyCell::new(|| Files::of(site));
+    let mut defined = HashMap::default();
+    let found = dead.into_iter().map(|(document, link, path)| {
+        if site.absence(path) == Some(Absence::Generated) {
+            return generated(document, link).one_of(missed.cause(path));
+        }
+        if site.absence(path) == Some(Absence::Outside) {
+            return outside(document, link);
+        }
+        if site.absence(path) == Some(Absence::Draft) {
+            return draft(document, link).one_of("links to drafts");
+        }
+        let slip = slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)));
+        if let Some(hint) = slip {
+            return told(site, document, link, path, None)
+                .hint(hint)
+                .one_of(format!("links to `{}`", link.destination));
+        }
+        // A page that is only called alike doesn't mean itself.
+        let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
+        let nearest = files.nearest(path).filter(|file| is_other(file) && can_be_meant(site, link, file));
+        // The macro in it is told, or that its target is left out.
+        let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Told);
+        let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
+        let problem = match missed
+            .whole_folder(path)
+            .filter(|_| !link.is_image && nearest.is_none() && problem.cause.is_none())
+        {
+            Some(folder) => {
+                problem.hint(format!("if a program writes `{folder}/`, run that first; {ELSEWHERE}"))
+            }
+            None => problem,
+        };
+        match problem.cause {
+            Some(_) => problem,
+            None if nearest.is_some() || link.is_image => problem.one_of(missed.place(path)),
+            None => problem.one_of(missed.cause(path)),
+        }
+    });
+    found.chain(odd).collect()
+}
+
+/// What is told of an address whose scheme few readers have a program for.
+fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnostic> {
+    let (scheme, rest) = address.split_once(':')?;
+    let scheme = scheme.to_lowercase();
+    if scheme.starts_with("ms-") || scheme.contains('+') || SCHEMES.split(' ').any(|usual| usual == scheme) {
+        return None;
+    }
+    let message = format!("link to `{address}` begins with `{scheme}:`, which browsers don't know");
+    let problem = document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("if a plugin of another tool rewrites such links, write the address that it makes")
+        .one_of("links with unknown schemes");
+    // That is how an application is opened, in any site.
+    Some(if rest.starts_with("//") { problem.note() } else { problem })
+}
+
+/// The labels that a page defines addresses for, in small letters.
+fn labels(document: &Document) -> HashSet<String> {
+    document.text.lines().filter_map(|line| Some(link_definition(line)?.0)).collect()
+}
+
+/// The hint for a link that isn't meant as a path at all.
+fn slip(link: &Link, labels: &HashSet<String>) -> Option<String> {
+    let written = link.destination.as_str();
+    if labels.contains(&written.to_lowercase()) {
+        return Some(format!("did you mean `[{written}]`, in square brackets? the page defines it"));
+    }
+    let first = written.split(['/', '#', '?']).next()?;
+    let (name, ending) = first.rsplit_once('.').filter(|(name, _)| !name.is_empty())?;
+    let scheme = if name.contains('@') { "mailto:" } else { "https://" };
+    (DOMAINS.contains(&ending) || name.starts_with("www."))
+        .then(|| format!("did you mean `{scheme}{written}`?"))
+}
+
+fn outside(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!(
+        "`{}` is a symbolic link in `static/` that leads out of the project, and isn't followed",
+        link.destination
+    );
+    document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("run `site-gen` in a folder that has both ends of it, and name the pages with `--content`")
+        .one_of("such symbolic links")
+}
+
+fn draft(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!("link to `{}` leads to a draft, which isn't published", link.destination);
+    document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("take `draft` out of that page's front matter, or the link out of this one")
+}
+
+fn generated(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!(
+        "link to `{}` leads to a page that the project's own tool generates, and that isn't made here",
+        link.destination
+    );
+    let problem = document.warning("dead-link", link.span.clone(), message);
+    problem.hint(format!("write a page at this address; or, {ELSEWHERE}"))
+}
+
+/// Whether a file fits a link: no page is a picture, and a page without the heading that the link names is another one.
+fn can_be_meant(site: &Site, link: &Link, file: &str) -> bool {
+    let Some(page) = site.page_of(&SourcePath::new(file)) else { return true };
+    let part = link
+        .destination
+        .split_once('#')
+        .map(|(_, part)| part)
+        .filter(|part| part.is_ascii() && !part.contains('%'));
+    !link.is_image
+        && part.is_none_or(|part| {
+            site.pages[page].anchors().take(ANCHORS_MAX).any(|id| id.eq_ignore_ascii_case(part))
+        })
+}
+
+fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Option<&str>) -> Diagnostic {
+    let what = if link.is_image { "image" } else { "link to" };
+    let warning = |rest: &str| {
+        document.warning("dead-link", link.span.clone(), format!("{what} `{}` {rest}", link.destination))
+    };
+    let guess =
+        nearest.map(|nearest| format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest)));
+    let inside = path.trim_start_matches("../");
+    if path == ".." || path.starts_with("../") {
+        let problem = warning("leads out of the content folder");
+        let first = &path[..path.len() - inside.len() + inside.find('/').map_or(0, |end| end + 1)];
+        return match guess {
+            Some(guess) => problem.hint(guess),
+            None => problem
+                .hint(format!("{ELSEWHERE}: `\"{first}\" = \"https://…\"`"))
+                .one_of("links that lead out"),
+        };
+    }
+    if path.split('/').any(|name| name.starts_with('.') && !name.starts_with(".."))
+        || site.has_only_files(path)
+    {
+        let problem = warning("leads to what isn't published: a hidden file, or a folder without pages");
+        return problem.hint(ELSEWHERE).one_of("such links");
+    }
+    warning(&format!("leads nowhere: there is no `{path}`"))
+        .hint(guess.unwrap_or_else(|| ELSEWHERE.to_owned()))
+}

@@ -1,0 +1,93 @@
+//! `external-image`: an image lies on another site, where the pages' policy doesn't let them fetch it.
+
+use std::cell::LazyCell;
+
+use foldhash::HashMap;
+
+use crate::Diagnostic;
+use crate::markdown::{Document, Piece, Value};
+use crate::site::{Site, Target};
+
+/// What the addresses of badges and buttons have in them.
+const BADGES: [&str; 10] = [
+    "shields.io/",
+    "badge",
+    "/license/",
+    "travis-ci.",
+    "codecov.io/",
+    "coveralls.io/",
+    "button",
+    "powered-by",
+    "get-it-from",
+    "get-it-on",
+];
+
+/// Likewise, those of pictures that only stand for a name.
+const EMBLEMS: [&str; 4] = ["//avatars", "/favicon", "/icon", "logo"];
+
+/// The most pixels of an icon's side.
+const ICON_MAX: u32 = 48;
+
+pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
+    let mut found = Vec::new();
+    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+        let Some(document) = &page.document else { continue };
+        let roles = LazyCell::new(|| roles(document));
+        for (number, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
+            let Target::Blocked(_) = target else { continue };
+            // A badge shows its words, and a copy of it would go stale: there is nothing to do.
+            let address = link.destination.to_lowercase().replace('_', "-");
+            if BADGES.iter().any(|sign| address.contains(sign)) {
+                continue;
+            }
+            let message = match roles.get(&number) {
+                Some(Role::Source) => format!("`{}` lies on another site, and is left out", link.destination),
+                _ => format!("image `{}` lies on another site, and is shown as a link", link.destination),
+            };
+            let hint = "copy it into the content folder: pages fetch nothing from elsewhere";
+            let problem = document.warning("external-image", link.span.clone(), message).hint(hint);
+            found.push(match roles.get(&number) {
+                Some(Role::Small) => problem.one_of("icons, and images in links").note(),
+                Some(Role::Source) => problem.one_of("such sources").note(),
+                None if EMBLEMS.iter().any(|word| address.contains(word)) => {
+                    problem.one_of("icons, and images in links").note()
+                }
+                None => problem.one_of("images on other sites"),
+            });
+        }
+    }
+    found
+}
+
+/// Why a reader can do without a file.
+enum Role {
+    /// An icon; or it stands in a link, is most likely a button, and still leads where it did.
+    Small,
+    /// A poster, or one of several files for an element that has another.
+    Source,
+}
+
+/// By the number of their link.
+fn roles(document: &Document) -> HashMap<usize, Role> {
+    let (mut roles, mut links) = (HashMap::default(), 0usize);
+    for piece in document.pieces() {
+        match piece {
+            Piece::LinkStart(_) => links += 1,
+            Piece::LinkEnd => links = links.saturating_sub(1),
+            Piece::Image { link, attributes, .. } => {
+                let side = attributes.split('"').filter_map(|size| size.parse::<u32>().ok()).max();
+                roles.extend(
+                    (links > 0 || side.is_some_and(|side| side <= ICON_MAX)).then_some((link, Role::Small)),
+                );
+            }
+            Piece::Media { attributes, .. } => {
+                for (_, value) in attributes {
+                    let Value::Files(files) = value else { continue };
+                    roles.extend(files.into_iter().map(|(link, _)| (link, Role::Source)));
+                }
+            }
+            _ => {}
+        }
+    }
+    roles
+}

@@ -1,0 +1,82 @@
+//! `orphan-page`: no other page links to this one, so that only the navigation knows it. Told where that is
+//! the exception; many authors leave all of it to the navigation.
+
+use foldhash::HashSet;
+
+use crate::Diagnostic;
+use crate::site::{PageIndex, PageKind, Site, Target};
+
+/// Files that people look for by their names.
+const CUSTOMARY: [&str; 9] = [
+    "AGENTS",
+    "AUTHORS",
+    "CHANGELOG",
+    "CODE_OF_CONDUCT",
+    "CONTRIBUTING",
+    "COPYRIGHT",
+    "LICENSE",
+    "NOTICE",
+    "SECURITY",
+];
+
+pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
+    // Hugo lists the pages of a section by itself, so its authors link none.
+    if site.sources().any(|path| path.stem() == "_index") {
+        return Vec::new();
+    }
+    let linked = linked(site);
+    let root = site.folders.get("").map(|folder| folder.index);
+    let orphans = site.pages.iter().enumerate().filter(|(index, _)| {
+        // A module that a written index leaves out is told as that.
+        !linked.contains(index) && Some(*index) != root && !is_unlisted_module(site, *index)
+    });
+    let orphans: Vec<_> = orphans.filter(|(_, page)| page.document.is_some() && !page.is_borrowed).collect();
+    if orphans.len() * 3 > site.pages.len() {
+        return Vec::new();
+    }
+    let diagnostics = orphans
+        .into_iter()
+        .filter(|(index, _)| !site.in_navigation.contains(index))
+        // The switch of languages leads to the first page of each.
+        .filter(|(_, page)| !(page.is_index() && site.homes.contains_key(&page.folder)))
+        .filter_map(|(_, page)| {
+            let document =
+                page.document.as_ref().filter(|document| !CUSTOMARY.contains(&document.path.stem()))?;
+            let folder = site.folders.get(index_folder(&page.folder, page.is_index()));
+            let index = folder.and_then(|folder| site.pages[folder.index].document.as_ref());
+            let hint = match index {
+                Some(index) => {
+                    format!("link it from `{}`, or say `draft: true` in its front matter", index.path)
+                }
+                None => "link it from a page that leads here".to_owned(),
+            };
+            let problem =
+                Diagnostic::warning("orphan-page", document.path.as_str(), "no page links to this one");
+            Some(problem.hint(hint))
+        });
+    diagnostics.collect()
+}
+
+/// Every page that another page links to, or that a generated index lists.
+fn linked(site: &Site) -> HashSet<PageIndex> {
+    let by_links = site.pages.iter().enumerate().flat_map(|(from, page)| {
+        page.targets.iter().filter_map(move |target| match target {
+            Target::Page { page, .. } if *page != from => Some(*page),
+            _ => None,
+        })
+    });
+    let generated = site.folders.values().filter(|folder| site.pages[folder.index].document.is_none());
+    by_links.chain(generated.flat_map(|folder| folder.children.iter().copied())).collect()
+}
+
+fn is_unlisted_module(site: &Site, index: PageIndex) -> bool {
+    let page = &site.pages[index];
+    let has_index =
+        site.folders.get(&page.folder).is_some_and(|folder| site.pages[folder.index].document.is_some());
+    page.kind == PageKind::Module && has_index
+}
+
+/// The folder whose index should link a page: its own, and for an index the one above.
+fn index_folder(folder: &str, is_index: bool) -> &str {
+    if is_index { folder.rsplit_once('/').map_or("", |(above, _)| above) } else { folder }
+}

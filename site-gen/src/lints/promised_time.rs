@@ -1,0 +1,119 @@
+//! `promised-time`: what a module or a fold says of its own time isn't true.
+//!
+//! A module's time is for what stands open. Folds go deeper and say their own, and so do exercises, which can't be measured. Where
+//! folds do, the author has marked the way through the module, and its time has to be true. Elsewhere nobody knows what was counted:
+//! a promise is broken where what stands open takes longer, or where all that there is doesn't fill a third of it.
+
+use std::fmt;
+
+use crate::Diagnostic;
+use crate::base::hash::{Key, Parts};
+use crate::base::parallel;
+use crate::markdown::{Document, Field, Fold, Work, minutes, way};
+use crate::site::cache::Cache;
+use crate::site::{Page, PageKind, Site, Time};
+
+/// A module that says at its head how long it takes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ModuleTime {
+    /// Its file.
+    pub file: String,
+    /// The least and the most minutes that it promises.
+    pub promised: (usize, usize),
+    /// What stands open on it.
+    pub open: Time,
+}
+
+impl fmt::Display for ModuleTime {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { file, promised, open } = self;
+        write!(formatter, "{file} promises {} and takes {}: {open}", said(*promised), open.minutes())
+    }
+}
+
+/// Measures all modules that promise a time, and finds what isn't true. File names are relative to the content folder.
+#[must_use]
+pub fn times(site: &Site, cache: &Cache) -> (Vec<ModuleTime>, Vec<Diagnostic>) {
+    let pages = site.pages.iter().filter(|page| !page.is_borrowed);
+    let pages = pages.filter_map(|page| Some((page, page.document.as_deref()?)));
+    let measured = parallel::map(pages, |(page, document)| measured(page, document, cache));
+    let (modules, problems): (Vec<_>, Vec<_>) = measured.into_iter().unzip();
+    (modules.into_iter().flatten().collect(), problems.into_iter().flatten().collect())
+}
+
+fn measured(page: &Page, document: &Document, cache: &Cache) -> (Option<ModuleTime>, Vec<Diagnostic>) {
+    let promise = promise(document).filter(|_| page.kind == PageKind::Module);
+    if promise.is_none() && document.summaries.is_empty() {
+        return (None, Vec::new());
+    }
+    let (open, folds) = cache.result(key("way", document), || way(document));
+    let mut problems: Vec<_> = folds.iter().filter_map(|fold| untrue(fold, document, cache)).collect();
+    let module = promise.map(|(field, promised)| {
+        let open = Time::of(&open, document, cache);
+        let module = ModuleTime { file: document.path.as_str().to_owned(), promised, open };
+        let is_marked = folds.iter().any(|fold| fold.minutes().is_some());
+        problems.extend(broken(field, &module, is_marked, document, cache));
+        module
+    });
+    (module, problems)
+}
+
+/// For what is counted in a document. A heading that has become its title is no longer among its words.
+fn key(what: &str, document: &Document) -> Key {
+    Parts::default().add(what).add(document.key).add(&document.title_id).key()
+}
+
+/// The field that promises a time, and the least and the most minutes of it.
+fn promise(document: &Document) -> Option<(&Field, (usize, usize))> {
+    document.metadata.iter().find_map(|field| {
+        let label = field.label.to_lowercase();
+        let is_time = label.contains("time") || label.contains("duration");
+        Some((field, minutes(&field.value).filter(|_| is_time)?))
+    })
+}
+
+fn broken(
+    field: &Field,
+    module: &ModuleTime,
+    is_marked: bool,
+    document: &Document,
+    cache: &Cache,
+) -> Option<Diagnostic> {
+    let ModuleTime { promised, open, .. } = *module;
+    let (least, most) = promised;
+    let (what, time, hint) = if open.minutes() > most {
+        ("what stands open", open, "promise more, fold away what goes deeper, or split the module")
+    } else if is_marked && open.minutes() < least {
+        ("what stands open", open, "promise less, or let more of it stand open")
+    } else {
+        let all = Time::of(&cache.result(key("work", document), || Work::of(document)), document, cache);
+        let allowed =
+            "promise less; where the rest is exercise, `<!-- site-gen: allow promised-time -->` says so";
+        (all.minutes() * 3 < least).then_some(("all there is", all, allowed))?
+    };
+    let message =
+        format!("this module promises {}, and {what} takes {}: {time}", said(promised), time.minutes());
+    Some(document.warning("promised-time", field.span.clone(), message).hint(hint))
+}
+
+/// A fold is short, so what it says is true within a minute.
+fn untrue(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic> {
+    let (least, most) = fold.minutes()?;
+    let time = Time::of(&fold.work, document, cache);
+    if (least * 60..=most * 60 + 120).contains(&(time.seconds() + 60)) {
+        return None;
+    }
+    let minutes = time.minutes();
+    let message = format!("this fold says {}, and takes {minutes}: {time}", said((least, most)));
+    let hint = format!("write `({})`", said((minutes, minutes)));
+    Some(document.warning("promised-time", fold.span.clone(), message).hint(hint))
+}
+
+/// `25 to 30 minutes`, `1 minute`.
+fn said((least, most): (usize, usize)) -> String {
+    match (least, most) {
+        (1, 1) => "1 minute".to_owned(),
+        _ if least == most => format!("{most} minutes"),
+        _ => format!("{least} to {most} minutes"),
+    }
+}

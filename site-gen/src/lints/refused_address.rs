@@ -1,0 +1,26 @@
+//! `raw-html`: a link's address would run script.
+
+use crate::Diagnostic;
+use crate::site::{Site, Target};
+
+pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
+    let mut found = Vec::new();
+    for page in &site.pages {
+        let Some(document) = &page.document else { continue };
+        let refused =
+            document.links.iter().zip(&page.targets).filter(|(_, target)| **target == Target::Refused);
+        for (link, _) in refused {
+            // Its text stays, and no browser would follow it from a site.
+            if !link.is_image && link.destination.starts_with("file:") {
+                let message = format!("`{}` is a file on one machine, and isn't linked", link.destination);
+                let diagnostic = document.warning("raw-html", link.span.clone(), message);
+                found.push(diagnostic.hint("write it as code").one_of("such addresses").note());
+                continue;
+            }
+            let message = format!("the address `{}` could run script, and is left out", link.destination);
+            let diagnostic = document.warning("raw-html", link.span.clone(), message);
+            found.push(diagnostic.hint("`trust_raw_html = true` in `site.toml` keeps it"));
+        }
+    }
+    found
+}

@@ -1,0 +1,78 @@
+//! `<!-- site-gen: allow dead-link -->` silences rules on its own line, or on the next when it stands alone.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use foldhash::HashMap;
+
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+
+/// What a comment for this program begins with.
+const MARK: &str = "site-gen:";
+
+/// The pages that [`unsilenced`] needs: those with such a comment.
+#[must_use]
+pub fn silencing(pages: &BTreeMap<SourcePath, Arc<str>>) -> BTreeMap<SourcePath, String> {
+    let pages = pages.iter().filter(|(_, text)| text.contains(MARK));
+    pages.map(|(path, text)| (path.clone(), text.to_string())).collect()
+}
+
+/// Drops what an author has allowed. File names are still relative to the content folder.
+#[must_use]
+pub fn unsilenced(diagnostics: Vec<Diagnostic>, pages: &BTreeMap<SourcePath, String>) -> Vec<Diagnostic> {
+    // The comments of each file that has a problem, by the lines that they speak for.
+    let mut comments: HashMap<String, HashMap<usize, &str>> = HashMap::default();
+    let mut is_silenced = |diagnostic: &Diagnostic| {
+        let Some(place) = &diagnostic.place else { return false };
+        if !comments.contains_key(&diagnostic.file) {
+            let text = pages.get(&SourcePath::new(diagnostic.file.as_str()));
+            comments
+                .insert(diagnostic.file.clone(), text.map_or_else(HashMap::default, |text| speaking(text)));
+        }
+        let lines = &comments[&diagnostic.file];
+        let says = |line: usize| lines.get(&line).copied();
+        let above = place.line.checked_sub(1).and_then(says).filter(|line| is_alone(line));
+        says(place.line).into_iter().chain(above).any(|line| allows(line, diagnostic.rule))
+    };
+    diagnostics.into_iter().filter(|diagnostic| !is_silenced(diagnostic)).collect()
+}
+
+/// The lines of a text that allow something, by their number.
+fn speaking(text: &str) -> HashMap<usize, &str> {
+    (1..).zip(text.lines()).filter(|(_, line)| line.contains(MARK)).collect()
+}
+
+fn is_alone(line: &str) -> bool {
+    line.trim().starts_with("<!--") && line.trim().ends_with("-->")
+}
+
+fn allows(line: &str, rule: &str) -> bool {
+    let allowed = line.split("<!--").skip(1).filter_map(|comment| {
+        let comment = comment.split("-->").next()?.trim();
+        comment.strip_prefix(MARK)?.trim().strip_prefix("allow ")
+    });
+    allowed.flat_map(|rules| rules.split([',', ' '])).any(|name| name.trim() == rule)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_comment_allows_only_the_rules_it_names() {
+        let line = "[x](y.md) <!-- site-gen: allow dead-link, unknown-tag -->";
+        assert!(allows(line, "dead-link") && allows(line, "unknown-tag"));
+        assert!(!allows(line, "dead-anchor") && !allows("site-gen: allow dead-link", "dead-link"));
+    }
+
+    #[test]
+    fn a_comment_on_its_own_line_speaks_for_the_next_line_only() {
+        let text = "<!-- site-gen: allow dead-link -->\n[x](y.md)\n[z](y.md)\n";
+        let pages = BTreeMap::from([(SourcePath::new("a.md"), text.to_owned())]);
+        let at = |start: usize| Diagnostic::warning("dead-link", "a.md", "").at(text, start..start + 1);
+        let left = unsilenced(vec![at(35), at(45)], &pages);
+        assert_eq!(left.len(), 1);
+        assert_eq!(left[0].place.as_ref().map(|place| place.line), Some(3));
+    }
+}

@@ -1,0 +1,46 @@
+//! A mistake that translators copied is one mistake: it is told once, with the other places that have it.
+
+use foldhash::HashMap;
+
+use crate::Diagnostic;
+use crate::base::language;
+
+/// Rules whose messages quote the offender first.
+const COPIED: [&str; 4] = ["dead-anchor", "dead-link", "image-alternative", "skipped-level"];
+
+pub(super) fn told_once(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    let mut told: Vec<(Diagnostic, Vec<String>)> = Vec::new();
+    let mut firsts = HashMap::default();
+    let mut by_line = HashMap::default();
+    for found in diagnostics {
+        if COPIED.contains(&found.rule)
+            && let Some(offender) = found.message.split('`').nth(1)
+            && let Some(place) = &found.place
+        {
+            let page = without_language(&found.file);
+            let index = firsts.entry((found.rule, page.clone(), offender.to_owned())).or_insert(told.len());
+            // A heading may be translated, but then tends to stay on its line.
+            if found.rule == "skipped-level" {
+                *index = *by_line.entry((page, place.line)).or_insert(*index);
+            }
+            if let Some((_, others)) = told.get_mut(*index).filter(|(first, _)| first.file != found.file) {
+                others.push(format!("{}:{}", found.file, place.line));
+                continue;
+            }
+        }
+        told.push((found, Vec::new()));
+    }
+    let with_others = told.into_iter().map(|(mut first, others)| {
+        if !others.is_empty() {
+            let hint = first.hint.map(|hint| hint + " ").unwrap_or_default();
+            first.hint = Some(format!("{hint}(also at {})", others.join(", ")));
+        }
+        first
+    });
+    with_others.collect()
+}
+
+/// What `a.md`, `uk/a.md` and `a.uk.md` have in common.
+fn without_language(file: &str) -> String {
+    file.split(['/', '\\', '.']).filter(|part| !language::is_tag(part)).collect::<Vec<_>>().join("/")
+}

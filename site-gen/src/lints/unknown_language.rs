@@ -1,0 +1,37 @@
+//! `unknown-language`: a code block's label names no language we can highlight.
+
+use foldhash::HashMap;
+
+use crate::Diagnostic;
+use crate::base::hash::key;
+use crate::render::{highlight, tokens};
+use crate::site::Site;
+use crate::site::cache::Cache;
+
+pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
+    let mut hints = HashMap::default();
+    let mut found = Vec::new();
+    for document in site.pages.iter().filter_map(|page| page.document.as_ref()) {
+        for fence in &document.fences {
+            let label = fence.label.as_str();
+            if fence.is_demo() || label == tokens::LABEL {
+                continue;
+            }
+            // Kept, so that a build without new code needn't load the grammars.
+            let known = || cache.result(key(&["label", label]), || hint(label));
+            let Some(hint) = hints.entry(label).or_insert_with(known) else { continue };
+            let message = format!("`{label}` is no language we can highlight");
+            let diagnostic = document.warning("unknown-language", fence.label_span.clone(), message);
+            found.push(diagnostic.hint(hint.as_str()));
+        }
+    }
+    found
+}
+
+/// The advice for a label; none for one that is known.
+fn hint(label: &str) -> Option<String> {
+    (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
+        Some(nearest) => format!("did you mean `{nearest}`? it is shown as plain text"),
+        None => "it is shown as plain text; `text` says so without a warning".to_owned(),
+    })
+}

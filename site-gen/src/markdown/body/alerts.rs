@@ -1,0 +1,110 @@
+//! Alerts, folds and tabs as pieces, whether a quote or another tool's box has begun them.
+
+use std::ops::Range;
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::{Quote, Walker};
+use crate::markdown::admonitions::{self, BoxKind};
+use crate::markdown::metadata::Located;
+use crate::markdown::{AlertKind, DEPTH_MAX, Piece};
+
+impl Walker<'_> {
+    /// A quote whose first line is `[!kind] Title` is an alert, and so is one under `**Note**`; the line itself isn't part
+    /// of its text.
+    pub(super) fn quote(&mut self, events: &[Located], span: &Range<usize>) -> usize {
+        self.html.enter();
+        let written = if self.quotes.len() < DEPTH_MAX { self.written(span) } else { "" };
+        let first_line = written.lines().next().unwrap_or_default();
+        let Some((kind, name, title)) = alert(first_line) else {
+            self.quotes.push(Quote::Plain);
+            self.piece(Piece::Markdown(events[0].0.clone()));
+            return 1;
+        };
+        self.quotes.push(Quote::Alert);
+        let title_at = span.start + first_line.rfind(title).unwrap_or(0);
+        self.alert_start(kind, name, title, title_at);
+        let is_line_end = |event: &Event<'_>| {
+            matches!(event, Event::SoftBreak | Event::HardBreak | Event::End(TagEnd::Paragraph))
+        };
+        let line = events.iter().position(|(event, _)| is_line_end(event)).unwrap_or(0);
+        if !matches!(events[line].0, Event::End(_)) {
+            self.html.enter();
+            self.piece(Piece::Markdown(Event::Start(Tag::Paragraph)));
+        }
+        line + 1
+    }
+
+    fn alert_start(&mut self, kind: AlertKind, name: String, title: &str, title_at: usize) {
+        self.piece(Piece::AlertStart(kind));
+        if title.is_empty() && name.is_empty() {
+            return;
+        }
+        self.piece(Piece::Html("<p class=\"alert-title\">".to_owned()));
+        self.box_title(name, title, title_at);
+        self.piece(Piece::Html("</p>\n".to_owned()));
+    }
+
+    /// The author's title, or the name of what it is.
+    fn box_title(&mut self, name: String, title: &str, title_at: usize) {
+        if title.is_empty() {
+            return self.piece(Piece::Word(name));
+        }
+        self.inline_fragment(title, title_at);
+    }
+
+    /// Begins what a mark stands for. Returns how it ends.
+    pub(in crate::markdown) fn box_start(
+        &mut self,
+        kind: &BoxKind,
+        title: &str,
+        title_at: usize,
+    ) -> Vec<Piece> {
+        match kind {
+            BoxKind::Alert(kind, name) => {
+                self.alert_start(*kind, name.clone(), title, title_at);
+                vec![Piece::AlertEnd]
+            }
+            BoxKind::Fold(name, is_open) => {
+                let open = if *is_open { " open" } else { "" };
+                self.body.summaries.push(title_at..title_at + title.len());
+                self.piece(Piece::Html(format!("<details{open}>")));
+                self.piece(Piece::Html("<summary><span>".to_owned()));
+                self.box_title(name.clone(), title, title_at);
+                self.piece(Piece::Html("</span></summary>".to_owned()));
+                vec![Piece::Html("</details>\n".to_owned())]
+            }
+            BoxKind::Tab => {
+                self.tab_start();
+                self.box_title("Tab".to_owned(), title, title_at);
+                self.piece(Piece::TabTitleEnd);
+                vec![Piece::TabEnd, Piece::TabsEnd]
+            }
+            BoxKind::CodeTabs | BoxKind::Group => Vec::new(),
+        }
+    }
+
+    /// Begins a tab: beside the last one, where nothing stands between them.
+    pub(super) fn tab_start(&mut self) {
+        let is_blank = |piece: &Piece| matches!(piece, Piece::Html(html) if html.trim().is_empty());
+        let last = self.body.pieces.iter().rposition(|piece| !is_blank(piece));
+        match last.filter(|last| self.body.pieces[*last] == Piece::TabsEnd) {
+            Some(last) => self.body.pieces.truncate(last),
+            None => self.piece(Piece::TabsStart),
+        }
+        self.piece(Piece::TabStart);
+    }
+}
+
+/// `> [!note] Title` → its look, its name and its title. GitHub's first notes were `> **Note**`.
+fn alert(line: &str) -> Option<(AlertKind, String, &str)> {
+    let line = line.trim_start_matches(['>', ' ', '\t']).trim_end();
+    let (name, title) = match line.strip_prefix("[!") {
+        // Obsidian's can be folded.
+        Some(marker) => {
+            marker.split_once(']').map(|(name, title)| (name, title.trim_start_matches(['-', '+'])))?
+        }
+        None => (line.strip_prefix("**")?.strip_suffix("**")?, ""),
+    };
+    Some((admonitions::look(name)?, admonitions::as_title(name), title.trim()))
+}

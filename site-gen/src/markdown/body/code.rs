@@ -1,0 +1,109 @@
+//! Blocks of code, and the fences that stand for something else.
+
+use std::ops::Range;
+
+use pulldown_cmark::{CodeBlockKind, Event};
+
+use super::Walker;
+use crate::markdown::mapped_text::Stretched;
+use crate::markdown::metadata::Located;
+use crate::markdown::{Fence, Piece, Problem, attributes, fence};
+
+impl Walker<'_> {
+    pub(super) fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
+        let info = match kind {
+            CodeBlockKind::Fenced(info) => info,
+            CodeBlockKind::Indented => "",
+        };
+        let mut text = Stretched::default();
+        let is_rust = matches!(fence::label(info), "rust" | "rs");
+        for (event, span) in inside {
+            match event {
+                Event::Text(part) if is_rust => shown_rust(part, span.start, &mut text),
+                Event::Text(part)
+                    if let Some(sign) =
+                        attributes::value(info, "hidelines").filter(|sign| !sign.is_empty()) =>
+                {
+                    let shown =
+                        part.split_inclusive('\n').filter(|line| !line.trim_start().starts_with(sign));
+                    text.push(&shown.collect::<String>(), span.start);
+                }
+                Event::Text(part) => text.push(part, span.start),
+                _ => {}
+            }
+        }
+        // Indented code is never blank: this held nothing but the ends of boxes.
+        if matches!(kind, CodeBlockKind::Indented) && text.text.trim().is_empty() {
+            return;
+        }
+        if info.trim() == "math" {
+            return self.math(&text.text, true, span);
+        }
+        if self.options.dialect.tool.is_some() && self.is_for_plugin(info, text.text.trim(), span) {
+            return;
+        }
+        if let Some(id) = attributes::value(info, "{id")
+            .or_else(|| attributes::value(info, " id"))
+            .or_else(|| attributes::id(&info[info.find('{')?..]))
+            .filter(|id| !id.is_empty() && id.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c)))
+        {
+            self.anchor(id);
+        }
+        let mut fence = Fence::new(info, span.clone(), self.source, text);
+        let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
+        attributes::title(info).filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
+        self.body.fences.push(fence);
+        if is_tab {
+            let title = attributes::title(info).unwrap_or(info.split_whitespace().next().unwrap_or("…"));
+            self.tab_start();
+            self.piece(Piece::Markdown(Event::Text(title.to_owned().into())));
+            self.piece(Piece::TabTitleEnd);
+        }
+        self.piece(Piece::Fence(self.body.fences.len() - 1));
+        if is_tab {
+            self.body.pieces.extend([Piece::TabEnd, Piece::TabsEnd]);
+        }
+    }
+
+    /// Tells a fence that a plugin of another tool would draw or fill. True where it is no block of code.
+    fn is_for_plugin(&mut self, info: &str, code: &str, span: &Range<usize>) -> bool {
+        let label = fence::label(info);
+        let is_address = info.contains(" reference") && code.starts_with("https://") && !code.contains('\n');
+        let message = match label {
+            "d2" | "plantuml" | "puml" => {
+                format!("a `{label}` diagram isn't drawn: its source is shown")
+            }
+            _ if matches!(attributes::value(info, "exec"), Some("1" | "on" | "true" | "yes")) => {
+                "this code isn't run: it is shown in the place of what it would write".to_owned()
+            }
+            _ if is_address => "code from another site isn't fetched: it is shown as a link".to_owned(),
+            // It only holds code for other fences.
+            _ => return info.starts_with("twoslash include"),
+        };
+        let problem = Problem::warning("unsupported", span.clone(), message);
+        self.body.problems.push(problem.hint("put what it should show into the page"));
+        if is_address {
+            self.fragment(code, |_| span.start..span.start);
+        }
+        is_address
+    }
+}
+
+/// Rust without the lines behind `# `, which are there to be compiled and not to be read; `##` is how to write a `#` there.
+fn shown_rust(code: &str, offset: usize, text: &mut Stretched) {
+    if !code.contains('#') {
+        return text.push(code, offset);
+    }
+    let mut at = offset;
+    for line in code.split_inclusive('\n') {
+        let content = line.trim_start();
+        let indentation = line.len() - content.len();
+        if content.starts_with("##") {
+            text.push(&line[..indentation], at);
+            text.push(&content[1..], at + indentation + 1);
+        } else if !content.starts_with("# ") && content.trim_end() != "#" {
+            text.push(line, at);
+        }
+        at += line.len();
+    }
+}

@@ -1,0 +1,173 @@
+//! Syntax that is plain text in CommonMark, and so is read only where the project's own tool is set up for it.
+
+use super::MARKS;
+use crate::adapters::Kind;
+
+/// The syntax that a project has switched on; by default, none.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Dialect {
+    /// The tool that the project was written for.
+    pub tool: Option<Kind>,
+    /// Which of Python-Markdown's pairs of signs around words it has.
+    pub marks: [bool; MARKS.len()],
+    /// How formulas in brackets are written, if there are any.
+    pub brackets: Option<Brackets>,
+    /// Whether dollar signs are meant as formulas, in doubt.
+    pub has_formulas: bool,
+    /// Whether a program fills in `{{ name }}` or `<SOME_NAME>`.
+    pub has_macros: bool,
+    /// Whether `[text][name]` may name something that the page doesn't define.
+    pub has_shared_references: bool,
+    /// Whether a tag that HTML doesn't know is a component on every page, and never a placeholder.
+    pub has_components: bool,
+    /// Whether shortcodes are called in code, too.
+    pub has_shortcodes: bool,
+}
+
+/// The two ways to write TeX's brackets in Markdown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Brackets {
+    /// `\(x\)` and `\[x\]`, as in MkDocs and Hugo.
+    Plain,
+    /// `\\(x\\)` and `\\[x\\]`, as in mdBook, where Markdown is read first.
+    Escaped,
+}
+
+/// The most bytes of a formula: a page may have thousands of brackets that never close.
+const FORMULA_MAX: usize = 2_048;
+
+impl Brackets {
+    /// The formula that `text` begins with: its bytes, and the same between dollar signs, on one line. `before` is the start of its line.
+    pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
+        let backslash = if self == Self::Plain { "\\" } else { "\\\\" };
+        let opened = text.strip_prefix(backslash)?;
+        let (is_block, rest) = (opened.starts_with('['), opened.strip_prefix(['(', '['])?);
+        let closing = format!("{backslash}{}", if is_block { ']' } else { ')' });
+        let (inside, _) = rest[..rest.floor_char_boundary(FORMULA_MAX)].split_once(&closing)?;
+        let behind = rest[inside.len() + closing.len()..].trim_start_matches([' ', '\r']);
+        let is_last = behind.is_empty() || behind.starts_with('\n');
+        // In a sentence, `\[1\]` is how to write brackets that are no link.
+        let is_alone = is_last && before.chars().all(|c| c.is_whitespace() || c == '>');
+        let is_like_tex = inside.contains(['\\', '^', '=']) && !inside.contains("](");
+        let is_prose = is_block && !is_alone && self == Self::Plain && !is_like_tex;
+        let leaves_paragraph = inside.contains("\n\n") || inside.contains("\n\r\n");
+        if is_prose || leaves_paragraph || inside.contains('`') || inside.trim().is_empty() {
+            return None;
+        }
+        let tex = on_one_line(inside, before.trim_start().starts_with('>'));
+        let tex = if self == Self::Plain { tex } else { unescaped(&tex) };
+        let dollars = if is_block { format!("$${tex}$$") } else { format!("$`{tex}`$") };
+        // Left by itself, the end of its last line would be read as a blank line.
+        Some(match behind.strip_prefix('\n').filter(|_| inside.contains('\n')) {
+            Some(next) => (text.len() - next.len(), dollars + "\n"),
+            None => (inside.len() + 2 * closing.len(), dollars),
+        })
+    }
+}
+
+/// TeX without line breaks, at which Markdown would find lists and headings, and so without its comments.
+fn on_one_line(tex: &str, is_quoted: bool) -> String {
+    let lines = tex.lines().enumerate().map(|(number, line)| {
+        let line = if is_quoted && number > 0 { line.trim_start_matches(['>', ' ']) } else { line };
+        let comment = line.match_indices('%').find(|(at, _)| !line[..*at].ends_with('\\'));
+        comment.map_or(line, |(at, _)| &line[..at]).trim()
+    });
+    lines.collect::<Vec<_>>().join(" ")
+}
+
+/// A text without the backslashes that Markdown takes away.
+fn unescaped(text: &str) -> String {
+    let mut characters = text.chars().peekable();
+    let mut plain = String::new();
+    while let Some(character) = characters.next() {
+        plain.push(
+            characters.next_if(|next| character == '\\' && next.is_ascii_punctuation()).unwrap_or(character),
+        );
+    }
+    plain
+}
+
+impl Dialect {
+    /// Whether the project was written for this tool.
+    pub(super) fn is(self, tool: Kind) -> bool {
+        self.tool == Some(tool)
+    }
+
+    /// As [`Brackets::formula`], between dollar signs: Markdown would find a heading above a line `=`, and MDX an expression in braces.
+    pub(super) fn formula(self, before: &str, text: &str) -> Option<(usize, String)> {
+        let signs = if text.starts_with("$$") { "$$" } else { self.has_formulas.then_some("$")? };
+        let (inside, behind) = text[signs.len()..].split_once(signs)?;
+        let is_like_tex = inside.contains(['\\', '^']) || inside.starts_with(['\n', '\r']);
+        let leaves_paragraph = inside.contains("\n\n") || inside.contains("\n\r\n");
+        let is_tight = inside.trim() == inside && !inside.contains('\n');
+        if leaves_paragraph
+            || inside.contains('`')
+            || !(is_tight || is_like_tex || signs == "$$" && self.has_formulas)
+        {
+            return None;
+        }
+        let tex = if inside.contains('\n') {
+            on_one_line(inside, before.trim_start().starts_with('>'))
+        } else {
+            inside.to_owned()
+        };
+        // A backslash at the end stood before a blank.
+        let dollars = format!(
+            "{signs}{}{signs}",
+            if is_tight { &tex } else { tex.trim().trim_end_matches('\\').trim_end() }
+        );
+        Some(
+            match behind.trim_start_matches([' ', '\r']).strip_prefix('\n').filter(|_| inside.contains('\n'))
+            {
+                Some(next) => (text.len() - next.len(), dollars + "\n"),
+                None => (text.len() - behind.len(), dollars),
+            },
+        )
+    }
+
+    /// Likewise for a paragraph from `\begin{…}` to `\end{…}`, which needs no signs around it.
+    pub(super) fn environment(self, text: &str) -> Option<(usize, String)> {
+        let text = text.starts_with(r"\begin{").then(|| &text[..text.floor_char_boundary(FORMULA_MAX)])?;
+        let paragraph = text.split("\n\n").next()?.trim_end();
+        let is_whole = paragraph.ends_with('}') && paragraph.lines().last()?.contains(r"\end{");
+        (self.has_formulas && is_whole)
+            .then(|| (paragraph.len(), format!("$${}$$", on_one_line(paragraph, false))))
+    }
+
+    /// The first macro in some prose, and what its kind is called. `{% … %}` is one in every project.
+    pub(super) fn first_macro(self, text: &str) -> Option<(&str, &'static str)> {
+        let between = |opening: &str, closing: &str| {
+            let rest = &text[text.find(opening)?..];
+            Some(&rest[..rest.find(closing)? + closing.len()])
+        };
+        // Hugo's shortcodes only get here where they are shown on purpose.
+        if memchr::memchr2(b'{', b'<', text.as_bytes()).is_none()
+            || text.contains("{{%")
+            || text.contains("{{<")
+        {
+            return None;
+        }
+        let statement = between("{%", "%}")
+            .or(Some("{%").filter(|start| text.trim() == *start))
+            .map(|found| (found, "{% … %}"));
+        if !self.has_macros {
+            // What a preprocessor of mdBook fills in.
+            let name = between("{{#", "}}").filter(|name| {
+                self.is(Kind::MdBook)
+                    && !name.contains("include")
+                    && !name.contains("playground")
+                    && !name.contains("title")
+            });
+            return statement.or(name.map(|found| (found, "{{ … }}")));
+        }
+        // A template of Go is what the page is about.
+        let is_no_go = |found: &&str| !found.trim_start_matches(['{', '-', ' ']).starts_with('.');
+        let is_constant = |tag: &&str| {
+            tag.contains('_')
+                && tag.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || "<_>".contains(c))
+        };
+        statement
+            .or_else(|| Some((between("{{", "}}").filter(is_no_go)?, "{{ … }}")))
+            .or_else(|| Some((between("<", ">").filter(is_constant)?, "<SOME_NAME>")))
+    }
+}

@@ -1,0 +1,105 @@
+//! Code blocks: their label, their text, and the way from a place in the text to the place in the file.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+use super::demo_fence::{self, DemoFence};
+use super::mapped_text::Stretched;
+use super::marked_lines::{self, Marks};
+use crate::base::diagnostic::Place;
+use crate::base::path::SourcePath;
+use crate::{Diagnostic, Severity};
+
+/// A code block.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Fence {
+    /// The first word of the info string; empty for none and for indented code.
+    pub label: String,
+    /// Its caption, such as a file's name; empty for none.
+    pub title: String,
+    /// The element around each line that the author points at, by its number from 1.
+    pub marks: Marks,
+    text: Stretched,
+    /// The whole block.
+    pub span: Range<usize>,
+    /// The label.
+    pub label_span: Range<usize>,
+    /// The demo, when the label is `demo` and the settings are sound.
+    #[serde(skip)]
+    pub demo: Option<DemoFence>,
+    #[serde(skip)]
+    demo_faults: Vec<demo_fence::Fault>,
+}
+
+impl Fence {
+    /// A block with this info string and text.
+    pub(super) fn new(info: &str, span: Range<usize>, source: &str, text: Stretched) -> Self {
+        let label = label(info).to_owned();
+        let label_start =
+            span.start + source.get(span.clone()).and_then(|written| written.find(&label)).unwrap_or(0);
+        let label_span = label_start..label_start + label.len();
+        let (demo, demo_faults) =
+            if label == "demo" { demo_fence::read(&text.text) } else { (None, Vec::new()) };
+        let mut marks = marked_lines::by_number(info, &text.text);
+        // In Markdown such a comment is an example of one.
+        let is_example = matches!(label.as_str(), "md" | "mdx" | "markdown");
+        let text = if is_example { text } else { marked_lines::by_comment(text, &mut marks) };
+        Self { label, title: String::new(), marks, span, label_span, demo, demo_faults, text }
+    }
+
+    /// The text, without indentation that belongs to lists and quotes.
+    #[must_use]
+    pub fn code(&self) -> &str {
+        &self.text.text
+    }
+
+    /// Where the first occurrence of a word of the text stands in the file.
+    #[must_use]
+    pub fn place_of(&self, word: &str) -> Range<usize> {
+        let start = self.text.text.find(word).unwrap_or(0);
+        self.text.in_file(&(start..start + word.len()))
+    }
+
+    /// Where a range of the text stands in the file.
+    #[must_use]
+    pub fn in_file(&self, range: &Range<usize>) -> Range<usize> {
+        self.text.in_file(range)
+    }
+
+    /// Whether this fence asks for a demo, sound or not.
+    #[must_use]
+    pub fn is_demo(&self) -> bool {
+        self.label == "demo"
+    }
+
+    /// What is wrong with a demo's settings, at their places in the file.
+    pub(super) fn problems(
+        &self,
+        path: &SourcePath,
+        place: impl Fn(Range<usize>) -> Place,
+    ) -> Vec<Diagnostic> {
+        let diagnostic = |fault: &demo_fence::Fault| {
+            let span = fault.place.as_ref().map_or(self.label_span.clone(), |place| self.text.in_file(place));
+            Diagnostic {
+                severity: Severity::Error,
+                hint: fault.hint.clone(),
+                ..Diagnostic::error("demo", path.as_str(), &fault.message).in_place(place(span))
+            }
+        };
+        self.demo_faults.iter().map(diagnostic).collect()
+    }
+}
+
+/// The language that an info string names.
+pub(super) fn label(info: &str) -> &str {
+    match info.split([' ', '\t', ',', '{', '}', ':', '\n']).find(|word| !word.is_empty()).unwrap_or_default()
+    {
+        // How rustdoc and mdBook are told to test it.
+        "no_run" | "should_panic" | "compile_fail" | "ignore" | "edition2018" | "edition2021"
+        | "edition2024" => "rust",
+        // Titles and numbers of lines say nothing of a language.
+        word if word.contains(['=', '[']) || word.chars().all(|c| c.is_ascii_digit() || c == '-') => "",
+        word => word,
+    }
+}

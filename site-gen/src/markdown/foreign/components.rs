@@ -1,0 +1,331 @@
+//! Components of React, Vue and Astro: the links, pictures, code and words in them are shown, and the rest is told.
+
+use std::ops::Range;
+
+use foldhash::HashSet;
+
+use super::program::{LONGEST, braces, component, quoted};
+use super::{BADGE, Found, icon, is_ornament, literal};
+use crate::base::images::named_in;
+use crate::markdown::html::{self, Tag, Token};
+use crate::markdown::include::fenced;
+use crate::markdown::{DEPTH_MAX, Problem, attributes};
+
+impl<'a> Found<'a> {
+    /// A tag of MDX: one with a capital is a component, and another may have expressions among its attributes.
+    pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
+        let rest = &self.text[start..];
+        if rest.starts_with("<!--") {
+            let line = rest[..rest.floor_char_boundary(LONGEST)].lines().next()?;
+            return Some(start + line.find("-->")?);
+        }
+        // On a page that was as likely written for GitHub, `<KEY>` is a placeholder.
+        let is_component = |tag: &str| {
+            let mut name = tag.chars().take_while(char::is_ascii_alphanumeric);
+            name.next().is_some_and(char::is_uppercase)
+                && (!self.page.is_loose || name.any(char::is_lowercase))
+        };
+        if let Some(name) = rest.strip_prefix("</") {
+            let end = start + rest.find('>').filter(|_| is_component(name))? + 1;
+            self.change(start..end, String::new());
+            return Some(end);
+        }
+        let end = start + component(rest)?;
+        let tag = &self.text[start..end];
+        if let Some((length, label, code)) = self.code(tag, &self.text[end..]) {
+            let code = code.replace("\\`", "`");
+            let code = code.trim_start_matches(['\r', '\n']).trim_end();
+            let before = &self.text[..start];
+            let shown = match before.len() < DEPTH_MAX && before.trim().is_empty() {
+                true => {
+                    fenced(&label, &format!("{code}\n")).trim_end().replace('\n', &format!("\n{before}"))
+                        + "\n"
+                }
+                false => format!("<code>{}</code>", literal(code).replace('\n', " ")),
+            };
+            self.change(start..end + length, shown);
+            return Some(end + length);
+        }
+        let html = as_html(&self.without_expressions(start..end));
+        if let Some(rest) = html.strip_prefix("<Image ").filter(|rest| rest.contains("src=\"")) {
+            self.change(start..end, format!("<img {rest}"));
+            return Some(end);
+        }
+        if !is_component(&tag[1..]) {
+            if html != tag {
+                self.change(start..end, html);
+            }
+            return Some(end);
+        }
+        let (html, member) = without_member(&html);
+        let words = match html::tokens(&html).first() {
+            Some((Token::Open(tag), _)) if !member.is_empty() => {
+                self.member(start..end, tag, member);
+                return Some(end);
+            }
+            Some((Token::Open(tag), _)) if let Some((length, link)) = link(tag, &self.text[end..]) => {
+                self.change(start..end + length, link);
+                return Some(end + length);
+            }
+            Some((Token::Open(tag), _))
+                if tag.name == "badge" && self.text.starts_with('#') && tag.source.ends_with("/>") =>
+            {
+                format!("{BADGE}{}</sup>", words(tag))
+            }
+            Some((Token::Open(parsed), _)) if let Some(picture) = picture(parsed, tag) => picture,
+            Some((Token::Open(tag), _)) => {
+                let is_empty = self.text[end..].trim_start().starts_with("</");
+                let lost = lost(tag, is_empty, start..start + 1 + tag.name.len());
+                // In a sentence, a reader should see that something is missing.
+                let is_hole = lost.is_some()
+                    && (self.text.starts_with(char::is_alphabetic)
+                        || self.text[..start].ends_with(['(', '*', '_']));
+                self.problems.extend(lost);
+                // In a sentence, what it holds are its words.
+                let holds_words =
+                    !tag.source.ends_with("/>") && !is_empty && self.text.starts_with(char::is_alphabetic);
+                Some(if holds_words { String::new() } else { words(tag) })
+                    .filter(|words| !words.is_empty() || !is_hole)
+                    .unwrap_or_else(|| "…".to_owned())
+            }
+            // `Map<Key, Value>`
+            _ if tag.contains(", ") => return None,
+            _ => {
+                self.unsupported(start..end, tag, "write what it should show as Markdown");
+                return Some(end);
+            }
+        };
+        // One that begins its line is a paragraph.
+        let is_block = self.text[..start].trim().is_empty() && !words.is_empty();
+        self.change(start..end, words + if is_block { "\n" } else { "" });
+        Some(end)
+    }
+
+    /// A tag without attributes that have an expression as their value; numbers, texts and imported files are values like others.
+    fn without_expressions(&mut self, tag: Range<usize>) -> String {
+        let mut html = String::new();
+        let mut rest = &self.text[tag.clone()];
+        while let Some(equals) = rest.find("={") {
+            let (before, value) = rest.split_at(equals);
+            let length = braces(&value[1..]).unwrap_or(value.len() - 1);
+            match self
+                .said(value[1..=length].trim_matches(['{', '}', ' ']))
+                .filter(|_| !before.ends_with("style"))
+            {
+                Some(said) => html.push_str(&format!("{before}=\"{}\"", said.replace('"', "&quot;"))),
+                None => {
+                    if before.ends_with(" href")
+                        || before.ends_with(" src") && self.text[tag.start..].starts_with("<img")
+                    {
+                        let message =
+                            "an address in `{…}` is computed by another tool, and is left out".to_owned();
+                        let problem = Problem::warning("unsupported", tag.clone(), message);
+                        self.problems.push(problem.hint("write the address itself"));
+                    }
+                    html.push_str(
+                        before.rsplit_once(char::is_whitespace).map_or(before, |(before, _)| before),
+                    );
+                }
+            }
+            rest = &value[length + 1..];
+        }
+        html + rest
+    }
+
+    /// The text that an attribute's expression comes to, where nothing has to be run for it.
+    fn said(&self, expression: &'a str) -> Option<&'a str> {
+        let called =
+            ["require(", "useBaseUrl("].iter().find_map(|call| quoted(expression.strip_prefix(call)?));
+        let whole = || quoted(expression).filter(|text| text.len() + "''".len() == expression.len());
+        let number = || expression.parse::<f64>().ok().map(|_| expression);
+        let imported = || self.page.imports.get(expression.trim_end_matches(".src")).copied();
+        let said = called.or_else(whole).or_else(number).or_else(imported).or_else(|| inner_text(expression));
+        said.or_else(|| self.constant(expression)).filter(|text| !text.contains(['\n', '<', '{']))
+    }
+
+    /// What a name in braces stands for: a text that the page exports, or a value of its front matter.
+    pub(super) fn value(&self, name: &str) -> Option<String> {
+        match name.strip_prefix("frontmatter.").or_else(|| name.strip_prefix("frontMatter.")) {
+            Some(key) => self.page.front_matter?.shown(key).filter(|value| self.page.has_room_for(value)),
+            None => self.constant(name).map(str::to_owned),
+        }
+    }
+
+    /// The text that the page exports by this name.
+    fn constant(&self, name: &str) -> Option<&'a str> {
+        let source = self.page.source;
+        let constants = self.page.constants.get_or_init(|| {
+            let texts = source.split("export const ").skip(1).filter_map(|rest| {
+                let (name, value) = rest.split_once('=')?;
+                Some((
+                    name.trim().to_owned(),
+                    quoted(value.trim_start()).filter(|text| text.len() <= LONGEST)?.to_owned(),
+                ))
+            });
+            texts.collect()
+        });
+        constants.get(name).map(String::as_str).filter(|text| self.page.has_room_for(text))
+    }
+
+    /// The code of ``<Code code={`…`} />`` or `<CodeBlock>…</CodeBlock>`: how many bytes behind the tag belong to it, its label, its text.
+    fn code(&self, tag: &'a str, behind: &'a str) -> Option<(usize, String, &'a str)> {
+        let said = |value: &'a str| match value.strip_prefix('{') {
+            Some(inside) => {
+                quoted(inside.trim_start()).or_else(|| self.constant(inside.split('}').next()?.trim()))
+            }
+            None => quoted(value),
+        };
+        let (length, code) = match tag.strip_prefix("<Code")?.split_once("code=") {
+            Some((_, value)) => (0, said(value)?),
+            None => {
+                let (inside, _) = behind[..behind.floor_char_boundary(LONGEST)].split_once("</CodeBlock>")?;
+                let is_own = tag.starts_with("<CodeBlock") && !tag.ends_with("/>") && !inside.contains("```");
+                let code =
+                    if inside.trim_start().starts_with('{') { said(inside.trim_start())? } else { inside };
+                is_own.then_some((inside.len() + "</CodeBlock>".len(), code))?
+            }
+        };
+        let others = tag.replacen(code, "", 1);
+        let said = |key| {
+            let value = attributes::value(&others, key)?;
+            let value = value.strip_prefix('{').map_or(Some(value), |name| self.constant(name))?;
+            (!value.contains(['\n', '"'])).then_some(value)
+        };
+        let label = said("lang").or_else(|| said("language")).unwrap_or("text");
+        let title = said("title").map_or(String::new(), |title| format!(" title=\"{title}\""));
+        Some((length, format!("{label}{title}"), code))
+    }
+
+    /// `<Terms.Quorum />` mostly stands for a word of a sentence, so its name is better than a hole. The family is one kind.
+    fn member(&mut self, range: Range<usize>, tag: &Tag<'_>, member: &str) {
+        let family = &tag.source[1..=tag.name.len()];
+        let message =
+            format!("`<{family}.…>` is a component of another tool: only its text or name is shown");
+        let problem = Problem::warning("unsupported", range.clone(), message);
+        self.problems.push(problem.hint("write what it should show as Markdown"));
+        let words = words(tag);
+        let is_bare = words.is_empty() && tag.source.ends_with("/>");
+        self.change(range, if is_bare { member.to_owned() } else { words });
+    }
+}
+
+/// A tag as CommonMark can read it: without Vue's signs, and on one line, or a `>` that begins one would be a quote.
+fn as_html(tag: &str) -> String {
+    let html = tag
+        .replace(['\n', '\r'], " ")
+        .replace(" @click", " data-click")
+        .replace("<template #", "<template data-");
+    let based = html
+        .split_once(":src=\"withBase('")
+        .and_then(|(before, rest)| Some((before, rest.split_once("')")?)));
+    based.map(|(before, (path, behind))| format!("{before}src=\"{path}{behind}")).unwrap_or(html)
+}
+
+/// A component with an address around a few words: how many bytes behind its tag belong to it, and the link as Markdown.
+fn link(tag: &Tag<'_>, behind: &str) -> Option<(usize, String)> {
+    let address = address(tag).filter(|_| !tag.source.ends_with("/>") && tag.attribute("title").is_none())?;
+    let end = format!("</{}>", &tag.source[1..=tag.name.len()]);
+    let (inside, _) = behind[..behind.floor_char_boundary(LONGEST)].split_once(&end)?;
+    let words = inside.split_whitespace().collect::<Vec<_>>().join(" ");
+    let is_words = !words.is_empty() && !inside.trim().contains("\n\n") && !words.contains(['{', '[']);
+    is_words.then(|| (inside.len() + end.len(), format!("[{words}](<{address}>)")))
+}
+
+/// A component that names a picture, as Markdown. `written` has its expressions, too.
+fn picture(tag: &Tag<'_>, written: &str) -> Option<String> {
+    let is_for_pictures =
+        ["image", "img", "picture", "figure", "screenshot"].iter().any(|word| tag.name.contains(word));
+    let mut seen = HashSet::default();
+    let files = named_in(tag.source)
+        .chain(named_in(written))
+        .filter(|file| is_for_pictures && file.starts_with(['.', '/', '@', '~']) && seen.insert(*file));
+    // Of one for light and one for dark, the first.
+    let files = files.take(if written.contains("dark") { 1 } else { DEPTH_MAX });
+    let alternative = literal(tag.attribute("alt").unwrap_or_default());
+    let pictures: String = files.map(|file| format!("![{alternative}](<{file}>) ")).collect();
+    (!pictures.is_empty()).then(|| pictures + &words(tag))
+}
+
+/// The warning for a component that would have drawn something itself; none for a link, a label, an icon or an outline.
+/// `is_empty` says that its end follows at once.
+pub(in crate::markdown) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize>) -> Option<Problem> {
+    let is_shown = address(tag).is_some() || tag.attribute("text").is_some() || tag.name == "tocinline";
+    if is_shown || !(is_empty || tag.source.ends_with("/>")) || tag.name == "br" {
+        return None;
+    }
+    let name = &tag.source[1..=tag.name.len()];
+    // Sets of icons have an element for each, such as `<mdi-check />` or `<FaHeart />`.
+    let is_of_set = name.get(2..).is_some_and(|rest| {
+        rest.starts_with(char::is_uppercase) && ICON_SETS.contains(&&name[..2])
+            || rest.contains('-')
+                && tag.attributes.iter().all(|(name, value)| name == "class" || value.is_empty())
+    });
+    let is_only_sized = tag.attribute("size").is_some_and(|size| size.parse::<u8>().is_ok())
+        && tag.attributes.iter().all(|(key, _)| key == "size" || key == "class");
+    if is_of_set || is_only_sized || tag.name.contains("icon") {
+        return Some(icon(span));
+    }
+    let message = format!("`<{name}>` is a component of another tool, and isn't shown");
+    let problem =
+        Problem::warning("unsupported", span, message).hint("write what it should show as Markdown");
+    Some(if is_ornament(name) { problem.note() } else { problem })
+}
+
+/// What the attributes of a component say to a reader, as Markdown: a title with its address, a text, a caption.
+pub(in crate::markdown) fn words(tag: &Tag<'_>) -> String {
+    let said = |names: &[&str]| {
+        names.iter().find_map(|name| tag.attribute(name)).map(str::trim).filter(|said| !said.is_empty())
+    };
+    let mut words = said(&["title", "text", "label", "caption", "summary"]).unwrap_or_default().to_owned();
+    if let Some(number) = said(&["number"]).filter(|_| !words.is_empty()) {
+        let name = tag.source[1..].split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
+        words = format!("{name} {number}: {words}");
+    }
+    if let Some(address) =
+        address(tag).filter(|address| !address.is_empty() && html::is_harmless_address(address))
+    {
+        let shown = if words.is_empty() { &address } else { &words };
+        words = format!("[{shown}](<{address}>)");
+    }
+    if let Some(file) = said(&["file-name", "filename"]) {
+        words = format!("`{file}` {words}").trim_end().to_owned();
+    }
+    match said(&["description"]) {
+        Some(description) if !words.is_empty() => format!("{words}: {description}"),
+        _ => words,
+    }
+}
+
+/// Where a component leads: to its `href`, or to the film that it would show.
+fn address(tag: &Tag<'_>) -> Option<String> {
+    let film = || {
+        let id = tag
+            .attribute("id")
+            .or_else(|| tag.attribute("videoid"))
+            .filter(|_| tag.name.contains("youtube"))?;
+        Some(if id.contains("://") { id.to_owned() } else { format!("https://youtu.be/{id}") })
+    };
+    let said = tag.attribute("href").or_else(|| tag.attribute("to").filter(|_| tag.name.ends_with("link")));
+    let elsewhere = || {
+        ["url", "link", "src"]
+            .iter()
+            .find_map(|key| tag.attribute(key).filter(|to| to.starts_with("https://")))
+    };
+    said.or_else(elsewhere).map(|address| address.trim().to_owned()).or_else(film)
+}
+
+/// `<A.B c>` → `<A c>`, which can be read as HTML, and `B`; that is empty for a name without a dot.
+fn without_member(tag: &str) -> (String, &str) {
+    let end = tag.find(|c: char| c.is_whitespace() || matches!(c, '/' | '>')).unwrap_or(tag.len());
+    let (family, member) = tag[..end].split_once('.').unwrap_or((&tag[..end], ""));
+    (format!("{family}{}", &tag[end..]), member)
+}
+
+/// `<b>text</b>` → `text`.
+fn inner_text(element: &str) -> Option<&str> {
+    let (name, rest) = element.strip_prefix('<')?.split_once('>')?;
+    rest.strip_suffix(&format!("</{name}>"))
+}
+
+/// How the names of React's icons begin.
+const ICON_SETS: [&str; 10] = ["Ai", "Bi", "Bs", "Fa", "Fi", "Hi", "Io", "Lu", "Md", "Tb"];

@@ -1,0 +1,465 @@
+//! Front matter: YAML between `---` lines or TOML between `+++` lines, at the very top. Optional.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use serde_json::Value;
+
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+
+/// What an author said about a page above its text.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct FrontMatter {
+    /// In place of the first H1's text.
+    pub title: Option<String>,
+    /// In place of the first paragraph's beginning.
+    pub description: Option<String>,
+    /// Place among its siblings, before any number in the file's name.
+    pub order: Option<f64>,
+    /// In place of the title in the navigation.
+    pub label: Option<String>,
+    /// Left out of the site.
+    pub draft: bool,
+    /// Whether that is said either way, and so holds against what Hugo's sections hand down.
+    pub says_draft: bool,
+    /// Left out of the navigation only.
+    pub is_hidden: bool,
+    /// The language of the text, where it isn't that of the pages around it.
+    pub language: Option<String>,
+    /// In place of the file's name in the URL; with a `/`, in place of the whole path.
+    pub slug: Option<String>,
+    /// Whether it asks for the address of the site itself, by `slug: /`.
+    pub is_front_page: bool,
+    /// Old URLs that lead here.
+    pub aliases: Vec<String>,
+    /// Everything else, for templates.
+    pub extra: BTreeMap<String, Value>,
+}
+
+/// The most bytes of a value that a page's text can show: it may do so thousands of times.
+const SHOWN_MAX: usize = 1_024;
+
+impl FrontMatter {
+    /// The value of a key such as `title` or `author.name` on one line; none for a list or a table.
+    pub(super) fn shown(&self, key: &str) -> Option<String> {
+        let on_one_line = |text: &str| {
+            (text.len() <= SHOWN_MAX).then(|| text.split_whitespace().collect::<Vec<_>>().join(" "))
+        };
+        let within = |table| {
+            let mut keys = key.split('.');
+            let first = match table {
+                Some(table) => self.extra.get(table)?.get(keys.next()?),
+                None => self.extra.get(keys.next()?),
+            };
+            keys.try_fold(first?, |value, key| value.get(key))
+        };
+        match key {
+            "title" => on_one_line(self.title.as_ref()?),
+            "description" => on_one_line(self.description.as_ref()?),
+            // Hugo keeps an author's own keys in a table.
+            _ => match within(None::<&str>).or_else(|| within(Some("params")))? {
+                Value::String(text) => on_one_line(text),
+                value @ (Value::Number(_) | Value::Bool(_)) => Some(value.to_string()),
+                Value::Null | Value::Array(_) | Value::Object(_) => None,
+            },
+        }
+    }
+
+    /// What the authors of other tools say of a page's place in the navigation.
+    fn read_sidebar(&mut self) {
+        let said = |keys: &[&str]| {
+            keys.iter().find_map(|key| match key.split_once('.') {
+                Some((table, key)) => self.extra.get(table)?.get(key),
+                None => self.extra.get(*key),
+            })
+        };
+        let order = said(&["sidebar.order", "sidebar_position", "weight", "nav_order"]);
+        let label = said(&["sidebar.label", "sidebar_label", "linkTitle", "nav_title"]);
+        // Hugo's weight of 0 is none.
+        let order =
+            order.and_then(Value::as_f64).filter(|order| *order != 0.0 || !self.extra.contains_key("weight"));
+        // A page may be in several of Hugo's menus.
+        let menus = said(&["menu", "menus"]).and_then(Value::as_object);
+        let menu = menus.and_then(|menus| menus.get("main").or_else(|| menus.values().next()));
+        let order = order.or_else(|| menu?["weight"].as_f64().filter(|weight| *weight != 0.0));
+        let label = label.and_then(Value::as_str).map(str::to_owned);
+        let is_unlisted =
+            said(&["build.list", "_build.list"]).is_some_and(|list| *list == "never" || *list == false);
+        let is_hidden = is_unlisted || HIDDEN.iter().any(|key| said(&[key]) == Some(&Value::Bool(true)));
+        (self.order, self.label, self.is_hidden) = (self.order.or(order), label, is_hidden);
+    }
+}
+
+/// The keys by which tools and their themes keep a page out of the navigation.
+const HIDDEN: [&str; 10] = [
+    "hidden",
+    "bookHidden",
+    "bookhidden",
+    "geekdocHidden",
+    "toc_hide",
+    "headless",
+    "nav_exclude",
+    "unlisted",
+    "sidebar.hidden",
+    "sidebar.exclude",
+];
+
+/// Folders and files that a build makes beside the pages.
+const OURS: &[&str] = &["404.html", "assets", "cards", "embed", "robots.txt", "sitemap.xml"];
+
+/// Splits a text into its front matter and the offset where its Markdown begins.
+pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<Diagnostic>) {
+    let Some((mark, range, end)) = locate(text) else {
+        return (FrontMatter::default(), 0, unclosed(path, text).into_iter().collect());
+    };
+    let source = &text[range.clone()];
+    let values = if mark == "---" { yaml(source) } else { toml(source) };
+    match values {
+        Ok(values) => {
+            let mut reader = Reader { path, text, range, problems: Vec::new() };
+            let mut front_matter = reader.read(values);
+            front_matter.read_sidebar();
+            (front_matter, end, reader.problems)
+        }
+        Err((message, place)) => {
+            let place = range.start + place.start..range.start + place.end;
+            let colon = (mark == "---").then(|| colon(text, &place)).flatten();
+            let problem = Diagnostic::error("front-matter", path.as_str(), message).at(text, place);
+            let problem = match colon {
+                Some(hint) => problem.hint(hint),
+                None => problem,
+            };
+            // A pattern for new pages, which a program fills in, must not stop a whole site.
+            let is_pattern = source.contains("{{");
+            let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
+            (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
+        }
+    }
+}
+
+/// What to do where a value has a colon of its own, which YAML takes for a key's.
+fn colon(text: &str, place: &Range<usize>) -> Option<String> {
+    let before = text.get(..place.start)?;
+    let line = text[before.rfind('\n').map_or(0, |newline| newline + 1)..].lines().next()?;
+    let (key, value) = line.split_once(": ")?;
+    let value = value.trim();
+    let is_bare = value.contains(": ") && !value.starts_with(['"', '\'', '[', '{', '|', '>']);
+    is_bare.then(|| format!("a value with a colon needs quotes: `{key}: \"{}\"`", value.replace('"', "\\\"")))
+}
+
+/// The fence's mark, the range between the fences, and the offset behind them.
+fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
+    // Hugo reads JSON, too, which is YAML.
+    if text.starts_with("{\n") {
+        let end = text.find("\n}")? + 2;
+        return yaml(&text[..end]).is_ok_and(|values| values.contains_key("title")).then_some((
+            "---",
+            0..end,
+            end,
+        ));
+    }
+    let blank = text.len() - text.trim_start().len();
+    let mark = ["---", "+++"].into_iter().find(|mark| text[blank..].starts_with(mark))?;
+    // TOML may begin on the line of its mark.
+    let is_begun = text.starts_with("+++ ") && text.lines().next()?.contains('=');
+    let start = if is_begun { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
+    // Hugo allows blank lines above it. For all others that is a rule, but no title follows one.
+    if text[..start].trim() != mark
+        || blank > 0 && !text[start..].split(mark).next()?.lines().any(|line| line.starts_with("title"))
+    {
+        return None;
+    }
+    let mut offset = start;
+    for line in text[start..].split_inclusive('\n') {
+        if line.trim_end() == mark {
+            // Two rules with prose between them aren't front matter: its first line has a key.
+            let first = text[start..offset].lines().find(|line| !line.trim().is_empty());
+            let has_key = first.is_none_or(|line| line.contains([':', '=', '#', '[']));
+            return has_key.then_some((mark, start..offset, offset + line.len()));
+        }
+        offset += line.len();
+    }
+    // A front page of VitePress may be nothing but front matter, and then needs no end. To YAML a heading is a comment.
+    let is_all = text.contains("\nlayout:") && !text.contains("\n#") && yaml(&text[start..]).is_ok();
+    (is_all && mark == "---").then_some((mark, start..offset, offset))
+}
+
+/// A rule at the very top with a key right under it is front matter whose end was forgotten.
+fn unclosed(path: &SourcePath, text: &str) -> Option<Diagnostic> {
+    let mut lines = text.lines();
+    let (mark, first) = (lines.next()?.trim_end(), lines.next()?);
+    let sign = match mark {
+        "---" => ':',
+        "+++" => '=',
+        _ => return None,
+    };
+    let (key, value) = first.split_once(sign)?;
+    let is_key = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
+    let key = key.trim_end();
+    let is_value = sign == '=' || value.is_empty() || value.starts_with(' ');
+    if key.is_empty() || !key.chars().all(is_key) || !is_value || lines.any(|line| line.trim_end() == mark) {
+        return None;
+    }
+    let problem =
+        Diagnostic::warning("front-matter", path.as_str(), format!("this `{mark}` is never closed"));
+    Some(problem.at(text, 0..mark.len()).hint(format!("end the front matter with a line `{mark}`")))
+}
+
+type Values = BTreeMap<String, Value>;
+type Failure = (String, Range<usize>);
+
+fn yaml(source: &str) -> Result<Values, Failure> {
+    if source.lines().all(|line| line.trim().is_empty() || line.trim_start().starts_with('#')) {
+        return Ok(Values::new());
+    }
+    crate::base::guard::yaml::<Values>(source).map_err(|error| {
+        let place = error.location().map_or(0, |location| {
+            let line = usize::try_from(location.line()).unwrap_or(1).max(1);
+            let column = usize::try_from(location.column()).unwrap_or(1).max(1);
+            let before: usize = source.split_inclusive('\n').take(line - 1).map(str::len).sum();
+            (before + column - 1).min(source.len())
+        });
+        let message = error.without_snippet().to_string();
+        let message = message.lines().next().unwrap_or_default();
+        // Its own position counts from the front matter's first line, and is told as the place.
+        let message = message.split(" at line ").next().unwrap_or_default();
+        let message = message.split_once(": line ").map_or(message, |(before, _)| before).to_owned();
+        (format!("this front matter isn't YAML: {message}"), place..place + 1)
+    })
+}
+
+fn toml(source: &str) -> Result<Values, Failure> {
+    toml::from_str::<Values>(source).map_err(|error| {
+        (format!("this front matter isn't TOML: {}", error.message()), error.span().unwrap_or_default())
+    })
+}
+
+struct Reader<'a> {
+    path: &'a SourcePath,
+    text: &'a str,
+    range: Range<usize>,
+    problems: Vec<Diagnostic>,
+}
+
+impl Reader<'_> {
+    fn read(&mut self, mut values: Values) -> FrontMatter {
+        FrontMatter {
+            title: self.text(&mut values, "title").map(without_backticks),
+            description: self
+                .text(&mut values, "description")
+                .map(|text| without_backticks(text).replace("**", "")),
+            order: self.take(&mut values, "order", "a number", Value::as_f64),
+            label: None,
+            is_hidden: false,
+            says_draft: values.get("draft").is_some_and(Value::is_boolean),
+            draft: self.take(&mut values, "draft", "`true` or `false`", Value::as_bool).unwrap_or_default(),
+            language: ["lang", "language", "locale"]
+                .into_iter()
+                .find_map(|key| values.get(key)?.as_str().map(str::to_owned)),
+            is_front_page: values.get("slug").is_some_and(|slug| slug == "/"),
+            slug: self.slug(&mut values),
+            aliases: self.take(&mut values, "aliases", "a list of addresses", strings).unwrap_or_default(),
+            extra: values,
+        }
+    }
+
+    /// An address below the site's root, without `/` at its ends: it becomes a folder of the output.
+    fn slug(&mut self, values: &mut Values) -> Option<String> {
+        let slug = self.text(values, "slug")?;
+        let path = slug.trim().trim_matches('/');
+        if path.is_empty() {
+            return None;
+        }
+        let first_step = path.split('/').next().unwrap_or(path);
+        let is_from_root = path.contains('/') || self.path.folder().is_empty();
+        let wrong = if !is_plain(path) {
+            "is no path from the site's root"
+        } else if is_from_root && OURS.contains(&first_step) {
+            "names a place that the site's own files have"
+        } else {
+            let is_rooted = slug.trim().starts_with('/') && !is_from_root;
+            return Some(if is_rooted { format!("/{path}") } else { path.to_owned() });
+        };
+        let message = format!("the slug `{slug}` {wrong}");
+        let problem = Diagnostic::error("front-matter", self.path.as_str(), message);
+        let hint = "write it as `place` or `some/place`, without `..`, `:`, `?`, `#` and `\\`";
+        self.problems.push(problem.at(self.text, self.place("slug")).hint(hint));
+        None
+    }
+
+    fn text(&mut self, values: &mut Values, key: &str) -> Option<String> {
+        let behind = self.text[self.place(key).end..].lines().next().unwrap_or_default();
+        let written =
+            behind.trim_start().strip_prefix([':', '=']).and_then(|value| value.split_whitespace().next());
+        self.take(values, key, "a string", |value| match value {
+            Value::String(text) => Some(text.clone()),
+            // `1.10` and `on` are titles, too.
+            Value::Number(_) | Value::Bool(_) => {
+                Some(written.map_or_else(|| value.to_string(), str::to_owned))
+            }
+            Value::Null | Value::Array(_) | Value::Object(_) => None,
+        })
+    }
+
+    fn take<T>(
+        &mut self,
+        values: &mut Values,
+        key: &str,
+        wanted: &str,
+        convert: impl Fn(&Value) -> Option<T>,
+    ) -> Option<T> {
+        let value = values.remove(key).filter(|value| !value.is_null())?;
+        let converted = convert(&value);
+        if converted.is_none() {
+            let problem =
+                Diagnostic::error("front-matter", self.path.as_str(), format!("`{key}` must be {wanted}"));
+            self.problems.push(problem.at(self.text, self.place(key)));
+        }
+        converted
+    }
+
+    fn place(&self, key: &str) -> Range<usize> {
+        let mut offset = self.range.start;
+        for line in self.text[self.range.clone()].split_inclusive('\n') {
+            if line.starts_with(key) {
+                return offset..offset + key.len();
+            }
+            offset += line.len();
+        }
+        self.range.start..self.range.start
+    }
+}
+
+/// Whether a path leads down from the site's root and nowhere else, and can be written as a URL and as a file on every
+/// system. Hidden files are no content, and our marker is one.
+pub(crate) fn is_plain(path: &str) -> bool {
+    path.split('/').all(|part| !part.is_empty() && !part.starts_with('.') && part.trim() == part)
+        && !path.contains(|c: char| matches!(c, ':' | '?' | '#' | '\\') || c.is_control())
+}
+
+/// Titles are plain text, wherever they stand.
+fn without_backticks(text: String) -> String {
+    if text.matches('`').count().is_multiple_of(2) { text.replace('`', "") } else { text }
+}
+
+fn strings(value: &Value) -> Option<Vec<String>> {
+    if let Some(only) = value.as_str() {
+        return Some(vec![only.to_owned()]);
+    }
+    value.as_array()?.iter().map(|item| item.as_str().map(str::to_owned)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(text: &str) -> (FrontMatter, usize, Vec<Diagnostic>) {
+        split(&SourcePath::new("a.md"), text)
+    }
+
+    #[test]
+    fn yaml_and_toml_say_the_same() {
+        let (yaml, end, problems) =
+            read("---\ntitle: Raft\norder: 2\naliases: [old/]\nlevel: hard\n---\n# X\n");
+        assert!(problems.is_empty(), "{problems:?}");
+        assert_eq!(end, 57);
+        let (toml, _, _) =
+            read("+++\ntitle = \"Raft\"\norder = 2\naliases = [\"old/\"]\nlevel = \"hard\"\n+++\n# X\n");
+        assert_eq!(yaml, toml);
+        assert_eq!((yaml.title.as_deref(), yaml.order), (Some("Raft"), Some(2.0)));
+        assert_eq!(yaml.extra["level"], "hard");
+    }
+
+    #[test]
+    fn a_rule_at_the_top_is_not_front_matter() {
+        assert_eq!(read("---\n\nSome prose.\n\n---\n").1, 0);
+        assert_eq!(read("---\ntitle: never closed\n").1, 0);
+        for rule in
+            ["---\n\nSome prose: nice.\n", "---\nSome prose: nice.\n", "---\nhttps://x.example\n", "---"]
+        {
+            assert_eq!(read(rule).2, [], "{rule}");
+        }
+    }
+
+    #[test]
+    fn front_matter_that_is_never_closed_is_told_at_its_beginning() {
+        for text in ["---\ntitle: x\n\n# Y\n", "+++\ntitle = 1\n# Y\n"] {
+            let (_, end, problems) = read(text);
+            let place = problems[0].place.as_ref().unwrap();
+            assert_eq!((end, problems.len(), place.line, place.length), (0, 1, 1, 3));
+            assert_eq!((problems[0].rule, problems[0].severity), ("front-matter", crate::Severity::Warning));
+        }
+    }
+
+    #[test]
+    fn a_mistake_in_yaml_is_told_with_one_position_only() {
+        for text in ["---\ntitle: [a\n---\n", "---\na: b: c\n---\n", "---\nx: \"a\n---\n"] {
+            let (_, _, problems) = read(text);
+            assert!(!problems[0].message.contains("line "), "{}", problems[0].message);
+        }
+    }
+
+    #[test]
+    fn a_slug_stays_below_the_root_and_out_of_our_own_folders() {
+        let slug = |slug: &str| read(&format!("---\ntitle: x\nslug: \"{slug}\"\n---\n"));
+        for good in ["short", "/some/place/", "Ein Ort", "a.b"] {
+            let (front_matter, _, problems) = slug(good);
+            assert_eq!((front_matter.slug.as_deref(), problems.len()), (Some(good.trim_matches('/')), 0));
+        }
+        let rooted = split(&SourcePath::new("deep/a.md"), "---\nslug: /short\n---\n").0;
+        assert_eq!(rooted.slug.as_deref(), Some("/short"));
+        for bad in [
+            "../../escaped/here",
+            "a/../../b",
+            "/../x",
+            "Hello World?#",
+            "C:/x",
+            "a\\\\b",
+            "a//b",
+            ".site-gen",
+            "assets/style.css",
+            "404.html",
+            "tab\\there",
+        ] {
+            let (front_matter, _, problems) = slug(bad);
+            assert_eq!(front_matter.slug, None, "{bad}");
+            let place = problems[0].place.as_ref().unwrap();
+            assert_eq!((problems[0].rule, place.line, place.column), ("front-matter", 3, 1), "{bad}");
+        }
+        assert_eq!(slug("").0.slug, None);
+    }
+
+    #[test]
+    fn a_value_with_a_colon_is_told_to_have_quotes() {
+        let (_, _, problems) = read("---\ndraft: true\ntitle: Raft: the log\n---\n");
+        let hint = problems[0].hint.as_deref();
+        assert_eq!(hint, Some("a value with a colon needs quotes: `title: \"Raft: the log\"`"));
+        let (_, _, problems) = read("---\ntitle: [a\n---\n");
+        assert_eq!(problems[0].hint, None);
+    }
+
+    #[test]
+    fn the_place_in_the_navigation_is_said_in_many_ways() {
+        for said in ["order: 3", "sidebar:\n  order: 3", "sidebar_position: 3", "weight: 3", "nav_order: 3"] {
+            assert_eq!(read(&format!("---\n{said}\n---\n")).0.order, Some(3.0), "{said}");
+        }
+        assert_eq!(read("---\nweight: 0\n---\n").0.order, None);
+        assert_eq!(read("---\nlinkTitle: Short\n---\n").0.label.as_deref(), Some("Short"));
+    }
+
+    #[test]
+    fn a_year_is_a_title_and_nothing_is_none() {
+        let (front_matter, _, problems) = read("---\ntitle: 2024\ndescription:\naliases: old/\n---\n");
+        assert_eq!((front_matter.title.as_deref(), front_matter.description), (Some("2024"), None));
+        assert_eq!((front_matter.aliases, problems.len()), (vec!["old/".to_owned()], 0));
+    }
+
+    #[test]
+    fn mistakes_have_their_line() {
+        let (_, _, problems) = read("---\ntitle: [a\n---\n# X\n");
+        assert_eq!(problems.len(), 1, "{problems:?}");
+        let (_, _, problems) = read("---\ntitle: a\norder: first\n---\n");
+        assert_eq!(problems[0].place.as_ref().unwrap().line, 3);
+    }
+}

@@ -1,0 +1,321 @@
+//! Files that a page brings in: `{{#include x.rs:part}}` of mdBook, `--8<-- "x.rs:part"` of MkDocs, `<<< @/x.rs{1,3}` and
+//! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, shortcodes of Hugo's themes, and the Markdown or raw text that MDX imports.
+
+use std::collections::BTreeMap;
+
+use super::shortcode::Shortcode;
+use crate::base::path::SourcePath;
+
+/// What a page's lines bring in, by the file's name as it is written there. What such a file brings in itself has that file's name and
+/// a line break before its own.
+pub type Included = BTreeMap<String, String>;
+
+/// The name there of the site's macros for formulas. No file can be asked for by it.
+pub(crate) const MACROS: &str = ":macros";
+
+/// Likewise, of the definitions of links that the project has for all its pages, as far as this one names them.
+pub(crate) const DEFINITIONS: &str = ":definitions";
+
+/// The name there of the folder that a file of Markdown lies in, from the content folder.
+pub(crate) fn folder_of(file: &str) -> String {
+    format!(":folder {file}")
+}
+
+/// The most bytes of an imported file's name, which is copied to wherever it is used.
+const NAME_MAX: usize = 255;
+
+/// A line that brings in a file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Include<'a> {
+    /// The file, as its author names it.
+    pub(crate) file: &'a str,
+    /// A part of it: its name, a first and a last line, or stretches as in `ln[1:3,7` and `ln:1-3,7`; empty for all.
+    part: &'a str,
+    /// Whether it stands for a block of code, and not only for what is in one.
+    pub(super) is_block: bool,
+}
+
+/// So many stretches of a file one line can bring in.
+const STRETCHES_MAX: usize = 32;
+
+/// How the lines begin and end that part a file, each before the part's name.
+const MARKS: [(&str, &str); 3] =
+    [("ANCHOR:", "ANCHOR_END:"), ("--8<-- [start:", "--8<-- [end:"), ("#region", "#endregion")];
+
+/// Every line that [`include()`] reads has one of these.
+const INCLUDING: [&str; 10] =
+    ["block:", ") lines:", "import ", "@include:", "{%", "{{", "-8<-", "<<<", "{*", "{!"];
+
+/// What stands above and under a list of files in MkDocs: those of snippets, and of codeinclude.
+pub(super) const LIST_EDGES: [&str; 3] = ["--8<--", "<!--codeinclude-->", "<!--/codeinclude-->"];
+
+/// All files that a text may bring in.
+pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
+    let lines = INCLUDING.iter().flat_map(|sign| lines_with(text, sign)).filter_map(include);
+    let mut is_list = false;
+    let is_edge = |line: &str| LIST_EDGES.contains(&line.trim());
+    let has_list = LIST_EDGES.iter().flat_map(|edge| lines_with(text, edge)).any(is_edge);
+    let inside = text.lines().take_while(move |_| has_list).filter(move |line| {
+        is_list ^= is_edge(line);
+        is_list && !is_edge(line)
+    });
+    lines.chain(inside.filter_map(|line| listed(line.trim())))
+}
+
+/// The file that a line of such a list names.
+pub(super) fn listed(line: &str) -> Option<Include<'_>> {
+    match line.strip_prefix('[') {
+        Some(link) => named(link.split_once("](")?.1.strip_suffix(')')?, true),
+        None => named(line, false),
+    }
+}
+
+/// The lines of a text that hold a sign. Every build looks through every page so, and few lines do.
+fn lines_with<'a>(mut text: &'a str, sign: &str) -> impl Iterator<Item = &'a str> {
+    std::iter::from_fn(move || {
+        let at = memchr::memmem::find(text.as_bytes(), sign.as_bytes())?;
+        let from_its_line = &text[text[..at].rfind('\n').map_or(0, |end| end + 1)..];
+        let line = from_its_line.lines().next()?;
+        text = &from_its_line[line.len()..];
+        Some(line)
+    })
+}
+
+/// The file that a line brings in.
+pub(crate) fn include(line: &str) -> Option<Include<'_>> {
+    let line = line.trim();
+    let inside = |start: &str, end: &str| line.strip_prefix(start)?.strip_suffix(end).map(str::trim);
+    if let Some((_, written)) = import(line) {
+        return imported(written);
+    }
+    if let Some(shortcode) = Shortcode::at(line).filter(|shortcode| shortcode.written == line) {
+        let file = shortcode.file()?.trim_start_matches('/');
+        return Some(Include { file, part: "", is_block: !SourcePath::new(file).is_markdown() });
+    }
+    // codeinclude: `[Title](x.java) inside_block:name`.
+    if let Some((file, part)) =
+        line.strip_prefix('[').and_then(|rest| rest.split_once("](")?.1.split_once(") "))
+        && ["block:", "inside_block:", "lines:"]
+            .iter()
+            .any(|start| part.strip_prefix(start).is_some_and(|name| name.starts_with(char::is_alphanumeric)))
+    {
+        return Some(Include { file, part: part.split(' ').next()?, is_block: true });
+    }
+    let (written, is_block) = if let Some(inside) = inside("{{#", "}}") {
+        let (name, file) = inside.split_once(' ')?;
+        match name {
+            "include" | "rustdoc_include" => (file.trim(), false),
+            "playground" => (file.trim().split(' ').next()?, true),
+            _ => return None,
+        }
+    } else if let Some(file) =
+        line.strip_prefix('-').and_then(|rest| rest.trim_start_matches('-').strip_prefix("8<-"))
+    {
+        let file = file.trim_start_matches('-').strip_prefix(' ').filter(|file| !file.starts_with('['))?;
+        (file.trim().trim_matches(['"', '\'']), false)
+    } else if let Some(file) = line.strip_prefix("<<< ") {
+        (file.trim().trim_start_matches("@/").split(['{', ' ', '[']).next()?, true)
+    } else if let Some(file) = inside("<!--", "-->") {
+        let file = file.strip_prefix("@include:")?.trim().trim_start_matches("@/");
+        if let Some((file, lines)) = file.strip_suffix('}').and_then(|file| file.split_once('{')) {
+            return Some(Include { file, part: lines, is_block: false });
+        }
+        (file, false)
+    } else if let Some(file) = inside("{%", "%}") {
+        // One with options brings in only a part.
+        (
+            file.strip_prefix("include-markdown ")
+                .or_else(|| file.strip_prefix("include "))?
+                .trim()
+                .strip_prefix(['"', '\''])?
+                .strip_suffix(['"', '\''])
+                .filter(|file| !file.contains('='))?,
+            false,
+        )
+    } else if let Some(file) = inside("{*", "*}") {
+        let part = file.find(" ln[").and_then(|at| file[at + 1..].split(']').next()).unwrap_or_default();
+        return Some(Include {
+            file: file.split(' ').next().filter(|file| !file.is_empty())?,
+            part,
+            is_block: true,
+        });
+    } else {
+        let file = inside("{!", "!}")?.trim_start_matches('>').trim();
+        if let Some((file, part)) = file.strip_suffix(']').and_then(|file| file.split_once('[')) {
+            return Some(Include { file, part, is_block: false });
+        }
+        (file, false)
+    };
+    named(written, is_block)
+}
+
+/// A file by its name, with that of a part behind it.
+fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
+    let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
+    (!file.is_empty() && !written.contains("://")).then_some(Include { file, part, is_block })
+}
+
+/// Name and file of a line `import name from "file"`.
+pub(super) fn import(line: &str) -> Option<(&str, &str)> {
+    let (name, file) = line.strip_prefix("import ")?.split_once(" from ")?;
+    // `{ Content as Part }`, `Part, { toc }`
+    let name = name.split(',').next()?.trim_matches(['{', '}', ' ']).rsplit(' ').next()?;
+    Some((
+        name,
+        file.trim_start()
+            .strip_prefix(['"', '\''])?
+            .split(['"', '\''])
+            .next()
+            .filter(|file| file.len() <= NAME_MAX)?,
+    ))
+}
+
+/// What an imported file brings in where the page uses it; none for a program.
+pub(super) fn imported(written: &str) -> Option<Include<'_>> {
+    let raw =
+        written.trim_start_matches('!').strip_prefix("raw-loader!").or_else(|| written.strip_suffix("?raw"));
+    let file = raw.or_else(|| (written.ends_with(".md") || written.ends_with(".mdx")).then_some(written))?;
+    Some(Include {
+        file: file.trim_start_matches("@site").trim_start_matches('/'),
+        part: "",
+        is_block: raw.is_some(),
+    })
+}
+
+impl Include<'_> {
+    /// What stands in the place of the line; none where the file has no such part.
+    pub(super) fn text(&self, file: &str) -> Option<String> {
+        let lines: Vec<&str> = file.lines().collect();
+        let chosen = self.stretches(&lines).or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
+        // The marks of other parts are for the tool.
+        let may_have_marks = MARKS.iter().any(|(start, end)| file.contains(start) || file.contains(end));
+        let is_mark = |line: &str| {
+            MARKS.iter().any(|(start, end)| [start, end].into_iter().any(|mark| has(line, mark)))
+        };
+        let kept: Vec<&str> =
+            chosen.iter().copied().filter(|line| !(may_have_marks && is_mark(line))).collect();
+        let written = kept.iter().filter(|line| !line.trim().is_empty());
+        let common = written.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
+        let mut text = String::new();
+        for line in kept {
+            text.push_str(line.get(common..).unwrap_or_default());
+            text.push('\n');
+        }
+        if !self.is_block {
+            return Some(text);
+        }
+        let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
+        // To us that label asks for a demo.
+        Some(fenced(if ending == "demo" { "text" } else { ending }, &text))
+    }
+
+    /// The lines of several stretches, each once and in the order of the file; none for a part of another kind.
+    fn stretches<'t>(&self, lines: &[&'t str]) -> Option<Vec<&'t str>> {
+        let stretch = |written: &str| {
+            let (first, last) = written.split_once([':', '-']).unwrap_or((written, written));
+            Some(first.trim().parse().ok()?..=last.trim().parse().unwrap_or(usize::MAX))
+        };
+        let written = self
+            .part
+            .strip_prefix("lines")
+            .or_else(|| self.part.strip_prefix("ln"))?
+            .strip_prefix(['[', ':'])?
+            .split(',');
+        let stretches: Vec<_> = written.take(STRETCHES_MAX).map(stretch).collect::<Option<_>>()?;
+        let kept =
+            (1..).zip(lines).filter(|(number, _)| stretches.iter().any(|stretch| stretch.contains(number)));
+        Some(kept.map(|(_, line)| *line).collect())
+    }
+
+    fn chosen<'t>(&self, lines: &'t [&'t str]) -> Option<&'t [&'t str]> {
+        if self.part.is_empty() {
+            return Some(lines);
+        }
+        if let Some((kind, word)) = self.part.split_once("block:") {
+            let block = braced(lines, word)?;
+            return if kind.is_empty() { Some(block) } else { block.get(1..block.len() - 1) };
+        }
+        let (first, last) = self.part.split_once([':', ',']).unwrap_or((self.part, self.part));
+        if first.bytes().chain(last.bytes()).all(|byte| byte.is_ascii_digit()) {
+            let first = first.parse().unwrap_or(1_usize).clamp(1, lines.len().max(1));
+            let last = last.parse().unwrap_or(lines.len()).clamp(first - 1, lines.len());
+            return Some(&lines[first - 1..last]);
+        }
+        let at = |mark: &str| lines.iter().position(|line| names(line, mark, self.part));
+        let (start, end) = MARKS.iter().find_map(|(start, end)| Some((at(start)? + 1, at(end))))?;
+        Some(&lines[start..end.unwrap_or(lines.len()).max(start)])
+    }
+}
+
+/// From the first line with a word and an opening brace to the line that closes it.
+fn braced<'t>(lines: &'t [&'t str], word: &str) -> Option<&'t [&'t str]> {
+    let first = lines.iter().position(|line| line.contains(word) && line.contains('{'))?;
+    let mut depth = 0;
+    let length = lines[first..].iter().position(|line| {
+        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+        depth == 0
+    })?;
+    Some(&lines[first..=first + length])
+}
+
+/// Whole lines of code in a fence that none of them closes.
+pub(super) fn fenced(label: &str, code: &str) -> String {
+    let fence = "~".repeat(3 + code.split(|c| c != '~').map(str::len).max().unwrap_or(0));
+    format!("{fence}{label}\n{code}{fence}\n")
+}
+
+/// Whether a line has a mark, and not only a word such as `#regions`.
+fn has(line: &str, mark: &str) -> bool {
+    line.split_once(mark)
+        .is_some_and(|(_, rest)| mark.ends_with(':') || rest.is_empty() || rest.starts_with(' '))
+}
+
+/// Whether a line has a mark with exactly this part's name behind it.
+fn names(line: &str, mark: &str, part: &str) -> bool {
+    let name = line.split_once(mark).and_then(|(_, rest)| rest.trim_start().strip_prefix(part));
+    name.is_some_and(|rest| !rest.starts_with(|next: char| next.is_alphanumeric() || "-_".contains(next)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const FILE: &str =
+        "use x;\n/* ANCHOR: main */\n    fn main() {\n        run();\n    }\n/* ANCHOR_END: main */\n";
+
+    #[test]
+    fn a_part_is_named_or_counted_and_loses_its_indentation() {
+        let text = |line: &str| include(line).unwrap().text(FILE).unwrap();
+        assert_eq!(text("{{#include a/x.rs:main}}"), "fn main() {\n    run();\n}\n");
+        assert_eq!(text("--8<-- \"a/x.rs:4:4\""), "run();\n");
+        assert_eq!(text("  {{#rustdoc_include a/x.rs:4}}"), "run();\n");
+        assert_eq!(text("{* a/x.rs ln[1,4:5] hl[4] *}"), "~~~rs\nuse x;\n        run();\n    }\n~~~\n");
+        assert_eq!(text("{!a/x.rs[ln:3-4]!}"), "fn main() {\n    run();\n");
+        assert_eq!(
+            text("{* a/x.rs hl[1] *}"),
+            "~~~rs\nuse x;\n    fn main() {\n        run();\n    }\n~~~\n"
+        );
+        assert_eq!(include("<<< @/a/x.rs{2}").unwrap().file, "a/x.rs");
+    }
+
+    #[test]
+    fn a_part_that_is_not_there_is_nothing_and_not_everything() {
+        let part = |name: &str| include(&format!("--8<-- 'x.rs:{name}'")).unwrap().text(FILE);
+        assert_eq!((part("mai"), part("main-loop")), (None, None));
+    }
+
+    #[test]
+    fn what_only_looks_like_one_is_none() {
+        for line in [
+            "{{#title x}}",
+            "{{ x }}",
+            "--8<--",
+            "{* *}",
+            "<< x",
+            "text {{#include x}}",
+            "{{#include https://x.example/y}}",
+        ] {
+            assert_eq!(include(line), None, "{line}");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! Lines of code that an author points at: by number behind the fence (`{1,3-5}`, `ins={2}`, `hl_lines="1 3"`), or by a comment, which
+//! isn't shown (`// highlight-next-line`, `// [!code --]`).
+
+use std::collections::BTreeMap;
+
+use super::mapped_text::Stretched;
+
+/// The element around each marked line, by its number from 1: `mark`, `ins` or `del`.
+pub(super) type Marks = BTreeMap<usize, String>;
+
+/// How comments begin, and how they end.
+const COMMENTS: [(&str, &str); 6] =
+    [("{/*", "*/}"), ("/*", "*/"), ("<!--", "-->"), ("//", ""), ("#", ""), ("--", "")];
+
+/// The most ranges that are read behind one fence.
+const RANGES_MAX: usize = 100;
+
+/// The marks that an info string asks for.
+pub(super) fn by_number(info: &str, code: &str) -> Marks {
+    let braces = info.split_inclusive('}').filter_map(|part| {
+        let (before, list) = part.strip_suffix('}')?.rsplit_once('{')?;
+        let element = match before.rsplit(' ').next()?.strip_suffix('=') {
+            Some("ins") => "ins",
+            Some("del") => "del",
+            Some("mark") | None => "mark",
+            Some(_) => return None,
+        };
+        (!list.contains('=')).then_some((list, element))
+    });
+    let named = info
+        .split_once("hl_lines=")
+        .and_then(|(_, rest)| Some((rest.split(char::is_alphabetic).next()?, "mark")));
+    let ranges = braces.chain(named).flat_map(|(list, element)| {
+        list.split(|c: char| !c.is_ascii_digit() && c != '-').filter_map(move |range| {
+            let (first, last) = range.split_once('-').unwrap_or((range, range));
+            let numbers = first.parse().ok()?..=code.lines().count().min(last.parse().ok()?);
+            Some(numbers.map(move |number| (number, element.to_owned())))
+        })
+    });
+    ranges.take(RANGES_MAX).flatten().collect()
+}
+
+/// The code without the comments that mark lines; those are added to the marks.
+pub(super) fn by_comment(code: Stretched, marks: &mut Marks) -> Stretched {
+    if !code.text.contains("highlight-") && !code.text.contains("[!code ") {
+        return code;
+    }
+    let mut shown = Stretched::default();
+    let (mut at, mut number) = (0, 0);
+    let (mut element, mut lines_left) = ("mark", 0);
+    for line in code.text.split_inclusive('\n') {
+        let offset = code.offset_in_file(at);
+        at += line.len();
+        match comment(line) {
+            Some((before, asked)) => {
+                (element, lines_left) = asked;
+                if before.is_empty() {
+                    continue;
+                }
+                shown.push(&format!("{before}\n"), offset);
+            }
+            None => shown.push(line, offset),
+        }
+        number += 1;
+        if lines_left > 0 {
+            lines_left -= 1;
+            marks.insert(number, element.to_owned());
+        }
+    }
+    shown
+}
+
+/// Of a line that ends with such a comment: the code before it, the element, and for how many lines.
+fn comment(line: &str) -> Option<(&str, (&'static str, usize))> {
+    COMMENTS.iter().find_map(|(start, end)| {
+        let line = line.trim_end().strip_suffix(end)?.trim_end();
+        let (before, words) = line.split_at(line.rfind("[!code ").or_else(|| line.rfind("highlight-"))?);
+        let asked = match words {
+            "highlight-next-line" | "highlight-line" => ("mark", 1),
+            "highlight-start" => ("mark", usize::MAX),
+            "highlight-end" => ("mark", 0),
+            _ => {
+                let inside = words.strip_prefix("[!code ")?.strip_suffix(']')?.trim();
+                let (name, lines) = inside.split_once(':').unwrap_or((inside, ""));
+                let element = match name {
+                    "++" => "ins",
+                    "--" => "del",
+                    _ => "mark",
+                };
+                (element, lines.parse().unwrap_or(1))
+            }
+        };
+        Some((before.trim_end().strip_suffix(start)?.trim_end(), asked))
+    })
+}

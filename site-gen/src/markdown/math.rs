@@ -1,0 +1,198 @@
+//! TeX → MathML, which browsers draw by themselves.
+
+use std::sync::LazyLock;
+
+use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
+
+use super::Dialect;
+use super::html::{self, Token};
+use super::macros::Macros;
+use crate::base::guard::tried_on_stack;
+
+static CONVERTER: LazyLock<Option<LatexToMathML>> =
+    LazyLock::new(|| LatexToMathML::new(MathCoreConfig::default()).ok());
+
+/// The most bytes of a formula.
+const LONGEST: usize = 10_000;
+/// The library calls itself for each level of a formula, and a level takes a byte at least. So much stack it gets for each.
+const STACK_A_BYTE: usize = 32 << 10;
+
+/// The elements and attributes that formulas are made of.
+const ELEMENTS: &str = "math menclose merror mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow mspace msqrt msub \
+    msubsup msup mtable mtd mtext mtr munder munderover a b code em i s span u";
+const ATTRIBUTES: &str = "accent accentunder depth display displaystyle form height largeop linethickness lspace mathvariant maxsize \
+    minsize movablelimits notation rspace scriptlevel stretchy symmetric voffset width";
+
+/// How the library's declarations begin, and their classes.
+const STYLES: [(&str, &str); 12] = [
+    ("text-align: left", "m-left"),
+    ("text-align: right", "m-right"),
+    ("padding-left: 0", "m-flush-left"),
+    ("padding-right: 0", "m-flush-right"),
+    ("padding-bottom: 0", "m-tight"),
+    ("border-left", "m-rule-left"),
+    ("border-right", "m-rule-right"),
+    ("border-top", "m-rule-top"),
+    ("width: 100%", "m-whole"),
+    ("width: 50%", "m-half"),
+    ("margin-left:-", "m-back"),
+    ("font-variant-caps", "m-caps"),
+];
+
+/// A formula as MathML, or what is wrong with it. One that only defines macros is empty.
+pub(super) fn mathml(tex: &str, is_block: bool, macros: &mut Macros) -> Result<String, String> {
+    let expanded =
+        (tex.len() <= LONGEST).then(|| macros.expanded(tex)).flatten().filter(|tex| tex.len() <= LONGEST);
+    let tex =
+        expanded.ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros have no end"))?;
+    if tex.trim().is_empty() {
+        return Ok(String::new());
+    }
+    let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
+    let convert = || {
+        let converted = CONVERTER.as_ref()?.convert_with_local_state(tex.trim(), display);
+        Some(converted.map(|result| result.mathml).map_err(|error| error.to_string()))
+    };
+    let converted = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert).flatten();
+    let mathml = converted.ok_or("the converter fails on it")??;
+    rewritten(&mathml).ok_or_else(|| "it holds markup, a label or an address that no formula may".to_owned())
+}
+
+/// With every tag spelled anew, if it is a formula and nothing else. The library writes the names of operators, labels and addresses
+/// as it gets them.
+fn rewritten(mathml: &str) -> Option<String> {
+    let (mut written, mut open) = (String::new(), Vec::new());
+    for (token, _) in html::tokens(mathml) {
+        match token {
+            Token::Text(text) if !text.contains('<') => written.push_str(text),
+            Token::Open(tag)
+                if is_among(ELEMENTS, &tag.name) && open.last().is_none_or(|name| name != "mo") =>
+            {
+                let attributes: Option<String> =
+                    tag.attributes.iter().map(|(name, value)| attribute(name, value)).collect();
+                // Only MathML's elements can close themselves.
+                let is_closed = tag.source.ends_with("/>") && tag.name.starts_with('m');
+                written += &format!("<{}{}{}>", tag.name, attributes?, if is_closed { "/" } else { "" });
+                open.extend((!is_closed).then_some(tag.name));
+            }
+            Token::Close(name) if open.last() == Some(&name) => written += &format!("</{}>", open.pop()?),
+            _ => return None,
+        }
+    }
+    open.is_empty().then_some(written)
+}
+
+/// A formula in plain characters: `O(n²)`, `a_i`, `1/2`.
+pub(super) fn plain(mathml: &str) -> String {
+    let mut text = String::new();
+    // Each open element, and how many have begun in it.
+    let mut open: Vec<(String, usize)> = Vec::new();
+    for (token, _) in html::tokens(mathml) {
+        match token {
+            Token::Text(more) => text.push_str(more),
+            Token::Open(tag) => {
+                if let Some((around, count)) = open.last_mut() {
+                    *count += 1;
+                    text.push_str(match (around.as_str(), *count) {
+                        ("msup", 2) | ("msubsup" | "munderover", 3) => "^",
+                        ("msub" | "msubsup" | "munderover", 2) => "_",
+                        ("mfrac", 2) => "/",
+                        ("msqrt", 1) => "√",
+                        _ => "",
+                    });
+                }
+                // A group of several signs is one thing only between brackets.
+                let is_in_fraction = open.last().is_some_and(|(around, _)| around == "mfrac");
+                let is_group = tag.name == "mrow" && (is_in_fraction || text.ends_with(['^', '_', '√']));
+                text.push_str(if is_group {
+                    "("
+                } else if tag.name == "mspace" {
+                    " "
+                } else {
+                    ""
+                });
+                if !tag.source.ends_with("/>") {
+                    open.push((if is_group { "(".to_owned() } else { tag.name }, 0));
+                }
+            }
+            Token::Close(_) => match open.pop() {
+                Some((name, _)) if name == "(" => text.push(')'),
+                Some((name, _))
+                    if name == "msup"
+                        && let Some((_, raised)) =
+                            [("^2", '²'), ("^3", '³')].into_iter().find(|(end, _)| text.ends_with(end)) =>
+                {
+                    text.truncate(text.len() - 2);
+                    text.push(raised);
+                }
+                _ => {}
+            },
+            Token::Comment => {}
+        }
+    }
+    // U+2061 stands behind the name of a function.
+    [("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&"), ("\u{2061}", " "), (" (", "(")]
+        .iter()
+        .fold(text, |text, (from, to)| text.replace(from, to))
+}
+
+/// An attribute as a page may have it, behind a blank.
+fn attribute(name: &str, value: &str) -> Option<String> {
+    let declared = |property: &str| value.strip_prefix(property)?.split(';').next();
+    let (name, value) = match name {
+        "href" if ["#", "https://", "http://"].iter().any(|start| value.starts_with(start)) => (name, value),
+        "id" if !value.starts_with(['_', '&']) => (name, value),
+        // The pages' policy refuses `style`. MathML has attributes for some of it, and `formula.css` knows the rest.
+        "style" => match (declared("color:"), declared("font-size:")) {
+            (Some(color), _) => ("mathcolor", color),
+            (_, Some(size)) => ("mathsize", size),
+            _ => return Some(classes(value)),
+        },
+        "class"
+            if ["menclose-", "math-core-"].iter().any(|start| value.starts_with(start))
+                && !value.contains(' ') =>
+        {
+            (name, value)
+        }
+        _ if is_among(ATTRIBUTES, name) => (name, value),
+        _ => return None,
+    };
+    (!value.contains(['"', '<'])).then(|| format!(" {name}=\"{value}\""))
+}
+
+/// The attribute with the classes that do what a style says; empty where none does.
+fn classes(style: &str) -> String {
+    let known =
+        STYLES.iter().filter(|(start, _)| style.split(';').any(|said| said.trim().starts_with(start)));
+    let classes: Vec<_> = known.map(|(_, class)| *class).collect();
+    if classes.is_empty() { String::new() } else { format!(" class=\"{}\"", classes.join(" ")) }
+}
+
+fn is_among(names: &str, name: &str) -> bool {
+    names.split(' ').any(|known| known == name)
+}
+
+/// Whether what stands between two `$` is a formula, and not what lies between two prices or two variables of a shell. `behind` is
+/// what follows; in a project with formulas, that may be the rest of a word.
+pub(super) fn is_formula(tex: &str, behind: &str, dialect: Dialect) -> bool {
+    if dialect.has_formulas
+        && !behind.starts_with(|next: char| next.is_ascii_digit() || next.is_ascii_uppercase())
+    {
+        return true;
+    }
+    if behind.starts_with(char::is_alphanumeric)
+        || tex.starts_with('/')
+        || tex.starts_with('{') && behind.starts_with('{')
+    {
+        return false;
+    }
+    let has_sign = tex.contains(['\\', '^', '_', '=', '{', '+', '<', '>']);
+    let mut words = tex.split(|c: char| !c.is_alphabetic()).filter(|word| word.chars().count() > 1);
+    let begins_with_number = tex.starts_with(|first: char| first.is_ascii_digit());
+    has_sign || !(begins_with_number && words.next().is_some() || words.count() > 1)
+}
+
+/// Whether a formula has backticks inside its dollar signs, which is GitHub's way to leave no doubt.
+pub(super) fn is_marked(tex: &str) -> bool {
+    tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).is_some_and(|inside| !inside.contains('`'))
+}

@@ -1,0 +1,65 @@
+//! Lines that other tools read as they are meant, and CommonMark doesn't.
+
+use super::Writer;
+use super::lines::{continued, is_definition};
+use crate::adapters::Kind;
+use crate::markdown::Problem;
+
+impl Writer<'_> {
+    /// Mends such a line. False where the rest of it is still to be read.
+    pub(super) fn is_forgiven(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        // The rule under a table's head.
+        if content.contains('\t') && is_rule(content) {
+            self.insert(&format!("{prefix}{}\n", content.replace('\t', " ")));
+            self.at = end;
+            return true;
+        }
+        // To Hugo, the head may have fewer cells than that rule.
+        if self.prepared.dialect.is(Kind::Hugo)
+            && content.ends_with('|')
+            && let Some(rule) = self.prepared.source[end..].lines().next().filter(|next| is_rule(next))
+            && let Some(lacking @ 1..) = cells(rule).checked_sub(cells(content))
+        {
+            self.copy(self.at + prefix.len() + content.len());
+            self.insert(&format!("{}\n", " |".repeat(lacking)));
+            self.at = end;
+            return true;
+        }
+        if !self.prepared.dialect.is(Kind::MkDocs) {
+            return false;
+        }
+        if content.starts_with("*[") && content.contains("]:") {
+            let message = "what an abbreviation stands for isn't shown".to_owned();
+            let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
+            self.prepared.problems.push(problem.hint("write it out where it first stands").note());
+            self.at = end;
+            return true;
+        }
+        let title = content.trim_start_matches('#');
+        let level = content.len() - title.len();
+        if prefix.is_empty()
+            && (1..=6).contains(&level)
+            && title.starts_with(|first: char| first.is_alphabetic() || level > 1 && first.is_ascii_digit())
+        {
+            self.copy(self.at + level);
+            self.insert(" ");
+        }
+        // Under a heading it needs no term.
+        let is_under_heading =
+            || self.prepared.text.trim_end().lines().next_back().is_some_and(|line| line.starts_with('#'));
+        if is_definition(content) && is_under_heading() {
+            self.insert(&format!("{}<span></span>\n", continued(prefix)));
+        }
+        false
+    }
+}
+
+fn is_rule(line: &str) -> bool {
+    line.contains('|') && line.contains('-') && line.chars().all(|c| "|-: \t".contains(c))
+}
+
+fn cells(row: &str) -> usize {
+    let row = row.trim();
+    let row = row.strip_prefix('|').unwrap_or(row);
+    row.strip_suffix('|').unwrap_or(row).split('|').count()
+}

@@ -1,0 +1,110 @@
+//! What can be said of one line by itself: its indentation, its marks of lists and quotes, its code.
+
+use std::ops::Range;
+
+use super::State;
+
+/// By how much Python-Markdown's authors indent what a box holds.
+pub(super) const INDENTATION: usize = 4;
+
+/// The column of a line's first character.
+pub(super) fn column(line: &str) -> usize {
+    indented(line, usize::MAX).1
+}
+
+/// The bytes of a line's indentation up to a column.
+pub(super) fn outdented(line: &str, to: usize) -> usize {
+    indented(line, to).0
+}
+
+/// Bytes and columns of a line's indentation, as far as a column.
+fn indented(line: &str, to: usize) -> (usize, usize) {
+    let mut column = 0;
+    for (at, byte) in line.bytes().enumerate() {
+        match byte {
+            _ if column >= to => return (at, column),
+            b' ' => column += 1,
+            b'\t' => column = (column / INDENTATION + 1) * INDENTATION,
+            _ => return (at, column),
+        }
+    }
+    (line.len(), column)
+}
+
+/// The code spans of one line, and those that another line closes.
+pub(in crate::markdown) fn code_spans(line: &str) -> Vec<Range<usize>> {
+    let mut spans = Vec::new();
+    let mut at = 0;
+    while let Some(start) = line[at..].find('`').map(|found| at + found) {
+        let run = line[start..].len() - line[start..].trim_start_matches('`').len();
+        at = start + run;
+        if let Some(length) = closing_run(&line[at..], run) {
+            at += length;
+            spans.push(start..at);
+        }
+    }
+    spans
+}
+
+/// How far behind the start of `text` a run of exactly `run` backticks ends.
+pub(super) fn closing_run(text: &str, run: usize) -> Option<usize> {
+    let mut at = 0;
+    while let Some(start) = text[at..].find('`').map(|start| at + start) {
+        let length = text[start..].len() - text[start..].trim_start_matches('`').len();
+        at = start + length;
+        if length == run {
+            return Some(at);
+        }
+    }
+    None
+}
+
+/// Bytes of indentation, quote marks and list markers before a line's content.
+pub(super) fn prefix_length(line: &str) -> usize {
+    let mut length = 0;
+    loop {
+        let rest = &line[length..];
+        let marker = rest.len() - rest.trim_start_matches(['>', ' ', '\t']).len();
+        if marker > 0 {
+            length += marker;
+            continue;
+        }
+        let digits = rest.len() - rest.trim_start_matches(|c: char| c.is_ascii_digit()).len();
+        let bullet = match rest.as_bytes().get(digits) {
+            Some(b'.' | b')') if (1..=9).contains(&digits) => digits + 1,
+            Some(b'-' | b'*' | b'+') if digits == 0 => 1,
+            _ => return length,
+        };
+        if !rest[bullet..].starts_with([' ', '\t']) {
+            return length;
+        }
+        length += bullet;
+    }
+}
+
+/// The prefix for a line that continues what a prefix began: list markers become spaces.
+pub(super) fn continued(prefix: &str) -> String {
+    prefix.chars().map(|mark| if matches!(mark, '>' | '\t') { mark } else { ' ' }).collect()
+}
+
+/// A blank line under a prefix: only its quote marks.
+pub(super) fn blank(prefix: &str) -> String {
+    let prefix = continued(prefix);
+    format!("{}\n", prefix.trim_end())
+}
+
+pub(super) fn opens_fence(content: &str) -> Option<State> {
+    let mark = content.chars().next().filter(|mark| matches!(mark, '`' | '~'))?;
+    let info = content.trim_start_matches(mark);
+    let length = content.len() - info.len();
+    (length >= 3 && !(mark == '`' && info.contains('`'))).then_some(State::Fence { mark, length })
+}
+
+pub(super) fn closes_fence(content: &str, mark: char, length: usize) -> bool {
+    content.len() >= length && content.chars().all(|character| character == mark)
+}
+
+/// Whether a line says what the term above it means.
+pub(super) fn is_definition(content: &str) -> bool {
+    content.starts_with(": ") || content.starts_with(":\t")
+}

@@ -1,0 +1,510 @@
+//! Raw HTML in a body: cleaned, balanced, and with Markdown where authors mean Markdown.
+
+use std::ops::Range;
+
+use foldhash::HashSet;
+use pulldown_cmark::Event;
+
+use super::admonitions::{self, BoxKind};
+use super::body::{Walker, words};
+use super::html::{self, Tag, Token, Verdict};
+use super::mapped_text::Stretched;
+use super::prepare::{self, Box};
+use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, foreign};
+
+/// What a box of another dialect is called among open elements.
+const BOX: &str = "\u{1}";
+
+/// As [`BOX`], where each code block is a tab.
+const CODE_TABS: &str = "\u{1}tabs";
+
+/// Elements of raw HTML that are open, and what is being left out.
+#[derive(Debug, Default)]
+pub(super) struct RawHtml {
+    open: Vec<Open>,
+    /// How many Markdown containers are open around the current event.
+    depth: usize,
+    /// The dropped element whose contents are left out.
+    swallowing: Option<String>,
+    /// Components that were left out: their ends are, too.
+    components: HashSet<String>,
+    /// Whether a `<p>` that begins here holds paragraphs of its own, which HTML doesn't allow.
+    holds_paragraphs: bool,
+    /// Whether a tag of this block has said that its text is Markdown.
+    holds_markdown: bool,
+}
+
+#[derive(Debug)]
+struct Open {
+    name: String,
+    depth: usize,
+    span: Range<usize>,
+    /// What closes it.
+    end: Vec<Piece>,
+}
+
+impl RawHtml {
+    /// A Markdown container begins.
+    pub(super) fn enter(&mut self) {
+        self.depth += 1;
+    }
+
+    /// Whether text is being left out with the element around it.
+    pub(super) fn is_swallowing(&self) -> bool {
+        self.swallowing.is_some()
+    }
+}
+
+impl Walker<'_> {
+    /// A Markdown container ends: what was opened inside it ends with it.
+    pub(super) fn close_html(&mut self) {
+        let depth = self.html.depth;
+        while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
+            if !html::end_is_optional(&open.name) && !open.name.starts_with(BOX) {
+                let message = format!("`<{}>` is never closed here", open.name);
+                let problem = Problem::warning("unbalanced-tag", open.span.clone(), message);
+                let problem = problem.hint("close it at the same indentation as it was opened");
+                // Browsers mend the others as we do, but a fold hides all that follows.
+                self.body.problems.push(if open.name == "details" { problem } else { problem.advice() });
+            }
+            self.body.pieces.extend(open.end);
+        }
+        self.html.swallowing = None;
+        self.html.depth = depth.saturating_sub(1);
+    }
+
+    /// Adds raw HTML; as a block it may hold whole lines of text.
+    pub(super) fn raw_html(&mut self, raw: &Stretched, is_block: bool) {
+        if let Some(number) = prepare::mark(raw.text.trim()) {
+            return self.mark(number, raw.in_file(&(0..raw.text.len())));
+        }
+        let tokens = html::tokens(&raw.text);
+        let first_tag = tokens.iter().find_map(|(token, _)| match token {
+            Token::Open(tag) if self.is_component(tag) => Some("p"),
+            Token::Open(tag) => Some(tag.name.as_str()),
+            Token::Close(name) if self.html.components.contains(name) => Some("p"),
+            Token::Close(name) => Some(name.as_str()),
+            Token::Text(text) if text.trim().is_empty() => None,
+            Token::Text(_) | Token::Comment => Some("p"),
+        });
+        if is_block && first_tag.is_some_and(|name| html::verdict(name) == Verdict::Text) {
+            // A line that begins with a placeholder is prose; escaped, it is parsed as such.
+            let indent = raw.text.len() - raw.text.trim_start().len();
+            let escaped = format!("\\{}", &raw.text[indent..]);
+            let unescaped = |at: usize| at.saturating_sub(1) + indent;
+            let tag = indent..raw.text[indent..].find('>').map_or(indent + 1, |end| indent + end + 1);
+            self.unknown_tag(&raw.text[tag.clone()], raw.in_file(&tag));
+            return self
+                .fragment(&escaped, |range| raw.in_file(&(unescaped(range.start)..unescaped(range.end))));
+        }
+        self.html.holds_paragraphs =
+            is_block && !tokens.iter().any(|(token, _)| *token == Token::Close("p".to_owned()));
+        self.html.holds_markdown &= !is_block;
+        for (token, range) in tokens {
+            self.token(token, raw, range, is_block);
+        }
+    }
+
+    fn token(&mut self, token: Token<'_>, raw: &Stretched, range: Range<usize>, is_block: bool) {
+        if let Some(swallowed) = &self.html.swallowing {
+            if token == Token::Close(swallowed.clone()) {
+                self.html.swallowing = None;
+            }
+            return;
+        }
+        let span = raw.in_file(&range);
+        match token {
+            Token::Comment => {
+                if let Some(number) = prepare::mark(&raw.text[range]) {
+                    self.mark(number, span);
+                }
+            }
+            Token::Text(text) if is_block && self.is_markdown() => self.markdown_line(text, span.start),
+            Token::Text(text) => {
+                self.body.words += words(text);
+                self.tell_macro(text, &span);
+                self.piece(Piece::Html(text.replace('<', "&lt;")));
+            }
+            Token::Open(tag) => self.open_tag(&tag, span, is_block),
+            Token::Close(name) => self.close_tag(&name, &raw.text[range], span),
+        }
+    }
+
+    /// Whether the text between tags is Markdown here.
+    fn is_markdown(&self) -> bool {
+        let is_mdx = self.is_mdx && !self.is_inside("pre") && !self.is_inside("code");
+        is_mdx || self.html.holds_markdown || self.is_inside("summary")
+    }
+
+    /// Whether an element or a box of this name is open.
+    pub(super) fn is_inside(&self, name: &str) -> bool {
+        self.html.open.iter().any(|open| open.name == name)
+    }
+
+    /// Whether an element or a box around here says that braces are meant as they are.
+    pub(super) fn is_verbatim(&self) -> bool {
+        self.html.open.iter().any(|open| {
+            let start = self.source.get(open.span.start..).unwrap_or_default();
+            open.name == "code"
+                || start[..start.floor_char_boundary(80)]
+                    .split(['>', '\n'])
+                    .take(1)
+                    .any(|tag| tag.contains("v-pre"))
+        })
+    }
+
+    /// Whether a code block that stands here is a tab.
+    pub(super) fn is_code_tab(&self) -> bool {
+        self.html.open.last().is_some_and(|open| open.name == CODE_TABS)
+    }
+
+    /// Begins or ends a box of another dialect.
+    fn mark(&mut self, number: usize, span: Range<usize>) {
+        let boxes = self.boxes;
+        match boxes.get(number) {
+            None => {}
+            Some((Box::Start { kind, title, title_at }, _)) => {
+                let end = self.box_start(kind, title, *title_at);
+                let name = if *kind == BoxKind::CodeTabs { CODE_TABS } else { BOX };
+                self.html.open.push(Open { name: name.to_owned(), depth: self.html.depth, span, end });
+            }
+            Some((Box::End, _)) => {
+                let depth = self.html.depth;
+                let opened =
+                    self.html.open.iter().rposition(|open| open.depth == depth && open.name.starts_with(BOX));
+                let closed = opened.map_or(Vec::new(), |opened| self.html.open.split_off(opened));
+                self.body.pieces.extend(closed.into_iter().rev().flat_map(|open| open.end));
+            }
+        }
+    }
+
+    /// Gives headings in HTML the ids that GitHub and mdBook give them, so that links find them.
+    pub(super) fn name_raw_headings(&mut self) {
+        let mut open: Option<(usize, String)> = None;
+        for place in 0..self.body.pieces.len() {
+            let level = |html: &str, start: &str| {
+                html.strip_prefix(start).and_then(|rest| rest.get(..2)).is_some_and(html::is_heading)
+            };
+            match (&self.body.pieces[place], &mut open) {
+                (Piece::Html(html), _) if level(html, "<") && !html.starts_with("<h1") => {
+                    open = (!html.contains(" id=")).then(|| (place, String::new()));
+                }
+                (Piece::Html(html), Some((start, text))) if level(html, "</") => {
+                    let (start, id) = (*start, self.slugs.next(text));
+                    if let Piece::Html(tag) = &mut self.body.pieces[start] {
+                        tag.insert_str("<h2".len(), &format!(" id=\"{id}\""));
+                    }
+                    self.body.ids.push(id);
+                    open = None;
+                }
+                (Piece::Html(html), Some((_, text))) if !html.starts_with('<') => text.push_str(html),
+                (Piece::Markdown(Event::Text(more) | Event::Code(more)), Some((_, text))) => {
+                    text.push_str(more)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn markdown_line(&mut self, text: &str, offset: usize) {
+        let trimmed = text.trim();
+        let lead = text.len() - text.trim_start().len();
+        if trimmed.is_empty() {
+            return self.piece(Piece::Html(" ".to_owned()));
+        }
+        if lead > 0 {
+            self.piece(Piece::Html(" ".to_owned()));
+        }
+        self.inline_fragment(trimmed, offset + lead);
+        if text.ends_with(char::is_whitespace) {
+            self.piece(Piece::Html(" ".to_owned()));
+        }
+    }
+
+    fn open_tag(&mut self, tag: &Tag<'_>, span: Range<usize>, is_block: bool) {
+        self.html.holds_markdown |= tag.holds_markdown();
+        // `<Video />` is no `<video>`, though `<VIDEO>` and `<Br/>` are HTML.
+        let has_small_letter = tag.source[1..=tag.name.len()].contains(char::is_lowercase);
+        if self.is_component(tag)
+            && has_small_letter
+            && tag.source.ends_with("/>")
+            && !html::is_void(&tag.name)
+        {
+            return self.component(tag, span, is_block);
+        }
+        if tag.name == "summary" {
+            self.body.summaries.push(span.clone());
+        }
+        if self.options.trust_raw_html && html::verdict(&tag.name) != Verdict::Text {
+            return self.piece(Piece::Html(tag.source.to_owned()));
+        }
+        match html::verdict(&tag.name) {
+            Verdict::Text if self.is_component(tag) => self.component(tag, span, is_block),
+            Verdict::Text => {
+                self.unknown_tag(tag.source, span);
+                self.body.words += 1;
+                self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
+            }
+            // A slot of a component, whose text is shown like the rest of what that holds.
+            Verdict::Drop if tag.name == "template" && self.options.dialect.has_components => {}
+            Verdict::Drop => self.drop(tag, span),
+            Verdict::Keep => self.keep(tag, span),
+            Verdict::Unwrap => {}
+        }
+    }
+
+    /// Whether a tag calls a part of the author's own site: a capital or a dash, and what no placeholder has.
+    fn is_component(&self, tag: &Tag<'_>) -> bool {
+        let is_capital = tag.source[1..].starts_with(|first: char| first.is_ascii_uppercase());
+        let has_value = tag.attributes.iter().any(|(_, value)| !value.is_empty());
+        let is_custom = tag.name.contains('-')
+            && (has_value || self.options.dialect.has_components || tag.source.ends_with("/>"))
+            || has_value && self.options.dialect.has_components && html::verdict(&tag.name) == Verdict::Text;
+        let is_sure =
+            self.is_mdx || self.options.dialect.has_components && tag.source.contains(char::is_lowercase);
+        is_custom || is_capital && (is_sure || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
+    }
+
+    /// What a component says in its attributes is shown, as far as it says something.
+    fn component(&mut self, tag: &Tag<'_>, span: Range<usize>, is_block: bool) {
+        self.html.components.insert(tag.name.clone());
+        let words = foreign::words(tag);
+        if !words.is_empty() {
+            let (start, end) = if is_block { ("<p>", "</p>\n") } else { ("", "") };
+            self.piece(Piece::Html(start.to_owned()));
+            self.inline_fragment(&words, span.start);
+            self.piece(Piece::Html(end.to_owned()));
+        }
+        let behind = self.source.get(span.end..).unwrap_or_default();
+        self.body.problems.extend(foreign::lost(tag, behind.trim_start().starts_with("</"), span));
+    }
+
+    fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+        // A film on another site can still be gone to.
+        let address =
+            tag.attribute("src").filter(|address| tag.name == "iframe" && address.starts_with("https://"));
+        match address {
+            Some(address) => self.link_to(address, tag.attribute("title"), &span),
+            // It only imports components, and those are told where they stand.
+            None if tag.name == "script" && tag.attribute("setup").is_some() => {}
+            None if html::is_unseen(&tag.name) => {}
+            None => {
+                let message = format!("`<{}>` is left out", tag.name);
+                let problem = refusal(span.clone(), &message, html::family(&tag.name));
+                let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
+                // A script there only serves components, which are told where they stand.
+                let is_look = html::is_look(tag)
+                    || tag.name == "script" && (self.options.dialect.has_components || has_other_way);
+                self.body.problems.push(if is_look { problem.note() } else { problem });
+            }
+        }
+        if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") {
+            self.html.swallowing = Some(tag.name.clone());
+        }
+    }
+
+    fn link_to(&mut self, address: &str, words: Option<&str>, span: &Range<usize>) {
+        let link = self.link(&html::unescaped(address), "", false, span);
+        self.piece(Piece::LinkStart(link));
+        let words = words.filter(|words| !words.trim().is_empty()).unwrap_or(address);
+        self.piece(Piece::Address(html::unescaped(words)));
+        self.piece(Piece::LinkEnd);
+    }
+
+    /// Ends the elements that a browser would end where one of this name begins.
+    pub(super) fn make_way_for(&mut self, name: &str) {
+        let depth = self.html.depth;
+        let is_ended = |open: &mut Open| open.depth == depth && html::ends(name, &open.name);
+        while let Some(open) = self.html.open.pop_if(is_ended) {
+            self.body.pieces.extend(open.end);
+        }
+    }
+
+    fn keep(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+        self.make_way_for(&tag.name);
+        // A browser would end the outer one, and take its end for that of whatever lies around it.
+        if html::is_heading(&tag.name) && self.html.open.iter().any(|open| html::is_heading(&open.name)) {
+            return;
+        }
+        if self.html.open.len() >= DEPTH_MAX {
+            return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
+        }
+        let (written, refused) = html::clean(tag);
+        let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
+        self.tell_dress(tag, &refused, &classes, &span);
+        self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
+        let address = tag.attribute("href").or_else(|| tag.attribute("src"));
+        let address = address.filter(|address| html::is_harmless_address(&html::unescaped(address)));
+        let mut end = vec![Piece::Html(format!("</{}>", tag.name))];
+        match (tag.name.as_str(), address) {
+            // Nobody knows where it leads, and that is told already.
+            ("a" | "img", Some(address)) if address.contains(foreign::GAP) => {
+                let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
+                self.piece(Piece::Markdown(Event::Text(alternative.into())));
+                end.clear();
+            }
+            ("a", Some(address)) => {
+                let link = self.link_of(tag, address, &span);
+                self.piece(Piece::LinkStart(link));
+                end = vec![Piece::LinkEnd];
+            }
+            ("img", Some(address)) => {
+                let link = self.link_of(tag, address, &span);
+                let alternative = tag.attribute("alt").unwrap_or_default().to_owned();
+                let sizes = ["width", "height"].into_iter().filter_map(|name| {
+                    let digits = tag.attribute(name)?.trim_end_matches("px");
+                    let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+                    is_number.then(|| format!(" {name}=\"{digits}\""))
+                });
+                let attributes = sizes.collect();
+                self.piece(Piece::Image { link, alternative, attributes });
+            }
+            ("video" | "audio", _) if self.links_to_film(tag, &span) => return,
+            ("video" | "audio" | "source" | "track", _) => self.media(tag, &span),
+            // Style sheets lay a summary out with its marker: its words have to be one thing.
+            ("summary", _) => {
+                self.piece(Piece::Html(written + "<span>"));
+                end = vec![Piece::Html("</span></summary>".to_owned())];
+            }
+            ("table", _) => {
+                self.piece(Piece::Html(format!("<div class=\"table\" tabindex=\"0\">{written}")));
+                end = vec![Piece::Html("</table></div>".to_owned())];
+            }
+            ("p", _) if self.html.holds_paragraphs => {
+                self.piece(Piece::Html(format!("<div data-raw{}", &written["<p".len()..])));
+                end = vec![Piece::Html("</div>".to_owned())];
+            }
+            // The tool's own style sheet makes a box of it.
+            ("div", _)
+                if self.options.dialect.tool.is_some()
+                    && tag.attributes.iter().all(|(name, _)| name != "id")
+                    && let Some(look) = admonitions::look_of_classes(&classes) =>
+            {
+                self.piece(Piece::AlertStart(look));
+                end = vec![Piece::AlertEnd];
+            }
+            // Style sheets can't tell it from a box of ours.
+            ("div" | "section" | "center" | "article" | "aside", _) => {
+                let (start, rest) = written.split_at(1 + tag.name.len());
+                self.piece(Piece::Html(format!("{start} data-raw{rest}")));
+            }
+            _ => self.piece(Piece::Html(written)),
+        }
+        if matches!(tag.name.as_str(), "div" | "span") && tag.source.ends_with("/>") {
+            self.body.pieces.extend(end);
+        } else if !html::is_void(&tag.name) {
+            self.html.open.push(Open { name: tag.name.clone(), depth: self.html.depth, span, end });
+        }
+    }
+
+    /// Tells what an element loses of its attributes, and an icon that only a style sheet draws.
+    fn tell_dress(&mut self, tag: &Tag<'_>, refused: &[String], classes: &[&str], span: &Range<usize>) {
+        // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
+        for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
+            let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
+            let problem = refusal(span.clone(), &message, html::family(attribute));
+            self.body.problems.push(if html::does_something(attribute) { problem } else { problem.note() });
+        }
+        if classes.contains(&"mxgraph") {
+            let problem =
+                Problem::warning("unsupported", span.clone(), "a drawing of draw.io isn't shown".to_owned());
+            self.body.problems.push(problem.hint("export it as a picture"));
+        }
+        if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
+            self.body.problems.push(foreign::icon(span.clone()));
+        }
+    }
+
+    /// Puts a link in the place of a player whose film lies on another site. False for any other.
+    fn links_to_film(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
+        const HELD_MAX: usize = 2_048;
+        let behind = self.source.get(span.end..).unwrap_or_default();
+        let held = behind[..behind.floor_char_boundary(HELD_MAX)].split_once(&format!("</{}>", tag.name));
+        let held = held.map(|(held, _)| held).filter(|_| !tag.source.ends_with("/>"));
+        let address = tag.attribute("src").or_else(|| attributes::value(held?, "src"));
+        let Some(address) = address.filter(|at| at.contains("//") && html::is_harmless_address(at)) else {
+            return false;
+        };
+        self.link_to(address, tag.attribute("title"), span);
+        self.html.swallowing = held.map(|_| tag.name.clone());
+        true
+    }
+
+    /// The link of an `<a>` or an `<img>`.
+    fn link_of(&mut self, tag: &Tag<'_>, address: &str, span: &Range<usize>) -> usize {
+        let title = html::unescaped(tag.attribute("title").unwrap_or_default());
+        self.link(&html::unescaped(address), &title, tag.name == "img", span)
+    }
+
+    /// An element with files of its own, which are links like any other.
+    fn media(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
+        let mut attributes = Vec::new();
+        for (name, value) in html::harmless(tag).0 {
+            let value = match name {
+                "src" | "poster" => Value::Files(vec![(self.link(&value, "", true, span), String::new())]),
+                "srcset" => {
+                    let files = value.split(',').map(|candidate| {
+                        let (address, size) =
+                            candidate.trim().split_once(' ').unwrap_or((candidate.trim(), ""));
+                        (self.link(address, "", true, span), size.trim().to_owned())
+                    });
+                    Value::Files(files.collect())
+                }
+                _ => Value::Text(value),
+            };
+            attributes.push((name.to_owned(), value));
+        }
+        // It doesn't start by itself here.
+        if tag.attribute("autoplay").is_some() && tag.attribute("controls").is_none() {
+            attributes.push(("controls".to_owned(), Value::Text(String::new())));
+        }
+        self.piece(Piece::Media { name: tag.name.clone(), attributes });
+    }
+
+    fn close_tag(&mut self, name: &str, written: &str, span: Range<usize>) {
+        match html::verdict(name) {
+            Verdict::Text => {
+                if !self.html.components.contains(name) {
+                    self.piece(Piece::Markdown(Event::Text(written.to_owned().into())));
+                }
+                return;
+            }
+            _ if self.options.trust_raw_html => return self.piece(Piece::Html(written.to_owned())),
+            Verdict::Drop | Verdict::Unwrap => return,
+            Verdict::Keep => {}
+        }
+        let depth = self.html.depth;
+        let is_open = self.html.open.iter().any(|open| open.name == name && open.depth == depth);
+        if !is_open {
+            if !html::end_is_optional(name) && !html::is_void(name) {
+                let problem = Problem::warning(
+                    "unbalanced-tag",
+                    span,
+                    format!("`</{name}>` closes nothing that is open here"),
+                );
+                self.body
+                    .problems
+                    .push(problem.hint("open and close a tag at the same indentation").advice());
+            }
+            return;
+        }
+        while let Some(open) = self.html.open.pop() {
+            self.body.pieces.extend(open.end);
+            if open.name == name {
+                break;
+            }
+        }
+    }
+
+    fn unknown_tag(&mut self, written: &str, span: Range<usize>) {
+        let problem = Problem::warning("unknown-tag", span, format!("`{written}` is not an HTML element"));
+        let problem = problem.hint("it is shown as text; write it as `code` to say so");
+        self.body.problems.push(problem.one_of("such tags").note());
+    }
+}
+
+fn refusal(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {
+    let problem =
+        Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
+    problem.hint("`trust_raw_html = true` in `site.toml` keeps it")
+}

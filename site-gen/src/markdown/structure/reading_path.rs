@@ -1,0 +1,164 @@
+//! The way through a page: what stands open. Folds go deeper, and parts whose heading says a time of its own are something to do.
+
+use std::ops::Range;
+
+use pulldown_cmark::Event;
+use serde::{Deserialize, Serialize};
+
+use super::blocks::text;
+use crate::markdown::duration::minutes_at_end;
+use crate::markdown::{Document, Piece, words};
+
+/// What there is to do in a part of a page.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Work {
+    /// Words to read; code doesn't count.
+    pub words: usize,
+    /// Demos to play: indexes into [`Document::fences`].
+    pub demos: Vec<usize>,
+    /// Questions to answer.
+    pub questions: usize,
+}
+
+/// A `<details>` that is closed until a reader opens it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fold {
+    /// Where its summary begins; empty without one.
+    pub span: Range<usize>,
+    /// What its summary says.
+    pub summary: String,
+    /// What is in it, its summary included, and without what is folded in there again.
+    pub work: Work,
+}
+
+impl Fold {
+    /// The least and the most minutes that its summary says; none where it says none.
+    #[must_use]
+    pub fn minutes(&self) -> Option<(usize, usize)> {
+        minutes_at_end(&self.summary)
+    }
+}
+
+impl Work {
+    /// All that there is on a page, its code to read included.
+    #[must_use]
+    pub fn of(document: &Document) -> Self {
+        let fences = document.fences.iter().enumerate();
+        let (demos, code): (Vec<_>, Vec<_>) = fences.partition(|(_, fence)| fence.is_demo());
+        Self {
+            words: document.words + code.iter().map(|(_, fence)| words(fence.code())).sum::<usize>(),
+            demos: demos.into_iter().map(|(index, _)| index).collect(),
+            questions: document.pieces().iter().filter(|piece| is_question(piece)).count(),
+        }
+    }
+
+    fn add(&mut self, piece: &Piece, document: &Document) {
+        match piece {
+            Piece::Fence(index) if document.fences[*index].is_demo() => self.demos.push(*index),
+            _ if is_question(piece) => self.questions += 1,
+            Piece::Markdown(Event::Text(text)) => self.words += words(text),
+            _ => self.words += words(&text(std::slice::from_ref(piece))),
+        }
+    }
+}
+
+fn is_question(piece: &Piece) -> bool {
+    matches!(piece, Piece::Structure(mark) if mark.question().is_some())
+}
+
+/// What stands open on a page, and its folds.
+#[must_use]
+pub fn way(document: &Document) -> (Work, Vec<Fold>) {
+    let mut open = Work::default();
+    let mut folds: Vec<Fold> = Vec::new();
+    // For each `<details>` around a piece, the fold it is; one that stands open is a part of what is around it.
+    let mut around: Vec<Option<usize>> = Vec::new();
+    let mut summaries = document.summaries.iter();
+    let (mut is_begun, mut is_summary) = (false, false);
+    // The level of a heading that says a time for what is under it.
+    let mut timed: Option<u8> = None;
+    for piece in &document.pieces() {
+        let fold = around.last().copied().flatten();
+        match piece {
+            Piece::Html(html) if html.starts_with("<details") => {
+                is_begun = !html.split([' ', '>', '=']).any(|word| word == "open");
+                around.push(if is_begun { Some(folds.len()) } else { fold });
+                folds.extend(is_begun.then(Fold::default));
+            }
+            Piece::Html(html) if html.starts_with("</details") => drop(around.pop()),
+            Piece::Html(html) if html.starts_with("<summary") => {
+                let span = summaries.next().cloned().unwrap_or_default();
+                is_summary = std::mem::take(&mut is_begun);
+                if let Some(fold) = fold.filter(|_| is_summary) {
+                    folds[fold].span = span;
+                }
+            }
+            Piece::Html(html) if html.ends_with("</summary>") => is_summary = false,
+            Piece::HeadingStart(index) if fold.is_none() => {
+                let heading = &document.headings[*index];
+                if timed.is_none_or(|level| heading.level <= level) {
+                    timed = minutes_at_end(&heading.text).map(|_| heading.level);
+                }
+            }
+            _ => match fold {
+                Some(fold) => {
+                    let fold = &mut folds[fold];
+                    fold.work.add(piece, document);
+                    if is_summary {
+                        fold.summary.push_str(&text(std::slice::from_ref(piece)));
+                    }
+                }
+                None if timed.is_none() => open.add(piece, document),
+                None => {}
+            },
+        }
+    }
+    (open, folds)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::path::SourcePath;
+    use crate::markdown::{ParseOptions, parse};
+
+    fn way_of(markdown: &str) -> (Work, Vec<Fold>) {
+        way(&parse(&SourcePath::new("a.md"), markdown, ParseOptions::default()))
+    }
+
+    #[test]
+    fn folds_and_parts_with_a_time_of_their_own_are_not_on_the_way() {
+        let text = "# Title\n\none two\n\n<details>\n<summary>Deeper (2 minutes)</summary>\n\nthree\n\n</details>\n\n\
+                    ## Lab\n\nfour\n\n### Do it (9 min)\n\nfive\n\n#### Step\n\nsix\n\n### After\n\nseven\n";
+        let (open, folds) = way_of(text);
+        assert_eq!(open.words, "one two Lab four After seven".split(' ').count());
+        let [fold] = folds.as_slice() else { panic!("{folds:?}") };
+        assert_eq!((fold.minutes(), fold.work.words), (Some((2, 2)), 4));
+        assert_eq!(&text[fold.span.clone()], "<summary>");
+    }
+
+    #[test]
+    fn what_is_folded_in_a_fold_is_no_part_of_it_and_what_stands_open_is() {
+        let (open, folds) = way_of(
+            "<details>\n<summary>Outer</summary>\n\none\n\n<details>\n<summary>Inner</summary>\n\ntwo three\n\n\
+             </details>\n\n<details open>\n<summary>Seen</summary>\n\nfour\n\n</details>\n\n</details>\n\n\
+             <details open><summary>Seen</summary>five</details>\n",
+        );
+        let found: Vec<_> = folds.iter().map(|fold| (fold.summary.as_str(), fold.work.words)).collect();
+        assert_eq!(found, [("Outer", 4), ("Inner", 3)]);
+        assert_eq!(open.words, 2);
+    }
+
+    #[test]
+    fn demos_and_questions_count_where_they_stand() {
+        let demo = "```demo\nid = \"raft-election\"\n```\n";
+        let question =
+            "Is it?\n\n<details>\n<summary>Answer</summary>\n\n**Correct answer: 2**\n\n</details>\n";
+        let (open, folds) = way_of(&format!(
+            "{demo}\n{question}\n<details>\n<summary>Deeper</summary>\n\n{demo}\n{question}\n</details>\n\n```rust\nfn\n```\n"
+        ));
+        assert_eq!((open.demos, open.questions), (vec![0], 1));
+        let [_, deeper, _] = folds.as_slice() else { panic!("{folds:?}") };
+        assert_eq!((&deeper.work.demos, deeper.work.questions), (&vec![1], 1));
+    }
+}

@@ -1,0 +1,92 @@
+//! The same build once more: when everything that is read is as it was, and the site stands as it was written, there is nothing
+//! to do but to say again what was said.
+
+use std::path::Path;
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::disk_cache::Kept;
+use crate::base::hash::{Key, Parts, key, program};
+use crate::base::output::Manifest;
+use crate::base::parallel;
+use crate::pipeline::Inputs;
+use crate::{BuildOptions, BuildReport, Diagnostic, demos};
+
+/// How many output folders are remembered.
+const KEPT_MAX: usize = 40;
+
+/// The last build into an output folder, and what the current one reads.
+pub(crate) struct Record {
+    kept: Kept,
+    last: Done,
+    /// None where it can't be known whether the inputs are the same.
+    inputs: Option<Key>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct Done {
+    inputs: Option<Key>,
+    pages: usize,
+    files: Manifest,
+    said: Vec<Diagnostic>,
+}
+
+impl Record {
+    /// Reads the record of the options' output folder; none where they name no cache.
+    pub(crate) fn of(options: &BuildOptions, inputs: &Inputs) -> Option<Self> {
+        let out = std::path::absolute(options.out_dir()).ok()?;
+        let name = Parts::default().add(program()?).add(out.as_os_str().as_encoded_bytes()).key();
+        let name = blake3::Hash::from(name).to_hex();
+        let kept = Kept::new(&options.cache.as_ref()?.join("builds"), &name, KEPT_MAX);
+        let last = kept.read().and_then(|bytes| postcard::from_bytes(&bytes).ok()).unwrap_or_default();
+        Some(Self { kept, last, inputs: Self::key(options, inputs) })
+    }
+
+    fn key(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
+        let mut parts = Parts::default();
+        parts.add(format!("{options:?}")).add(format!("{:?}", inputs.config));
+        // With the problems, whose files are named as the person will see them.
+        parts.add(format!("{:?}{:?}", inputs.problems.content, inputs.problems.elsewhere));
+        parts.add(format!("{:?}", inputs.theme.words));
+        for (name, text) in &inputs.theme.templates {
+            parts.add(name).add(text);
+        }
+        for (name, bytes) in &inputs.theme.statics {
+            parts.add(name).add(bytes);
+        }
+        parts.add("pages");
+        let pages = parallel::map(&inputs.tree.pages, |(path, text)| key(&[path.as_str(), text]));
+        parts.add(pages.concat());
+        parts.add(format!("{:?}", inputs.tree.included)).add("files");
+        for (path, bytes) in &inputs.tree.files {
+            parts.add(path.as_str()).add(bytes);
+        }
+        if inputs.tree.pages.values().any(|text| text.contains("demo")) {
+            parts.add(demos::state(options)?);
+        }
+        Some(parts.key())
+    }
+
+    /// What the last build said, if it read the same and its site still stands in the output folder.
+    pub(crate) fn standing(&self, out: &Path) -> Option<BuildReport> {
+        let Done { inputs, pages, files, said } = &self.last;
+        if (*inputs)? != self.inputs? || !files.describes(out) {
+            return None;
+        }
+        Some(BuildReport { pages: *pages, diagnostics: said.clone(), files_written: files.len() })
+    }
+
+    /// The files that the last build wrote.
+    pub(crate) fn take_files(&mut self) -> Manifest {
+        std::mem::take(&mut self.last.files)
+    }
+
+    /// Remembers a build whose site was written. `is_final` is false where the same inputs may give another site next time.
+    pub(crate) fn keep(&self, files: Manifest, report: &BuildReport, is_final: bool) {
+        let said = report.diagnostics.clone();
+        let done = Done { inputs: self.inputs.filter(|_| is_final), pages: report.pages, files, said };
+        if let Ok(bytes) = postcard::to_allocvec(&done) {
+            self.kept.write(&bytes);
+        }
+    }
+}

@@ -1,0 +1,271 @@
+//! Text → terms. `static/search-engine.js` does the same to what a reader types, and a test holds both to one table
+//! (`tests/fixtures/tokens.json`), so a change here is a change there.
+//!
+//! 1. **Folding**, character by character: compatibility decomposition (NFKD), marks dropped, and the letters that
+//!    decompose to nothing better replaced (`ø` → `o`, `ß` → `ss`, `LETTERS`). Case stays for step 3.
+//! 2. **Compounds.** A *piece* is a run of letters and digits. An apostrophe between letters is left out (`don't` →
+//!    `dont`), a full stop between digits belongs to the piece (`1.31`). Pieces with a single `-`, `_`, `.` or hyphen
+//!    between them are a *compound*.
+//! 3. **Terms**, all in lower case: every piece; the parts of a piece in camel case that have two or more characters
+//!    (`OrgID` → `orgid`, `org`, `id`; the plural of an acronym, `SLOs`, is no camel case); a version without its `v`
+//!    (`v1.31` → `1.31`); and a compound of two to four pieces without what joins them (`kubectl-apply` →
+//!    `kubectlapply`). A term is cut after 64 characters.
+//!
+//! Scripts that put no blanks between words, and Korean, are taken apart into every two characters that follow each other:
+//! `過半数` → `過半`, `半数`. What a reader types is, too, so a word is found wherever it stands.
+
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
+
+use crate::base::language::{is_letter, is_unspaced};
+
+/// What a term stands for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    /// A run of letters and digits.
+    Piece,
+    /// A part of a piece in camel case, or a version without its `v`.
+    Part,
+    /// Pieces that are joined.
+    Compound,
+}
+
+/// Letters that NFKD leaves alone and a keyboard without them writes otherwise.
+const LETTERS: [(char, &str); 15] = [
+    ('ß', "ss"),
+    ('æ', "ae"),
+    ('Æ', "AE"),
+    ('œ', "oe"),
+    ('Œ', "OE"),
+    ('ø', "o"),
+    ('Ø', "O"),
+    ('đ', "d"),
+    ('Đ', "D"),
+    ('ł', "l"),
+    ('Ł', "L"),
+    ('ı', "i"),
+    ('þ', "th"),
+    ('Þ', "TH"),
+    ('ς', "σ"),
+];
+
+const LONGEST_TERM: usize = 64;
+const PIECES_IN_COMPOUND_MAX: usize = 4;
+
+/// Takes texts apart, with room for one that is used for all of them.
+#[derive(Debug, Default)]
+pub struct Tokens {
+    /// The folded text.
+    text: Vec<char>,
+    /// The letters of a piece.
+    letters: Vec<char>,
+    term: String,
+    /// The compound so far.
+    whole: String,
+}
+
+impl Tokens {
+    /// Hands over every term of a text, in order: folded, in lower case, at most 64 characters.
+    pub fn each(&mut self, text: &str, mut take: impl FnMut(&str, Role)) {
+        for word in text.split_ascii_whitespace() {
+            match plain(word) {
+                Some("") => {}
+                Some(word) if word.as_bytes()[0].is_ascii_lowercase() => take(cut(word), Role::Piece),
+                Some(word) => {
+                    cut(word).clone_into(&mut self.term);
+                    self.term.make_ascii_lowercase();
+                    take(&self.term, Role::Piece);
+                }
+                None => self.word(word, &mut take),
+            }
+        }
+    }
+
+    /// The same of what stands between two blanks, by all the rules.
+    fn word(&mut self, word: &str, take: &mut impl FnMut(&str, Role)) {
+        self.fold(word);
+        let mut at = 0;
+        while at < self.text.len() {
+            if is_paired(self.text[at]) {
+                at = self.pairs(at, take);
+            } else if is_letter(self.text[at]) {
+                at = self.compound(at, take);
+            } else {
+                at += 1;
+            }
+        }
+    }
+
+    fn fold(&mut self, text: &str) {
+        self.text.clear();
+        for letter in text.chars() {
+            // A syllable of Korean would fall into its letters.
+            if letter.is_ascii() || matches!(letter, '\u{ac00}'..='\u{d7a3}') {
+                self.text.push(letter);
+                continue;
+            }
+            for letter in std::iter::once(letter).nfkd().filter(|letter| !is_combining_mark(*letter)) {
+                match LETTERS.iter().find(|(from, _)| *from == letter) {
+                    Some((_, to)) => self.text.extend(to.chars()),
+                    None => self.text.push(letter),
+                }
+            }
+        }
+    }
+
+    /// Hands over every two characters of the run that begins here, or its only one; returns where it ends.
+    fn pairs(&mut self, start: usize, take: &mut impl FnMut(&str, Role)) -> usize {
+        let length = self.text[start..].iter().take_while(|letter| is_paired(**letter)).count();
+        for pair in self.text[start..start + length].windows(length.min(2)) {
+            lower(pair, &mut self.term);
+            take(&self.term, Role::Piece);
+        }
+        start + length
+    }
+
+    /// Hands over the terms of the compound that begins here; returns where it ends.
+    fn compound(&mut self, start: usize, take: &mut impl FnMut(&str, Role)) -> usize {
+        let mut pieces = 0;
+        self.whole.clear();
+        let mut at = start;
+        loop {
+            at = self.piece(at);
+            self.parts(take);
+            lower(&self.letters, &mut self.term);
+            self.whole.push_str(&self.term);
+            if let Some(version) =
+                self.term.strip_prefix('v').filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+            {
+                take(cut(version), Role::Part);
+            }
+            take(cut(&self.term), Role::Piece);
+            pieces += 1;
+            let joins = matches!(self.text.get(at), Some('-' | '_' | '.' | '\u{2010}'));
+            if !joins || !self.text.get(at + 1).is_some_and(|next| is_spaced(*next)) {
+                break;
+            }
+            at += 1;
+        }
+        if (2..=PIECES_IN_COMPOUND_MAX).contains(&pieces) {
+            take(cut(&self.whole), Role::Compound);
+        }
+        at
+    }
+
+    /// Reads the letters of the piece that begins here; returns where it ends.
+    fn piece(&mut self, start: usize) -> usize {
+        let text = &self.text;
+        let is = |at: usize, class: fn(char) -> bool| text.get(at).is_some_and(|letter| class(*letter));
+        let between = |at: usize, class: fn(char) -> bool| is(at - 1, class) && is(at + 1, class);
+        self.letters.clear();
+        let mut at = start;
+        while let Some(letter) = text.get(at) {
+            match letter {
+                letter if is_spaced(*letter) => self.letters.push(*letter),
+                '.' if between(at, char::is_numeric) => self.letters.push('.'),
+                '\'' | '’' if between(at, char::is_alphabetic) => {}
+                _ => break,
+            }
+            at += 1;
+        }
+        at
+    }
+
+    /// Hands over the parts of a piece in camel case.
+    fn parts(&mut self, take: &mut impl FnMut(&str, Role)) {
+        let letters = &self.letters;
+        let mut start = 0;
+        for end in 1..=letters.len() {
+            let is_whole = end == letters.len() && start == 0;
+            if is_whole || (end < letters.len() && !begins_part(letters, end)) {
+                continue;
+            }
+            if end - start > 1 {
+                lower(&letters[start..end], &mut self.term);
+                take(cut(&self.term), Role::Part);
+            }
+            start = end;
+        }
+    }
+}
+
+/// A word without the signs around it, if it is one piece without parts, as most are: `leader`, `(Raft),`.
+fn plain(word: &str) -> Option<&str> {
+    let bytes = word.as_bytes();
+    let start = bytes.iter().take_while(|byte| byte.is_ascii_punctuation()).count();
+    let first = usize::from(bytes.get(start).is_some_and(u8::is_ascii_uppercase));
+    let end =
+        start + first + bytes[start + first..].iter().take_while(|byte| byte.is_ascii_lowercase()).count();
+    bytes[end..].iter().all(u8::is_ascii_punctuation).then(|| &word[start..end])
+}
+
+fn is_paired(letter: char) -> bool {
+    !letter.is_ascii() && is_unspaced(letter) && letter.is_alphanumeric()
+}
+
+fn is_spaced(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || (is_letter(letter) && !is_unspaced(letter))
+}
+
+/// `fooBar` begins a part at `B`, and so does `HTTPServer` at `S`.
+fn begins_part(letters: &[char], at: usize) -> bool {
+    let (before, here, rest) = (letters[at - 1], letters[at], &letters[at + 1..]);
+    if !here.is_uppercase() {
+        return false;
+    }
+    let acronym_ends = || rest.first().is_some_and(|next| next.is_lowercase()) && rest != ['s'];
+    !before.is_uppercase() || acronym_ends()
+}
+
+fn lower(letters: &[char], into: &mut String) {
+    into.clear();
+    for letter in letters {
+        match letter.is_ascii() {
+            true => into.push(letter.to_ascii_lowercase()),
+            false => into.extend(letter.to_lowercase()),
+        }
+    }
+}
+
+/// A term at its greatest length.
+fn cut(term: &str) -> &str {
+    match term.len() > LONGEST_TERM {
+        true => term.char_indices().nth(LONGEST_TERM).map_or(term, |(end, _)| &term[..end]),
+        false => term,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn terms(text: &str) -> Vec<String> {
+        let mut terms = Vec::new();
+        Tokens::default().each(text, |term, _| terms.push(term.to_owned()));
+        terms
+    }
+
+    #[test]
+    fn the_table_that_the_browser_agrees_with_holds_here() {
+        let table = include_str!("../../../../tests/fixtures/tokens.json");
+        let table: std::collections::BTreeMap<String, Vec<String>> = serde_json::from_str(table).unwrap();
+        for (text, expected) in table {
+            assert_eq!(terms(&text), expected, "{text:?}");
+        }
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn plain_words_have_the_terms_that_all_the_rules_give(text in "[avsAB1 .'(_é票-]{0,12}") {
+            let (mut quickly, mut slowly) = (Vec::new(), Vec::new());
+            Tokens::default().each(&text, |term, role| quickly.push((term.to_owned(), role)));
+            Tokens::default().word(&text, &mut |term, role| slowly.push((term.to_owned(), role)));
+            proptest::prop_assert_eq!(quickly, slowly);
+        }
+    }
+
+    #[test]
+    fn a_term_is_cut_and_never_within_a_letter() {
+        assert_eq!(terms(&"ж".repeat(80)), ["ж".repeat(64)]);
+    }
+}

@@ -1,0 +1,199 @@
+//! Files that are published as they are, and could run script on the site's address: HTML and SVG.
+//!
+//! They lie outside the policy that pages carry. So one that looks as if it ran script is only published where authors are trusted
+//! with that. It is looked at as a browser would at its most lenient, and what can't be read for sure counts as script: this is
+//! no cleaner of HTML.
+
+use crate::Diagnostic;
+use crate::adapters::{Kind, Tool};
+use crate::base::images::is_picture;
+use crate::site::is_html_page;
+use crate::site::source::SourceTree;
+
+/// Endings of what browsers show as a document of its own, with its scripts.
+const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz", "xht", "xhtml", "xml"];
+
+/// Elements that run script, or show what does.
+const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
+
+/// Takes the files away that could run script, and says so. Hugo's pages in HTML are left out anyway, as what they are.
+pub(crate) fn without_script(tree: &mut SourceTree, tool: &Tool) -> Vec<Diagnostic> {
+    let active = tree.files.extract_if(.., |path, bytes| {
+        // Some hosts go by any of a name's endings, and without one a browser guesses.
+        let mut endings = path.name().split('.').skip(1);
+        let is_guessed = !path.name().contains('.') && bytes.trim_ascii_start().starts_with(b"<");
+        (is_guessed
+            || is_xml(bytes)
+            || endings.any(|ending| ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)))
+                && !is_packed(path.name()))
+            && !(tool.is(Kind::Hugo) && is_html_page(path.as_str(), bytes))
+            && runs_script(bytes)
+    });
+    let told = active.map(|(path, _)| {
+        let message = "this file could run script on the site's address, and is left out";
+        let diagnostic = Diagnostic::warning("raw-html", path.as_str(), message);
+        diagnostic.hint("`trust_raw_html = true` in `site.toml` publishes it")
+    });
+    told.collect()
+}
+
+/// Whether the last ending says that a file is no text, as in `a.svg.png`.
+fn is_packed(name: &str) -> bool {
+    is_picture(name.as_ref()) && !name.to_lowercase().ends_with("svg")
+        || name.ends_with(".zip")
+        || name.ends_with(".pdf")
+}
+
+/// Whether a file may be XML with elements that a browser knows. Hosts send dozens of endings as XML, so the ending can't tell.
+fn is_xml(bytes: &[u8]) -> bool {
+    // Without byte order marks, and the zeros of UTF-16.
+    let is_sign = |byte: &u8| !byte.is_ascii_whitespace() && !b"\0\xEF\xBB\xBF\xFE\xFF".contains(byte);
+    let mut signs = bytes.iter().copied().filter(is_sign);
+    if signs.next() != Some(b'<') {
+        return false;
+    }
+    let text: String = signs.map(char::from).collect();
+    ["xmlns", "!ATTLIST", "!ENTITY", "?xml-stylesheet"].iter().any(|sign| text.contains(sign))
+}
+
+/// Whether a document may run script, whatever way it is written.
+fn runs_script(bytes: &[u8]) -> bool {
+    let Ok(text) = std::str::from_utf8(bytes) else { return true };
+    let written = text.to_lowercase();
+    let text = with_characters(&written);
+    // What hides the rest: entities and attributes of its own, another encoding, a transformation.
+    if ["<!entity", "<!attlist", "<?xml-stylesheet", "\0"].iter().any(|sign| text.contains(sign))
+        || has_odd_encoding(&text)
+    {
+        return true;
+    }
+    let squeezed: String = text.chars().filter(|c| !c.is_whitespace() && !c.is_control()).collect();
+    // Drawing programs put their fonts into the file.
+    let fonts = ["font-woff;", "font-woff2;", "x-font-woff;", "x-font-ttf;"];
+    let squeezed =
+        fonts.iter().fold(squeezed, |text, font| text.replace(&format!("data:application/{font}"), " "));
+    let schemes = ["javascript:", "vbscript:", "data:text/html", "data:image/svg", "data:application"];
+    schemes.iter().any(|scheme| squeezed.contains(scheme)) || has_element(&text) || has_handler(&written)
+}
+
+fn has_element(text: &str) -> bool {
+    text.match_indices('<').any(|(at, _)| {
+        let name =
+            text[at + 1..].split(|c: char| c.is_ascii_whitespace() || matches!(c, '/' | '<' | '>')).next();
+        // With a prefix for its name space, as in `<svg:script>`.
+        let name = name.unwrap_or_default().rsplit(':').next().unwrap_or_default();
+        ELEMENTS.contains(&name)
+    })
+}
+
+/// Whether something may be an attribute such as `onload`. Behind a `>` there is none until a `<` or a quote: if it didn't end its tag,
+/// it stood in quotes, and those have to end first.
+fn has_handler(text: &str) -> bool {
+    let mut tags = text.split('>').filter_map(|part| part.get(part.find(['<', '"', '\''])?..));
+    tags.any(|text| {
+        text.match_indices("on").any(|(at, _)| {
+            let before = text[..at].chars().next_back();
+            let is_start = before.is_some_and(|c| c.is_whitespace() || matches!(c, '/' | '"' | '\'' | ':'));
+            let rest = text[at + 2..].trim_start_matches(|c: char| c.is_ascii_lowercase());
+            is_start && rest.len() < text.len() - at - 2 && rest.trim_start().starts_with('=')
+        })
+    })
+}
+
+fn has_odd_encoding(text: &str) -> bool {
+    let plain = ["utf-8", "utf8", "us-ascii", "ascii", "iso-8859-1", "windows-1252"];
+    ["encoding", "charset"].iter().any(|key| {
+        text.match_indices(key).any(|(at, _)| {
+            let Some(value) = text[at + key.len()..].trim_start().strip_prefix('=') else { return false };
+            let value = value.trim_start().trim_start_matches(['"', '\'']);
+            !plain.iter().any(|known| value.starts_with(known))
+        })
+    })
+}
+
+/// References such as `&#106;`, `&#x6a` and `&colon;` as their characters.
+fn with_characters(text: &str) -> String {
+    let mut read = String::with_capacity(text.len());
+    let mut parts = text.split('&');
+    read.push_str(parts.next().unwrap_or_default());
+    for part in parts {
+        let named = [("colon;", ':'), ("tab;", ' '), ("newline;", ' ')].into_iter();
+        let mut named = named.filter_map(|(name, letter)| Some((letter, part.strip_prefix(name)?)));
+        let number = || {
+            let digits = part.strip_prefix('#')?;
+            let (digits, radix) = digits.strip_prefix('x').map_or((digits, 10), |digits| (digits, 16));
+            let end = digits.find(|c: char| !c.is_digit(radix)).unwrap_or(digits.len());
+            let letter = char::from_u32(u32::from_str_radix(&digits[..end], radix).ok()?)?;
+            Some((letter, digits[end..].trim_start_matches(';')))
+        };
+        match named.next().or_else(number) {
+            Some((letter, rest)) => {
+                read.extend(letter.to_lowercase());
+                read.push_str(rest);
+            }
+            None => {
+                read.push('&');
+                read.push_str(part);
+            }
+        }
+    }
+    read
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_font_in_a_drawing_is_no_script() {
+        let drawing = |kind: &str| {
+            format!("<svg><style>@font-face{{src:url(data:application/{kind};base64,AA)}}</style></svg>")
+        };
+        assert!(
+            !runs_script(drawing("font-woff2").as_bytes()) && !runs_script(drawing("x-font-ttf").as_bytes())
+        );
+        assert!(
+            runs_script(drawing("font-woff+xml").as_bytes()) && runs_script(drawing("xhtml+xml").as_bytes())
+        );
+    }
+
+    #[test]
+    fn whatever_runs_script_is_known() {
+        for text in [
+            "<svg><script>x</script></svg>",
+            "<svg xmlns:s='http://www.w3.org/2000/svg'><s:script>x</s:script></svg>",
+            "<svg onload=\"x\">",
+            "<svg/onload = x>",
+            "<svg a='b'onload='x'>",
+            "<svg a='<b>' onload=x>",
+            "<é.a:script xmlns:é.a='http://www.w3.org/2000/svg'>x</é.a:script>",
+            "<!DOCTYPE svg [<!ATTLIST svg onload CDATA 'x'>]><svg/>",
+            "<\0s\0v\0g\0",
+            "<svg a=&#62; onload=x>",
+            "<textarea><a b='</textarea><img c='>' onerror=x>",
+            "<a href='java&#10;script:x'>",
+            "<a href='&#x6A;avascript&colon;x'>",
+            "<set attributeName=href to=javascript:x>",
+            "<!DOCTYPE svg [<!ENTITY x 'y'>]><svg>&x;</svg>",
+            "<?xml version='1.0' encoding='UTF-7'?><svg/>",
+            "<iframe src=x>",
+            "<use href='data:image/svg+xml,x'/>",
+        ] {
+            assert!(runs_script(text.as_bytes()), "{text}");
+        }
+        assert!(runs_script(b"\xFF\xFE<\0s\0"));
+    }
+
+    #[test]
+    fn drawings_and_plain_pages_are_left_alone() {
+        for text in [
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?><svg><text>Based on = it&#160;&amp; more</text></svg>",
+            "<svg><foreignObject><div style='color:red'>one</div></foreignObject><image href='data:image/png;base64,x'/></svg>",
+            "<pre class='code'>int OneofIndex = 7</pre>",
+            "google-site-verification: google0123.html",
+            "<!doctype html><meta charset=\"utf-8\"><title>Not found</title><p><a href=\"/\">Home</a> on a <button>b</button>",
+        ] {
+            assert!(!runs_script(text.as_bytes()), "{text}");
+        }
+    }
+}

@@ -1,0 +1,202 @@
+//! What one build may keep for the next: results by the content they depend on, and nothing else.
+//!
+//! A result is found by a hash of everything that it was made from, so a kept one and a fresh one are the same bytes, and
+//! nothing ever has to be declared stale. What a whole build didn't ask for is dropped at its end.
+
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use foldhash::HashMap;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::BuildOptions;
+use crate::base::hash::{Key, key, program};
+use crate::base::pack_file::Pack;
+use crate::base::path::SourcePath;
+use crate::markdown::{self, Document, Included, ParseOptions, parse_with};
+
+/// How many sites have a file of their own.
+const PACKS_MAX: usize = 4;
+
+/// Parsed pages, and what was made of their parts: on disk once it is opened, else in memory.
+#[derive(Debug, Default)]
+pub struct Cache {
+    documents: Store<Arc<Document>>,
+    pack: Option<Pack>,
+    /// Encoded results that the disk didn't take.
+    unpacked: Store<Vec<u8>>,
+    documents_made: AtomicUsize,
+    blocks_made: AtomicUsize,
+}
+
+impl Cache {
+    /// Keeps results on disk: for other runs where the options name a folder, else as long as this cache is there.
+    pub(crate) fn open(&mut self, options: &BuildOptions) {
+        if self.pack.is_none() {
+            let folder = options.cache.as_ref().map(|folder| folder.join("sites"));
+            let kept = folder.zip(program()).and_then(|(folder, program)| {
+                let root = options.root().canonicalize().ok()?;
+                let name = blake3::Hash::from(key(&[&root.display().to_string(), program])).to_hex();
+                let pack = Pack::open(&folder.join(name.as_str()));
+                crate::base::disk_cache::keep_latest(&folder, PACKS_MAX);
+                pack
+            });
+            self.pack = kept.or_else(Pack::temporary);
+        }
+    }
+
+    /// The result of `make`, which depends on what `key` is a hash of, and on nothing else. Two threads may both make it.
+    pub(crate) fn result<T: Serialize + DeserializeOwned>(&self, key: Key, make: impl FnOnce() -> T) -> T {
+        if let Some(result) = self.known(key) {
+            return result;
+        }
+        let result = make();
+        if let Ok(bytes) = postcard::to_allocvec(&result)
+            && !self.pack.as_ref().is_some_and(|pack| pack.add(key, &bytes) || pack.is_full())
+        {
+            self.unpacked.insert(key, bytes);
+        }
+        result
+    }
+
+    /// A result, if it was made before.
+    pub(crate) fn known<T: DeserializeOwned>(&self, key: Key) -> Option<T> {
+        let bytes = self.pack.as_ref().and_then(|pack| pack.get(&key)).or_else(|| self.unpacked.get(&key))?;
+        postcard::from_bytes(&bytes).ok()
+    }
+
+    /// The document of a page.
+    #[must_use]
+    pub fn document(
+        &self,
+        path: &SourcePath,
+        text: &Arc<str>,
+        options: ParseOptions,
+        included: &Included,
+    ) -> Arc<Document> {
+        let key = markdown::key(path, text, options, included);
+        self.documents.get(&key).unwrap_or_else(|| {
+            let kept =
+                self.pack.as_ref().and_then(|pack| postcard::from_bytes::<Document>(&pack.get(&key)?).ok());
+            let document = Arc::new(match kept {
+                Some(document) => document.with_text(text),
+                None => self.keep(parse_with(path, text, options, included)),
+            });
+            self.documents.insert(key, Arc::clone(&document));
+            document
+        })
+    }
+
+    /// Keeps a new document for other runs.
+    fn keep(&self, document: Document) -> Document {
+        self.documents_made.fetch_add(1, Ordering::Relaxed);
+        if let Some(pack) = self.pack.as_ref().filter(|_| document.can_be_kept())
+            && let Ok(bytes) = postcard::to_allocvec(&document)
+        {
+            pack.add(document.key, &bytes);
+        }
+        document
+    }
+
+    /// The HTML of a block: made from `parts`, and from nothing else, by `make`.
+    #[must_use]
+    pub(crate) fn block(&self, parts: &[&str], make: impl FnOnce() -> String) -> Arc<str> {
+        let counted = || {
+            self.blocks_made.fetch_add(1, Ordering::Relaxed);
+            make()
+        };
+        self.result(key(parts), counted).into()
+    }
+
+    /// Ends a build: what it didn't use is forgotten.
+    pub(crate) fn end_build(&mut self) {
+        self.documents.forget_unused();
+        self.unpacked.forget_unused();
+        (self.documents_made, self.blocks_made) = Default::default();
+        if let Some(pack) = &self.pack {
+            pack.end_build();
+        }
+    }
+
+    /// How many pages and blocks had to be made since the last build ended.
+    #[must_use]
+    pub(crate) fn made(&self) -> (usize, usize) {
+        (self.documents_made.load(Ordering::Relaxed), self.blocks_made.load(Ordering::Relaxed))
+    }
+}
+
+/// Values by key, and which of them the current build has used.
+#[derive(Debug)]
+struct Store<V>(Mutex<HashMap<Key, (V, Used)>>);
+
+/// Whether the current build has asked for a value.
+type Used = bool;
+
+impl<V> Default for Store<V> {
+    fn default() -> Self {
+        Self(Mutex::default())
+    }
+}
+
+impl<V: Clone> Store<V> {
+    fn get(&self, key: &Key) -> Option<V> {
+        let mut values = self.lock();
+        let (value, used) = values.get_mut(key)?;
+        *used = true;
+        Some(value.clone())
+    }
+
+    fn insert(&self, key: Key, value: V) {
+        self.lock().insert(key, (value, true));
+    }
+
+    fn forget_unused(&mut self) {
+        self.lock().retain(|_, (_, used)| std::mem::take(used));
+    }
+
+    // A thread that panicked while making a value held no lock.
+    fn lock(&self) -> std::sync::MutexGuard<'_, HashMap<Key, (V, Used)>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_is_made_once_while_every_build_asks_for_it() {
+        let mut cache = Cache::default();
+        for _ in 0..3 {
+            assert_eq!(&*cache.block(&["a", "b"], || "made".to_owned()), "made");
+            cache.end_build();
+        }
+        assert_eq!(&*cache.block(&["a", "b"], || "again".to_owned()), "made");
+        cache.end_build();
+        cache.end_build();
+        assert_eq!(&*cache.block(&["a", "b"], || "again".to_owned()), "again");
+    }
+
+    #[test]
+    fn parts_are_told_apart() {
+        assert_ne!(key(&["ab", "c"]), key(&["a", "bc"]));
+        assert_ne!(key(&["", "a"]), key(&["a"]));
+    }
+
+    #[test]
+    fn a_page_is_parsed_again_when_its_text_path_or_options_change() {
+        let cache = Cache::default();
+        let plain = ParseOptions::default();
+        let trusted = ParseOptions { trust_raw_html: true, ..ParseOptions::default() };
+        for (path, text, options) in
+            [("a.md", "# A", plain), ("a.md", "# A", plain), ("b.md", "# A", plain), ("a.md", "# A", trusted)]
+        {
+            assert_eq!(
+                cache.document(&SourcePath::new(path), &text.into(), options, &Included::new()).path.as_str(),
+                path
+            );
+        }
+        assert_eq!(cache.made().0, 3);
+    }
+}

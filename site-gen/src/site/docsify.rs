@@ -1,0 +1,66 @@
+//! The sidebars of docsify: pages that are nothing but a list of links.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::navigation::{BESIDE_MAX, ENTRIES, UNWRITTEN};
+use super::{Contents, join, parent};
+use crate::base::path::normal;
+use crate::markdown::{Document, Piece};
+
+/// Takes them from the pages, and makes one navigation of them, the outermost first. None where they lead to no page.
+pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Contents> {
+    let (mut sidebars, pages): (Vec<_>, Vec<_>) =
+        documents.iter().cloned().partition(|page| is_sidebar(page));
+    sidebars.sort_by_key(|sidebar| sidebar.path.as_str().matches('/').count());
+    let paths: BTreeSet<&str> = pages.iter().map(|page| page.path.as_str()).collect();
+    let (mut contents, mut unfound) = (Contents::whole(), Vec::new());
+    for sidebar in &sidebars {
+        contents.add_list(sidebar, |link, written| {
+            let written = written.split('?').next().unwrap_or_default().trim_start_matches('/');
+            // Links begin where docsify's own page lies, which is here or further up.
+            let folders = std::iter::successors(Some(sidebar.path.folder()), |folder| parent(folder));
+            let mut meant = folders
+                .map(|folder| normal(folder, written))
+                .flat_map(|path| [format!("{path}.md"), join(&path, "README.md"), path]);
+            meant.find(|path| paths.contains(path.as_str())).unwrap_or_else(|| {
+                if unfound.len() == BESIDE_MAX || written.is_empty() || written.contains(':') {
+                    return String::new();
+                }
+                let message = format!("the navigation lists `{written}`, and there is no such page");
+                let problem = sidebar.warning("dead-link", link.span.clone(), message);
+                let path = normal(sidebar.path.folder(), written);
+                unfound.push((path.clone(), problem.hint(UNWRITTEN).one_of(ENTRIES)));
+                path
+            })
+        });
+    }
+    let contents = contents.with_the_rest(unfound)?;
+    *documents = pages;
+    Some(contents)
+}
+
+/// A page about sidebars has a title or prose, too.
+fn is_sidebar(document: &Document) -> bool {
+    let mut lists = 0usize;
+    let is_of_list = |piece: &Piece| {
+        match piece {
+            Piece::Markdown(Event::Start(Tag::List(_))) => lists += 1,
+            Piece::Markdown(Event::End(TagEnd::List(_))) => lists = lists.saturating_sub(1),
+            Piece::Markdown(Event::Text(_)) => return lists > 0,
+            _ => {}
+        }
+        true
+    };
+    match document.path.name() {
+        "_sidebar.md" => true,
+        "sidebar.md" => {
+            document.title_id.is_empty()
+                && document.fences.is_empty()
+                && document.pieces().iter().all(is_of_list)
+        }
+        _ => false,
+    }
+}

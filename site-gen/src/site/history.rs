@@ -1,0 +1,123 @@
+//! Translations that are older than their originals, where they name the commit that they were made from.
+//!
+//! `en_commit` in the front matter is what a translation of English pages says, and `l10n.sourceCommit` what MDN's say. The original's
+//! text there is compared with today's, so that it doesn't matter what was changed in between and taken back. Without git, or in a clone
+//! that hasn't the commit, nothing is said.
+
+use std::io::{Read as _, Seek as _, Write as _};
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use serde_json::Value;
+
+use crate::markdown::FrontMatter;
+use crate::site::config::Config;
+use crate::site::{PageIndex, Site};
+
+/// Marks the pages whose original has changed since they were translated. Returns whether that is final: a commit never
+/// changes, but one that git lacks today may be fetched tomorrow.
+pub(crate) fn mark_outdated(site: &mut Site, content: &Path, config: &Config) -> bool {
+    let asked: Vec<Asked> = (0..site.pages.len()).filter_map(|page| asked(site, page, config)).collect();
+    if asked.is_empty() {
+        return true;
+    }
+    let names: String =
+        asked.iter().map(|asked| format!("{}:./{}\n", asked.commit, asked.original)).collect();
+    let texts = texts(content, &names).unwrap_or_default();
+    let is_final = texts.iter().flatten().count() == asked.len();
+    for (Asked { page, today, .. }, then) in asked.into_iter().zip(texts) {
+        // Git may have changed how lines end.
+        let lines = |text: &str| text.trim_start_matches('\u{feff}').replace('\r', "");
+        site.pages[page].is_outdated = then.is_some_and(|then| lines(&then) != lines(&today));
+    }
+    is_final
+}
+
+struct Asked {
+    page: PageIndex,
+    commit: String,
+    original: String,
+    /// The original's text as it is.
+    today: String,
+}
+
+fn asked(site: &Site, page: PageIndex, config: &Config) -> Option<Asked> {
+    let translation = &site.pages[page];
+    let document = translation.document.as_ref().filter(|_| !translation.is_borrowed)?;
+    let commit = commit(&document.front_matter, &config.language)?;
+    let original = site.original(translation).filter(|original| *original != page)?;
+    let original = site.pages[original].document.as_ref()?;
+    let today = original.text.to_string();
+    Some(Asked { page, commit, original: original.path.as_str().to_owned(), today })
+}
+
+/// The commit that a page names, if it can be one.
+fn commit(front_matter: &FrontMatter, language: &str) -> Option<String> {
+    let extra = &front_matter.extra;
+    let said = extra.get(&format!("{language}_commit")).or_else(|| extra.get("l10n")?.get("sourceCommit"))?;
+    let commit = match said {
+        Value::String(commit) => commit.clone(),
+        // Nothing but digits, as every tenth thousand is.
+        other => other.to_string(),
+    };
+    let is_hash = (7..=64).contains(&commit.len()) && commit.bytes().all(|byte| byte.is_ascii_hexdigit());
+    is_hash.then_some(commit)
+}
+
+/// The files of these names, a line each, as git has them; none for one that it hasn't.
+fn texts(folder: &Path, names: &str) -> Option<Vec<Option<String>>> {
+    // From a file, because git answers while it is asked.
+    let mut asked = tempfile::tempfile().ok()?;
+    asked.write_all(names.as_bytes()).ok()?;
+    asked.rewind().ok()?;
+    let mut git = Command::new("git");
+    git.args(["cat-file", "--batch"]).current_dir(folder).stdin(asked);
+    let mut git = git.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().ok()?;
+    let mut said = Vec::new();
+    let read = git.stdout.take()?.read_to_end(&mut said);
+    // Whatever it ends with, what it said can be read.
+    let _ = git.wait();
+    read.ok()?;
+    Some(answers(&said))
+}
+
+/// `<hash> blob <length>`, a line break, the text and another; or one line for what isn't there.
+fn answers(said: &[u8]) -> Vec<Option<String>> {
+    let mut answers = Vec::new();
+    let mut rest = said;
+    while let Some(end) = rest.iter().position(|byte| *byte == b'\n') {
+        let head = String::from_utf8_lossy(&rest[..end]);
+        rest = &rest[end + 1..];
+        let mut words = head.rsplit(' ');
+        let length = words.next().and_then(|length| length.parse::<usize>().ok());
+        let text = length.filter(|_| words.next() == Some("blob")).and_then(|length| rest.get(..length));
+        answers.push(text.map(|text| String::from_utf8_lossy(text).into_owned()));
+        rest = text.and_then(|text| rest.get(text.len() + 1..)).unwrap_or(rest);
+    }
+    answers
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gits_answers_are_told_apart() {
+        let said = b"1a blob 4\na\nb\n\nabc:./x y missing\n2b blob 0\n\n3c blob 1\nz\n";
+        let texts: Vec<_> = answers(said);
+        assert_eq!(texts, [Some("a\nb\n".to_owned()), None, Some(String::new()), Some("z".to_owned())]);
+    }
+
+    #[test]
+    fn only_what_can_be_a_commit_is_asked_for() {
+        let commit = |value: Value| {
+            let extra = [("en_commit".to_owned(), value)].into();
+            commit(&FrontMatter { extra, ..FrontMatter::default() }, "en")
+        };
+        assert_eq!(commit("0a1b2c3d".into()).as_deref(), Some("0a1b2c3d"));
+        assert_eq!(commit(12_345_678.into()).as_deref(), Some("12345678"));
+        for wrong in ["main", "--all", "abc", "0a1b2c3d\nHEAD"] {
+            assert_eq!(commit(wrong.into()), None, "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! What dead links miss, and which of them have one cause.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::Arc;
+
+use foldhash::{HashMap, HashSet};
+
+use super::{Contents, Site, Target, join};
+use crate::adapters::{Absence, Tool};
+use crate::base::images::OUTSIDE;
+use crate::markdown::Document;
+use crate::site::config::Config;
+use crate::{Diagnostic, Severity};
+
+/// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
+/// was to write them.
+pub(crate) const MISSED_TOGETHER: usize = 4;
+
+/// The paths of dead links, by their folders.
+pub(crate) struct Missed<'a> {
+    site: &'a Site,
+    by_folder: HashMap<&'a str, HashSet<&'a str>>,
+    /// Folders that are missed as a whole, by the folder around them.
+    gone: HashMap<&'a str, HashSet<&'a str>>,
+}
+
+impl<'a> Missed<'a> {
+    pub(crate) fn of(site: &'a Site) -> Self {
+        let mut by_folder: HashMap<_, HashSet<_>> = HashMap::default();
+        let mut gone: HashMap<_, HashSet<_>> = HashMap::default();
+        for target in site.pages.iter().filter(|page| !page.is_borrowed).flat_map(|page| &page.targets) {
+            if let Target::Dead(path) = target {
+                let (folder, is_there) = folder(site, path);
+                by_folder.entry(folder).or_default().insert(inner(site, path));
+                if let Some(around) = around_gone(folder, is_there) {
+                    gone.entry(around).or_default().insert(folder);
+                }
+            }
+        }
+        Self { site, by_folder, gone }
+    }
+
+    /// Whether links miss this path, or much in its folder.
+    pub(super) fn has(&self, path: &str) -> bool {
+        let paths = self.by_folder.get(folder(self.site, path).0);
+        self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
+            || paths.is_some_and(|paths| paths.contains(inner(self.site, path)))
+            || explained(self.site, path) == Some(Absence::Told)
+    }
+
+    /// The folder of a path that isn't there at all, where several links miss something in it.
+    pub(crate) fn whole_folder(&self, path: &str) -> Option<&'a str> {
+        let whole = format!("{path}/");
+        [path, &whole].into_iter().find_map(|path| self.common(path).filter(|_| !folder(self.site, path).1))
+    }
+
+    /// What a link to it is one of.
+    pub(crate) fn cause(&self, path: &str) -> String {
+        if self.site.absence(path) == Some(Absence::Generated) {
+            "links to such pages".to_owned()
+        } else if explained(self.site, path) == Some(Absence::Told) {
+            UNREAD.to_owned()
+        } else if self.site.had_all_pages {
+            "links to pages that aren't among the Markdown".to_owned()
+        } else {
+            self.place(path)
+        }
+    }
+
+    /// The same by where it leads alone, for what may well be a slip.
+    pub(crate) fn place(&self, path: &str) -> String {
+        let (folder, is_there) = folder(self.site, path);
+        // A program that was to fill a folder leaves several missing in it.
+        let around = around_gone(folder, is_there)
+            .or(is_there.then_some(folder))
+            .filter(|around| self.gone.get(around).is_some_and(|gone| gone.len() > 1));
+        match around.or_else(|| self.common(path)).or_else(|| self.common(&format!("{path}/"))) {
+            Some(folder) => format!("dead links into `{folder}/`"),
+            None => format!("links to `{}`", inner(self.site, path)),
+        }
+    }
+
+    /// The folder of a path, where so much is missed in it that this has one cause.
+    fn common(&self, path: &str) -> Option<&'a str> {
+        let (folder, is_there) = folder(self.site, path);
+        let (folder, paths) = self.by_folder.get_key_value(folder)?;
+        (!folder.is_empty() && paths.len() >= if is_there { MISSED_TOGETHER } else { 2 }).then_some(*folder)
+    }
+}
+
+/// The folder around one that isn't there, unless that is the root.
+fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
+    folder.rsplit_once('/').filter(|_| !is_there).map(|(around, _)| around)
+}
+
+/// So many folders of an address are looked up in what a tool has beside the content.
+pub(super) const DEPTH_MAX: usize = 8;
+
+/// What entries of the navigation are one of, where it is told already that their pages aren't read.
+const UNREAD: &str = "entries for pages that aren't read";
+
+/// What has an address and is no page here: what the other tool has beside the content, and drafts.
+pub(super) fn beside(documents: &[Arc<Document>], config: &Config) -> BTreeMap<String, Absence> {
+    let drafts = documents.iter().filter(|document| document.front_matter.draft && !config.drafts);
+    let names = drafts.flat_map(|document| {
+        let path = &document.path;
+        let address =
+            if path.is_index() { path.folder().to_owned() } else { join(path.folder(), path.stem()) };
+        [path.as_str().to_owned(), address]
+    });
+    names.map(|name| (name, Absence::Draft)).chain(config.tool.absent.clone()).collect()
+}
+
+/// Why there is no page at a path, by what lies beside the content.
+fn explained(site: &Site, path: &str) -> Option<Absence> {
+    let at = |address: &Path| {
+        let address = untranslated(site, address.to_str()?).trim_end_matches(".html");
+        let whole = format!("{address}/");
+        let folders = whole.match_indices('/').take(DEPTH_MAX).map(|(end, _)| &whole[..end]);
+        // In a folder of the content, it is a mistake after all.
+        let mut folders = folders.filter(|folder| !site.folders.contains_key(*folder));
+        let below = || folders.find_map(|folder| site.beside.get(&format!("{folder}/")));
+        site.beside.get(address).or_else(below).copied()
+    };
+    let mut address = Path::new(path.trim_start_matches("../"));
+    // The tool may have a folder of its own, beside the content.
+    let in_its_folder = || {
+        let (_, rest) = path.strip_prefix("../")?.trim_start_matches("../").split_once('/')?;
+        at(Path::new(rest)).filter(|absence| *absence == Absence::Told)
+    };
+    let found = at(address).or_else(|| {
+        site.routes.iter().find_map(|route| {
+            address = address.strip_prefix(route).ok()?;
+            at(address)
+        })
+    });
+    // No draft lies outside the content.
+    found.filter(|absence| *absence != Absence::Draft || !path.starts_with("../")).or_else(in_its_folder)
+}
+
+/// The paths of dead links that are no slips.
+pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
+    const FEEDS: [&str; 4] = ["atom.xml", "feed.xml", "index.xml", "rss.xml"];
+    let absence =
+        |path: &str| match tool.kind.is_some() && FEEDS.iter().any(|feed| Path::new(path).ends_with(feed)) {
+            true => Some(Absence::Generated),
+            false => explained(site, path),
+        };
+    site.missed_files().into_iter().filter_map(|path| Some((path.to_owned(), absence(path)?))).collect()
+}
+
+/// The address by which links name a file, which may lie in a folder that a tool publishes at the root.
+pub(crate) fn published_at(file: &str) -> &str {
+    ["public/", OUTSIDE].iter().find_map(|folder| file.strip_prefix(folder)).unwrap_or(file)
+}
+
+impl Site {
+    /// `dead-link` for the navigation in another tool's configuration.
+    pub(crate) fn missing_entries(&self, contents: &Contents) -> Vec<Diagnostic> {
+        let mut problems = contents.missing(self);
+        for problem in &mut problems {
+            problem.is_advice |= problem.cause.as_deref() == Some(UNREAD);
+        }
+        problems
+    }
+
+    /// Notes files of which it is told that they are left out.
+    pub(crate) fn excuse(&mut self, told: &[Diagnostic]) {
+        let paths = told.iter().flat_map(|Diagnostic { file, .. }| {
+            let address =
+                ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
+            address.into_iter().chain([file.as_str()]).chain([published_at(file)])
+        });
+        self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Told)));
+    }
+
+    /// Makes notes of what is told of files that are left out, where no dead link has their name: no reader misses them.
+    pub(crate) fn note_unmissed<'a>(&self, told: impl Iterator<Item = &'a mut Diagnostic>) {
+        let names: HashSet<_> = self.missed_files().into_iter().flat_map(|path| path.split('/')).collect();
+        for problem in told {
+            let paths = [
+                problem.file.as_str(),
+                problem.file.trim_end_matches("/index.html").trim_end_matches(".html"),
+            ];
+            if !paths.iter().filter_map(|path| path.rsplit('/').next()).any(|name| names.contains(name)) {
+                problem.severity = Severity::Note;
+            }
+        }
+    }
+
+    /// Why the path of a dead link isn't there, where that is known.
+    pub(crate) fn absence(&self, path: &str) -> Option<Absence> {
+        self.absent.get(path).copied()
+    }
+}
+
+/// A path without the folder of its language.
+fn untranslated<'a>(site: &Site, path: &'a str) -> &'a str {
+    path[site.home(path).len()..].trim_start_matches('/')
+}
+
+/// A path without what only says where the site is published.
+fn below_routes<'a>(site: &Site, path: &'a str) -> &'a str {
+    let routes = site.routes.iter().filter(|route| !site.folders.contains_key(*route));
+    routes.fold(path, |path, route| {
+        path.strip_prefix(route).and_then(|rest| rest.strip_prefix('/')).unwrap_or(path)
+    })
+}
+
+/// A path without either.
+fn inner<'a>(site: &Site, path: &'a str) -> &'a str {
+    untranslated(site, below_routes(site, path))
+}
+
+/// The outermost folder of a path that has no pages, or else its own; and whether it has pages.
+fn folder<'a>(site: &Site, path: &'a str) -> (&'a str, bool) {
+    let path = below_routes(site, path);
+    let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
+    let missing = folders.clone().find(|folder| !site.folders.contains_key(*folder));
+    (untranslated(site, missing.or_else(|| folders.next_back()).unwrap_or_default()), missing.is_none())
+}

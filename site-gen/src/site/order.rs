@@ -1,0 +1,183 @@
+//! The order of a folder: a list of the whole site, then what pages or a menu say, then module numbers, then the index's links, then
+//! names, or titles with numbers.
+
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+
+use super::{Contents, Shelf, join, links};
+use crate::markdown::Document;
+
+/// Names of a folder's pages and folders, in reading order. `home` is the folder of its language.
+pub(super) fn ordered(
+    path: &str,
+    home: &str,
+    shelf: &Shelf,
+    shelves: &BTreeMap<String, Shelf>,
+    contents: &Contents,
+    menu: &BTreeMap<String, i64>,
+) -> Vec<String> {
+    let linked = shelf.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
+    let position = |name: &str| linked.iter().position(|linked| linked == name);
+    let original = path[home.len()..].trim_start_matches('/');
+    let listed =
+        |name: &str| contents.place(&join(path, name)).or_else(|| contents.place(&join(original, name)));
+    let in_menu = |name: &str| {
+        let keys = [format!("/{}", join(original, name)), name.to_owned()];
+        let weight = keys.iter().find_map(|key| menu.get(&key.to_lowercase()))?;
+        i32::try_from(*weight).ok().map(f64::from)
+    };
+    let pages = shelf.pages.iter().map(|(name, placed)| {
+        let Document { front_matter, title, .. } = &*placed.document;
+        let said = front_matter.order.or_else(|| in_menu(placed.place.stem()));
+        let is_by_title = numbered(title).is_some() && !name.contains(|c: char| c.is_ascii_digit());
+        (Rank::of(name, said, position(name), listed(name)), if is_by_title { title } else { name }, name)
+    });
+    let folders = shelf.folders.iter().map(|name| {
+        let index = shelves.get(&join(path, name)).and_then(|shelf| Some(&*shelf.index.as_ref()?.document));
+        // `guide.md` may stand for the folder `guide`.
+        let beside = index.filter(|index| index.path.stem() == name.as_str()).map(|index| index.path.name());
+        let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
+        let said = shelves.get(&join(path, name)).and_then(|shelf| shelf.category["position"].as_f64());
+        let said = said.or_else(|| index?.front_matter.order).or_else(|| in_menu(name));
+        (Rank::of(name, said, either(&position), either(&listed)), name, name)
+    });
+    let mut ranked: Vec<_> = pages.chain(folders).collect();
+    ranked.sort_by(|left, right| left.0.compare(&right.0).then_with(|| natural(left.1, right.1)));
+    ranked.into_iter().map(|(.., name)| name.clone()).collect()
+}
+
+/// Whether a file name is a lesson's: `module-…`.
+pub(super) fn is_module(name: &str) -> bool {
+    name.starts_with("module-")
+}
+
+enum Rank {
+    Listed(usize),
+    Said(f64),
+    Numbered(Vec<u64>),
+    Linked(usize),
+    Named,
+}
+
+impl Rank {
+    fn of(name: &str, said: Option<f64>, linked: Option<usize>, listed: Option<usize>) -> Self {
+        if let Some(place) = listed {
+            return Self::Listed(place);
+        }
+        if let Some(order) = said {
+            return Self::Said(order);
+        }
+        match (module_numbers(name), linked) {
+            (Some(numbers), _) => Self::Numbered(numbers),
+            (None, Some(position)) => Self::Linked(position),
+            (None, None) => Self::Named,
+        }
+    }
+
+    fn compare(&self, other: &Self) -> Ordering {
+        match (self, other) {
+            (Self::Listed(left), Self::Listed(right)) => left.cmp(right),
+            (Self::Said(left), Self::Said(right)) => left.total_cmp(right),
+            (Self::Numbered(left), Self::Numbered(right)) => left.cmp(right),
+            (Self::Linked(left), Self::Linked(right)) => left.cmp(right),
+            (left, right) => left.class().cmp(&right.class()),
+        }
+    }
+
+    fn class(&self) -> u8 {
+        match self {
+            Self::Listed(_) => 0,
+            Self::Said(_) => 1,
+            Self::Numbered(_) => 2,
+            Self::Linked(_) => 3,
+            Self::Named => 4,
+        }
+    }
+}
+
+/// `module-1.10-x.md` → `1.10`.
+#[must_use]
+pub fn module_number(name: &str) -> Option<&str> {
+    let rest = name.strip_prefix("module-")?;
+    let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
+    let number = rest[..end].trim_end_matches('.');
+    (!number.is_empty()).then_some(number)
+}
+
+/// `module-1.10-x.md` → `[1, 10]`.
+fn module_numbers(name: &str) -> Option<Vec<u64>> {
+    module_number(name)?.split('.').map(|number| number.parse().ok()).collect()
+}
+
+/// `Module 5.1: What Makes …` and `5.1 What Makes …` as number and name. A number that may mean something else, as in
+/// `12 Factors`, stays in the title.
+pub(crate) fn numbered(title: &str) -> Option<(&str, &str)> {
+    let kinds = ["Module ", "Lesson ", "Chapter ", "Part ", "Unit "];
+    let of_kind = kinds.iter().find_map(|kind| title.strip_prefix(kind));
+    let rest = of_kind.unwrap_or(title);
+    let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
+    let number = rest[..end].trim_end_matches('.');
+    let is_number = number.starts_with(|first: char| first.is_ascii_digit());
+    let behind = &rest[number.len()..];
+    let name = behind.trim_start_matches([':', '.', '-', '–', '—', ' ']);
+    let is_parted = behind.len() > name.len() && !name.is_empty();
+    let is_sure = of_kind.is_some() || number.contains('.') || behind.starts_with(['.', ':']);
+    (is_number && is_parted && is_sure).then_some((number, name))
+}
+
+/// The first step of each link of an index: the name of a page or folder beside it.
+fn linked_names(index: &Document) -> Vec<String> {
+    let links = index.links.iter().filter(|link| !link.is_image);
+    links.filter_map(|link| links::first_step(&link.destination)).collect()
+}
+
+/// By letters, but numbers by their value: `part-2` before `part-10`.
+fn natural(left: &str, right: &str) -> Ordering {
+    let key = |name: &str| -> Vec<(u64, String)> {
+        let mut parts = Vec::new();
+        let mut rest = name;
+        while !rest.is_empty() {
+            let letters = rest.find(|c: char| c.is_ascii_digit()).unwrap_or(rest.len());
+            let digits =
+                rest[letters..].find(|c: char| !c.is_ascii_digit()).map_or(rest.len(), |end| letters + end);
+            parts.push((rest[letters..digits].parse().unwrap_or(0), rest[..letters].to_lowercase()));
+            rest = &rest[digits..];
+        }
+        parts
+    };
+    let (left_key, right_key) = (key(left), key(right));
+    let by_parts = left_key.iter().zip(&right_key).map(|(l, r)| l.1.cmp(&r.1).then(l.0.cmp(&r.0)));
+    let first_difference = by_parts.into_iter().find(|order| order.is_ne()).unwrap_or(Ordering::Equal);
+    first_difference.then(left_key.len().cmp(&right_key.len())).then_with(|| left.cmp(right))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn module_numbers_are_numbers() {
+        assert_eq!(module_numbers("module-1.10-slo-tooling.md"), Some(vec![1, 10]));
+        assert_eq!(module_numbers("module-3-x.md"), Some(vec![3]));
+        assert_eq!(module_numbers("module-x.md"), None);
+        assert_eq!(module_numbers("1.2-x.md"), None);
+    }
+
+    #[test]
+    fn numbers_of_modules_are_told_from_numbers_in_titles() {
+        assert_eq!(numbered("Module 5.1: What Makes It"), Some(("5.1", "What Makes It")));
+        assert_eq!(numbered("Module 3 — Clocks"), Some(("3", "Clocks")));
+        assert_eq!(numbered("1.10 Tooling"), Some(("1.10", "Tooling")));
+        assert_eq!(numbered("2. Clocks"), Some(("2", "Clocks")));
+        for title in ["12 Factors", "Module 5.1", "Clocks", "3D printing", "Part of a whole", "5.1"] {
+            assert_eq!(numbered(title), None, "{title}");
+        }
+    }
+
+    #[test]
+    fn names_with_numbers_sort_by_value() {
+        let mut names = ["part-10", "part-2", "appendix", "part-2b", "Part-1"];
+        names.sort_by(|left, right| natural(left, right));
+        assert_eq!(names, ["appendix", "Part-1", "part-2", "part-2b", "part-10"]);
+    }
+}

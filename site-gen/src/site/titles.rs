@@ -1,0 +1,97 @@
+//! What a page is called: over its text, and in the navigation.
+
+use std::sync::Arc;
+
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+
+use super::languages::Placed;
+use super::{Contents, Site};
+use crate::adapters::Kind;
+use crate::base::guard::tried;
+use crate::markdown::{Document, title_of_name};
+use crate::site::config::Config;
+
+/// A document with the title that it has in its site.
+pub(super) struct Called {
+    pub(super) document: Arc<Document>,
+    pub(super) title: String,
+    /// In place of the title in the navigation, where somebody said so.
+    pub(super) label: Option<String>,
+}
+
+/// A page without a title takes its name in the navigation, else the site's or its first heading's, else its file's.
+pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Called {
+    let Placed { document, place, .. } = placed;
+    let home = site.home(place.folder());
+    let name = |path: &str| {
+        let folder = || contents.name(&format!("{}/", path.rsplit_once('/')?.0));
+        contents.name(path).or_else(|| folder().filter(|_| place.is_index()))
+    };
+    let own = name(document.path.as_str());
+    let path = match own {
+        Some(_) => document.path.as_str(),
+        None => place.as_str()[home.len()..].trim_start_matches('/'),
+    };
+    let original = name(path);
+    let listed =
+        original.and_then(|name| contents.translated(site, home, name, contents.translations(path))).or(own);
+    let is_front = place.is_index() && place.folder() == home;
+    let document = match listed
+        .or(original)
+        .or(Some(config.title.as_str()).filter(|title| is_front && !title.is_empty()))
+    {
+        Some(name) => Arc::clone(document).called(Some(name)),
+        None => {
+            // The name of a translation's file has its language in it.
+            let stem = if place.is_index() { place.folder().rsplit('/').next() } else { Some(place.stem()) };
+            let untagged = stem.filter(|_| place.name() != document.path.name() && !document.path.is_index());
+            // Other tools' pages often begin with the first of several sections.
+            let opened = Arc::clone(document).called_by_heading(config.tool.kind.is_none());
+            opened.called(untagged.map(title_of_name).as_deref())
+        }
+    };
+    let said = &document.front_matter;
+    let is_hugos = |label: &&str| said.extra.get("linkTitle").is_some_and(|title| title == label);
+    let is_read = |label: &&str| matches!(config.tool.kind, None | Some(Kind::Hugo)) || !is_hugos(label);
+    let label = listed.map(str::to_owned).or_else(|| said.label.as_deref().filter(is_read).map(plain));
+    let has_markup = config.tool.kind.is_some() && said.title.is_some();
+    let title = if has_markup { plain(&document.title) } else { document.title.clone() };
+    // All that is left of a heading with gaps to fill in.
+    let is_blank = title.trim_matches(['-', ' ']).is_empty() && !place.is_index();
+    let label = label.or_else(|| is_blank.then(|| title_of_name(place.stem())));
+    Called { title, label, document }
+}
+
+/// Whether a name would fit a page or the folder of any project.
+pub(crate) fn is_generic(name: &str) -> bool {
+    const NAMES: &str = "about,book,content,doc,docs,documentation,getting started,guide,home,index,installation,intro,\
+                         introduction,overview,readme,site,src,website,welcome";
+    let name = name.trim_matches(|c: char| !c.is_alphanumeric());
+    NAMES.split(',').any(|generic| generic.eq_ignore_ascii_case(name))
+}
+
+/// A name without the HTML and Markdown that other tools allow in it. `<Suspense>` and `__init__` alone are names.
+pub(super) fn plain(name: &str) -> String {
+    let has = |signs: &[&str]| signs.iter().any(|sign| name.contains(sign));
+    let has_html = has(&["</", "<br", "<img "]);
+    if !has_html && !has(&["](", "`", "**", "&nbsp;", "&amp;", "&lt;"]) {
+        return name.to_owned();
+    }
+    // Behind a word, nothing begins a list or a block of HTML.
+    let line = format!("x {}", name.replace(['\n', '\r'], " ").replace("__", "\u{1}"));
+    let text = tried(|| {
+        let (mut text, mut images) = (String::new(), 0usize);
+        for event in Parser::new(&line) {
+            match event {
+                Event::Start(Tag::Image { .. }) => images += 1,
+                Event::End(TagEnd::Image) => images = images.saturating_sub(1),
+                Event::Text(part) | Event::Code(part) if images == 0 => text.push_str(&part),
+                Event::InlineHtml(tag) if !has_html => text.push_str(&tag),
+                Event::InlineHtml(tag) if tag.starts_with("<br") => text.push(' '),
+                _ => {}
+            }
+        }
+        text.split_whitespace().skip(1).collect::<Vec<_>>().join(" ").replace('\u{1}', "__")
+    });
+    text.filter(|text| !text.is_empty()).unwrap_or_else(|| name.to_owned())
+}

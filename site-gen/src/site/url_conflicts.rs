@@ -1,0 +1,157 @@
+//! Pages, files and aliases that want one address: an error in a site of ours, and settled in any other project.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Page, PageIndex, Site, Target, join, redirects};
+use crate::Diagnostic;
+use crate::adapters::Tool;
+use crate::base::path::SourcePath;
+use crate::site::EMBEDDED;
+
+/// Folders that a build makes beside the pages', with anything in them.
+const OUR_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
+
+/// The folders that a URL lies in.
+fn folders_of(url: &str) -> impl Iterator<Item = &str> {
+    url.match_indices('/').map(|(end, _)| &url[..end])
+}
+
+impl Site {
+    /// Gives aliases and the addresses that another tool has `moved` their files, and tells of all that clashes.
+    pub(super) fn settle_addresses(
+        &mut self,
+        tool: &Tool,
+        moved: Vec<(String, PageIndex)>,
+        is_foreign: bool,
+    ) -> Vec<Diagnostic> {
+        let mut problems = if is_foreign { self.move_files() } else { Vec::new() };
+        problems.extend(self.same_urls());
+        let (redirects, taken) = redirects::redirects(self, tool, moved);
+        self.redirects = redirects;
+        // In other tools, what is there wins over an alias.
+        problems.extend(taken.into_iter().map(|problem| match is_foreign {
+            true => Diagnostic { is_advice: tool.kind.is_some(), ..problem.one_of("such aliases").note() },
+            false => problem,
+        }));
+        if is_foreign {
+            self.drop_blocked_aliases();
+        }
+        problems.extend(self.files_as_folders());
+        problems
+    }
+
+    /// Gives pages that have one URL, or that of a file, the names of their files, or numbers. Other tools tell them apart by dates or endings, or let one
+    /// win: that is no reason to refuse a project.
+    pub(super) fn part_urls(&mut self) {
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+        self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
+        let mut given = BTreeSet::new();
+        let is_file = |url: &str| {
+            self.files.contains_key(url) || self.files.contains_key(url.trim_end_matches("/index.html"))
+        };
+        let is_shared = |url: &str| counts[url] > 1 || is_file(url);
+        for page in self.pages.iter_mut().filter(|page| !page.is_index() && is_shared(&page.url)) {
+            let mut url = join(&page.place, "index.html");
+            let mut number = counts.get(&url).copied().unwrap_or(1);
+            while counts.contains_key(&url) || is_file(&url) || !given.insert(url.clone()) {
+                url = format!("{}-{number}/index.html", page.place);
+                number += 1;
+            }
+            page.url = url;
+        }
+    }
+
+    /// Numbers the files that are still in the way of a page, such as `index.html` beside `README.md`.
+    fn move_files(&mut self) -> Vec<Diagnostic> {
+        let urls = self.pages.iter().map(|page| page.url.as_str()).chain(OUR_FOLDERS);
+        let mut taken: BTreeSet<_> =
+            urls.flat_map(|url| folders_of(url).chain([url])).map(str::to_owned).collect();
+        let in_the_way: Vec<_> = self.files.extract_if(.., |path, _| taken.contains(path)).collect();
+        if in_the_way.is_empty() {
+            return Vec::new();
+        }
+        taken.extend(
+            self.files.keys().flat_map(|url| folders_of(url).chain([url.as_str()])).map(str::to_owned),
+        );
+        let mut moved = BTreeMap::new();
+        for (old, bytes) in in_the_way {
+            let path = SourcePath::new(&old);
+            let ending = &path.name()[path.stem().len()..];
+            let mut urls = (1..usize::MAX)
+                .map(|number| join(path.folder(), &format!("{}-{number}{ending}", path.stem())));
+            let url = urls.find(|url| taken.insert(url.clone())).unwrap_or_default();
+            self.files.insert(url.clone(), bytes);
+            moved.insert(old, url);
+        }
+        for target in self.pages.iter_mut().flat_map(|page| &mut page.targets) {
+            if let Target::File(url) = target
+                && let Some(new) = moved.get(url)
+            {
+                url.clone_from(new);
+            }
+        }
+        let told = moved.into_iter().map(|(old, new)| {
+            let message = format!("a page needs this file's address, so links to the file lead to `{new}`");
+            Diagnostic::warning("same-url", old, message)
+                .hint("rename one of them")
+                .one_of("such files")
+                .note()
+        });
+        told.collect()
+    }
+
+    /// Forgets aliases that would have to be a folder, or lie in a file.
+    fn drop_blocked_aliases(&mut self) {
+        let urls =
+            self.pages.iter().map(|page| &page.url).chain(self.files.keys()).chain(self.redirects.keys());
+        let urls: BTreeSet<_> = urls.map(String::as_str).collect();
+        let folders: BTreeSet<_> = urls.iter().flat_map(|url| folders_of(url)).collect();
+        let is_free =
+            |url: &str| !folders.contains(url) && !folders_of(url).any(|folder| urls.contains(folder));
+        let free = self.redirects.iter().filter(|(url, _)| is_free(url));
+        self.redirects = free.map(|(url, page)| (url.clone(), *page)).collect();
+    }
+
+    /// Where a file would have to be a folder as well, such as `LICENSE` beside `LICENSE.md`.
+    fn files_as_folders(&self) -> Vec<Diagnostic> {
+        let ours = OUR_FOLDERS.map(|folder| (folder, "", "what the site itself is made of".to_owned()));
+        let pages =
+            self.pages.iter().map(|page| (page.url.as_str(), page.file(), format!("`{}`", page.file())));
+        let files = self.files.keys().map(|file| (file.as_str(), file.as_str(), format!("`{file}`")));
+        let redirects = self.redirects.iter().map(|(url, page)| {
+            let source = self.pages[*page].file();
+            (url.as_str(), source, format!("an alias of `{source}`"))
+        });
+        let all: Vec<_> = ours.into_iter().chain(pages).chain(files).chain(redirects).collect();
+        let known: BTreeMap<&str, &str> = all.iter().map(|(url, source, _)| (*url, *source)).collect();
+        let mut told = BTreeSet::new();
+        let mut problems = Vec::new();
+        for (url, _, inner) in &all {
+            for folder in folders_of(url) {
+                let Some(source) = known.get(folder).filter(|_| told.insert(folder)) else { continue };
+                let message = format!(
+                    "`{folder}` can't be published beside {inner}, for which it would have to be a folder"
+                );
+                problems.push(Diagnostic::error("same-url", *source, message).hint("rename one of them"));
+            }
+        }
+        problems
+    }
+
+    fn same_urls(&self) -> Vec<Diagnostic> {
+        let mut problems = Vec::new();
+        let mut seen: BTreeMap<&str, &Page> = BTreeMap::new();
+        for page in &self.pages {
+            let file = page.file();
+            if let Some(first) = seen.insert(&page.url, page) {
+                let other = first.file();
+                let message = format!("this page and `{other}` have one URL, `{}`", page.url);
+                problems.push(Diagnostic::error("same-url", file, message).hint("rename one of them"));
+            } else if self.files.contains_key(&page.url) {
+                let message = format!("this page and the file `{0}` have one URL, `{0}`", page.url);
+                problems.push(Diagnostic::error("same-url", file, message).hint("rename one of them"));
+            }
+        }
+        problems
+    }
+}
