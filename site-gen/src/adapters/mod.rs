@@ -18,7 +18,7 @@ use settings::Settings;
 use crate::base::javascript::{self, Node};
 use crate::base::language;
 use crate::base::path::{SourcePath, is_open};
-use crate::markdown::{Brackets, Dialect, MARKS, is_plain};
+use crate::markdown::{Brackets, Dialect, MARKS, Syntax, is_plain};
 use crate::site::Contents;
 use crate::{BuildOptions, Diagnostic};
 
@@ -68,7 +68,7 @@ const TRANSLATED: &str = "docusaurus-plugin-content-docs/current";
 
 /// The tools whose projects are known by their configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     Docusaurus,
     Hugo,
     Jekyll,
@@ -354,7 +354,17 @@ impl Tool {
         };
         let loads_math = |text: &str| text.contains("remark-math") || text.contains("math: true");
         Dialect {
-            tool: self.kind,
+            tool: self.kind.map(|kind| Syntax {
+                code_language_prefix: kind == Kind::MkDocs,
+                tab_and_term_ids: matches!(kind, Kind::MkDocs | Kind::MdBook),
+                short_table_headers: kind == Kind::Hugo,
+                lenient_blocks: kind == Kind::MkDocs,
+                snippets: kind == Kind::MkDocs,
+                page_templates: kind == Kind::MkDocs,
+                theme_front_matter: kind == Kind::Hugo,
+                preprocessor_directives: kind == Kind::MdBook,
+                ..Syntax::default()
+            }),
             marks: MARKS.map(|mark| mkdocs.has(&[mark.extension])),
             brackets,
             has_formulas: mkdocs.has(&["arithmatex"])

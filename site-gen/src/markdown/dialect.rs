@@ -1,13 +1,12 @@
 //! Syntax that is plain text in CommonMark, and so is read only where the project's own tool is set up for it.
 
-use super::MARKS;
-use crate::adapters::Kind;
+use super::{MARKS, Syntax};
 
 /// The syntax that a project has switched on; by default, none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Dialect {
-    /// The tool that the project was written for.
-    pub tool: Option<Kind>,
+    /// The features of the tool that the project was written for; `None` if there is no such tool.
+    pub tool: Option<Syntax>,
     /// Which of Python-Markdown's pairs of signs around words it has.
     pub marks: [bool; MARKS.len()],
     /// How formulas in brackets are written, if there are any.
@@ -88,9 +87,9 @@ fn unescaped(text: &str) -> String {
 }
 
 impl Dialect {
-    /// Whether the project was written for this tool.
-    pub(super) fn is(self, tool: Kind) -> bool {
-        self.tool == Some(tool)
+    /// The enabled features; all are off in a project without a tool.
+    pub(crate) fn syntax(self) -> Syntax {
+        self.tool.unwrap_or_default()
     }
 
     /// As [`Brackets::formula`], between dollar signs: Markdown would find a heading above a line `=`, and MDX an expression in braces.
@@ -153,7 +152,7 @@ impl Dialect {
         if !self.has_macros {
             // What a preprocessor of mdBook fills in.
             let name = between("{{#", "}}").filter(|name| {
-                self.is(Kind::MdBook)
+                self.syntax().preprocessor_directives
                     && !name.contains("include")
                     && !name.contains("playground")
                     && !name.contains("title")

@@ -31,6 +31,7 @@ mod raw_html;
 mod shortcode;
 mod slug;
 mod structure;
+mod syntax;
 mod values;
 
 use std::ops::Range;
@@ -52,10 +53,10 @@ pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes};
 pub(crate) use marks::MARKS;
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
+pub use syntax::Syntax;
 pub(crate) use values::Wanted;
 
 use self::packed::Packed;
-use crate::adapters::Kind;
 use crate::base::diagnostic::{Lines, Place};
 use crate::base::hash::{Key, Parts};
 use crate::base::path::SourcePath;
@@ -388,8 +389,8 @@ pub fn parse_with(
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     // Themes of Hugo have keys of the same names, and mean other things by them.
-    let is_hugo = options.dialect.is(Kind::Hugo);
-    let opening = if is_hugo { String::new() } else { hero::markdown(&front_matter.extra) };
+    let is_for_theme = options.dialect.syntax().theme_front_matter;
+    let opening = if is_for_theme { String::new() } else { hero::markdown(&front_matter.extra) };
     // Hugo's page of a section often has nothing but a title.
     let is_empty = || opening.is_empty() && text[markdown_start..].trim().is_empty();
     let lists_pages = path.is_index() && (is_empty() || text.lines().any(foreign::asks_for_pages));
@@ -414,7 +415,7 @@ pub fn parse_with(
     );
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
     let template = own_template(&text[..markdown_start], path.is_index() || body.words < WORDS_OF_A_STUB)
-        .filter(|_| options.dialect.is(Kind::MkDocs));
+        .filter(|_| options.dialect.syntax().page_templates);
     problems.extend(template.map(|problem| problem.diagnostic(path, place)));
     // What stands on a line of its own and isn't shown may stand for whole sections.
     let is_block = |problem: &Problem| {

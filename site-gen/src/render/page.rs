@@ -407,7 +407,7 @@ impl Shared<'_> {
             .config
             .edit_url
             .as_ref()
-            .filter(|_| document.is_some() && self.config.tool.translation(source).is_none());
+            .filter(|_| document.is_some() && !self.config.is_mounted_translation(source));
         let extra = document.map(|document| &document.front_matter.extra);
         object(vec![
             ("title", Value::from(page.title.as_str())),

@@ -132,6 +132,11 @@ impl Config {
         self.typography.then(|| Typography::of(language))
     }
 
+    /// Whether a page is a translation whose file is outside the content folder.
+    pub(crate) fn is_mounted_translation(&self, path: &str) -> bool {
+        self.tool.translation(path).is_some()
+    }
+
     /// With what was asked for with a build, and what other tools' files say.
     #[must_use]
     pub fn with(self, options: &BuildOptions) -> Self {

@@ -23,7 +23,6 @@ use super::{
     Dialect, Fence, Field, Heading, Link, ParseOptions, Piece, Problem, attributes, authors_id,
     link_definition, literal_chars, math, name, plain_text, shortcode,
 };
-use crate::adapters::Kind;
 use crate::base::language::{is_ideograph, is_letter};
 
 /// Everything a page's Markdown holds.
@@ -299,7 +298,8 @@ impl<'a> Walker<'a> {
                 // In MkDocs, `#!python x` names its language.
                 let named = code.strip_prefix("#!").and_then(|rest| rest.split_once(' '));
                 let named = named.filter(|(name, _)| {
-                    self.options.dialect.is(Kind::MkDocs) && name.chars().all(char::is_alphanumeric)
+                    self.options.dialect.syntax().code_language_prefix
+                        && name.chars().all(char::is_alphanumeric)
                 });
                 let code = named.map_or_else(|| code.clone(), |(_, code)| code.to_owned().into());
                 self.piece(Piece::Markdown(Event::Code(code)));
@@ -644,7 +644,7 @@ impl<'a> Walker<'a> {
     fn finish(mut self) -> Body {
         self.close_html();
         self.name_raw_headings();
-        if self.options.dialect.is(Kind::MkDocs) || self.options.dialect.is(Kind::MdBook) {
+        if self.options.dialect.syntax().tab_and_term_ids {
             self.name_tabs_and_terms();
         }
         self.body

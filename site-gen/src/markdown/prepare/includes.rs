@@ -6,7 +6,6 @@ use foldhash::HashSet;
 
 use super::lines::{blank, column, continued, opens_fence, outdented};
 use super::{Box, Prepared, State, Writer};
-use crate::adapters::Kind;
 use crate::markdown::include::{
     DEFINITIONS, Include, LIST_EDGES, fenced, folder_of, import, imported, include, listed,
 };
@@ -23,7 +22,7 @@ impl<'a> Writer<'a> {
     /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
     /// stays.
     pub(super) fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let switches = LIST_EDGES.contains(&content) && self.prepared.dialect.is(Kind::MkDocs);
+        let switches = LIST_EDGES.contains(&content) && self.prepared.dialect.syntax().snippets;
         // A semicolon keeps a file of the list out.
         if switches || self.lists_files && content.starts_with(';') {
             self.lists_files ^= switches;

@@ -2,7 +2,6 @@
 
 use super::Writer;
 use super::lines::{continued, is_definition};
-use crate::adapters::Kind;
 use crate::markdown::Problem;
 
 impl Writer<'_> {
@@ -15,7 +14,7 @@ impl Writer<'_> {
             return true;
         }
         // To Hugo, the head may have fewer cells than that rule.
-        if self.prepared.dialect.is(Kind::Hugo)
+        if self.prepared.dialect.syntax().short_table_headers
             && content.ends_with('|')
             && let Some(rule) = self.prepared.source[end..].lines().next().filter(|next| is_rule(next))
             && let Some(lacking @ 1..) = cells(rule).checked_sub(cells(content))
@@ -25,7 +24,7 @@ impl Writer<'_> {
             self.at = end;
             return true;
         }
-        if !self.prepared.dialect.is(Kind::MkDocs) {
+        if !self.prepared.dialect.syntax().lenient_blocks {
             return false;
         }
         if content.starts_with("*[") && content.contains("]:") {

@@ -29,7 +29,6 @@ use super::admonitions::{self, BoxKind, End};
 use super::include::{Included, MACROS, import};
 use super::shortcode::{self, Pane, Shortcode};
 use super::{Dialect, FrontMatter, Problem, emphasis, foreign, html};
-use crate::adapters::Kind;
 
 /// The text to parse, and the way back to the original.
 #[derive(Debug, Default)]
@@ -467,7 +466,7 @@ impl<'a> Writer<'a> {
             self.at = end;
             return;
         }
-        if self.prepared.dialect.is(Kind::MkDocs) && content.starts_with("--8<--") && content.contains("://")
+        if self.prepared.dialect.syntax().snippets && content.starts_with("--8<--") && content.contains("://")
         {
             let message = "what lies on another site isn't brought in".to_owned();
             let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
@@ -573,7 +572,7 @@ impl<'a> Writer<'a> {
 
     /// Whether a table or a list right under a tag is one, as to MDX and Python-Markdown.
     fn is_lenient(&self) -> bool {
-        self.prepared.is_mdx || self.prepared.dialect.is(Kind::MkDocs)
+        self.prepared.is_mdx || self.prepared.dialect.syntax().lenient_blocks
     }
 
     /// Whether a line right under a tag is meant as a block of Markdown.
@@ -583,7 +582,7 @@ impl<'a> Writer<'a> {
             && !self.prepared.is_loose
             && matches!(tag.as_str(), "div" | "p" | "section");
         let holds_text = holds_text
-            || self.prepared.dialect.is(Kind::MkDocs)
+            || self.prepared.dialect.syntax().lenient_blocks
                 && (html::is_heading(&tag) || tag == "br" || tag == "hr");
         content.starts_with('|')
             || content.starts_with("##")
