@@ -1,0 +1,23 @@
+//! Feature flags for the Markdown of other generators.
+
+/// The features that an adapter enables for a project. Each is named after what it does, never after a tool.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Syntax {
+    /// Inline code may start with its language, as in `#!python x`.
+    pub(crate) code_language_prefix: bool,
+    /// Tabs and defined terms get ids.
+    pub(crate) tab_and_term_ids: bool,
+    /// A table's header row may have fewer cells than its delimiter row.
+    pub(crate) short_table_headers: bool,
+    /// Blocks follow the looser rules of Python-Markdown, and `*[…]:` defines an abbreviation.
+    pub(crate) lenient_blocks: bool,
+    /// `--8<--` also starts a list of files, or names a URL.
+    pub(crate) snippets: bool,
+    /// The front matter key `template` replaces the page's layout.
+    pub(crate) page_templates: bool,
+    /// Front matter keys such as `hero` and `features` belong to a theme, and produce no content.
+    pub(crate) theme_front_matter: bool,
+    /// `{{#name}}` is a directive for a preprocessor.
+    pub(crate) preprocessor_directives: bool,
+}
