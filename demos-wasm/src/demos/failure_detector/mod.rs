@@ -4,7 +4,8 @@
 //!
 //! [`node`] has the detectors, [`truth`] what no server can see, `scenarios` the guided runs and missions.
 //!
-//! What this leaves out: SWIM’s turns, in which a server asks one other at a time, and how its members tell each other who is dead.
+//! The phi detector leaves outages out of its history, as Akka does, and every detector ignores a timeout caused by a local pause, as
+//! Cassandra does. Not modeled: SWIM’s probe rounds and its dissemination of membership changes.
 
 pub mod node;
 mod scenarios;
@@ -13,13 +14,13 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, OptionKind, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Frame, Info, Invariant, Liveness, OptionKind, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::put;
-use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
+use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, TimerId, World};
 use crate::view::Html;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::{options, put};
 use node::{Detector, Message, Node, Rules};
 use truth::{PATIENCES, Truth, overlooked};
 
@@ -30,6 +31,18 @@ const PAYMENT: NodeId = NodeId(1);
 
 /// Who hears both.
 const STOCK: NodeId = NodeId(2);
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        detector: Detector = OptionSpec::choice("detector", Detector::NAMES, "a fixed timeout, a phi accrual detector that adapts its timeout, or a timeout followed by an indirect probe"),
+        timeout: u64 = OptionSpec::integer("timeout", (150, 1_000, 300), "how long a server waits for a heartbeat").with_unit("ms"),
+        slow: u8 = OptionSpec::integer("slow", (0, 20, 5), "percentage of messages that take 100 to 500 ms"),
+        forgive: bool = OptionSpec::rule("forgive", "a message from a suspected server clears the suspicion"),
+        from_start: bool = OptionSpec::rule("from-start", "timers start when a server starts, not at the first heartbeat it receives"),
+        curtain: bool = OptionSpec { kind: OptionKind::Flag { default: false }, ..OptionSpec::rule("curtain", "hide the state of Payment until an operator checks on it") },
+    }
+}
 
 /// The demo `failure-detector`.
 #[derive(Debug, Clone)]
@@ -43,20 +56,20 @@ pub struct FailureDetector {
 const INVARIANTS: [Invariant<Node, Truth>; 2] = [
     Invariant::new(
         "Completeness",
-        "whoever has crashed is taken for dead in the end by all that are up",
+        "every running server eventually suspects a crashed server",
         "Chandra and Toueg 1996, §2",
         |world, _, _| {
             let (watcher, dead) = overlooked(world)?;
-            Some(format!("{watcher} will never notice that {dead} has crashed"))
+            Some(format!("{watcher} will never detect that {dead} has crashed"))
         },
     ),
     Invariant::new(
-        "Correction of mistakes",
-        "whoever is heard again is no longer taken for dead",
+        "Recovery from false suspicion",
+        "a server is no longer suspected once it is heard from again",
         "Chandra and Toueg 1996, §2",
         |_, truth, _| {
             let (watcher, heard) = truth.unforgiven?;
-            Some(format!("{watcher} has heard from {heard}, and still takes it for dead"))
+            Some(format!("{watcher} has heard from {heard} but still suspects it"))
         },
     ),
 ];
@@ -67,37 +80,16 @@ impl Demo for FailureDetector {
 
     const INFO: Info = Info {
         id: "failure-detector",
-        title: "Slow or dead?",
-        summary: "Let servers tell by silence who is dead, and see what a false alarm less costs.",
+        title: "Failure detection: slow or crashed?",
+        summary: "Detect crashes from missing heartbeats, and trade false alarms against detection time.",
         source: "Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, 1996; Hayashibara and others, 2004; Das and others, SWIM, 2002",
     };
-    const VERSION: u32 = 1;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::choice(
-            "detector",
-            &["timeout", "phi", "ask"],
-            "who is dead: whoever is silent for a fixed time, or for much longer than before, or whom nobody else hears either",
-        ),
-        OptionSpec {
-            name: "timeout",
-            kind: OptionKind::Integer { min: 150, max: 1_000, default: 300 },
-            unit: "ms",
-            summary: "how long a silence is borne",
-        },
-        OptionSpec::integer("slow", (0, 20, 5), "messages in a hundred that take up to half a second"),
-        OptionSpec::rule("forgive", "whoever is heard again is no longer taken for dead"),
-        OptionSpec::rule("from-start", "wait for the others from the start, not from their first message on"),
-        OptionSpec {
-            name: "curtain",
-            kind: OptionKind::Flag { default: false },
-            unit: "",
-            summary: "hide payment until somebody goes and looks",
-        },
-    ];
+    const VERSION: u32 = 2;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
-        &[(SHOP, "shop"), (PAYMENT, "payment"), (STOCK, "stock")];
+        &[(SHOP, "Shop"), (PAYMENT, "Payment"), (STOCK, "Inventory")];
     const MODEL: Model = Model {
-        options: &[("curtain", 0)],
+        options: &[Options::curtain.off()],
         bounds: Bounds {
             timeouts: [1, 1, 1, 2],
             asks: 0,
@@ -109,21 +101,8 @@ impl Demo for FailureDetector {
     };
 
     fn new(values: &Values) -> Self {
-        let detector = match values.get("detector") {
-            0 => Detector::Timeout,
-            1 => Detector::Phi,
-            _ => Detector::Ask,
-        };
-        Self {
-            rules: Rules {
-                detector,
-                timeout: u64::try_from(values.get("timeout")).unwrap_or(300),
-                forgive: values.is_on("forgive"),
-                from_start: values.is_on("from-start"),
-            },
-            slow: u8::try_from(values.get("slow")).unwrap_or(0),
-            has_curtain: values.is_on("curtain"),
-        }
+        let Options { detector, timeout, slow, forgive, from_start, curtain } = Options::read(values);
+        Self { rules: Rules { detector, timeout, forgive, from_start }, slow, has_curtain: curtain }
     }
 
     fn world(&self) -> World<Node> {
@@ -151,6 +130,31 @@ impl Demo for FailureDetector {
         &INVARIANTS
     }
 
+    /// Slow messages can cause a false alarm at any time, so the property is that none of them is permanent.
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        let liveness = Liveness::new(
+            "every server hears from and trusts every other server again",
+            3_000,
+            |world: &World<Node>, _: &Truth, since| {
+                let mut pairs =
+                    world.servers().flat_map(|watcher| world.servers().map(move |peer| (watcher, peer)));
+                let (watcher, peer) = pairs.find(|&(watcher, peer)| {
+                    let node = &world.node(watcher).process;
+                    let is_still_suspected =
+                        node.suspects().any(|id| id == peer) && world.node(watcher).is_armed(TimerId(peer.0));
+                    watcher != peer && (node.heard_at(peer) <= since || is_still_suspected)
+                })?;
+                Some(format!(
+                    "{watcher} has not heard from {peer}, or suspects it despite a recent heartbeat"
+                ))
+            },
+        );
+        Some(liveness.since(|world, _| {
+            let heard = |watcher| world.servers().map(move |peer| world.node(watcher).process.heard_at(peer));
+            world.servers().flat_map(heard).max().unwrap_or(0)
+        }))
+    }
+
     fn observe(truth: &mut Truth, world: &World<Node>, action: Action, change: &Change<Node>) {
         truth.observe(world, action, change);
     }
@@ -166,10 +170,10 @@ impl Demo for FailureDetector {
     fn view(node: &Place<Node>) -> NodeView {
         let suspects: Vec<String> = node.process.suspects().map(|id| id.to_string()).collect();
         if suspects.is_empty() {
-            return NodeView::new(Look::Plain, "").knows("takes for dead", "nobody");
+            return NodeView::new(Look::Plain, "").knows("suspects", "none");
         }
         let suspects = suspects.join(" and ");
-        NodeView::new(Look::Busy, format!("“{suspects} dead”")).knows("takes for dead", suspects)
+        NodeView::new(Look::Busy, format!("suspects {suspects}")).knows("suspects", suspects)
     }
 
     /// Suspicions come and go; a line that changed with each would stop the run every time.
@@ -180,12 +184,14 @@ impl Demo for FailureDetector {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Beat => MessageView::new("beat", "").meaning("I live"),
-            Message::Ask(id) => MessageView::asks(format!("{id}?")).meaning(format!("is {id} alive?")),
-            Message::Ping(_) => MessageView::asks("alive?").meaning("are you alive?"),
-            Message::Pong(_) => MessageView::agrees("yes").meaning("I am alive"),
+            Message::Beat => MessageView::new("beat", "").meaning("a heartbeat"),
+            Message::Ask(id) => {
+                MessageView::asks(format!("probe {id}")).meaning(format!("a request to probe {id}"))
+            }
+            Message::Ping(_) => MessageView::asks("ping").meaning("a ping"),
+            Message::Pong(_) => MessageView::agrees("ack").meaning("a reply to the ping"),
             Message::Alive(id) => {
-                MessageView::agrees(format!("{id} lives")).meaning(format!("{id} is alive"))
+                MessageView::agrees(format!("{id} is alive")).meaning(format!("{id} is alive"))
             }
         }
     }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
+use crate::{choices, explain};
 
 /// A server tells the others so often that it lives, in milliseconds.
 pub const BEAT: u64 = 100;
@@ -21,15 +21,16 @@ const DEVIATION_MIN: u64 = 5;
 /// No silence is borne for longer, in milliseconds.
 const PATIENCE_MAX: u64 = 1_000;
 
-/// How a server finds out who is dead.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Detector {
-    /// By a silence of a fixed length.
-    Timeout,
-    /// By a silence that is unlikely after those before it (Hayashibara and others 2004, §4).
-    Phi,
-    /// As by a timeout, but it asks the others first (SWIM: Das and others 2002, §3.1).
-    Ask,
+choices! {
+    /// How a server decides that another one has failed.
+    pub enum Detector {
+        /// After a fixed timeout.
+        Timeout = "timeout",
+        /// After a silence that is unlikely, given the recent heartbeat intervals (Hayashibara et al. 2004, §4).
+        Phi = "phi",
+        /// After a timeout and an unanswered indirect probe (SWIM: Das et al. 2002, §3.1).
+        Ask = "ask",
+    }
 }
 
 /// What can be set.
@@ -70,12 +71,16 @@ pub enum Timer {
 }
 
 /// What a server knows of another one.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 struct Peer {
     /// When it was heard last, by the server’s own clock.
     heard_at: u64,
-    /// How long it was silent each time, the latest last.
+    /// The recent heartbeat intervals, oldest first. As in Akka, an interval that exceeded the timeout is left out.
     silences: VecDeque<u64>,
+    /// The latest interval, even if it was left out of `silences`.
+    last_silence: Option<u64>,
+    /// When its timer is due, by the server’s own clock.
+    deadline: u64,
     /// The others were asked about it.
     is_asked_for: bool,
     is_suspected: bool,
@@ -86,6 +91,8 @@ struct Peer {
 pub struct Node {
     rules: Rules,
     peers: BTreeMap<NodeId, Peer>,
+    /// When it last noticed a local pause, by its own clock.
+    resumed_at: Option<u64>,
     /// Somebody has gone to look at the machines.
     pub has_looked: bool,
 }
@@ -93,7 +100,12 @@ pub struct Node {
 impl Node {
     /// One that has never run.
     pub fn new(rules: Rules) -> Self {
-        Self { rules, peers: BTreeMap::new(), has_looked: false }
+        Self { rules, peers: BTreeMap::new(), resumed_at: None, has_looked: false }
+    }
+
+    /// The detector in use.
+    pub(super) fn detector(&self) -> Detector {
+        self.rules.detector
     }
 
     /// Whom it takes for dead.
@@ -113,7 +125,7 @@ impl Node {
 
     /// How long another one was silent until it was heard last, in milliseconds.
     pub fn last_silence(&self, id: NodeId) -> Option<u64> {
-        self.peers.get(&id)?.silences.back().copied()
+        self.peers.get(&id)?.last_silence
     }
 
     /// How long a silence it bears now, in milliseconds.
@@ -125,22 +137,46 @@ impl Node {
         }
     }
 
-    fn wait_for(&self, id: NodeId, out: &mut Effects<Self>) {
-        let patience = self.patience(id);
-        out.set_timer(Timer::Silence(id), patience..=patience);
+    fn wait_for(&mut self, id: NodeId, out: &mut Effects<Self>) {
+        self.set_deadline(id, self.patience(id), out);
+    }
+
+    fn set_deadline(&mut self, id: NodeId, delay: u64, out: &mut Effects<Self>) {
+        let Some(peer) = self.peers.get_mut(&id) else { return };
+        peer.deadline = out.clock() + delay;
+        out.set_timer(Timer::Silence(id), delay..=delay);
+    }
+
+    /// A timer that fires late means that this server was paused, so the silence says nothing about the peer. Cassandra likewise
+    /// marks no node as down right after a local pause.
+    fn restart_after_pause(&mut self, id: NodeId, out: &mut Effects<Self>) {
+        let clock = out.clock();
+        let Some(peer) = self.peers.get_mut(&id) else { return };
+        let delay = clock - peer.deadline;
+        (peer.heard_at, peer.is_asked_for, self.resumed_at) = (clock, false, Some(clock));
+        explain!(
+            out,
+            "notices that its timer for {id} fired {delay} ms late, assumes a local pause, and restarts the timer"
+        );
+        self.wait_for(id, out);
     }
 
     fn hear(&mut self, id: NodeId, out: &mut Effects<Self>) {
-        let (clock, forgive) = (out.clock(), self.rules.forgive);
+        let (clock, forgive, patience) = (out.clock(), self.rules.forgive, self.patience(id));
         let Some(peer) = self.peers.get_mut(&id) else { return };
-        peer.silences.push_back(clock.saturating_sub(peer.heard_at));
+        let silence = clock.saturating_sub(peer.heard_at);
+        peer.last_silence = Some(silence);
+        // Neither an outage nor the backlog after a local pause is a sample of the heartbeat interval.
+        if silence < patience && self.resumed_at != Some(clock) {
+            peer.silences.push_back(silence);
+        }
         if peer.silences.len() > WINDOW {
             peer.silences.pop_front();
         }
         (peer.heard_at, peer.is_asked_for) = (clock, false);
         if peer.is_suspected && forgive {
             peer.is_suspected = false;
-            explain!(routine, out, "hears of {id} again, and takes it for alive");
+            explain!(routine, out, "hears from {id} again and clears its suspicion");
         }
         self.wait_for(id, out);
     }
@@ -148,16 +184,19 @@ impl Node {
     fn lose_patience(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let clock = out.clock();
         let Some(peer) = self.peers.get_mut(&id) else { return };
+        if clock > peer.deadline {
+            return self.restart_after_pause(id, out);
+        }
         let silence = clock.saturating_sub(peer.heard_at);
         if self.rules.detector == Detector::Ask && !peer.is_asked_for {
             peer.is_asked_for = true;
-            explain!(out, "has heard nothing of {id} for {silence} ms, and asks around");
+            explain!(out, "has not heard from {id} for {silence} ms and requests an indirect probe");
             out.peers().filter(|&peer| peer != id).for_each(|peer| out.send(peer, Message::Ask(id)));
-            return out.set_timer(Timer::Silence(id), ANSWER..=ANSWER);
+            return self.set_deadline(id, ANSWER, out);
         }
         if !peer.is_suspected {
             peer.is_suspected = true;
-            explain!(out, "has heard nothing of {id} for {silence} ms, and takes it for dead");
+            explain!(out, "has not heard from {id} for {silence} ms and suspects that it has crashed");
         }
     }
 }
@@ -190,11 +229,9 @@ impl Process for Node {
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
             Event::Start => {
-                explain!(routine, out, "starts, and tells the others every {BEAT} ms that it lives");
+                explain!(routine, out, "starts and will send a heartbeat every {BEAT} ms");
                 for id in out.peers() {
-                    let (heard_at, silences) = (out.clock(), VecDeque::new());
-                    let peer = Peer { heard_at, silences, is_asked_for: false, is_suspected: false };
-                    self.peers.insert(id, peer);
+                    self.peers.insert(id, Peer { heard_at: out.clock(), ..Peer::default() });
                     if self.rules.from_start {
                         self.wait_for(id, out);
                     }
@@ -202,13 +239,13 @@ impl Process for Node {
                 out.set_timer(Timer::Beat, 1..=BEAT);
             }
             Event::Timeout(Timer::Beat) => {
-                explain!(routine, out, "tells the others that it lives");
+                explain!(routine, out, "sends a heartbeat");
                 out.peers().for_each(|peer| out.send(peer, Message::Beat));
                 out.set_timer(Timer::Beat, BEAT..=BEAT);
             }
             Event::Timeout(Timer::Silence(id)) => self.lose_patience(id, out),
             Event::Command(()) => {
-                explain!(out, "sends somebody to look");
+                explain!(out, "has an operator check on S2");
                 self.has_looked = true;
             }
             Event::Receive { from, message } => {
@@ -219,7 +256,7 @@ impl Process for Node {
                     Message::Ping(asker) => out.send(from, Message::Pong(asker)),
                     Message::Pong(asker) => out.send(asker, Message::Alive(from)),
                     Message::Alive(id) => {
-                        explain!(out, "hears from {from} that {id} is alive");
+                        explain!(out, "learns from {from} that {id} is alive");
                         self.hear(id, out);
                     }
                 }

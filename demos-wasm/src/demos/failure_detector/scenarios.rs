@@ -1,92 +1,86 @@
 //! The guided runs, and what readers can try to bring about. What is said looks at the run, so they can be played with each detector.
 
-use super::node::{Message, Node};
-use super::truth::Truth;
-use super::{PAYMENT, SHOP, STOCK};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
-use crate::sim::{CommandId, EventKind, Intervention, NodeId, Trouble};
-
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
+use super::node::{Detector, Message};
+use super::{FailureDetector, Options, PAYMENT, SHOP, STOCK};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::sim::{CommandId, EventKind, Intervention, Links, NodeId, Record, Trouble};
 
 /// Milliseconds until everybody has heard everybody a few times.
 const WARM: u64 = 600;
-/// Milliseconds after which a heartbeat is late on a quick network.
-const LATE: u64 = 250;
+/// How long the curtain stays closed after the alarm, in milliseconds. No message takes longer than this.
+const SUSPENSE: u64 = 500;
 /// Milliseconds after which nothing new is to be expected.
 const LONG: u64 = 2_500;
 
+/// The detector in use.
+fn detector(now: &NowOf<'_, FailureDetector>) -> Detector {
+    now.world.node(SHOP).process.detector()
+}
+
 /// Whether one server takes another one for dead.
-fn suspects(now: &Now<'_>, watcher: NodeId, other: NodeId) -> bool {
+fn suspects(now: &NowOf<'_, FailureDetector>, watcher: NodeId, other: NodeId) -> bool {
     now.world.is_up(watcher) && now.world.node(watcher).process.suspects().any(|id| id == other)
 }
 
 /// Whether somebody hears somebody at this moment. What is said then would make a slow message matter, and show all of its way.
-fn is_hearing(now: &Now<'_>) -> bool {
+fn is_hearing(now: &NowOf<'_, FailureDetector>) -> bool {
     let ids = || now.world.servers();
     ids().any(|id| ids().any(|other| now.world.node(id).process.heard_at(other) == now.progress.now.0))
 }
 
-const fn wait(when: fn(&Now<'_>) -> bool, say: fn(&Now<'_>) -> String) -> Cue {
+const fn wait(
+    when: fn(&NowOf<'_, FailureDetector>) -> bool,
+    say: fn(&NowOf<'_, FailureDetector>) -> String,
+) -> CueOf<FailureDetector> {
     Cue { when, act: |_| Vec::new(), say }
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: |now| now.world.messages_sent() > 0,
-    cues: &[],
-};
+/// A scenario that opens when the first heartbeat is sent.
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<FailureDetector> {
+    Scenario { opening: |now| now.world.messages_sent() > 0, ..Scenario::new(id, title) }
+}
 
 /// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[CURTAIN, HASTY, ASK, LEARN];
+pub(super) const ALL: &[ScenarioOf<FailureDetector>] = &[CURTAIN, HASTY, ASK, LEARN];
 
 /// What has happened to payment, by place among the answers.
-fn fate(now: &Now<'_>) -> usize {
-    let silence = now.progress.now.0.saturating_sub(now.world.node(PAYMENT).process.heard_at(SHOP));
+fn fate(now: &NowOf<'_, FailureDetector>) -> usize {
+    let heard_at = |peer| now.world.node(PAYMENT).process.heard_at(peer);
+    let silence = now.progress.now.0.saturating_sub(heard_at(SHOP).max(heard_at(STOCK)));
     match now.world.is_up(PAYMENT) {
         false => 0,
         // Who is frozen has heard nothing either.
-        true if silence > LATE => 1,
+        true if silence > SUSPENSE => 1,
         true => 2,
     }
 }
 
-const CURTAIN: Run = Run {
-    id: "curtain",
-    title: "Behind a curtain",
+const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
     questions: &[Question {
         id: "what-is-wrong",
-        text: "The servers of a shop tell each other ten times a second that they live. Then nothing comes from payment for most of a \
-               second. What is your bet?",
+        text: "Three servers exchange heartbeats every 100 ms. Then the heartbeats from Payment stop for \
+            almost a second. Take a guess: what has happened to Payment?",
         choices: Choices::Answers(&[
             "It has crashed",
-            "It hangs, and will go on",
-            "It works, but nothing that it says arrives",
+            "It is paused and will resume",
+            "It is running, but its messages are being lost",
         ]),
         judge: |now, _, _| {
             let because = [
-                "Payment has crashed. Next time it may be something else.",
-                "Payment hangs, and will go on as if nothing had happened.",
-                "Payment works, and hears all the others. Only its own messages get lost.",
+                "Payment crashed this time, but the heartbeats alone couldn’t have told you that.",
+                "Payment is paused this time, but the heartbeats alone couldn’t have told you that.",
+                "Payment is running and its messages are being lost, but the heartbeats alone couldn’t have told you that.",
             ];
             let fate = fate(now);
             Judgement::answer(fate, because[fate])
         },
     }],
-    answer: "The shop can’t know better than you did. Crashed, frozen and cut off are the same silence, so whoever acts on it must not do \
-             harm when it is wrong: a second payment service may find the first one alive.",
-    now_try: "Press “Once more”: another run has another fate.",
-    options: &[("curtain", 1), ("slow", 0)],
+    answer: "The shop has no more evidence than you had. A crash, a pause and a network partition all look the \
+        same from outside, so any reaction must be safe even if the suspicion is wrong: a replacement may \
+        find the original still running.",
+    now_try: "Select Replay. The cause varies from run to run.",
+    options: &[Options::curtain.on(), Options::slow.is(0)],
     cues: &[
         Cue {
             when: |now| now.progress.now.0 > WARM,
@@ -98,38 +92,39 @@ const CURTAIN: Run = Run {
                     _ => return vec![Intervention::Cut(PAYMENT, STOCK), Intervention::Cut(PAYMENT, SHOP)],
                 }]
             },
-            say: |_| "All is well so far. Now something happens behind the curtain.".to_owned(),
+            say: |_| {
+                "Heartbeats have been arriving on time. Now something happens to Payment behind the curtain."
+                    .to_owned()
+            },
         },
         wait(
             |now| suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG,
             |_| {
-                "The shop has heard nothing for too long, and takes payment for dead. It knows no more than you do.".to_owned()
+                "The timeout expires, and the shop suspects Payment. It knows no more than you do.".to_owned()
             },
         ),
         Cue {
-            when: |now| now.since_cue() > 500,
+            when: |now| now.since_cue() > SUSPENSE,
             act: |_| vec![Intervention::Request(SHOP, CommandId::USUAL)],
             say: |now| {
                 let found = [
-                    "payment has crashed.",
-                    "payment is frozen, in the middle of its work.",
-                    "payment works, and hears all the others. Only its own messages get lost.",
+                    "Payment has crashed.",
+                    "Payment is paused in the middle of its work.",
+                    "Payment is running, but its outgoing messages are being lost.",
                 ];
-                format!("Somebody has gone and looked: {}", found[fate(now)])
+                format!("An operator checks the machine: {}", found[fate(now)])
             },
         },
     ],
-    ..NEW
+    ..scenario("curtain", "Missing heartbeats")
 };
 
-const HASTY: Run = Run {
-    id: "hasty",
-    title: "A hasty judge",
+const HASTY: ScenarioOf<FailureDetector> = Scenario {
     questions: &[Question {
         id: "how-many-false-alarms",
-        text: "Three servers work, but one message in twenty is slow. Whoever is silent for 200 ms is taken for dead. How many false \
-               alarms are there in two seconds?",
-        choices: Choices::Answers(&["None", "One or two", "More"]),
+        text: "Three healthy servers exchange heartbeats every 100 ms, but 1 message in 20 is delayed by up \
+            to 500 ms. The timeout is 200 ms. How many false alarms occur in two seconds?",
+        choices: Choices::Answers(&["None", "One or two", "Three or more"]),
         judge: |now, _, _| {
             let alarms = now.ghost.false_alarms;
             let right = match alarms {
@@ -140,112 +135,120 @@ const HASTY: Run = Run {
             Judgement::answer(right, format!("False alarms in this run: {alarms}."))
         },
     }],
-    answer: "More patience means fewer false alarms, and every crash is noticed later. A timeout never gets rid of both: it only chooses \
-             between them.",
-    now_try: "Choose another timeout, and play it again.",
-    options: &[("timeout", 200)],
+    answer: "A longer timeout causes fewer false alarms but detects every crash later. No timeout avoids both \
+        costs; it only sets the trade-off.",
+    now_try: "Choose another timeout, then replay.",
+    options: &[Options::timeout.is(200)],
     cues: &[
         wait(
             |now| now.ghost.false_alarms > 0 || now.since_cue() > LONG,
             |now| match now.ghost.false_alarms {
-                0 => "Nobody was taken for dead so far.".to_owned(),
-                _ => "A message is late, and a healthy server is taken for dead.".to_owned(),
+                0 => "No server has been suspected so far.".to_owned(),
+                _ => "A heartbeat is delayed, so a healthy server is suspected. This is a false alarm."
+                    .to_owned(),
             },
         ),
         Cue {
             when: |now| now.progress.now.0 > 2_000,
             act: |_| vec![Intervention::Crash(PAYMENT)],
             say: |now| {
-                format!(
-                    "False alarms in two seconds: {}. Now payment really crashes.",
-                    now.ghost.false_alarms
-                )
+                format!("False alarms so far: {}. Now Payment really crashes.", now.ghost.false_alarms)
             },
         },
         wait(
             |now| now.since_cue() > 0 && suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG,
             |_| {
-                "This time the shop is right, and soon. The curve shows what more patience would have changed.".to_owned()
+                "The shop suspects Payment, and this time it is right. A longer timeout would have \
+                    taken longer to detect the crash."
+                    .to_owned()
             },
         ),
     ],
-    ..NEW
+    ..scenario("hasty", "A short timeout")
 };
 
-const ASK: Run = Run {
-    id: "ask-around",
-    title: "Ask the others first",
+const ASK: ScenarioOf<FailureDetector> = Scenario {
     questions: &[Question {
         id: "one-broken-link",
-        text: "Nothing from payment reaches the shop any more. Payment works, and stock still hears it. Does the shop take payment for dead?",
+        text: "The link from Payment to the shop fails, but Payment can still reach Inventory. After a \
+            timeout, the shop asks Inventory to probe Payment. Does the shop end up suspecting Payment?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| match now.ghost.false_alarms {
-            0 => Judgement::answer(
-                1,
-                "It asked stock before it raised an alarm, and stock had an answer from payment.",
+            0 => Judgement::answer(1, "Inventory probed Payment and relayed its reply in time."),
+            _ => Judgement::answer(
+                0,
+                "A timeout expired, and no other server vouched for the silent one in time.",
             ),
-            _ => Judgement::answer(0, "It heard nothing, and nobody told it better in time."),
         },
     }],
-    answer: "One broken link is no dead server. Asking others takes a little longer, and spares the alarms that only one’s own link is to \
-             blame for.",
-    now_try: "Cut payment off from stock, too.",
-    options: &[("detector", 2), ("slow", 0)],
+    answer: "A broken link is not a crashed server. An indirect probe, as in SWIM, takes a little longer but \
+        avoids false alarms caused by a single link.",
+    now_try: "Partition Payment from Inventory as well.",
+    options: &[Options::detector.named("ask"), Options::slow.is(0)],
     cues: &[
         Cue {
             when: |now| now.progress.now.0 > WARM,
             act: |_| vec![Intervention::Cut(PAYMENT, SHOP)],
-            say: |_| "All hear each other. Now the way from payment to the shop breaks.".to_owned(),
+            say: |_| "All heartbeats are arriving. Now the link from Payment to the shop fails.".to_owned(),
         },
         wait(
             |now| {
                 let asks = |message| matches!(message, Message::Ask(_));
-                now.world.flights().iter().any(|flight| asks(flight.message)) || now.since_cue() > LONG
+                let is_asking = now.world.flights().iter().any(|flight| asks(flight.message));
+                is_asking || suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG
             },
-            |_| "The silence has lasted too long. Before it raises an alarm, the shop asks stock.".to_owned(),
+            |now| match detector(now) {
+                Detector::Ask => {
+                    "The timeout expires. Before it suspects Payment, the shop asks Inventory to probe it."
+                        .to_owned()
+                }
+                Detector::Timeout | Detector::Phi => {
+                    "The timeout expires, and this detector doesn’t consult other servers.".to_owned()
+                }
+            },
         ),
         wait(
             |now| {
                 let heard_at = now.world.node(SHOP).process.heard_at(PAYMENT);
-                heard_at == now.progress.now.0 || suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG
+                let is_decided = heard_at == now.progress.now.0 || suspects(now, SHOP, PAYMENT);
+                is_decided && now.since_cue() > 0 || now.since_cue() > LONG
             },
             |now| match now.ghost.false_alarms {
-                0 => {
-                    "Stock has asked payment, and passes the answer on. Nobody is taken for dead.".to_owned()
-                }
-                _ => "Nobody could say that payment lives, so it is taken for dead.".to_owned(),
+                0 => "Inventory pings Payment and relays the reply. No server is suspected.".to_owned(),
+                _ => "No confirmation arrived in time, so a healthy server was suspected.".to_owned(),
             },
         ),
     ],
-    ..NEW
+    ..scenario("ask-around", "One broken link")
 };
 
-const LEARN: Run = Run {
-    id: "learn",
-    title: "A judge who learns",
+const LEARN: ScenarioOf<FailureDetector> = Scenario {
     questions: &[Question {
         id: "ten-times-slower",
-        text: "These servers learn from every silence how long the next may last. Now the link between the shop and payment becomes ten \
-               times slower, and stays so. Do they take each other for dead?",
-        choices: Choices::Answers(&["No", "At first", "Again and again"]),
+        text: "A phi accrual detector derives its timeout from recent heartbeat intervals. The link between \
+            the shop and Payment becomes ten times slower and stays that way. Do they suspect each other?",
+        choices: Choices::Answers(&["No", "Only at first", "Yes, indefinitely"]),
         judge: |now, _, _| {
             let alarms = now.ghost.false_alarms;
             let is_suspected =
                 now.world.servers().any(|id| now.world.node(id).process.suspects().next().is_some());
             match alarms {
-                0 => Judgement::answer(0, "They were patient enough from the beginning."),
+                0 => Judgement::answer(0, "The timeout was long enough from the start."),
                 _ if is_suspected => Judgement::answer(
                     2,
-                    format!("There have been {alarms} false alarms, and not all are over."),
+                    format!("False alarms so far: {alarms}. A healthy server is still suspected."),
                 ),
-                _ => Judgement::answer(1, format!("False alarms until they were used to it: {alarms}.")),
+                _ => Judgement::answer(
+                    1,
+                    format!("False alarms after the link slowed down: {alarms}. No server is suspected now."),
+                ),
             }
         },
     }],
-    answer: "A detector that learns needs no number that somebody has guessed. But its patience has a price as well: now a crash takes \
-             longer to notice.",
-    now_try: "Crash payment now, and see how long the others take.",
-    options: &[("detector", 1), ("slow", 0)],
+    answer: "An adaptive detector needs no hand-tuned timeout, but the trade-off remains: once its timeout has \
+        grown, a real crash takes longer to detect.",
+    now_try: "Crash Payment now, and compare how long the other two take to detect it.",
+    options: &[Options::detector.named("phi"), Options::slow.is(0)],
     cues: &[
         Cue {
             when: |now| now.progress.now.0 > WARM,
@@ -258,15 +261,16 @@ const LEARN: Run = Run {
             say: |now| {
                 let patience = now.world.node(SHOP).process.patience(PAYMENT);
                 format!(
-                    "The shop bears a silence of {patience} ms from payment. Now the link between them becomes ten times slower."
+                    "The shop currently waits {patience} ms for a heartbeat from Payment. Now the link \
+                        between them becomes ten times slower."
                 )
             },
         },
         wait(
             |now| now.ghost.false_alarms > 0 || now.since_cue() > LONG,
             |now| match now.ghost.false_alarms {
-                0 => "Nobody was taken for dead.".to_owned(),
-                _ => "Such a silence has never been there before. Somebody is taken for dead, and lives."
+                0 => "No server was suspected.".to_owned(),
+                _ => "A gap between heartbeats exceeds the timeout, so a healthy server is suspected."
                     .to_owned(),
             },
         ),
@@ -274,11 +278,18 @@ const LEARN: Run = Run {
             |now| now.since_cue() > 1_000 && !is_hearing(now),
             |now| {
                 let patience = now.world.node(SHOP).process.patience(PAYMENT);
-                format!("Every long silence has taught them patience. Now the shop bears {patience} ms.")
+                match detector(now) {
+                    Detector::Phi => format!(
+                        "The detector has adapted to the irregular heartbeats. The shop now waits {patience} ms."
+                    ),
+                    Detector::Timeout | Detector::Ask => {
+                        format!("This detector doesn’t adapt. The shop still waits {patience} ms.")
+                    }
+                }
             },
         ),
     ],
-    ..NEW
+    ..scenario("learn", "An adaptive timeout")
 };
 
 /// Milliseconds in which a crash is to be noticed.
@@ -286,63 +297,72 @@ const SOON: u64 = 1_000;
 /// Milliseconds in which there must be no false alarm.
 const TRIAL: u64 = 3_000;
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+/// Done when every running server suspects a crashed one in time, and there has been no false alarm.
+fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Record]) -> Standing {
+    let alarms = now.ghost.false_alarms;
+    if alarms > 0 {
+        return Standing::Open(format!("False alarms: {alarms}. Start over with a longer timeout."));
+    }
+    let crash = records.iter().rev().find(|record| record.happening == EventKind::Crash);
+    let Some((at, crashed)) = crash.and_then(|record| Some((record.at.0, record.node?))) else {
+        let status = match now.progress.now.0 {
+            TRIAL.. => "No false alarms in three seconds. Now crash one server.",
+            _ => "No false alarms so far.",
+        };
+        return Standing::Open(status.to_owned());
+    };
+    let evidence: Vec<NodeId> = now.world.servers().filter(|id| now.world.is_up(*id)).collect();
+    let elapsed = now.progress.now.0 - at;
+    Standing::Open(if at < TRIAL {
+        format!("Too early: {crashed} crashed before three seconds had passed.")
+    } else if evidence.is_empty() {
+        "No server is left to detect the crash.".to_owned()
+    } else if now.world.is_up(crashed) {
+        format!("{crashed} is running again, so there is no crash to detect.")
+    } else if elapsed > SOON {
+        format!("Too late: the crash of {crashed} went undetected for a second. Try a shorter timeout.")
+    } else if evidence.iter().any(|&id| !suspects(now, id, crashed)) {
+        format!("{crashed} has crashed. Not every server has detected it yet.")
+    } else {
+        let because = format!(
+            "The crash was detected after {elapsed} ms. This works because no message on this network takes longer than half \
+             a second. Without such a bound, no timeout is safe."
+        );
+        return Standing::Done { because, evidence };
+    })
+}
+
+/// The missions.
+pub(super) const MISSIONS: &[MissionOf<FailureDetector>] = &[
     Mission {
-        start: Run { id: "sharp", title: "No false alarm, and no delay", ..NEW },
-        task: "Choose a timeout, let three seconds of the servers’ time pass without a false alarm, and then crash one. The others must \
-               notice within a second.",
-        standing: |now, _, records| {
-            let alarms = now.ghost.false_alarms;
-            if alarms > 0 {
-                return Standing::Open(format!("False alarms: {alarms}. Begin again with another timeout."));
-            }
-            let crash = records.iter().rev().find(|record| record.happening == EventKind::Crash);
-            let Some((at, dead)) = crash.and_then(|record| Some((record.at.0, record.node?))) else {
-                let told = match now.progress.now.0 {
-                    TRIAL.. => "No false alarm in three seconds. Now crash one.",
-                    _ => "No false alarm so far.",
-                };
-                return Standing::Open(told.to_owned());
-            };
-            let evidence: Vec<NodeId> = now.world.servers().filter(|id| now.world.is_up(*id)).collect();
-            let passed = now.progress.now.0 - at;
-            if at < TRIAL {
-                return Standing::Open(format!("{dead} crashed before three seconds were over."));
-            }
-            if passed > SOON {
-                return Standing::Open(format!("{dead} was dead for a second, and not all had noticed."));
-            }
-            if evidence.iter().any(|&id| !suspects(now, id, dead)) {
-                return Standing::Open(format!("{dead} has crashed. Not all have noticed yet."));
-            }
-            let because = format!(
-                "All have noticed after {passed} ms. On this network no message takes longer than half a second, and you have used that. \
-                 Where nobody can promise such a limit, no timeout is safe."
-            );
-            Standing::Done { because, evidence }
-        },
+        start: scenario("sharp", "Tune the timeout"),
+        task: "Choose a timeout that causes no false alarm for three simulated seconds, then crash a server. \
+            The others must detect the crash within one second.",
+        standing: detected_in_time,
         solution: Solution::Run("seed=0;timeout=700;do=276.3026.c2"),
     },
     Mission {
-        start: Run {
-            id: "accuse",
-            title: "Dead to each other",
-            options: &[("detector", 2), ("slow", 0)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::detector.named("ask"), Options::slow.is(0)],
+            ..scenario("accuse", "Cause mutual suspicion")
         },
-        task: "The servers ask around before they take one for dead. Let two that work take each other for dead all the same.",
+        task: "The servers use indirect probes before they suspect each other. Make two running servers \
+            suspect each other anyway.",
         standing: |now, _, _| {
             let ids = || now.world.servers();
             let mut pairs = ids().flat_map(|one| ids().map(move |other| (one, other)));
             match pairs.find(|&(one, other)| suspects(now, one, other) && suspects(now, other, one)) {
                 Some((one, other)) => Standing::Done {
                     because: format!(
-                        "{one} and {other} both work, and each takes the other for dead. Who of them may go on?"
+                        "{one} and {other} are both running, and each suspects the other. If both took \
+                            over, the result would be split brain."
                     ),
                     evidence: vec![one, other],
                 },
-                None => Standing::Open(format!("False alarms so far: {}.", now.ghost.false_alarms)),
+                None => Standing::Open(format!(
+                    "No two servers suspect each other yet. False alarms so far: {}.",
+                    now.ghost.false_alarms
+                )),
             }
         },
         solution: Solution::Run("seed=0;do=60.625.p4"),

@@ -1,12 +1,14 @@
 //! What detectors claim; what holds for every demo is in `tests/every_demo.rs`.
 
 use crate::demos::find_run;
+use crate::explore::{RunLength, find_stall};
 use crate::figure::{Settings, Value};
 use crate::lesson::Standing;
 use crate::run::DemoRun;
-use crate::sim::{Intervention, NodeId};
+use crate::sim::{Intervention, NodeId, Record};
 use crate::view::Html;
 
+const SHOP: NodeId = NodeId(0);
 const PAYMENT: NodeId = NodeId(1);
 const DETECTORS: [&str; 3] = ["timeout", "phi", "ask"];
 
@@ -25,9 +27,13 @@ fn play_until(run: &mut DemoRun, at: u64) {
     while run.now().0 < at && run.forward() {}
 }
 
+fn is_alarm(record: &Record) -> bool {
+    record.sentence.contains("suspects that")
+}
+
 /// How often anybody was taken for dead, and when last.
 fn alarms(run: &DemoRun) -> (usize, u64) {
-    let alarms = run.records().iter().filter(|record| record.sentence.contains("for dead"));
+    let alarms = run.records().iter().filter(|record| is_alarm(record));
     alarms.fold((0, 0), |(count, _), record| (count + 1, record.at.0))
 }
 
@@ -93,4 +99,98 @@ fn the_curve_and_the_story_count_the_same_false_alarms_at_every_moment() {
         }
     }
     assert!(alarms > 0);
+}
+
+/// Crashes Payment at `at`, and returns how long it takes until both other servers suspect it.
+fn detection_time(run: &mut DemoRun, at: u64) -> u64 {
+    play_until(run, at);
+    let (before, crashed_at) = (alarms(run).0, run.now().0);
+    run.intervene(run.now(), Intervention::Crash(PAYMENT));
+    play_until(run, at + 1_500);
+    assert_eq!(alarms(run).0, before + 2);
+    alarms(run).1 - crashed_at
+}
+
+#[test]
+fn phi_leaves_an_outage_out_of_its_history() {
+    for seed in 0..5 {
+        let mut run = open("phi", 0, 300, seed);
+        let first = detection_time(&mut run, 4_000);
+        play_until(&mut run, 7_000);
+        run.intervene(run.now(), Intervention::Restart(PAYMENT));
+        let second = detection_time(&mut run, 8_000);
+        assert!(first < 250 && second < 250, "seed {seed}: {first} ms, then {second} ms");
+    }
+}
+
+#[test]
+fn a_server_does_not_blame_its_own_pause_on_the_others() {
+    for (detector, pause) in DETECTORS.into_iter().flat_map(|detector| [(detector, 450), (detector, 3_000)]) {
+        let mut run = open(detector, 0, 300, 1);
+        play_until(&mut run, 2_500);
+        run.intervene(run.now(), Intervention::Pause(SHOP));
+        play_until(&mut run, 2_500 + pause);
+        run.intervene(run.now(), Intervention::Resume(SHOP));
+        play_until(&mut run, 3_000 + pause);
+        let own: Vec<_> = run.records().iter().filter(|record| record.node == Some(SHOP)).collect();
+        assert!(!own.iter().any(|record| is_alarm(record)), "{detector}, {pause} ms");
+        assert!(own.iter().any(|record| record.sentence.contains("local pause")), "{detector}, {pause} ms");
+    }
+}
+
+#[test]
+fn a_crash_during_a_local_pause_is_still_detected() {
+    let mut run = open("timeout", 0, 300, 1);
+    play_until(&mut run, 1_000);
+    run.intervene(run.now(), Intervention::Crash(PAYMENT));
+    run.intervene(run.now(), Intervention::Pause(SHOP));
+    play_until(&mut run, 2_000);
+    run.intervene(run.now(), Intervention::Resume(SHOP));
+    play_until(&mut run, 2_500);
+    assert_eq!(
+        run.records().iter().filter(|record| record.node == Some(SHOP) && is_alarm(record)).count(),
+        1
+    );
+}
+
+#[test]
+fn crashing_every_server_does_not_count_as_detecting_a_crash() {
+    let mut run = open("timeout", 0, 700, 0);
+    play_until(&mut run, 3_100);
+    for id in NodeId::all(3) {
+        run.intervene(run.now(), Intervention::Crash(id));
+    }
+    assert!(matches!(run.standing(), Some(Standing::Open(_))), "{:?}", run.standing());
+}
+
+#[test]
+fn the_narration_describes_the_selected_detector() {
+    for (scenario, claim, expected) in [("ask-around", " asks ", "ask"), ("learn", "has adapted", "phi")] {
+        for detector in DETECTORS {
+            let options = vec![("detector".to_owned(), Value::Text(detector.to_owned()))];
+            let settings = Settings { seed: 0, scenario: Some(scenario.to_owned()), options };
+            let mut run = find_run("failure-detector").unwrap().open(&settings).unwrap();
+            while run.is_guided() && run.forward() {}
+            let is_claimed =
+                run.records().iter().flat_map(|record| &record.note).any(|note| note.contains(claim));
+            assert_eq!(is_claimed, detector == expected, "{scenario} with {detector}");
+        }
+    }
+}
+
+#[test]
+fn every_detector_recovers_once_faults_stop_unless_suspicions_are_permanent() {
+    for (detector, forgive) in
+        DETECTORS.into_iter().flat_map(|detector| [(detector, true), (detector, false)])
+    {
+        let stalls = (0..15).any(|seed| {
+            let options = vec![
+                ("detector".to_owned(), Value::Text(detector.to_owned())),
+                ("forgive".to_owned(), Value::Flag(forgive)),
+            ];
+            let settings = Settings { seed, scenario: Some("sharp".to_owned()), options };
+            find_stall(find_run("failure-detector").unwrap(), &settings, RunLength::Short).is_some()
+        });
+        assert_eq!(stalls, !forgive, "{detector}");
+    }
 }
