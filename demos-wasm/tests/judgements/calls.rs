@@ -4,7 +4,7 @@ use super::*;
 
 /// How often payment has taken a buyer's money.
 fn charges(run: &DemoRun, buyer: &str) -> usize {
-    let words = format!("takes €30 from {buyer}.");
+    let words = format!("charges {buyer} €30.");
     run.records()[..run.position()].iter().filter(|record| record.sentence.contains(&words)).count()
 }
 
@@ -21,9 +21,8 @@ fn false_alarms(run: &DemoRun) -> Option<usize> {
     let records = &run.records()[..run.position()];
     let crash = records.iter().position(|record| record.happening == EventKind::Crash);
     let alarms = records.iter().enumerate().filter(|(step, record)| {
-        let is_right =
-            crash.is_some_and(|crash| *step > crash) && record.sentence.contains("nothing of payment");
-        record.sentence.contains("takes it for dead") && !is_right
+        let is_right = crash.is_some_and(|crash| *step > crash) && record.sentence.contains("from Payment");
+        record.sentence.contains("suspects that") && !is_right
     });
     (!run.values().is_on("curtain")).then_some(alarms.count())
 }
@@ -41,7 +40,7 @@ pub(super) const TRUTHS: &[Truth] = &[
     }),
     // Somebody comes every 40 ms.
     ("uncertain-call", "when-in-order", |run| {
-        let is_lamp = |record: &&Record| record.sentence.contains("hands over the lamp");
+        let is_lamp = |record: &&Record| record.sentence.contains("confirms the order");
         let last = run.records()[..run.position()].iter().rfind(is_lamp);
         Choice::Answer(if last.is_some_and(|lamp| lamp.at.0 + 1_000 > run.now().0) { 1 } else { 2 })
     }),

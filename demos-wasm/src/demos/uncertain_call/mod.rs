@@ -13,13 +13,13 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Frame, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::put;
-use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
+use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::Html;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::{choices, options, put};
 use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, Rules, SHOP, Shop};
 use truth::{Truth, fate, paid, shop};
 
@@ -27,6 +27,26 @@ use truth::{Truth, fate, paid, shop};
 const FEW: usize = 5;
 /// With so many requests waiting, whoever has sent the last one won’t wait for its answer.
 const TOO_MANY: usize = 8;
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        ids: bool = OptionSpec::rule("ids", "Payment stores idempotency keys and never applies the same request twice"),
+        same_id: bool = OptionSpec::rule("same-id", "a retry reuses the idempotency key of the first attempt"),
+        durable: bool = OptionSpec::rule("durable", "Payment syncs each charge to disk before it responds"),
+        memory: Retention = OptionSpec::choice("memory", Retention::NAMES, "how long Payment keeps an idempotency key: forever, or for one second"),
+        retry: Retry = OptionSpec::choice("retry", Retry::NAMES, "the retry policy: exponential backoff with jitter, a fixed timeout, or no retries"),
+        buyers: u16 = OptionSpec::integer("buyers", (1, 200, 1), "number of customers, arriving 40 ms apart"),
+    }
+}
+
+choices! {
+    /// How long the payment service keeps an idempotency key.
+    enum Retention {
+        Forever = "forever",
+        Second = "second",
+    }
+}
 
 /// The demo `uncertain-call`.
 #[derive(Debug, Clone)]
@@ -36,21 +56,21 @@ pub struct UncertainCall {
 
 const INVARIANTS: [Invariant<Node, Truth>; 2] = [
     Invariant::new(
-        "One payment for one lamp",
-        "nobody pays twice for what they bought once",
+        "At-most-once payment",
+        "no customer is charged twice for one order",
         "Birrell and Nelson 1984, §3",
         |world, _, _| {
             let (buyer, lamps) = paid(world).find(|(_, lamps)| *lamps > 1)?;
-            Some(format!("{buyer} has paid €{} for a lamp of €{PRICE}", lamps * PRICE))
+            Some(format!("{buyer} was charged €{} for a €{PRICE} lamp", lamps * PRICE))
         },
     ),
     Invariant::new(
-        "The shop’s word",
-        "whoever was told that the payment has worked has paid",
+        "Durability of payments",
+        "every confirmed order has a charge in the ledger",
         "Birrell and Nelson 1984, §3",
         |world, truth, _| {
             let buyer = truth.thanked().find(|buyer| paid(world).all(|(other, _)| other != *buyer))?;
-            Some(format!("{buyer} got a lamp, and no payment of theirs is on record"))
+            Some(format!("{buyer}’s order was confirmed, but the ledger has no charge for it"))
         },
     ),
 ];
@@ -61,51 +81,24 @@ impl Demo for UncertainCall {
 
     const INFO: Info = Info {
         id: "uncertain-call",
-        title: "A call without an answer",
-        summary: "Lose an answer, and let a shop take the same money twice; then find out what keeps it from that.",
+        title: "Timeouts, retries and idempotency",
+        summary: "Drop a response and see what a retry does to a payment, with and without idempotency keys.",
         source: "Birrell and Nelson, Implementing Remote Procedure Calls, 1984, §3; Bronson and others, Metastable Failures in Distributed Systems, 2021",
     };
     const VERSION: u32 = 1;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::rule(
-            "ids",
-            "payment remembers the ids of requests that it has done, and does none twice",
-        ),
-        OptionSpec::rule("same-id", "whoever asks again does so with the same id"),
-        OptionSpec::rule("durable", "payment writes to disk what it has taken before anybody hears of it"),
-        OptionSpec::choice("memory", &["forever", "second"], "how long payment remembers an id"),
-        OptionSpec::choice(
-            "retry",
-            &["backoff", "steady", "never"],
-            "how the shop asks again: after a longer time each time, after the same time, or not at all",
-        ),
-        OptionSpec::integer("buyers", (1, 200, 1), "people who come and buy a lamp by themselves"),
-    ];
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
-        &[(SHOP, "shop"), (PAYMENT, "payment"), (BUYER, "buyer")];
+        &[(SHOP, "Shop"), (PAYMENT, "Payment"), (BUYER, "Customer")];
     // An id that is forgotten protects nobody any more.
-    const SOUND: &'static [(&'static str, &'static str)] = &[("memory", "forever")];
+    const SOUND: &'static [(&'static str, &'static str)] = &[Options::memory.written("forever")];
     const MODEL: Model = Model {
-        options: &[("ids", 1)],
+        options: &[Options::ids.on()],
         bounds: Bounds { timeouts: [1, 2, Bounds::FREE, 0], asks: 0, ..Bounds::FEW },
     };
 
     fn new(values: &Values) -> Self {
-        let retry = match values.get("retry") {
-            0 => Retry::Backoff,
-            1 => Retry::Steady,
-            _ => Retry::Never,
-        };
-        Self {
-            rules: Rules {
-                ids: values.is_on("ids"),
-                same_id: values.is_on("same-id"),
-                durable: values.is_on("durable"),
-                forgets: values.get("memory") == 1,
-                retry,
-                buyers: u16::try_from(values.get("buyers")).unwrap_or(1),
-            },
-        }
+        let Options { ids, same_id, durable, memory, retry, buyers } = Options::read(values);
+        Self { rules: Rules { ids, same_id, durable, forgets: memory == Retention::Second, retry, buyers } }
     }
 
     fn world(&self) -> World<Node> {
@@ -117,7 +110,7 @@ impl Demo for UncertainCall {
     }
 
     fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
-        if node == SHOP { vec![(CommandId::USUAL, "Sell a lamp".to_owned())] } else { Vec::new() }
+        if node == SHOP { vec![(CommandId::USUAL, "Place an order".to_owned())] } else { Vec::new() }
     }
 
     fn command(&self, node: NodeId, ask: CommandId, _: u32) -> Option<()> {
@@ -126,6 +119,26 @@ impl Demo for UncertainCall {
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
         &INVARIANTS
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        // Even a retry storm ends once customers stop arriving. Each takes 40 ms to arrive and causes at most 48 ms of work.
+        let drained = 2_000 + 90 * u64::from(self.rules.buyers);
+        let liveness = Liveness::new(
+            "a new order is paid and confirmed",
+            2 * drained,
+            |world, truth: &Truth, before| {
+                let newest =
+                    shop(world)?.orders().checked_sub(1).filter(|newest| u64::from(*newest) >= before);
+                let is_confirmed = truth.thanked().any(|buyer| Some(buyer.0) == newest);
+                (!is_confirmed).then(|| "the newest order has not been confirmed".to_owned())
+            },
+        );
+        Some(
+            liveness
+                .since(|world, _| shop(world).map_or(0, |shop| shop.orders().into()))
+                .after(|_| vec![Intervention::Request(SHOP, CommandId::USUAL)]),
+        )
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, action: Action, change: &Change<Node>) {
@@ -156,19 +169,17 @@ impl Demo for UncertainCall {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Charge(id) => MessageView::asks(format!("{}: €{PRICE}?", id.buyer))
-                .meaning(format!("take €{PRICE} from {}", id.buyer)),
-            Message::Paid(buyer) => {
-                MessageView::agrees(format!("{buyer} paid")).meaning(format!("{buyer} has paid"))
-            }
-            Message::Taken(buyer) => {
-                MessageView::carries(format!("−€{PRICE}")).meaning(format!("€{PRICE} of {buyer}’s are gone"))
-            }
+            Message::Charge(id) => MessageView::asks(format!("charge {} €{PRICE}", id.buyer))
+                .meaning(format!("a request to charge {} €{PRICE}", id.buyer)),
+            Message::Paid(buyer) => MessageView::agrees(format!("OK: {buyer}"))
+                .meaning(format!("the response that {buyer} has paid")),
+            Message::Taken(buyer) => MessageView::carries(format!("−€{PRICE}"))
+                .meaning(format!("a notice that {buyer} was charged €{PRICE}")),
             Message::Thanks(buyer) => {
-                MessageView::new("sync", "a lamp").meaning(format!("here is your lamp, {buyer}"))
+                MessageView::new("sync", "confirmed").meaning(format!("{buyer}’s order is confirmed"))
             }
             Message::Sorry(buyer) => {
-                MessageView::refuses("sorry").meaning(format!("sorry, {buyer}, the payment didn’t work"))
+                MessageView::refuses("failed").meaning(format!("{buyer}’s payment failed"))
             }
         }
     }
@@ -196,42 +207,42 @@ impl Demo for UncertainCall {
 fn people(buyers: impl Iterator<Item = Buyer>) -> String {
     let names: Vec<String> = buyers.map(|buyer| buyer.to_string()).collect();
     match names.len() {
-        0 => "nobody".to_owned(),
+        0 => "none".to_owned(),
         1..=FEW => names.join(", "),
-        more => format!("{more} people"),
+        more => format!("{more} customers"),
     }
 }
 
 fn view_of_shop(shop: &Shop) -> NodeView {
     let caption = match (shop.waits_for().len(), shop.given_up.len()) {
         (0, 0) => String::new(),
-        (1, _) => "waits for an answer".to_owned(),
-        (0, gone) => format!("gave up {gone} times"),
-        (more, _) => format!("waits for {more} answers"),
+        (1, _) => "waiting".to_owned(),
+        (0, gone) => format!("{gone} timed out"),
+        (more, _) => format!("{more} pending"),
     };
     NodeView::new(Look::Plain, caption)
-        .knows("waits for", people(shop.waits_for()))
-        .knows("gave up", people(shop.given_up.iter().copied()))
+        .knows("pending", people(shop.waits_for()))
+        .knows("timed out", people(shop.given_up.iter().copied()))
 }
 
 fn view_of_payment(payment: &Payment) -> NodeView {
     let lamps: usize = payment.ledger.paid.values().sum();
-    let taken = if lamps == 0 { String::new() } else { format!("has taken €{}", lamps * PRICE) };
+    let taken = if lamps == 0 { String::new() } else { format!("charged €{}", lamps * PRICE) };
     let waiting = payment.queue.len();
     let look = if waiting >= TOO_MANY { Look::Busy } else { Look::Plain };
-    let mut view = NodeView::new(look, taken).stores("has taken", format!("€{}", lamps * PRICE));
+    let mut view = NodeView::new(look, taken).stores("total charged", format!("€{}", lamps * PRICE));
     // One after the other is how it always works; what waits behind them is worth a look.
     if waiting > 1 {
         view.log = payment.queue.iter().map(waiting_request).collect();
     }
-    view.knows("requests waiting", waiting)
+    view.knows("queue length", waiting)
 }
 
 fn waiting_request(id: &node::RequestId) -> Block {
     Block {
         state: BlockState::Stored,
         label: id.buyer.to_string(),
-        words: format!("{}’s €{PRICE} are asked for", id.buyer),
+        words: format!("a request to charge {} €{PRICE}", id.buyer),
         group: id.buyer.0.into(),
     }
 }
@@ -245,7 +256,7 @@ fn view_of_buyer(purse: &Purse) -> NodeView {
     };
     let caption = if gone == 0 { String::new() } else { format!("−€{gone}{lamps}") };
     NodeView::new(Look::Client, caption)
-        .knows("money gone", format!("€{gone}"))
-        .knows("lamps", purse.lamps)
-        .knows("heard “sorry”", purse.sorry)
+        .knows("charges seen", format!("€{gone}"))
+        .knows("confirmed orders", purse.lamps)
+        .knows("failed orders", purse.sorry)
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process, Weight};
+use crate::{choices, explain};
 
 /// Sells lamps, and asks the payment service for the money.
 pub const SHOP: NodeId = NodeId(0);
@@ -78,15 +78,16 @@ pub enum Timer {
     Work,
 }
 
-/// How the shop asks again.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Retry {
-    /// After twice as long each time, and at random half as long again.
-    Backoff,
-    /// After the same time.
-    Steady,
-    /// Not at all.
-    Never,
+choices! {
+    /// The shop's retry policy.
+    pub enum Retry {
+        /// Exponential backoff: the timeout doubles with each attempt, plus up to 50% of jitter.
+        Backoff = "backoff",
+        /// The same timeout for every attempt.
+        Steady = "steady",
+        /// No retries.
+        Never = "never",
+    }
 }
 
 /// What can be set.
@@ -144,11 +145,21 @@ impl Shop {
         self.open.iter().map(|sale| sale.buyer)
     }
 
+    /// The number of orders placed so far.
+    pub(super) fn orders(&self) -> u16 {
+        self.came
+    }
+
+    /// The retry policy in force.
+    pub(super) fn retry(&self) -> Retry {
+        self.rules.retry
+    }
+
     fn sell(&mut self, out: &mut Effects<Node>) {
         let buyer = Buyer(self.came);
         self.came += 1;
         out.persist(Disk::Shop(self.came));
-        explain!(routine, out, "sells a lamp to {buyer}, and asks for the €{PRICE}");
+        explain!(routine, out, "takes {buyer}’s order and sends a request to charge €{PRICE}");
         self.ask(Sale { buyer, tries: 0, until: 0 }, out);
     }
 
@@ -184,19 +195,23 @@ impl Shop {
                 let sale = self.open.remove(0);
                 let buyer = sale.buyer;
                 if sale.tries < TRIES && self.rules.retry != Retry::Never {
-                    explain!(@weight, out, "has heard nothing of {buyer}’s €{PRICE}, and asks again");
+                    explain!(@weight, out, "times out waiting for {buyer}’s payment and retries");
                     return self.ask(sale, out);
                 }
-                explain!(@weight, out, "has heard nothing of {buyer}’s €{PRICE}, and gives up");
+                explain!(@weight, out, "times out waiting for {buyer}’s payment and reports a failure");
                 self.given_up.push(buyer);
                 out.send(BUYER, Message::Sorry(buyer));
                 self.wait(out);
             }
             Event::Receive { message: Message::Paid(buyer), .. } => {
                 let Some(place) = self.waits_for().position(|other| other == buyer) else {
-                    return explain!(routine, out, "no longer waits for {buyer}’s money");
+                    return explain!(
+                        routine,
+                        out,
+                        "ignores a response for {buyer}, whose order is already closed"
+                    );
                 };
-                explain!(routine, out, "hears that {buyer} has paid, and hands over the lamp");
+                explain!(routine, out, "learns that {buyer} has paid and confirms the order");
                 self.open.remove(place);
                 out.send(BUYER, Message::Thanks(buyer));
                 self.wait(out);
@@ -236,7 +251,7 @@ impl Payment {
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
         match event {
             Event::Receive { message: Message::Charge(request), .. } => {
-                explain!(routine, out, "will see to {}’s €{PRICE}", request.buyer);
+                explain!(routine, out, "queues the request to charge {} €{PRICE}", request.buyer);
                 self.queue.push(request);
                 if self.queue.len() == 1 {
                     out.set_timer(Timer::Work, WORK..=WORK);
@@ -262,10 +277,10 @@ impl Payment {
             self.ledger.done.retain(|(_, at)| *at + MEMORY > clock);
         }
         if self.rules.ids && self.ledger.done.iter().any(|(done, _)| *done == request) {
-            explain!(@weight, out, "knows this request: it takes nothing, and only answers again");
+            explain!(@weight, out, "recognizes the idempotency key and repeats its response without charging again");
             return out.send(SHOP, Message::Paid(buyer));
         }
-        explain!(@weight, out, "takes €{PRICE} from {buyer}");
+        explain!(@weight, out, "charges {buyer} €{PRICE}");
         *self.ledger.paid.entry(buyer).or_default() += 1;
         if self.rules.ids {
             self.ledger.done.push((request, clock));
@@ -297,7 +312,7 @@ impl Purse {
         let Event::Receive { message, .. } = event else { return };
         match message {
             Message::Taken(buyer) => {
-                explain!(routine, out, "sees that €{PRICE} of {buyer}’s are gone");
+                explain!(routine, out, "sees a charge of €{PRICE} on {buyer}’s card");
                 *self.taken.entry(buyer).or_default() += 1;
             }
             Message::Thanks(_) => self.lamps += 1,

@@ -1,17 +1,11 @@
 //! The guided runs, and what readers can try to bring about.
 
-use super::node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, SHOP};
-use super::truth::{Truth, paid, queue, shop};
-use super::{FEW, people};
-use crate::figure;
-use crate::lesson::{self, Choice, Choices, Judgement, Solution, Standing};
+use super::node::{BUYER, Buyer, Message, PAYMENT, PRICE, Retry, SHOP};
+use super::truth::{paid, queue, shop};
+use super::{FEW, Options, TOO_MANY, UncertainCall, people};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{Intervention, Links, MessageId, Record};
-
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
 
 const ANN: Buyer = Buyer(0);
 const BEN: Buyer = Buyer(1);
@@ -26,59 +20,61 @@ const IN_VAIN: u16 = 20;
 const LONG: u64 = 2_500;
 
 /// How many lamps somebody has paid for.
-fn lamps(now: &Now<'_>, buyer: Buyer) -> usize {
+fn lamps(now: &NowOf<'_, UncertainCall>, buyer: Buyer) -> usize {
     paid(now.world).find(|(other, _)| *other == buyer).map_or(0, |(_, lamps)| lamps)
 }
 
 /// The messages under way that are like this.
-fn under_way(now: &Now<'_>, is_meant: impl Fn(Message) -> bool) -> Vec<MessageId> {
+fn under_way(now: &NowOf<'_, UncertainCall>, is_meant: impl Fn(Message) -> bool) -> Vec<MessageId> {
     now.world.flights().iter().filter(|flight| is_meant(flight.message)).map(|flight| flight.id).collect()
 }
 
 /// Requests that payment hasn’t got round to, or not even read.
-fn waiting(now: &Now<'_>) -> usize {
+fn waiting(now: &NowOf<'_, UncertainCall>) -> usize {
     queue(now.world).len() + under_way(now, |message| matches!(message, Message::Charge(_))).len()
 }
 
+/// Whether the shop retries after a timeout.
+fn retries(now: &NowOf<'_, UncertainCall>) -> bool {
+    shop(now.world).is_some_and(|shop| shop.retry() != Retry::Never)
+}
+
 /// Whether the shop waits for nobody, and everybody has heard everything.
-fn is_over(now: &Now<'_>) -> bool {
+fn is_over(now: &NowOf<'_, UncertainCall>) -> bool {
     let is_waiting = shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0);
     now.world.messages_sent() > 0 && !is_waiting && waiting(now) == 0 && now.world.flights().is_empty()
 }
 
-const fn wait(when: fn(&Now<'_>) -> bool, say: fn(&Now<'_>) -> String) -> Cue {
+const fn wait(
+    when: fn(&NowOf<'_, UncertainCall>) -> bool,
+    say: fn(&NowOf<'_, UncertainCall>) -> String,
+) -> CueOf<UncertainCall> {
     Cue { when, act: |_| Vec::new(), say }
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: |now| now.world.messages_sent() > 0,
-    cues: &[],
-};
+/// A scenario that opens when the shop has sent its first request.
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<UncertainCall> {
+    Scenario { opening: |now| now.world.messages_sent() > 0, ..Scenario::new(id, title) }
+}
 
 /// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[TWICE, SILENCE, KNOWN, STORM];
+pub(super) const ALL: &[ScenarioOf<UncertainCall>] = &[TWICE, SILENCE, KNOWN, STORM];
 
 const PRICES: Choices = Choices::Answers(&["€30", "€60", "Nothing"]);
 
-fn how_much(now: &Now<'_>, _: &[Record], _: Choice) -> Judgement {
+fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgement {
     match lamps(now, ANN) {
-        0 => Judgement::answer(2, "No request for Ann’s money has ever got through."),
-        1 if now.ghost.known > 0 => {
-            Judgement::answer(0, "Payment got the request twice, knew its id, and took the money once.")
-        }
-        1 => Judgement::answer(0, "Payment got the request only once."),
+        0 => Judgement::answer(2, "No request to charge Ann reached Payment."),
+        1 if now.ghost.known > 0 => Judgement::answer(
+            0,
+            "Payment received the request twice, recognized its idempotency key, and charged Ann once.",
+        ),
+        1 => Judgement::answer(0, "Payment received the request only once."),
         more => Judgement::answer(
             1,
             format!(
-                "Ann has paid €{}. The first €{PRICE} were taken before the answer was lost, and the second request looked like a second \
-                 lamp.",
+                "Ann paid €{}. The first €{PRICE} was charged before the response was lost, and the \
+                    retry looked like a new order.",
                 more * PRICE
             ),
         ),
@@ -86,7 +82,7 @@ fn how_much(now: &Now<'_>, _: &[Record], _: Choice) -> Judgement {
 }
 
 /// An answer is lost, and the shop asks again.
-const LOST_ANSWER: &[Cue] = &[
+const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
     Cue {
         when: |now| lamps(now, ANN) > 0 || is_over(now),
         act: |now| {
@@ -96,71 +92,68 @@ const LOST_ANSWER: &[Cue] = &[
                 .collect()
         },
         say: |_| {
-            "Payment has taken Ann’s €30. Its answer to the shop got lost, so the shop still waits."
-                .to_owned()
+            "Payment has charged Ann €30, but its response is lost. The shop is still waiting.".to_owned()
         },
     },
     wait(
         |now| lamps(now, ANN) > 1 || now.ghost.known > 0 || is_over(now),
-        |now| match lamps(now, ANN) {
-            2.. => "The shop has heard nothing, so it has asked again. Payment takes another €30.".to_owned(),
+        |now| {
+            match lamps(now, ANN) {
+            2.. => "The shop timed out and retried. Payment treats the retry as a new request and charges another €30.".to_owned(),
             _ if now.ghost.known > 0 => {
-                "The shop has asked again, with the same id. Payment knows it, and only repeats its answer."
+                "The shop retried with the same idempotency key. Payment recognizes the key and only repeats its response."
                     .to_owned()
             }
-            _ => "The shop has heard nothing, and tells Ann that it didn’t work.".to_owned(),
+            _ => "The shop timed out and told Ann that the payment failed.".to_owned(),
+        }
         },
     ),
     wait(is_over, |now| {
-        let got = if now.ghost.thanked().any(|buyer| buyer == ANN) { "one lamp" } else { "no lamp" };
-        format!(
-            "Ann has {got}, and is €{} poorer. The shop has noticed nothing odd.",
-            lamps(now, ANN) * PRICE
-        )
+        let charged = lamps(now, ANN) * PRICE;
+        if now.ghost.thanked().any(|buyer| buyer == ANN) {
+            format!("Ann gets one lamp and has paid €{charged}. The shop saw a single successful payment.")
+        } else {
+            format!("Ann gets no lamp but has paid €{charged}. The shop believes that the payment failed.")
+        }
     }),
 ];
 
-const TWICE: Run = Run {
-    id: "twice",
-    title: "Paid twice",
+const TWICE: ScenarioOf<UncertainCall> = Scenario {
     questions: &[Question {
         id: "how-much",
-        text: "Ann buys a lamp for €30. Your shop asks for the money, hears nothing, and asks again. How much does Ann pay?",
+        text: "Ann buys a lamp for €30. The shop sends a charge request, the response is lost, and the shop \
+            retries. How much does Ann pay?",
         choices: PRICES,
         judge: how_much,
     }],
-    answer: "Nothing has crashed, and nobody has made a mistake. One answer was lost, and to the shop that looks just like a request \
-             that was lost: silence.",
-    now_try: "Switch on the rule “ids”, and play it again.",
-    options: &[("ids", 0)],
+    answer: "Nothing crashed. One response was lost, and the shop can’t tell a lost response from a lost \
+        request. Retrying is safe only if the operation is idempotent.",
+    now_try: "Turn on the “ids” rule to add idempotency keys, then replay.",
+    options: &[Options::ids.off()],
     cues: LOST_ANSWER,
-    ..NEW
+    ..scenario("twice", "A timeout and a retry")
 };
 
-const KNOWN: Run = Run {
-    id: "known",
-    title: "A request that is known",
+const KNOWN: ScenarioOf<UncertainCall> = Scenario {
     questions: &[Question {
         id: "how-much-with-ids",
-        text: "Now each request has an id, and payment remembers which it has done. Again its answer is lost, and the shop asks twice. \
-               How much does Ann pay?",
+        text: "Now each request carries a unique idempotency key, and Payment stores the keys it has \
+            processed. Again the response is lost and the shop retries. How much does Ann pay?",
         choices: PRICES,
         judge: how_much,
     }],
-    answer: "The request arrives twice, and counts once. No network can promise to deliver a message exactly once; but whoever gets it \
-             can see to it that it takes effect once.",
-    now_try: "Take away the rule “same-id”, and play it again.",
+    answer: "With an idempotency key, a request can arrive twice and still take effect once. A network can’t \
+        guarantee exactly-once delivery, but the receiver can discard duplicates.",
+    now_try: "Turn off the “same-id” rule, so that each retry gets a new key, then replay.",
     cues: LOST_ANSWER,
-    ..NEW
+    ..scenario("known", "A retry with an idempotency key")
 };
 
-const SILENCE: Run = Run {
-    id: "five-silences",
-    title: "Five silences",
+const SILENCE: ScenarioOf<UncertainCall> = Scenario {
     questions: &[Question {
         id: "who-has-paid",
-        text: "Five people buy a lamp. The shop gets no answer about any of the five payments, and tells them all that it didn’t work. \
-               How many pay all the same?",
+        text: "Five customers each order a lamp. All five charge requests time out, and the shop reports five \
+            failed payments. How many customers are charged anyway?",
         choices: Choices::Answers(&["None", "Some of them", "All five"]),
         judge: |now, _, _| {
             let buyers = || paid(now.world).map(|(buyer, _)| buyer);
@@ -171,15 +164,15 @@ const SILENCE: Run = Run {
             };
             Judgement::answer(
                 right,
-                format!("Who has paid: {}. The shop can’t tell them from the others.", people(buyers())),
+                format!("Charged: {}. The shop saw the same timeout for all five.", people(buyers())),
             )
         },
     }],
-    answer: "“No answer in time” isn’t “no”. The request may be lost, on its way or in a queue, or it is done and only the answer is \
-             missing. A timeout says how patient the shop was, and nothing about the money.",
-    now_try: "Give the shop more patience: set “retry” to “backoff” in another run, and lose answers yourself.",
-    options: &[("buyers", 5), ("retry", 2)],
-    requires: &[("buyers", 5), ("retry", 2)],
+    answer: "A timeout doesn’t mean that the request failed. The request may be lost, in flight or queued, or \
+        it may have succeeded while the response was lost or delayed. The outcome is unknown.",
+    now_try: "Place another order and drop its request or its response. Can the shop tell the difference?",
+    options: &[Options::buyers.is(5), Options::retry.named("never")],
+    requires: &[Options::buyers.is(5), Options::retry.named("never")],
     cues: &[
         Cue {
             when: |now| lamps(now, ANN) > 0,
@@ -192,7 +185,8 @@ const SILENCE: Run = Run {
                 lost.into_iter().map(Intervention::Drop).collect()
             },
             say: |_| {
-                "Ann has paid, but the answer is lost. Ben’s request is lost before it arrives.".to_owned()
+                "Ann is charged, but the response is lost. Ben’s request is lost before it arrives."
+                    .to_owned()
             },
         },
         Cue {
@@ -207,15 +201,15 @@ const SILENCE: Run = Run {
             when: |now| queue(now.world).iter().any(|id| id.buyer == DAN),
             act: |_| vec![Intervention::Pause(PAYMENT)],
             say: |_| {
-                "Cleo has paid, and the answer is stuck on its way. Then payment freezes, just when it has got Dan’s request. Eve’s is \
-                 still to come."
+                "Cleo is charged, but the response is delayed. Payment then pauses with Dan’s request \
+                    in its queue, before it can read Eve’s."
                     .to_owned()
             },
         },
         wait(
             |now| shop(now.world).is_some_and(|shop| shop.given_up.len() == FEW),
             |_| {
-                "Five times “sorry”, because the shop has heard the same five times: nothing. What has happened is five different things.".to_owned()
+                "The shop sees five identical timeouts and reports five failures. Each timeout has a different cause.".to_owned()
             },
         ),
         Cue {
@@ -228,126 +222,152 @@ const SILENCE: Run = Run {
             say: |_| String::new(),
         },
         wait(is_over, |_| {
-            "Payment has gone on. Now Dan and Eve have paid, too, long after they were told that it didn’t work.".to_owned()
+            "Payment resumes and charges Dan and Eve, after they were told that their payments had failed."
+                .to_owned()
         }),
     ],
-    ..NEW
+    ..scenario("five-silences", "Five timeouts")
 };
 
-const STORM: Run = Run {
-    id: "storm",
-    title: "Slow, and finished off",
+const STORM: ScenarioOf<UncertainCall> = Scenario {
     questions: &[Question {
         id: "when-in-order",
-        text: "Payment has time to spare. It freezes for half a second, and then works as fast as before. When do people get their \
-               lamps again?",
-        choices: Choices::Answers(&["At once", "After a second or two", "Not while people go on buying"]),
+        text: "Payment is running at 40% of its capacity, and the shop retries after each timeout. Payment \
+            pauses for half a second, then resumes at full speed. When do orders succeed again?",
+        choices: Choices::Answers(&[
+            "Immediately",
+            "After a second or two",
+            "Not while new orders keep arriving",
+        ]),
         judge: |now, _, _| {
             let vain = now.ghost.in_vain;
             if vain >= DROWNED {
                 Judgement::answer(
                     2,
-                    format!("The last {vain} answers all came too late, and it gets no better."),
+                    format!("The last {vain} responses all arrived after the shop had given up."),
                 )
             } else {
-                Judgement::answer(1, "It has caught up with what had piled up.")
+                Judgement::answer(1, "Payment worked through its backlog.")
             }
         },
     }],
-    answer: "What froze it was over after half a second. What keeps it down are its own clients: whoever waits too long asks again, and \
-             each lamp makes three times the work. When a service is slow, ask less, not more.",
-    now_try: "Set “retry” to “backoff” or “never”, and play it again.",
-    options: &[("buyers", 200), ("retry", 1)],
-    requires: &[("buyers", 200)],
+    answer: "In a retry storm, the overload outlasts its cause. Every request that times out is sent up to \
+        three times, which triples the load and causes more timeouts. Clients should send less traffic to \
+        a slow service, not more.",
+    now_try: "Set “retry” to “backoff” or “never”, then replay.",
+    options: &[Options::buyers.is(200), Options::retry.named("steady")],
+    requires: &[Options::buyers.is(200)],
     cues: &[
         Cue {
             when: |now| now.ghost.thanked().count() >= 3,
             act: |_| vec![Intervention::Pause(PAYMENT)],
             say: |_| {
-                "Somebody buys every 40 ms, payment needs 16 ms for each, and all get their lamps. Now it freezes.".to_owned()
+                "An order arrives every 40 ms and takes 16 ms to process, so Payment keeps up easily. Now it pauses.".to_owned()
             },
         },
         Cue {
             when: |now| now.since_cue() >= 500,
             act: |_| vec![Intervention::Resume(PAYMENT)],
             say: |now| {
-                format!(
-                    "It goes on, as fast as before. Meanwhile {} requests have piled up: the shop has asked again for everybody.",
-                    waiting(now)
-                )
+                let cause = if retries(now) { ", many of them retries" } else { "" };
+                format!("Payment resumes at full speed, with a backlog of {} requests{cause}.", waiting(now))
             },
         },
         wait(
             |now| now.ghost.in_vain >= DROWNED || now.since_cue() > LONG,
             |now| {
                 if now.ghost.in_vain < DROWNED {
-                    return "Payment has caught up, and people get their lamps again.".to_owned();
+                    return "Payment has cleared its backlog, and orders succeed again.".to_owned();
                 }
                 let given_up = shop(now.world).map_or(&[][..], |shop| &shop.given_up);
                 let cheated = given_up.iter().filter(|&&buyer| lamps(now, buyer) > 0).count();
                 format!(
-                    "Payment works without a break, and every answer comes too late. {cheated} people have paid, were told that it didn’t \
-                     work, and have no lamp."
+                    "Payment is working nonstop, yet every response comes too late. So far, {cheated} \
+                        customers have been charged for orders that the shop reported as failed."
                 )
             },
         ),
     ],
-    ..NEW
+    ..scenario("storm", "Retries under load")
 };
 
 /// Whether somebody has paid twice.
-fn paid_twice(now: &Now<'_>, _: &Links, _: &[Record]) -> Standing {
+fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> Standing {
     match paid(now.world).max_by_key(|(_, lamps)| *lamps) {
         Some((buyer, lamps @ 2..)) => Standing::Done {
-            because: format!("{buyer} has bought one lamp, and paid €{}.", lamps * PRICE),
+            because: format!("{buyer} ordered one lamp and was charged €{}.", lamps * PRICE),
             evidence: vec![PAYMENT, BUYER],
         },
-        Some((buyer, _)) => Standing::Open(format!("{buyer} has paid €{PRICE}, as it should be.")),
-        None => Standing::Open("Nobody has paid yet.".to_owned()),
+        Some((buyer, _)) if now.ghost.known > 0 => Standing::Open(format!(
+            "Payment still had the idempotency key when the retry arrived, so {buyer} paid only €{PRICE}."
+        )),
+        Some((buyer, _)) if shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0) => Standing::Open(
+            format!("{buyer} has been charged once. The shop is still waiting for a response."),
+        ),
+        Some((buyer, _)) => Standing::Open(format!(
+            "Too late: {buyer} was charged once, and the shop has closed the order. Place another order, and act before \
+             the response arrives."
+        )),
+        None => Standing::Open("No customer has been charged yet.".to_owned()),
     }
 }
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+/// Done when retries alone keep the payment service overloaded.
+fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> Standing {
+    let (wasted, queued) = (now.ghost.in_vain, queue(now.world).len());
+    if !now.world.is_up(SHOP) || !now.world.is_up(PAYMENT) || links.any_broken() {
+        return Standing::Open(
+            "The overload must outlast the fault. Restart crashed nodes and heal the network.".to_owned(),
+        );
+    }
+    if !retries(now) {
+        return Standing::Open(
+            "Without retries, any backlog drains by itself. Turn retries back on.".to_owned(),
+        );
+    }
+    if wasted >= IN_VAIN && queued >= TOO_MANY {
+        let because = format!(
+            "The fault is over, but the last {wasted} responses all came too late. With retries, the shop sends requests faster \
+             than Payment can process them."
+        );
+        return Standing::Done { because, evidence: vec![PAYMENT] };
+    }
+    Standing::Open(match wasted {
+        0 => format!(
+            "Queue length: {queued}. Build up a backlog that takes longer to clear than the shop will wait."
+        ),
+        _ => format!("Queue length: {queued}. Late responses in a row: {wasted} of {IN_VAIN}."),
+    })
+}
+
+/// The missions.
+pub(super) const MISSIONS: &[MissionOf<UncertainCall>] = &[
     Mission {
-        start: Run { id: "charge-twice", title: "Take the money twice", options: &[("ids", 0)], ..NEW },
-        task: "Let somebody who buys one lamp pay for two.",
+        start: Scenario {
+            options: &[Options::ids.off()],
+            ..scenario("charge-twice", "Charge a customer twice")
+        },
+        task: "Make a customer pay twice for one lamp.",
         standing: paid_twice,
         solution: Solution::Run("seed=0;do=6.95.d2"),
     },
     Mission {
-        start: Run {
-            id: "twice-with-ids",
-            title: "Take it twice in spite of ids",
-            options: &[("memory", 1)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::memory.named("second")],
+            ..scenario("twice-with-ids", "Charge twice despite idempotency keys")
         },
-        task: "Payment remembers the id of each request for one second. Let somebody pay twice all the same.",
+        task: "Payment keeps each idempotency key for one second. Make a customer pay twice anyway.",
         standing: paid_twice,
         solution: Solution::Run("seed=0;do=6.95.d2,z1,9.1110.a1"),
     },
     Mission {
-        start: Run {
-            id: "finish-off",
-            title: "Finish off a healthy service",
-            options: &[("buyers", 200), ("retry", 1)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::buyers.is(200), Options::retry.named("steady")],
+            ..scenario("finish-off", "Start a retry storm")
         },
-        task: "Payment has time to spare. Bring it about that it works and works, and every answer comes too late.",
-        standing: |now, links, _| {
-            let vain = now.ghost.in_vain;
-            let is_whole = now.world.is_up(SHOP) && !links.any_broken();
-            if vain >= IN_VAIN && is_whole {
-                let because = format!(
-                    "Nothing is broken any more, and the last {vain} answers all came too late. The shop asks more often than payment can work."
-                );
-                return Standing::Done { because, evidence: vec![PAYMENT] };
-            }
-            Standing::Open(match vain {
-                0 => "Payment works, and the shop gets its answers in time.".to_owned(),
-                _ => format!("The last answers that came too late, one after the other: {vain}."),
-            })
-        },
+        task: "Payment has spare capacity. Cause a brief fault after which it stays overloaded and every \
+            response comes too late.",
+        standing: storm_rages,
         solution: Solution::Run("seed=0;do=22.195.z2,59.700.a2"),
     },
 ];

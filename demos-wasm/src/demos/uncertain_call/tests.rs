@@ -2,8 +2,10 @@
 
 use super::node::{Buyer, Message, Node, PAYMENT, Retry, Rules, SHOP, Timer};
 use super::truth::{Truth, fate, paid, shop};
+use crate::demos::find_run;
+use crate::figure::{Settings, Value};
 use crate::sim::world::place_of;
-use crate::sim::{Action, StepContext, World};
+use crate::sim::{Action, Intervention, StepContext, World};
 
 const ANN: Buyer = Buyer(0);
 const ALL: Rules =
@@ -107,4 +109,18 @@ fn one_silence_has_five_causes() {
     fates.sort_unstable();
     fates.dedup();
     assert_eq!(fates.len(), 5, "{fates:?}");
+}
+
+#[test]
+fn a_backlog_without_retries_is_not_a_retry_storm() {
+    for (retry, is_storm) in [("never", false), ("steady", true)] {
+        let options = vec![("retry".to_owned(), Value::Text(retry.to_owned()))];
+        let settings = Settings { seed: 0, scenario: Some("finish-off".to_owned()), options };
+        let mut run = find_run("uncertain-call").unwrap().open(&settings).unwrap();
+        run.intervene(run.now(), Intervention::Pause(PAYMENT));
+        while run.now().0 < 1_500 && run.forward() {}
+        run.intervene(run.now(), Intervention::Resume(PAYMENT));
+        while run.now().0 < 3_000 && run.forward() {}
+        assert_eq!(run.records().iter().any(|record| record.solves), is_storm, "{retry}");
+    }
 }

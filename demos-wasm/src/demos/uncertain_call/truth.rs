@@ -83,11 +83,11 @@ pub fn fate(world: &World<Node>, truth: &Truth, buyer: Buyer) -> &'static str {
     let answer = |message| if let Message::Paid(buyer) = message { Some(buyer) } else { None };
     let waits = queue(world).iter().any(|id| id.buyer == buyer);
     match paid(world).any(|(other, _)| other == buyer) {
-        true if truth.heard_of.contains(&buyer) => "paid: answer too late",
-        true if is_under_way(answer) => "paid: answer on its way",
-        true => "paid: answer lost",
-        false if waits => "unpaid: request in the queue",
-        false if is_under_way(request) => "unpaid: request on its way",
+        true if truth.heard_of.contains(&buyer) => "paid: response too late",
+        true if is_under_way(answer) => "paid: response in flight",
+        true => "paid: response lost",
+        false if waits => "unpaid: request queued",
+        false if is_under_way(request) => "unpaid: request in flight",
         false => "unpaid: request lost",
     }
 }
