@@ -12,13 +12,21 @@ mod scenarios;
 mod tests;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, InvariantInfo, OptionKind, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Frame, Info, Invariant, InvariantInfo, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::put;
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::Html;
 use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::{options, put};
 use node::{Algorithm, Message, Node, Role};
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        algorithm: Algorithm = OptionSpec::choice("algorithm", Algorithm::NAMES, "the bully algorithm, the ring algorithm, or a lease in a shared store"),
+        nodes: u8 = OptionSpec::integer("nodes", (3, 5, 3), "number of candidate servers"),
+    }
+}
 
 /// The demo `leader-election`.
 #[derive(Debug, Clone)]
@@ -38,7 +46,7 @@ pub struct Reigns {
     /// The most that have believed at the same time.
     most: Vec<NodeId>,
     /// How often somebody has asked for a leader in vain since there was one.
-    in_vain: u8,
+    in_vain: u32,
 }
 
 /// Who believes now that it leads.
@@ -47,14 +55,21 @@ fn believers(world: &World<Node>) -> Vec<NodeId> {
     world.ids().filter(believes).collect()
 }
 
-/// `S1 believes that it leads`, `S1 and S3 believe that they lead`.
+/// The leader, if there is exactly one and every running server follows it.
+fn agreed_leader(world: &World<Node>) -> Option<NodeId> {
+    let &[leader] = &believers(world)[..] else { return None };
+    let mut servers = world.nodes().iter().filter(|node| node.up && node.process.role != Role::Stores);
+    servers.all(|node| node.process.leader == Some(leader)).then_some(leader)
+}
+
+/// `S1 acts as leader`, `S1 and S3 act as leaders`.
 fn told(believers: &[NodeId]) -> String {
     match believers {
-        [] => "Nobody believes that it leads".to_owned(),
-        [one] => format!("{one} believes that it leads"),
+        [] => "No server acts as leader".to_owned(),
+        [one] => format!("{one} acts as leader"),
         [rest @ .., last] => {
             let rest: Vec<String> = rest.iter().map(NodeId::to_string).collect();
-            format!("{} and {last} believe that they lead", rest.join(", "))
+            format!("{} and {last} act as leaders", rest.join(", "))
         }
     }
 }
@@ -66,7 +81,7 @@ impl Reigns {
         if !believers.is_empty() {
             self.in_vain = 0;
         } else if matches!(action, Action::Fire(..)) && now.role != Role::Stores {
-            self.in_vain = self.in_vain.saturating_add(1);
+            self.in_vain += 1;
         }
         if now.role == Role::Stores && matches!(action, Action::Fire(..)) {
             self.owner = None;
@@ -97,21 +112,21 @@ impl Reigns {
 const INVARIANTS: [Invariant<Node, Reigns>; 2] = [
     Invariant {
         info: InvariantInfo {
-            name: "Uniqueness of the leader",
-            meaning: "at most one server believes that it leads",
+            name: "Leader uniqueness",
+            meaning: "at most one server acts as leader at a time",
             source: "Garcia-Molina 1982, Assertion 1",
         },
         broken: |world, _, _| Some(believers(world)).filter(|all| all.len() > 1).map(|all| told(&all)),
     },
     Invariant {
         info: InvariantInfo {
-            name: "Uniqueness within an epoch",
-            meaning: "no epoch has two leaders; it lasts until its leader gives up, or the time of its lease has run out in the store",
+            name: "One leader per epoch",
+            meaning: "no new leader is chosen until the previous one steps down or its lease expires in the store",
             source: "Burrows 2006, §2.4",
         },
         broken: |_, reigns, _| {
             let (first, second) = reigns.shared?;
-            Some(format!("{second} was made leader before the epoch of {first} was over"))
+            Some(format!("{second} became leader before the epoch of {first} had ended"))
         },
     },
 ];
@@ -122,29 +137,16 @@ impl Demo for LeaderElection {
 
     const INFO: Info = Info {
         id: "leader-election",
-        title: "Leader election: three ways to choose one",
-        summary: "Crash the leader, cut it off or freeze it, and count how many servers believe that they lead.",
+        title: "Leader election: bully, ring and lease",
+        summary: "Crash, partition or pause the leader, and count how many servers act as leader.",
         source: "Garcia-Molina, Elections in a Distributed Computing System, 1982, the bully algorithm; Chang and Roberts, 1979",
     };
     const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec {
-            name: "algorithm",
-            kind: OptionKind::Choice { values: &["bully", "ring", "lease"] },
-            unit: "",
-            summary: "the highest that answers, the highest around a ring, or whoever has a lease in a store",
-        },
-        OptionSpec {
-            name: "nodes",
-            kind: OptionKind::Integer { min: 3, max: 5, default: 3 },
-            unit: "",
-            summary: "servers that can lead",
-        },
-    ];
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     // The others assume things of the network and of clocks that readers can take away.
-    const SOUND: &'static [(&'static str, &'static str)] = &[("algorithm", "ring")];
+    const SOUND: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
     const MODEL: Model = Model {
-        options: &[("algorithm", 1)],
+        options: &[Options::algorithm.named("ring")],
         bounds: Bounds {
             timeouts: [2, 0, 0, 0],
             asks: 0,
@@ -156,12 +158,8 @@ impl Demo for LeaderElection {
     };
 
     fn new(values: &Values) -> Self {
-        let algorithm = match values.get("algorithm") {
-            0 => Algorithm::Bully,
-            1 => Algorithm::Ring,
-            _ => Algorithm::Lease,
-        };
-        Self { servers: u8::try_from(values.get("nodes")).unwrap_or(3), algorithm }
+        let Options { algorithm, nodes } = Options::read(values);
+        Self { servers: nodes, algorithm }
     }
 
     fn world(&self) -> World<Node> {
@@ -172,7 +170,7 @@ impl Demo for LeaderElection {
 
     fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let is_store = node == NodeId(self.servers);
-        if is_store { Vec::new() } else { vec![(CommandId::USUAL, "Ask for an election".to_owned())] }
+        if is_store { Vec::new() } else { vec![(CommandId::USUAL, "Start an election".to_owned())] }
     }
 
     fn command(&self, node: NodeId, ask: CommandId, _: u32) -> Option<()> {
@@ -181,6 +179,12 @@ impl Demo for LeaderElection {
 
     fn invariants() -> &'static [Invariant<Node, Reigns>] {
         &INVARIANTS
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, Reigns>> {
+        Some(Liveness::new("all servers follow the same leader", 3_000, |world, _, _| {
+            agreed_leader(world).is_none().then(|| format!("they disagree: {}", told(&believers(world))))
+        }))
     }
 
     fn observe(reigns: &mut Reigns, world: &World<Node>, action: Action, change: &Change<Node>) {
@@ -202,33 +206,38 @@ impl Demo for LeaderElection {
             Role::Stores => {
                 let (holder, lease) = node::holder(store).unzip();
                 let lease = lease.map_or("–".to_owned(), |lease| lease.to_string());
-                return NodeView::new(Look::Outside, "store")
+                return NodeView::new(Look::Outside, "lease store")
                     .stores("holder", name(holder))
                     .stores("lease", lease);
             }
-            Role::Leads => (Look::Leading, "“I lead”"),
-            Role::Asks | Role::Halts => (Look::Busy, "elects"),
+            Role::Leads => (Look::Leading, "leader"),
+            Role::Asks | Role::Halts => (Look::Busy, "candidate"),
             Role::Follows => (Look::Plain, ""),
         };
         let view = NodeView::new(look, caption).knows("leader", name(leader));
-        if let Some(lease) = lease { view.knows("its lease", lease) } else { view }
+        if let Some(lease) = lease { view.knows("last lease", lease) } else { view }
     }
 
     fn message(message: &Message) -> MessageView {
         match *message {
-            Message::AreYouUp => MessageView::asks("up?").meaning("are you up?"),
-            Message::Up => MessageView::agrees("up").meaning("I am up, and higher than you"),
-            Message::Halt => MessageView::refuses("stop").meaning("stop, I am about to lead"),
-            Message::Leads => MessageView::new("beat", "I lead"),
-            Message::Highest(id) => {
-                MessageView::asks(format!("{id}?")).meaning(format!("is {id} the highest?"))
+            Message::AreYouUp => MessageView::asks("election").meaning("an election message"),
+            Message::Up => MessageView::agrees("alive").meaning("a higher-numbered server is alive"),
+            Message::Halt => {
+                MessageView::refuses("halt").meaning("halt, because a new leader is taking over")
             }
-            Message::Elected(id) => MessageView::new("beat", format!("{id}!")).meaning(format!("{id} leads")),
-            Message::Acquire(_) => MessageView::asks("lease?").meaning("may I have the lease, or keep it?"),
+            Message::Leads => MessageView::new("beat", "leader"),
+            Message::Highest(id) => MessageView::asks(format!("elect {id}"))
+                .meaning(format!("{id} is the highest candidate so far")),
+            Message::Elected(id) => {
+                MessageView::new("beat", format!("leader {id}")).meaning(format!("{id} is the leader"))
+            }
+            Message::Acquire(_) => {
+                MessageView::asks("acquire").meaning("a request to acquire or renew the lease")
+            }
             Message::Granted(_, lease) => {
-                MessageView::agrees(format!("lease {lease}")).meaning(format!("you have lease {lease}"))
+                MessageView::agrees(format!("lease {lease}")).meaning(format!("lease {lease} is granted"))
             }
-            Message::Taken(id) => MessageView::refuses("taken").meaning(format!("{id} has the lease")),
+            Message::Taken(id) => MessageView::refuses("held").meaning(format!("{id} holds the lease")),
         }
     }
 

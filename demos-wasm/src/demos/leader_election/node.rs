@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::explain;
 use crate::parts::store::{LeaseId, Store};
 use crate::sim::{Effects, Event, NodeId, Process};
+use crate::{choices, explain};
 
 /// Whoever hasn't answered after so many milliseconds is taken for dead: longer than there and back on a network in order.
 const ANSWER: RangeInclusive<u64> = 70..=80;
@@ -17,15 +17,16 @@ const LEASE: u64 = 300;
 /// The key in the store that says who leads. It goes with a lease.
 const KEY: &str = "leader";
 
-/// How a leader is chosen.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Algorithm {
-    /// The highest that answers (Garcia-Molina 1982).
-    Bully,
-    /// The highest, once its number has come round a ring (Chang and Roberts 1979).
-    Ring,
-    /// Whoever has a key in a store, for as long as its lease.
-    Lease,
+choices! {
+    /// How a leader is elected.
+    pub enum Algorithm {
+        /// The highest-numbered server that responds wins (Garcia-Molina 1982).
+        Bully = "bully",
+        /// The highest number wins once it has traveled around a ring (Chang and Roberts 1979).
+        Ring = "ring",
+        /// The holder of a key in a store leads until its lease expires.
+        Lease = "lease",
+    }
 }
 
 /// What nodes say to each other.
@@ -101,7 +102,7 @@ impl Node {
 
     fn follow(&mut self, leader: Option<NodeId>, out: &mut Effects<Self>) {
         if self.role == Role::Leads {
-            explain!(out, "no longer believes that it leads");
+            explain!(out, "steps down");
         }
         (self.role, self.leader) = (Role::Follows, leader);
         out.set_timer((), PATIENCE);
@@ -112,20 +113,20 @@ impl Node {
         match event {
             Event::Timeout(()) if self.role == Role::Leads => self.announce(out),
             Event::Timeout(()) if self.role == Role::Halts => {
-                explain!(out, "has given the others time to stop, and believes that it leads");
+                explain!(out, "has given the others time to halt and becomes leader");
                 self.lead(out);
                 self.announce(out);
             }
             Event::Start | Event::Command(()) | Event::Timeout(())
                 if self.role != Role::Asks && out.peers().any(|peer| peer > id) =>
             {
-                explain!(out, "wants an election, and asks whether anybody higher is up");
+                explain!(out, "starts an election by contacting the higher-numbered servers");
                 (self.role, self.leader) = (Role::Asks, None);
                 out.peers().filter(|&peer| peer > id).for_each(|peer| out.send(peer, Message::AreYouUp));
                 out.set_timer((), ANSWER);
             }
             Event::Start | Event::Command(()) | Event::Timeout(()) => {
-                explain!(out, "knows of nobody higher that is up, and tells the lower ones to stop");
+                explain!(out, "finds no higher-numbered server and tells the lower-numbered ones to halt");
                 (self.role, self.leader) = (Role::Halts, None);
                 out.peers().filter(|&peer| peer < id).for_each(|peer| out.send(peer, Message::Halt));
                 out.set_timer((), ANSWER);
@@ -137,7 +138,7 @@ impl Node {
                 }
             }
             Event::Receive { from, message: Message::Up } if self.role == Role::Asks => {
-                explain!(routine, out, "leaves it to {from}, which is higher");
+                explain!(routine, out, "defers to {from}, which has a higher number");
                 self.follow(None, out);
             }
             Event::Receive { message: Message::Halt, .. } => self.follow(None, out),
@@ -162,10 +163,7 @@ impl Node {
                 out.send(next, Message::Highest(highest));
             }
             Event::Receive { message: Message::Highest(highest), .. } if highest == id => {
-                explain!(
-                    out,
-                    "gets its own number back: all others are lower, and it believes that it leads"
-                );
+                explain!(out, "receives its own number back, so it is the highest, and becomes leader");
                 self.lead(out);
                 self.ring(Event::Timeout(()), out);
             }
@@ -182,7 +180,7 @@ impl Node {
                 out.set_timer((), BEAT);
             }
             _ => {
-                explain!(out, "wants an election, and sends its number round the ring");
+                explain!(out, "starts an election by sending its number around the ring");
                 (self.role, self.leader) = (Role::Asks, None);
                 out.send(next, Message::Highest(id));
                 out.set_timer((), PATIENCE);
@@ -195,7 +193,7 @@ impl Node {
         match event {
             Event::Receive { message: Message::Granted(asked, lease), .. } if clock < asked + LEASE => {
                 if self.role != Role::Leads {
-                    explain!(out, "has lease {lease}, and believes that it leads");
+                    explain!(out, "acquires lease {lease} and becomes leader");
                 }
                 self.lead(out);
                 (self.lease, self.until) = (Some(lease), asked + LEASE);
@@ -207,7 +205,7 @@ impl Node {
             Event::Receive { .. } => {}
             Event::Start | Event::Command(()) | Event::Timeout(()) => {
                 if self.role == Role::Leads && clock >= self.until {
-                    explain!(out, "sees on its own clock that its lease is over");
+                    explain!(out, "sees on its own clock that its lease has expired and steps down");
                     (self.role, self.leader) = (Role::Follows, None);
                 }
                 let store = out.peers().last().unwrap_or(out.id());
@@ -236,7 +234,10 @@ impl Node {
                 out.set_timer((), LEASE..=LEASE);
             }
             (Event::Timeout(()), Some((leader, lease))) => {
-                explain!(out, "has heard nothing of {leader} for {LEASE} ms, and lease {lease} is over");
+                explain!(
+                    out,
+                    "has received no renewal from {leader} for {LEASE} ms, so lease {lease} expires"
+                );
                 self.store.revoke(lease);
                 out.persist(self.store.clone());
             }
@@ -250,7 +251,7 @@ impl Node {
         let lease = self.store.grant();
         // A lease that has just begun takes any key.
         let _ = self.store.put(KEY, to, Some(lease));
-        explain!(out, "gives lease {lease} to {to}");
+        explain!(out, "grants lease {lease} to {to}");
         out.persist(self.store.clone());
         lease
     }

@@ -1,33 +1,20 @@
 //! The guided runs, and what readers can try to bring about. All can be played with each algorithm: what is said looks at the run.
 
-use super::node::{Algorithm, Node, Role};
-use super::{Reigns, believers, told};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
+use super::node::Algorithm;
+use super::{LeaderElection, Options, agreed_leader, believers, told};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{Groups, Intervention, Links, NodeId, Record};
-
-type Run = figure::Scenario<Node, Reigns>;
-type Cue = figure::Cue<Node, Reigns>;
-type Now<'a> = figure::Now<'a, Node, Reigns>;
-type Question = lesson::Question<Node, Reigns>;
-type Mission = lesson::Mission<Node, Reigns>;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 /// Milliseconds after which nothing new is to be expected.
 const LONG: u64 = 1_500;
 /// Failed attempts after which nobody will be elected any more.
-const IN_VAIN: u8 = 6;
-
-/// The leader, once everybody who is up follows it.
-fn agreed(now: &Now<'_>) -> Option<NodeId> {
-    let &[leader] = &believers(now.world)[..] else { return None };
-    let mut others = now.world.nodes().iter().filter(|node| node.up && node.process.role != Role::Stores);
-    others.all(|node| node.process.leader == Some(leader)).then_some(leader)
-}
+const IN_VAIN: u32 = 6;
 
 /// What is done to the leader.
-fn to_leader(now: &Now<'_>, deed: fn(NodeId) -> Intervention) -> Vec<Intervention> {
+fn to_leader(now: &NowOf<'_, LeaderElection>, deed: fn(NodeId) -> Intervention) -> Vec<Intervention> {
     believers(now.world).first().map(|&leader| deed(leader)).into_iter().collect()
 }
 
@@ -35,49 +22,44 @@ fn cut_off(id: NodeId) -> Intervention {
     Intervention::Partition(Groups::alone(id.index()))
 }
 
-const fn wait(when: fn(&Now<'_>) -> bool, say: fn(&Now<'_>) -> String) -> Cue {
+const fn wait(
+    when: fn(&NowOf<'_, LeaderElection>) -> bool,
+    say: fn(&NowOf<'_, LeaderElection>) -> String,
+) -> CueOf<LeaderElection> {
     Cue { when, act: |_| Vec::new(), say }
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: |now| agreed(now).is_some(),
-    cues: &[],
-};
+/// A scenario that opens when all servers follow one leader.
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<LeaderElection> {
+    Scenario { opening: |now| agreed_leader(now.world).is_some(), ..Scenario::new(id, title) }
+}
 
-const TWO_BELIEVERS: Question = Question {
+const TWO_BELIEVERS: QuestionOf<LeaderElection> = Question {
     id: "two-believers",
-    text: "Can two nodes believe that they lead?",
-    choices: Choices::Answers(&["No, one at most", "Yes, two at the same time"]),
+    text: "Can two servers act as leader at the same time?",
+    choices: Choices::Answers(&["No, at most one", "Yes"]),
     judge: |now, _, _| match &now.ghost.most[..] {
-        both @ [_, _, ..] => Judgement::answer(1, format!("It came to this: {}.", told(both))),
-        _ => Judgement::answer(0, "In this run there were never two at the same time."),
+        both @ [_, _, ..] => Judgement::answer(1, format!("At one point in this run, {}.", told(both))),
+        _ => Judgement::answer(0, "This run never had two leaders at the same time."),
     },
 };
 
 /// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[PARTITION, CRASH, PAUSE, NOBODY];
+pub(super) const ALL: &[ScenarioOf<LeaderElection>] = &[PARTITION, CRASH, PAUSE, NOBODY];
 
-const PARTITION: Run = Run {
-    id: "cut-off",
-    title: "A leader that is cut off",
+const PARTITION: ScenarioOf<LeaderElection> = Scenario {
     questions: &[TWO_BELIEVERS],
-    answer: "Believing isn’t knowing. A server that hears nothing can’t tell whether the others are dead or only out of reach. The \
-             bully algorithm takes them for dead, on both sides.",
-    now_try: "Choose another algorithm, and play it again.",
+    answer: "A server can’t tell whether its peers have crashed or are only unreachable. The bully algorithm \
+        assumes that they have crashed, so each side of a network partition ends up with its own leader. \
+        This is called split brain.",
+    now_try: "Choose another algorithm, then replay.",
     cues: &[
         Cue {
-            when: |now| agreed(now).is_some(),
+            when: |now| agreed_leader(now.world).is_some(),
             act: |now| to_leader(now, cut_off),
             say: |now| {
                 format!(
-                    "{}, and all agree. Now its network fails; it goes on running.",
+                    "{}, and the others follow it. Now a network partition isolates it, but it keeps running.",
                     told(&believers(now.world))
                 )
             },
@@ -85,16 +67,15 @@ const PARTITION: Run = Run {
         wait(
             |now| believers(now.world).len() > 1 || now.since_cue() > LONG,
             |now| match now.world.node(S1).process.algorithm {
-                Algorithm::Bully => format!(
-                    "The others heard nothing and elected somebody. Now {}.",
-                    told(&believers(now.world))
-                ),
+                Algorithm::Bully => {
+                    format!("The others timed out and held an election. Now {}.", told(&believers(now.world)))
+                }
                 Algorithm::Ring => format!(
-                    "No number gets round a ring with a gap. {}, and the others elect nobody.",
+                    "Election messages can’t get around a broken ring. {}, and the others can’t elect a new one.",
                     told(&believers(now.world))
                 ),
                 Algorithm::Lease => format!(
-                    "Who couldn’t renew its lease stopped when it was over. {}.",
+                    "The old leader couldn’t renew its lease and stepped down when it expired. {}.",
                     told(&believers(now.world))
                 ),
             },
@@ -102,105 +83,117 @@ const PARTITION: Run = Run {
         Cue {
             when: |_| true,
             act: |_| vec![Intervention::Heal],
-            say: |_| "The network is mended. Only now can they hear of each other.".to_owned(),
+            say: |_| "The partition heals. Only now can the two sides hear from each other.".to_owned(),
         },
     ],
-    ..NEW
+    ..scenario("cut-off", "The leader is partitioned")
 };
 
-const CRASH: Run = Run {
-    id: "leader-crash",
-    title: "The leader crashes",
+const CRASH: ScenarioOf<LeaderElection> = Scenario {
     questions: &[Question {
         id: "who-is-next",
-        text: "The leader crashes. Who leads next?",
-        choices: Choices::Answers(&["The highest that is left", "Whoever asks first", "Nobody"]),
+        text: "The leader crashes, and the remaining servers run the selected election algorithm. Which \
+            server becomes the next leader?",
+        choices: Choices::Answers(&["The highest-numbered survivor", "The first to ask", "None"]),
         judge: |now, _, _| match (now.world.node(S1).process.algorithm, &believers(now.world)[..]) {
-            (_, []) => Judgement::answer(2, "Their numbers got no further than the gap in the ring."),
+            (_, []) => Judgement::answer(2, "The election messages stopped at the gap in the ring."),
             (Algorithm::Lease, [leader, ..]) => {
-                Judgement::answer(1, format!("{leader} asked first after the lease was over."))
+                Judgement::answer(1, format!("{leader} was the first to ask after the lease expired."))
             }
-            (_, [leader, ..]) => Judgement::answer(0, format!("Nobody higher answered {leader}.")),
+            (_, [leader, ..]) => {
+                Judgement::answer(0, format!("No higher-numbered server responded to {leader}."))
+            }
         },
     }],
-    answer: "The bully algorithm elects the highest that answers. In a ring somebody has to close the gap first. A lease has to run \
-             out, and then the quickest gets it.",
-    now_try: "Restart the one that crashed. Who leads then?",
+    answer: "The bully algorithm elects the highest-numbered server that responds. A ring must be repaired \
+        first, which this model doesn’t do. A lease must expire, and then goes to the first server that \
+        asks.",
+    now_try: "Restart the crashed server. Which server leads then?",
     cues: &[
         Cue {
-            when: |now| agreed(now).is_some(),
+            when: |now| agreed_leader(now.world).is_some(),
             act: |now| to_leader(now, Intervention::Crash),
-            say: |_| "All followed one leader, and it has crashed.".to_owned(),
+            say: |_| "All servers were following one leader, which has now crashed.".to_owned(),
         },
         wait(
             |now| now.since_cue() > 100,
             |_| {
-                "The others don’t know yet. All they can notice is silence, or a lease that runs out."
+                "The others don’t know yet. They can only wait for a timeout or for the lease to expire."
                     .to_owned()
             },
         ),
         wait(
-            |now| agreed(now).is_some() || now.since_cue() > LONG,
-            |now| format!("{}, and that is how it stays.", told(&believers(now.world))),
+            |now| agreed_leader(now.world).is_some() || now.since_cue() > LONG,
+            |now| {
+                format!(
+                    "{}, and that won’t change without another fault or repair.",
+                    told(&believers(now.world))
+                )
+            },
         ),
     ],
-    ..NEW
+    ..scenario("leader-crash", "The leader crashes")
 };
 
-const PAUSE: Run = Run {
-    id: "frozen-holder",
-    title: "A leader that freezes",
+const PAUSE: ScenarioOf<LeaderElection> = Scenario {
     questions: &[TWO_BELIEVERS],
-    answer: "Believing isn’t knowing. A frozen leader can’t look at its clock, and what it does next it does in the belief that \
-             it leads. Whoever gets its orders has to compare the numbers of the leases, and refuse the lower one.",
-    now_try: "Play it again, and let the leader go on before its lease is over.",
-    options: &[("algorithm", 2)],
+    answer: "A paused leader can’t check its clock, so it still considers itself the leader when it resumes. \
+        Any resource that it writes to must use the lease number as a fencing token and reject lower \
+        numbers.",
+    now_try: "Replay, and resume the leader before its lease expires.",
+    options: &[Options::algorithm.named("lease")],
     cues: &[
         Cue {
-            when: |now| agreed(now).is_some(),
+            when: |now| agreed_leader(now.world).is_some(),
             act: |now| to_leader(now, Intervention::Pause),
             say: |now| {
                 format!(
-                    "{}. In the middle of its work it freezes, as programs do that collect garbage.",
+                    "{}. In the middle of its work, it hits a garbage-collection pause.",
                     told(&believers(now.world))
                 )
             },
         },
         wait(
             |now| believers(now.world).len() > 1 || now.since_cue() > LONG,
-            |now| format!("{}. The frozen one has noticed nothing of all this.", told(&believers(now.world))),
+            |now| {
+                format!(
+                    "{}. The paused server is unaware that any time has passed.",
+                    told(&believers(now.world))
+                )
+            },
         ),
         Cue {
             when: |_| true,
             act: |now| now.world.servers().map(Intervention::Resume).collect(),
-            say: |_| "It goes on where it was, and hasn’t looked at its clock yet.".to_owned(),
+            say: |_| {
+                "The old leader resumes where it left off, before it has checked its clock or read any message.".to_owned()
+            },
         },
     ],
-    ..NEW
+    ..scenario("frozen-holder", "The leader pauses")
 };
 
-const NOBODY: Run = Run {
-    id: "gap",
-    title: "Nobody is elected",
+const NOBODY: ScenarioOf<LeaderElection> = Scenario {
     questions: &[Question {
         id: "one-link",
-        text: "All servers are up, and one link is cut. Will somebody be elected?",
+        text: "The servers pass election messages around a ring. All of them are running, but one link is \
+            down. Will they elect a leader?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| match &believers(now.world)[..] {
             [] => Judgement::answer(
                 1,
-                format!("They tried {} times, and no number came round.", now.ghost.in_vain),
+                format!("They started {} elections, and none made it around the ring.", now.ghost.in_vain),
             ),
-            some => Judgement::answer(0, format!("{}, in spite of the cut.", told(some))),
+            some => Judgement::answer(0, format!("{}, despite the broken link.", told(some))),
         },
     }],
-    answer: "The ring algorithm never has two leaders, and pays for it: one gap, and it has none. Where nobody may be wrong, somebody \
-             has to wait.",
-    now_try: "Mend the link, and watch whose number comes round.",
-    options: &[("algorithm", 1)],
+    answer: "The ring algorithm never elects two leaders, but one broken link leaves it with none. It keeps \
+        safety at the cost of liveness.",
+    now_try: "Heal the link, and watch which number makes it around the ring.",
+    options: &[Options::algorithm.named("ring")],
     cues: &[
         Cue {
-            when: |now| agreed(now).is_some(),
+            when: |now| agreed_leader(now.world).is_some(),
             act: |now| {
                 let mut deeds = vec![Intervention::Cut(S1, S2)];
                 deeds.extend(to_leader(now, Intervention::Crash));
@@ -208,7 +201,7 @@ const NOBODY: Run = Run {
                 deeds
             },
             say: |_| {
-                "The leader has restarted, and has forgotten that it led. And S1 can’t reach S2 any more."
+                "The leader restarts and loses its role. At the same time, the link from S1 to S2 fails."
                     .to_owned()
             },
         },
@@ -216,71 +209,96 @@ const NOBODY: Run = Run {
             |now| now.since_cue() > 200,
             |now| {
                 let believe = told(&believers(now.world));
-                format!("{believe}. S1 could still reach S2 by way of S3, but a ring has only one direction.")
+                match now.world.node(S1).process.algorithm {
+                    Algorithm::Ring => format!(
+                        "{believe}. Election messages travel one way around the ring, so they all stop at the broken link."
+                    ),
+                    Algorithm::Bully | Algorithm::Lease => {
+                        format!("{believe}. This algorithm doesn’t depend on the broken link.")
+                    }
+                }
             },
         ),
         wait(
             |now| now.ghost.in_vain >= IN_VAIN || now.since_cue() > LONG,
-            |now| format!("{}. All servers are up.", told(&believers(now.world))),
+            |now| format!("{}. All servers are running.", told(&believers(now.world))),
         ),
     ],
-    ..NEW
+    ..scenario("gap", "One broken link")
 };
 
 /// Done when two believe at the same time.
-fn two_believe(now: &Now<'_>, _: &Links, _: &[Record]) -> Standing {
+fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> Standing {
     let evidence = believers(now.world);
     match evidence.len() {
-        0 | 1 => Standing::Open(format!("{}.", told(&evidence))),
-        _ => Standing::Done { because: format!("{}. Neither can know better.", told(&evidence)), evidence },
+        0 => Standing::Open("No server acts as leader at the moment.".to_owned()),
+        1 => Standing::Open(format!(
+            "Only {}. A second one must be elected before it steps down.",
+            told(&evidence)
+        )),
+        _ => Standing::Done {
+            because: format!("{} at the same time. This is split brain.", told(&evidence)),
+            evidence,
+        },
     }
 }
 
 /// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
     Mission {
-        start: Run { id: "two-bullies", title: "Two leaders by the bully algorithm", ..NEW },
-        task: "Get two servers to believe at the same time that they lead.",
+        start: scenario("two-bullies", "Two leaders with the bully algorithm"),
+        task: "Make two servers act as leader at the same time.",
         standing: two_believe,
         solution: Solution::Run("seed=0;do=14.97.p16"),
     },
     Mission {
-        start: Run {
-            id: "two-in-a-ring",
-            title: "Two leaders in a ring",
-            options: &[("algorithm", 1)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::algorithm.named("ring")],
+            ..scenario("two-in-a-ring", "Two leaders in a ring")
         },
-        task: "Get two servers of a ring to believe at the same time that they lead.",
+        task: "Can you make two servers in a ring act as leader at the same time?",
         standing: two_believe,
         solution: Solution::Nobody(
-            "A number comes back to its server only when all others have passed it on, and they pass on none that is lower than \
-             their own. That leaves the highest, whatever is cut, lost or crashed.",
+            "A number returns to its server only if every other server has forwarded it, and no server \
+                forwards a number lower than its own. Only the highest can win, regardless of partitions, \
+                lost messages or crashes.",
         ),
     },
     Mission {
-        start: Run {
-            id: "two-holders",
-            title: "Two leaders with a lease",
-            options: &[("algorithm", 2)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::algorithm.named("lease")],
+            ..scenario("two-holders", "Two leaders with a lease")
         },
-        task: "The store gives its lease to one at a time. Get two servers to believe all the same that they lead.",
+        task: "The store grants the lease to one server at a time. Make two servers act as leader anyway.",
         standing: two_believe,
         solution: Solution::Run("seed=0;do=10.44.z3"),
     },
     Mission {
-        start: Run { id: "no-leader", title: "No leader", options: &[("algorithm", 1)], ..NEW },
-        task: "Bring it about that all servers are up, and still none of them is elected, however often they try.",
+        start: Scenario {
+            options: &[Options::algorithm.named("ring")],
+            ..scenario("no-leader", "Prevent an election")
+        },
+        task: "Keep all servers running, but make every election fail.",
         standing: |now, _, _| {
             let is_up = |&id: &NodeId| now.world.is_up(id);
             let (evidence, tries) =
                 (now.world.servers().filter(is_up).collect::<Vec<_>>(), now.ghost.in_vain);
             if tries >= IN_VAIN && evidence.len() == now.world.servers().count() {
-                let because = format!("They have tried {tries} times, and nobody believes that it leads.");
+                let because =
+                    format!("The servers have started {tries} elections, and there is still no leader.");
                 return Standing::Done { because, evidence };
             }
-            Standing::Open(format!("{}. {} servers are up.", told(&believers(now.world)), evidence.len()))
+            let leaders = believers(now.world);
+            Standing::Open(if evidence.len() < now.world.servers().count() {
+                "A server is down. All of them must be running.".to_owned()
+            } else if leaders.is_empty() {
+                format!("There is no leader. Failed elections: {tries} of {IN_VAIN}.")
+            } else {
+                format!(
+                    "{}. Make it lose that role, and keep the next election from finishing.",
+                    told(&leaders)
+                )
+            })
         },
         solution: Solution::Run("seed=0;do=10.109.x1-2,c3,r3"),
     },

@@ -1,7 +1,7 @@
 //! What the algorithms claim; what holds for every demo is in `tests/every_demo.rs`.
 
 use crate::demos::find_run;
-use crate::explore::{Fault, Hint, Hunt};
+use crate::explore::{Fault, Hint, Hunt, RunLength, find_stall};
 use crate::figure::{Settings, Value};
 use crate::run::DemoRun;
 use crate::sim::{Action, Intervention, NodeId};
@@ -131,7 +131,7 @@ fn a_cue_is_heard_even_if_its_last_act_cannot_be_done() {
     let mut run = find_run("leader-election").unwrap().open(&settings).unwrap();
     play_until(&mut run, 5_000);
     let notes: Vec<_> = run.records().iter().filter_map(|record| record.note.as_deref()).collect();
-    assert!(notes.iter().any(|note| note.starts_with("It goes on where it was")), "{notes:?}");
+    assert!(notes.iter().any(|note| note.starts_with("The old leader resumes")), "{notes:?}");
 }
 
 #[test]
@@ -148,5 +148,26 @@ fn a_store_that_forgets_a_running_lease_breaks_the_epoch_and_one_that_remembers_
         play_until(&mut run, 1_500);
         assert_ne!(believers(&run), [first]);
         assert_eq!(run.verdicts()[1].broken.is_some(), forgets);
+    }
+}
+
+#[test]
+fn failed_elections_are_counted_past_255() {
+    let settings = Settings { scenario: Some("gap".to_owned()), ..Settings::default() };
+    let mut run = find_run("leader-election").unwrap().open(&settings).unwrap();
+    play_until(&mut run, 40_000);
+    let because = run.judge(0, crate::lesson::Choice::Answer(1)).unwrap().because;
+    let attempts: u32 = because.split(' ').find_map(|word| word.parse().ok()).unwrap();
+    assert!(attempts > 300, "{because}");
+}
+
+#[test]
+fn every_algorithm_settles_on_one_leader_once_faults_stop() {
+    let figure = find_run("leader-election").unwrap();
+    for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
+        for seed in 0..25 {
+            let stall = find_stall(figure, &settings(algorithm, nodes, seed), RunLength::Short);
+            assert_eq!(stall.map(|stall| stall.evidence), None, "{algorithm}, {nodes} servers, seed {seed}");
+        }
     }
 }
