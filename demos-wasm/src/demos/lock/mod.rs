@@ -14,16 +14,35 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::parts::store::{Revision, Store};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::{choices, options};
 use node::{FILE, File, LOCK, Message, Node, Order, Phase, Rules, Till};
 use truth::Truth;
 
 /// How many tills there are.
 const TILLS: usize = 2;
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        fencing: bool = OptionSpec::rule("fencing", "Storage rejects a write whose token is lower than the highest it has seen"),
+        reads: bool = OptionSpec::rule("reads", "Storage also records the tokens of reads"),
+        durable: bool = OptionSpec::rule("durable", "the lock service syncs each token to disk before it grants the lock"),
+        clock: LeaseCheck = OptionSpec::choice("clock", LeaseCheck::NAMES, "whether a client checks that its lease is still valid just before it writes"),
+    }
+}
+
+choices! {
+    /// Whether a client checks its lease before it writes.
+    enum LeaseCheck {
+        Looks = "looks",
+        Ignores = "ignores",
+    }
+}
 
 /// The demo `lock`.
 #[derive(Debug, Clone)]
@@ -33,30 +52,30 @@ pub struct Lock {
 
 const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     Invariant::new(
-        "Growth of tokens",
-        "whoever gets the lock gets a higher token than all before",
+        "Token monotonicity",
+        "each grant of the lock has a higher token than all earlier grants",
         "Burrows 2006, §2.4",
         |_, truth, _| {
             let (token, highest) = truth.granted.late?;
-            Some(format!("token {token} was given after token {highest}"))
+            Some(format!("token {token} was granted after token {highest}"))
         },
     ),
     Invariant::new(
-        "Order of writes",
-        "the file takes no write with a lower token than one before",
+        "Write order",
+        "Storage accepts no write with a lower token than an earlier write",
         "Kleppmann 2016",
         |_, truth, _| {
             let (token, highest) = truth.written.late?;
-            Some(format!("a write with token {token} was taken after one with token {highest}"))
+            Some(format!("a write with token {token} was accepted after one with token {highest}"))
         },
     ),
     Invariant::new(
-        "Safekeeping of orders",
-        "no order vanishes from the file",
+        "Durability of orders",
+        "a saved order is never overwritten",
         "Kleppmann 2016",
         |_, truth, _| {
             let (order, by) = truth.lost?;
-            Some(format!("{by} wrote over the order of {}", order.till))
+            Some(format!("{by} overwrote an order from {}", order.till))
         },
     ),
 ];
@@ -70,26 +89,17 @@ impl Demo for Lock {
 
     const INFO: Info = Info {
         id: "lock",
-        title: "A lock, and what it can’t do",
-        summary: "Freeze a till that has the lock on a file, and see what becomes of the orders in it.",
+        title: "Distributed locks and fencing tokens",
+        summary: "Pause a client that holds a lock on an order file, and see whether the lock still protects the file.",
         source: "Burrows, The Chubby lock service, OSDI 2006, §2.4; Kleppmann, How to do distributed locking, 2016",
     };
     const VERSION: u32 = 1;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::rule("fencing", "the file refuses whoever comes with a lower token than it has seen"),
-        OptionSpec::rule("reads", "the file takes note of the tokens of those who read, too"),
-        OptionSpec::rule("durable", "the lock service has each token on its disk before anybody hears of it"),
-        OptionSpec::choice(
-            "clock",
-            &["looks", "ignores"],
-            "whether a till looks at its clock right before it writes, to see if it still has the lock",
-        ),
-    ];
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
-        &[(LOCK, "lock"), (FILE, "file"), (NodeId(2), "till 1"), (NodeId(3), "till 2")];
+        &[(LOCK, "Lock service"), (FILE, "Storage"), (NodeId(2), "Client 1"), (NodeId(3), "Client 2")];
     // Its first guided run is without fencing.
     const MODEL: Model = Model {
-        options: &[("fencing", 1)],
+        options: &[Options::fencing.on()],
         bounds: Bounds {
             timeouts: [6, 1, 0, 0],
             asks: 0,
@@ -101,20 +111,14 @@ impl Demo for Lock {
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint { rule: "fencing", harms: DELAYS, ..Hint::NONE },
-        Hint { rule: "reads", harms: DELAYS, ..Hint::NONE },
-        Hint { rule: "durable", harms: &[Fault::Reboot], ..Hint::NONE },
+        Hint { rule: Options::fencing.name, harms: DELAYS, ..Hint::NONE },
+        Hint { rule: Options::reads.name, harms: DELAYS, ..Hint::NONE },
+        Hint { rule: Options::durable.name, harms: &[Fault::Reboot], ..Hint::NONE },
     ];
 
     fn new(values: &Values) -> Self {
-        Self {
-            rules: Rules {
-                fencing: values.is_on("fencing"),
-                reads: values.is_on("reads"),
-                durable: values.is_on("durable"),
-                looks: values.get("clock") == 0,
-            },
-        }
+        let Options { fencing, reads, durable, clock } = Options::read(values);
+        Self { rules: Rules { fencing, reads, durable, looks: clock == LeaseCheck::Looks } }
     }
 
     fn world(&self) -> World<Node> {
@@ -126,7 +130,7 @@ impl Demo for Lock {
 
     fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         match world.node(node).process {
-            Node::Till(..) => vec![(CommandId::new("take-order"), "Take an order".to_owned())],
+            Node::Till(..) => vec![(CommandId::new("take-order"), "Save an order".to_owned())],
             Node::Lock(..) | Node::File(..) => Vec::new(),
         }
     }
@@ -137,6 +141,27 @@ impl Demo for Lock {
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
         &INVARIANTS
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        let liveness = Liveness::new(
+            "every client saves a new order",
+            5_000,
+            |world: &World<Node>, _: &Truth, revision| {
+                let Node::File(_, file) = &world.node(FILE).process else { return None };
+                let has_saved = |client| {
+                    file.orders
+                        .iter()
+                        .any(|order| order.till == client && u64::from(order.token.0) > revision)
+                };
+                let starved = world.ids().find(|&id| id > FILE && !has_saved(id))?;
+                Some(format!("{starved} has not saved an order"))
+            },
+        );
+        Some(liveness.since(|world, _| match &world.node(LOCK).process {
+            Node::Lock(_, store) => store.revision().0.into(),
+            Node::File(..) | Node::Till(..) => 0,
+        }))
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
@@ -154,10 +179,10 @@ impl Demo for Lock {
     fn view(node: &Place<Node>) -> NodeView {
         match &node.process {
             Node::Lock(_, store) => match node::holder(store) {
-                Some((till, token, _)) => NodeView::new(Look::Outside, format!("{till} has it"))
-                    .stores("given to", till)
+                Some((till, token, _)) => NodeView::new(Look::Outside, format!("held by {till}"))
+                    .stores("holder", till)
                     .stores("token", token),
-                None => NodeView::new(Look::Outside, "free").stores("given to", "–"),
+                None => NodeView::new(Look::Outside, "free").stores("holder", "–"),
             },
             Node::File(_, file) => {
                 let caption = if file.lost.is_empty() { "" } else { "order lost!" };
@@ -165,7 +190,7 @@ impl Demo for Lock {
                 let block = |state, order: &Order| Block {
                     state,
                     label: order.token.to_string(),
-                    words: format!("order of {}, written with token {}", order.till, order.token),
+                    words: format!("order from {}, written with token {}", order.till, order.token),
                     group: u32::from(order.till.0),
                 };
                 // What is gone stands before what has taken its place.
@@ -179,8 +204,8 @@ impl Demo for Lock {
             Node::Till(_, till) => {
                 let (look, caption) = match till.phase {
                     Phase::Rests => (Look::Plain, ""),
-                    Phase::Asks => (Look::Busy, "wants the lock"),
-                    _ => (Look::Leading, "“I have the lock”"),
+                    Phase::Asks => (Look::Busy, "acquiring"),
+                    _ => (Look::Leading, "acts as holder"),
                 };
                 let token = if till.believes() { format!("token {}", till.token) } else { String::new() };
                 NodeView::new(look, caption).inside(token).stores("token", till.token)
@@ -190,22 +215,23 @@ impl Demo for Lock {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Acquire(_) => MessageView::asks("lock?").meaning("may I have the lock?"),
-            Message::Granted(_, token) => MessageView::agrees(format!("yours, {token}"))
-                .meaning(format!("you have the lock, with token {token}")),
-            Message::Taken => MessageView::refuses("taken").meaning("somebody else has the lock"),
-            Message::Release(_) => MessageView::new("ack", "done").meaning("I don’t need the lock any more"),
+            Message::Acquire(_) => MessageView::asks("acquire").meaning("a request for the lock"),
+            Message::Granted(_, token) => MessageView::agrees(format!("token {token}"))
+                .meaning(format!("the lock is granted with token {token}")),
+            Message::Taken => MessageView::refuses("busy").meaning("the lock is already held"),
+            Message::Release(_) => {
+                MessageView::new("ack", "release").meaning("a request to release the lock")
+            }
             Message::Read(token) => {
-                MessageView::asks("read").meaning(format!("what is in the file? My token is {token}"))
+                MessageView::asks(format!("read · {token}")).meaning(format!("a read with token {token}"))
             }
             Message::Contents(_, orders) => MessageView::new("client-answer", "orders")
-                .meaning(format!("there are {} orders in the file", orders.len())),
-            Message::Write(token, orders) => MessageView::carries(format!("write, {token}"))
-                .meaning(format!("write these {} orders; my token is {token}", orders.len())),
-            Message::Written(_) => MessageView::agrees("written").meaning("that is in the file"),
-            Message::Refused(token) => {
-                MessageView::refuses("too old").meaning(format!("refused: token {token} is too old"))
-            }
+                .meaning(format!("the order file, of length {}", orders.len())),
+            Message::Write(token, _) => MessageView::carries(format!("write · {token}"))
+                .meaning(format!("a write with token {token}")),
+            Message::Written(_) => MessageView::agrees("OK").meaning("the write succeeded"),
+            Message::Refused(token) => MessageView::refuses("rejected")
+                .meaning(format!("the write was rejected because token {token} is stale")),
         }
     }
 }

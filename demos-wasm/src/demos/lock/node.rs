@@ -132,7 +132,7 @@ impl Till {
     }
 
     fn ask(&mut self, out: &mut Effects<Node>) {
-        explain!(routine, out, "has an order to write down, and asks for the lock");
+        explain!(routine, out, "has an order to save and requests the lock");
         self.phase = Phase::Asks;
         out.send(LOCK, Message::Acquire(out.clock()));
         out.set_timer(Timer::Work, PATIENCE);
@@ -148,7 +148,10 @@ impl Till {
             Event::Command(()) => {}
             Event::Timeout(_) => match mem::replace(&mut self.phase, Phase::Waits) {
                 Phase::Adds(_) if rules.looks && clock >= self.until => {
-                    explain!(out, "looks at its clock: its time with the lock is over, so it writes nothing");
+                    explain!(
+                        out,
+                        "checks its clock, finds that its lease has expired, and abandons the write"
+                    );
                     self.ask(out);
                 }
                 Phase::Adds(orders) => {
@@ -156,10 +159,10 @@ impl Till {
                         let left = self.until - clock;
                         explain!(
                             out,
-                            "looks at its clock: it has the lock for another {left} ms, so it will write"
+                            "checks its clock, finds {left} ms left on its lease, and decides to write"
                         );
                     } else {
-                        explain!(routine, out, "has added its order, and is about to write");
+                        explain!(routine, out, "has added its order and is about to write");
                     }
                     self.phase = Phase::Sends(orders);
                     out.set_timer(Timer::Work, SENDING);
@@ -178,14 +181,14 @@ impl Till {
     fn hear(&mut self, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Granted(asked, token) if self.phase == Phase::Asks && token > self.token => {
-                explain!(out, "has the lock, with token {token}, and reads the file");
+                explain!(out, "acquires the lock with token {token} and reads the order file");
                 *self = Self { phase: Phase::Reads, token, until: asked + LEASE };
                 out.persist(Disk::Till(token));
                 out.send(FILE, Message::Read(token));
                 out.set_timer(Timer::Work, PATIENCE);
             }
             Message::Contents(token, mut orders) if self.phase == Phase::Reads && token == self.token => {
-                explain!(routine, out, "has read the file, and adds an order");
+                explain!(routine, out, "has read the file and adds an order to its copy");
                 orders.push(Order { till: out.id(), token });
                 self.phase = Phase::Adds(orders);
                 out.set_timer(Timer::Work, ADDING);
@@ -194,10 +197,7 @@ impl Till {
                 if self.phase == Phase::Waits && token == self.token =>
             {
                 if message == Message::Refused(token) {
-                    explain!(
-                        out,
-                        "learns that somebody else has the lock by now, and that its order isn’t in the file"
-                    );
+                    explain!(out, "learns that its token is stale and that its order was not saved");
                 }
                 self.phase = Phase::Rests;
                 out.send(LOCK, Message::Release(token));
@@ -221,20 +221,16 @@ impl File {
                 out.send(from, Message::Contents(token, self.orders.clone()));
             }
             Message::Write(token, _) if rules.fencing && token < self.seen => {
-                explain!(
-                    out,
-                    "refuses what {from} writes: its token is {token}, and the file has seen {}",
-                    self.seen
-                );
+                explain!(out, "rejects the write from {from}: token {token} is lower than {}", self.seen);
                 out.send(from, Message::Refused(token));
             }
             Message::Write(token, orders) => {
                 self.lost = self.orders.iter().filter(|order| !orders.contains(order)).copied().collect();
                 match self.lost.first() {
                     Some(Order { till, .. }) => {
-                        explain!(out, "does what {from} says, and an order of {till} is gone")
+                        explain!(out, "accepts the write from {from}, which overwrites an order from {till}")
                     }
-                    None => explain!(routine, out, "takes the order of {from}"),
+                    None => explain!(routine, out, "saves the order from {from}"),
                 }
                 self.orders = orders;
                 self.seen = self.seen.max(token);
@@ -263,24 +259,24 @@ fn serve(store: &mut Store, rules: Rules, event: Event<Node>, out: &mut Effects<
             let lease = store.grant();
             let Ok(token) = store.put(KEY, from, Some(lease)) else { return };
             save(store, out);
-            explain!(out, "is given to {from} for {LEASE} ms, with token {token}");
+            explain!(out, "grants the lock to {from} with token {token} and a {LEASE} ms lease");
             out.send(from, Message::Granted(asked, token));
             out.set_timer(Timer::Lease, LEASE..=LEASE);
         }
         (Event::Receive { from, message: Message::Acquire(_) }, Some((till, ..))) => {
-            explain!(routine, out, "is with {till}, so {from} has to wait");
+            explain!(routine, out, "refuses the request from {from}, because {till} holds the lock");
             out.send(from, Message::Taken);
         }
         (Event::Receive { message: Message::Release(given), .. }, Some((_, token, lease)))
             if given == token =>
         {
-            explain!(routine, out, "is free again");
+            explain!(routine, out, "releases the lock");
             store.revoke(lease);
             save(store, out);
             out.cancel_timer(Timer::Lease);
         }
         (Event::Timeout(_), Some((till, _, lease))) => {
-            explain!(out, "is taken back: the time of {till} is over");
+            explain!(out, "frees the lock, because the lease of {till} has expired");
             store.revoke(lease);
             save(store, out);
         }

@@ -1,23 +1,17 @@
 //! The guided runs, and what readers can try to bring about. A till freezes with the lock; what differs is what might help.
 
 use super::node::{FILE, LOCK, Node, Phase, Till, holder};
-use super::truth::Truth;
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
+use super::{Lock, Options};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::order::in_order;
 use crate::parts::store::Revision;
 use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
 
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
-
 /// Milliseconds after which nothing new is to be expected.
 const LONG: u64 = 2_000;
 
-fn tills<'a>(now: &Now<'a>) -> impl Iterator<Item = (NodeId, bool, &'a Till)> {
+fn tills<'a>(now: &NowOf<'a, Lock>) -> impl Iterator<Item = (NodeId, bool, &'a Till)> {
     let world = now.world;
     world.ids().filter_map(|id| match &world.node(id).process {
         Node::Till(rules, till) => Some((id, rules.looks, till)),
@@ -26,13 +20,13 @@ fn tills<'a>(now: &Now<'a>) -> impl Iterator<Item = (NodeId, bool, &'a Till)> {
 }
 
 /// Who believes that it has the lock, the one with the lowest token first, which only a frozen one can be for long.
-fn believers(now: &Now<'_>) -> Vec<(Revision, NodeId)> {
+fn believers(now: &NowOf<'_, Lock>) -> Vec<(Revision, NodeId)> {
     let believers = tills(now).filter(|(.., till)| till.believes());
     in_order(believers.map(|(id, _, till)| (till.token, id)), |believer| *believer)
 }
 
 /// Who has read the file and will write whatever its clock says.
-fn about_to_write(now: &Now<'_>) -> Option<NodeId> {
+fn about_to_write(now: &NowOf<'_, Lock>) -> Option<NodeId> {
     let is_it = |(_, looks, till): &(NodeId, bool, &Till)| match till.phase {
         Phase::Sends(_) => true,
         Phase::Adds(_) => !looks,
@@ -42,21 +36,21 @@ fn about_to_write(now: &Now<'_>) -> Option<NodeId> {
 }
 
 /// Whether somebody has written since the frozen one got the lock.
-fn another_has_written(now: &Now<'_>) -> bool {
+fn another_has_written(now: &NowOf<'_, Lock>) -> bool {
     let Node::File(_, file) = &now.world.node(FILE).process else { return false };
     let last = file.orders.last().map(|order| order.token);
     now.since_cue() > LONG || believers(now).first().is_some_and(|(token, _)| last > Some(*token))
 }
 
 /// Whether somebody has read since then, and not yet written.
-fn another_has_read(now: &Now<'_>) -> bool {
+fn another_has_read(now: &NowOf<'_, Lock>) -> bool {
     let frozen = believers(now).first().map(|(_, id)| *id);
     let mut others = tills(now).filter(|(id, ..)| Some(*id) != frozen);
     now.since_cue() > LONG || others.any(|(.., till)| matches!(till.phase, Phase::Adds(_)))
 }
 
 /// The frozen one, and the other.
-fn both(now: &Now<'_>) -> [NodeId; 2] {
+fn both(now: &NowOf<'_, Lock>) -> [NodeId; 2] {
     let (first, second) = (NodeId(2), NodeId(3));
     if believers(now).first().is_some_and(|(_, id)| *id == second) {
         [second, first]
@@ -65,52 +59,59 @@ fn both(now: &Now<'_>) -> [NodeId; 2] {
     }
 }
 
-const NORMAL: Cue = Cue {
+const NORMAL: CueOf<Lock> = Cue {
     when: |now| !believers(now).is_empty(),
     act: |_| Vec::new(),
     say: |now| {
         let (token, id) = believers(now).first().copied().unwrap_or((Revision::NONE, FILE));
         format!(
-            "{id} has the lock, with token {token}. It reads the file, adds an order, and writes all of it back."
+            "{id} holds the lock, with token {token} and a 300 ms lease. It will read the order file, \
+                add an order, and write the file back."
         )
     },
 };
 
-const FREEZE: Cue = Cue {
+const FREEZE: CueOf<Lock> = Cue {
     when: |now| about_to_write(now).is_some(),
     act: |now| about_to_write(now).map(Intervention::Pause).into_iter().collect(),
     say: |now| {
         let [frozen, _] = both(now);
-        format!(
-            "{frozen} has read the file. Before it writes, it freezes, as programs do that clean up their memory."
-        )
+        format!("{frozen} has read the file. Just before it writes, it hits a garbage-collection pause.")
     },
 };
 
-const WAKE: Cue = Cue {
+const WAKE: CueOf<Lock> = Cue {
     when: |_| true,
     act: |now| vec![Intervention::Resume(both(now)[0])],
     say: |now| {
         let [frozen, _] = both(now);
-        format!("{frozen} wakes up, has noticed nothing, and writes with its token {{{frozen}.token}}.")
+        format!(
+            "{frozen} resumes, unaware that its lease has expired, and writes with its old token, {{{frozen}.token}}."
+        )
     },
 };
 
-const OUTCOME: Cue = Cue {
+const OUTCOME: CueOf<Lock> = Cue {
     when: |now| now.ghost.lost.is_some() || now.ghost.refused.is_some() || now.since_cue() > LONG,
     act: |_| Vec::new(),
     say: |now| match (now.ghost.lost, now.ghost.refused) {
         (Some((order, by)), _) => {
-            format!("The file did as {by} said. The order of {} is gone, and nobody has noticed.", order.till)
+            format!(
+                "Storage accepts the write from {by}, which is based on an outdated copy. The order from {} \
+                is lost, and no error is reported.",
+                order.till
+            )
         }
         (None, Some(late)) => {
-            format!("The file has seen a higher token, and refuses what {late} writes. No order is lost.")
+            format!(
+                "Storage has already seen a higher token, so it rejects the write from {late}. No saved order is lost."
+            )
         }
-        (None, None) => "Nobody wrote late this time, and no order is lost.".to_owned(),
+        (None, None) => "No stale write reached Storage this time, so no order is lost.".to_owned(),
     },
 };
 
-const LATE: &[Cue] = &[
+const LATE: &[CueOf<Lock>] = &[
     NORMAL,
     FREEZE,
     Cue {
@@ -119,7 +120,8 @@ const LATE: &[Cue] = &[
         say: |now| {
             let [frozen, other] = both(now);
             format!(
-                "The time of {frozen} was over, and {other} got the lock, with token {{{other}.token}}. Its order is in the file."
+                "The lease of {frozen} has expired. {other} has acquired the lock with token \
+                    {{{other}.token}} and saved its order."
             )
         },
     },
@@ -128,7 +130,7 @@ const LATE: &[Cue] = &[
 ];
 
 /// Asked where the answers are: no, no order is lost; yes.
-const fn is_lost(id: &'static str, text: &'static str, answers: &'static [&'static str]) -> Question {
+const fn is_lost(id: &'static str, text: &'static str, answers: &'static [&'static str]) -> QuestionOf<Lock> {
     Question {
         id,
         text,
@@ -136,20 +138,23 @@ const fn is_lost(id: &'static str, text: &'static str, answers: &'static [&'stat
         judge: |now, _, _| match (now.ghost.lost, now.ghost.refused) {
             (Some((order, by)), _) => Judgement::answer(
                 1,
-                format!("The order of {} is lost: {by} wrote an older copy of the file over it.", order.till),
+                format!(
+                    "The order from {} was lost: {by} overwrote it with an outdated copy of the file.",
+                    order.till
+                ),
             ),
             (None, Some(late)) => {
-                Judgement::answer(0, format!("The file refused what {late} wrote too late."))
+                Judgement::answer(0, format!("Storage rejected the stale write from {late}."))
             }
-            (None, None) => Judgement::answer(0, "In this run nobody wrote too late."),
+            (None, None) => Judgement::answer(0, "No stale write reached Storage in this run."),
         },
     }
 }
 
-const SHORTEST_PAUSE: Question = Question {
+const SHORTEST_PAUSE: QuestionOf<Lock> = Question {
     id: "shortest-pause",
-    text: "The lock is given for 300 ms, and a till looks at its clock right before it writes. How long must it freeze for an order to \
-           get lost?",
+    text: "The lease lasts 300 ms, and a client checks it just before writing. What is the shortest pause \
+        that can lose an order?",
     choices: Choices::Line(&[
         "Under 0.1 s",
         "0.1 to 0.5 s",
@@ -163,91 +168,86 @@ const SHORTEST_PAUSE: Question = Question {
         let mut since = past.iter().skip_while(|record| record.happening != EventKind::Network);
         let (frozen, read) = (since.next(), since.find(|record| record.node == Some(FILE)));
         let Some((frozen, read)) = frozen.zip(read).filter(|_| now.ghost.lost.is_some()) else {
-            return Judgement::answer(5, "In this run no order was lost, although the lock had run out.");
+            return Judgement::answer(5, "No order was lost in this run, even though the lease expired.");
         };
         let pause = read.at.0 - frozen.at.0;
         let place = [100, 500, 1_000, 5_000].into_iter().filter(|limit| pause >= *limit).count();
         Judgement::answer(
             place,
-            format!("{pause} ms were enough: by then the other till had the lock and had read the file."),
+            format!(
+                "A pause of {pause} ms was enough: by then, the other client had acquired the lock and read the file."
+            ),
         )
     },
 };
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: |now| matches!(&now.world.node(LOCK).process, Node::Lock(_, store) if holder(store).is_some()),
-    cues: &[],
-};
+/// A scenario that opens when the lock is first granted.
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Lock> {
+    Scenario {
+        opening: |now| matches!(&now.world.node(LOCK).process, Node::Lock(_, store) if holder(store).is_some()),
+        ..Scenario::new(id, title)
+    }
+}
 
 /// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[
-    Run {
-        id: "frozen",
-        title: "The lock that doesn’t hold",
+pub(super) const ALL: &[ScenarioOf<Lock>] = &[
+    Scenario {
         questions: &[is_lost(
             "order-lost",
-            "A till has locked the file of orders, and freezes for a while in the middle of its work. Can an order get lost?",
+            "A client locks the order file, then pauses in the middle of an update. Can an order be lost?",
             &["No, the file is locked", "Yes"],
         )],
-        answer: "The lock service can’t wait for ever for a till that may be dead, so it gives the lock to the next one. It has no way to \
-                 stop the first one from writing.",
-        now_try: "Let the tills look at their clock before they write: set “clock” to “looks”, and play it again.",
-        options: &[("fencing", 0), ("clock", 1)],
+        answer: "The lock service can’t wait forever for a client that may have crashed, so the lease expires \
+            and another client gets the lock. The lock service has no way to stop the first client from \
+            writing.",
+        now_try: "Set “clock” to “looks”, so that clients check their lease before they write, then replay.",
+        options: &[Options::fencing.off(), Options::clock.named("ignores")],
         cues: LATE,
-        ..NEW
+        ..scenario("frozen", "A lock holder pauses")
     },
-    Run {
-        id: "looked",
-        title: "A look at the clock",
+    Scenario {
         questions: &[
             is_lost(
                 "is-enough",
-                "Now every till looks at its clock right before it writes, and only writes if it still has the lock. Can an order get lost?",
+                "Now each client checks its lease just before writing, and writes only if the lease is \
+                    still valid. Can an order be lost?",
                 &["No", "Yes"],
             ),
             SHORTEST_PAUSE,
         ],
-        answer: "Between the look and the write there is always a moment, and a till can freeze just then. A slow network does the same.",
-        now_try: "Switch on the rule “fencing”, and play it again.",
-        options: &[("fencing", 0)],
+        answer: "There is always a gap between the check and the write, and a pause can fall into it. A delayed \
+            packet has the same effect.",
+        now_try: "Turn on the “fencing” rule, then replay.",
+        options: &[Options::fencing.off()],
         cues: LATE,
-        ..NEW
+        ..scenario("looked", "Checking the lease before writing")
     },
-    Run {
-        id: "refused",
-        title: "The file refuses",
+    Scenario {
         questions: &[is_lost(
             "what-happens",
-            "Each time the lock is given, it comes with a higher number, and the file remembers the highest. A frozen till wakes up, and \
-             writes with its old number. What happens?",
-            &["Its write is refused", "It writes over the other’s order"],
+            "Each grant of the lock comes with a higher token, and Storage remembers the highest token \
+                it has seen. A paused client resumes and writes with its old token. What happens?",
+            &["Its write is rejected", "It overwrites the other client’s order"],
         )],
-        answer: "The number is called a fencing token. The lock says who may write; only the file can see to it. What can’t compare numbers, \
-                 such as a printer, can’t be protected by a lock.",
-        now_try: "Try to lose an order now: freeze tills, cut links, let clocks run slow.",
+        answer: "This number is a fencing token. The lock service decides who may write, but only the resource \
+            can enforce that. A resource that can’t compare tokens, such as a printer, can’t be fenced. \
+            Tokens here are revisions, as in etcd, so they skip numbers.",
+        now_try: "Try to lose an order now: pause clients, partition the network, or slow down a clock.",
         cues: LATE,
-        ..NEW
+        ..scenario("refused", "Fencing tokens")
     },
-    Run {
-        id: "read-first",
-        title: "Read, and not yet written",
+    Scenario {
         questions: &[is_lost(
             "early-waking",
-            "Now the file remembers only the numbers of those who have written. The frozen till wakes up when the other has read the file, \
-             and not yet written. Can an order get lost?",
-            &["No, the writes come in the right order", "Yes"],
+            "Now Storage records the tokens of writes, but not of reads. The paused client resumes \
+                after the other client has read the file but before it has written. Can an order be lost?",
+            &["No, the writes arrive in token order", "Yes"],
         )],
-        answer: "Both writes came in the order of their tokens, and still one order is lost: the second till had read the file before the \
-                 first one wrote. Whoever reads in order to write has to show its token when it reads.",
-        now_try: "Switch the rule “reads” on again, and see at which moment it makes a difference.",
-        options: &[("reads", 0)],
+        answer: "Writes can arrive in token order and still cause a lost update, if the second client read the \
+            file before the first one wrote. In a read-modify-write cycle, the read must present the token \
+            too.",
+        now_try: "Turn the “reads” rule back on, and watch when the highest token changes.",
+        options: &[Options::reads.off()],
         cues: &[
             NORMAL,
             FREEZE,
@@ -257,63 +257,82 @@ pub(super) const ALL: &[Run] = &[
                 say: |now| {
                     let [frozen, other] = both(now);
                     format!(
-                        "{other} has the lock by now, has read the file, and is adding its order. Just then {frozen} wakes up, and writes \
-                         with its token {{{frozen}.token}}."
+                        "{other} now holds the lock and has read the file. At that moment, {frozen} \
+                            resumes and writes with its old token, {{{frozen}.token}}."
                     )
                 },
             },
             OUTCOME,
         ],
-        ..NEW
+        ..scenario("read-first", "Fencing only the writes")
     },
 ];
 
 /// Done when an order is lost.
-fn order_is_lost(now: &Now<'_>, _: &Links, _: &[Record]) -> Standing {
+fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> Standing {
     if let Some((order, by)) = now.ghost.lost {
-        let because = format!("{by} has written over the order of {}.", order.till);
+        let because = format!("{by} overwrote an order from {}.", order.till);
         return Standing::Done { because, evidence: vec![FILE, by] };
     }
+    if let Some(late) = now.ghost.refused {
+        return Standing::Open(format!(
+            "Storage rejected a stale write from {late}, so no saved order was lost."
+        ));
+    }
+    let has_stale_copy = |id| {
+        tills(now)
+            .any(|(other, _, till)| other == id && matches!(till.phase, Phase::Adds(_) | Phase::Sends(_)))
+    };
     Standing::Open(match &believers(now)[..] {
-        [] => "No till has heard that the lock is its own. No order is lost.".to_owned(),
-        [(_, one)] => format!("{one} believes that it has the lock. No order is lost."),
+        [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
+        [(_, one)] => format!("Only {one} believes that it holds the lock. No order has been lost."),
+        [(_, one), ..] if !has_stale_copy(*one) => format!(
+            "The lease of {one} has expired, but it has no write pending. Pause a client after it reads the file and before it writes."
+        ),
+        [(_, one), ..]
+            if tills(now)
+                .any(|(id, checks, till)| id == *one && checks && matches!(till.phase, Phase::Adds(_))) =>
+        {
+            format!(
+                "Too early: {one} has yet to check its lease, and will see that it has expired. Pause it after the check."
+            )
+        }
         [(_, one), (_, other), ..] => {
-            format!("{one} and {other} believe that they have the lock. No order is lost so far.")
+            format!(
+                "{one} and {other} both believe that they hold the lock. Let {other} write first, then {one}."
+            )
         }
     })
 }
 
 /// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
     Mission {
-        start: Run {
-            id: "lose-an-order",
-            title: "Lose an order",
-            options: &[("fencing", 0), ("clock", 1)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::fencing.off(), Options::clock.named("ignores")],
+            ..scenario("lose-an-order", "Lose an order")
         },
-        task: "Only one till at a time gets the lock. Get an order lost all the same.",
+        task: "Only one client holds the lock at a time. Lose a saved order anyway.",
         standing: order_is_lost,
         solution: Solution::Run("seed=0;do=9.360.z4,23.810.a4"),
     },
     Mission {
-        start: Run {
-            id: "in-spite-of-clocks",
-            title: "Lose it in spite of clocks",
-            options: &[("fencing", 0)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::fencing.off()],
+            ..scenario("in-spite-of-clocks", "Lose an order despite lease checks")
         },
-        task: "Every till looks at its clock right before it writes. Get an order lost all the same.",
+        task: "Each client checks its lease just before writing. Lose a saved order anyway.",
         standing: order_is_lost,
         solution: Solution::Run("seed=0;do=10.416.z4,27.910.a4"),
     },
     Mission {
-        start: Run { id: "in-spite-of-tokens", title: "Lose it in spite of tokens", ..NEW },
-        task: "The file refuses whoever comes with too low a token. Get an order lost all the same.",
+        start: scenario("in-spite-of-tokens", "Lose an order despite fencing"),
+        task: "Storage rejects writes with stale tokens. Can you still lose a saved order?",
         standing: order_is_lost,
         solution: Solution::Nobody(
-            "A till reads and writes with the same token. Once another has read with a higher one, the file refuses the first; and \
-             until then nobody else has written. It doesn’t matter who was frozen, cut off or mistaken about the time.",
+            "A client reads and writes with the same token. Once another client has read with a higher \
+                token, Storage rejects the first client’s write; until then, no other client has written. \
+                Pauses, partitions and clock skew make no difference.",
         ),
     },
 ];

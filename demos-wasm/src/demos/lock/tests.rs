@@ -19,7 +19,7 @@ fn broken(run: &DemoRun) -> Vec<&'static str> {
 
 #[test]
 fn what_the_guided_runs_say_of_each_safeguard_is_so_with_every_seed() {
-    let late = ["Order of writes", "Safekeeping of orders"];
+    let late = ["Write order", "Durability of orders"];
     for (scenario, off, expected) in [
         ("frozen", &[][..], &late[..]),
         ("looked", &[], &late),
