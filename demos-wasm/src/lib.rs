@@ -4,6 +4,7 @@
 //! It re-exports the engine, so `demos::sim` and `demos_engine::sim` are the same module.
 
 pub mod demos;
+pub mod jepsen;
 pub mod parts;
 
 pub use demos_engine::*;

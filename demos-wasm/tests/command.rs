@@ -191,7 +191,6 @@ fn a_history_with_one_order_is_linearizable() {
 {"process":2,"type":"ok","f":"read","key":"x","value":{"b":2,"a":1}}
 "#;
     judged(history, 0, "linearizable\n");
-    judged("", 0, "linearizable\n");
 }
 
 #[test]
@@ -210,8 +209,8 @@ fn what_fails_never_happened_whatever_its_error_says() {
     judged(&history(r#""fail","error":["no-leader"]"#), 0, "linearizable\n");
     judged(&history(r#""fail","error":"precondition-failed""#), 0, "linearizable\n");
     judged(&history(r#""info","error":"timeout""#), 0, "linearizable\n");
-    judged(&history(r#""mismatch""#), 1, "the first 4 events; up to line 4 of standard input");
-    judged(&history(r#""ok""#), 1, "the first 6 events; up to line 6 of standard input");
+    judged(&history(r#""mismatch""#), 1, "the first 4 events, up to line 4 of standard input");
+    judged(&history(r#""ok""#), 1, "the first 6 events, up to line 6 of standard input");
 }
 
 #[test]
@@ -226,7 +225,7 @@ fn the_smallest_prefix_without_an_order_is_printed() {
         &format!("{bad}{more}"),
         1,
         &format!(
-            "the first 4 events; up to line 4 of standard input, where what was invoked in line 3 returns:\n{bad}"
+            "the first 4 events, up to line 4 of standard input, where the operation invoked on line 3 completes:\n{bad}"
         ),
     );
     let output = demo_reading(&["linearizable", "-"], &format!("{bad}{more}"));
@@ -243,7 +242,7 @@ fn a_history_that_takes_too_much_is_undecided_and_it_is_said_how_far_the_search_
     assert_eq!(output.status.code(), Some(3), "{}", said(&output));
     assert_eq!(
         said(&output),
-        "undecided: given up after 10 states, at event 20 of 80, line 20 of standard input; --states allows more\n"
+        "undecided: gave up after 10 states, at event 20 of 80 (line 20 of standard input); raise the limit with --states\n"
     );
     assert_eq!(complained(&output), "", "progress is for terminals");
 }
@@ -251,27 +250,36 @@ fn a_history_that_takes_too_much_is_undecided_and_it_is_said_how_far_the_search_
 #[test]
 fn bad_input_is_pointed_at() {
     for (line, expected) in [
-        ("{", ":2:1: EOF while parsing"),
+        ("{", ":2:1: this `{` has no matching `}`"),
         ("[]", ":2:"),
-        (r#"{"process":1,"type":"ivoke","f":"read"}"#, ":2:21: \"type\" can't be \"ivoke\""),
-        (r#"{"process":1,"type":"invoke","f":"raed"}"#, ":2:34: \"f\" can't be \"raed\""),
-        (r#"{"process":1,"type":"invoke","f":"cas","value":1}"#, ":2:48: a cas needs \"value\": [from, to]"),
+        (r#"{"process":1,"type":"ivoke","f":"read"}"#, ":2:21: unknown type \"ivoke\""),
+        (r#"{"process":1,"type":"invoke","f":"raed"}"#, ":2:34: unsupported operation \"raed\""),
+        (
+            r#"{"process":1,"type":"invoke","f":"cas","value":1}"#,
+            ":2:48: a cas needs a `value` of the form [from, to]",
+        ),
         (r#"{"process":1,"type":"invoke","f":"cas","value":[1]}"#, ":2:48: a cas needs"),
-        (r#"{"process":1,"type":"invoke","f":"write"}"#, ":2:34: a write needs the \"value\""),
-        (r#"{"process":1,"type":"invoke"}"#, ":2:21: an invocation needs \"f\""),
+        (r#"{"process":1,"type":"invoke","f":"write"}"#, ":2:34: a write needs a `value`"),
+        (r#"{"process":1,"type":"invoke"}"#, ":2:21: an invocation needs `f`"),
         (r#"{"process":1,"type":"invoke","f":"read","kye":1}"#, "unknown field `kye`"),
         (r#"{"type":"invoke","f":"read"}"#, "missing field `process`"),
-        (r#"{"process":0,"type":"mismatch"}"#, ":2:21: only a cas can find another value"),
-        (r#"{"process":1,"type":"ok"}"#, ":2:12: process 1 returns without"),
+        (r#"{"process":0,"type":"mismatch"}"#, ":2:21: only a cas can have the type `mismatch`"),
+        (r#"{"process":1,"type":"ok"}"#, ":2:12: process 1 completes an operation that it never invoked"),
         (
             r#"{"process":0,"type":"invoke","f":"read"}"#,
-            ":2:12: process 0 invokes again, but what it invoked in line 1",
+            ":2:12: process 0 invokes an operation before the one on line 1",
         ),
-        (r#"{"process":0,"type":"ok","f":"read","value":1}"#, ":2:30: process 0 invoked a write in line 1"),
-        (r#"{"process":0,"type":"ok","f":"write","key":"y"}"#, ":2:44: line 1 invoked this for another key"),
+        (
+            r#"{"process":0,"type":"ok","f":"read","value":1}"#,
+            ":2:30: the invocation on line 1 has a different operation",
+        ),
+        (
+            r#"{"process":0,"type":"ok","f":"write","key":"y"}"#,
+            ":2:44: the invocation on line 1 has a different key",
+        ),
         (
             r#"{"process":0,"type":"ok","f":"write","value":4}"#,
-            ":2:46: line 1 invoked this with another value",
+            ":2:46: the invocation on line 1 has a different value",
         ),
     ] {
         let history = format!(
@@ -282,4 +290,49 @@ fn bad_input_is_pointed_at() {
     }
     let output = demo_reading(&["linearizable", "-"], "\u{feff}{\"process\":0}\n");
     assert!(complained(&output).contains("standard input:1:"), "{}", complained(&output));
+}
+
+#[test]
+fn jepsen_files_are_read_unconverted() {
+    let edn = "{:index 0, :type :invoke, :process 0, :f :write, :value 1}\n\
+               {:index 1, :type :ok, :process 0, :f :write, :value 1}\n";
+    judged(edn, 0, "linearizable\n");
+    let text = "0\t:invoke\t:write\t1\n:nemesis\t:info\t:start\tnil\n0\t:ok\t:write\t1\n";
+    judged(text, 0, "linearizable\nnote: skipped 1 nemesis entry\n");
+    judged(
+        &format!("{text}1\t:invoke\t:read\tnil\n1\t:ok\t:read\tnil\n"),
+        1,
+        "up to line 5 of standard input",
+    );
+}
+
+#[test]
+fn an_empty_history_is_refused() {
+    judged("", 2, "holds no operations");
+}
+
+#[test]
+fn independent_keys_are_detected_and_can_be_overridden() {
+    let history = r#"{"process":1,"type":"invoke","f":"write","value":[0,2]}
+{"process":1,"type":"ok","f":"write","value":[0,2]}
+{"process":0,"type":"invoke","f":"cas","value":[0,[2,3]]}
+{"process":0,"type":"ok","f":"cas","value":[0,[2,3]]}
+{"process":1,"type":"invoke","f":"read","value":[0,null]}
+{"process":1,"type":"ok","f":"read","value":[0,3]}
+"#;
+    judged(history, 0, "linearizable\nnote: assumed independent keys");
+    judged(&history.replace("[0,3]}", "[0,2]}"), 1, "note: the violation is on key 0");
+    let output = demo_reading(&["linearizable", "--independent-keys", "no", "-"], history);
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn registers_can_start_with_another_value() {
+    let history = "0 :invoke :read nil\n0 :ok :read 0\n";
+    judged(
+        history,
+        1,
+        "no earlier operation wrote 0; if registers start with that value, pass it with --initial",
+    );
+    assert_eq!(said(&demo_reading(&["linearizable", "--initial", "0", "-"], history)), "linearizable\n");
 }

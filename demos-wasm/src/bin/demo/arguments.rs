@@ -1,15 +1,16 @@
-//! What was typed, and what it means.
+//! The command-line arguments, and dispatch to the subcommands.
 
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use demos::check::linearizability::CONFIGURATIONS_MAX;
 use demos::figure::{Figure, REGISTRY, Settings, SettingsError, Value, find};
+use demos::jepsen::{self, Literal};
 use demos::shell::parse_settings;
 
 use super::{Answer, check, history, hunt, list, picture, run};
 
-/// Run the book's demos without a page, draw them, look for counterexamples, and judge what clients saw.
+/// Run and draw the book's demos, search for counterexamples, and check Jepsen histories
 #[derive(Parser)]
 #[command(name = "demo", version)]
 pub(super) struct Arguments {
@@ -21,14 +22,14 @@ pub(super) struct Arguments {
 enum Command {
     /// List the demos with their scenarios and options
     List,
-    /// Play a demo and print one event a line
+    /// Run a demo and print one event per line
     Run {
         #[command(flatten)]
         setting: Setting,
-        /// How many events
+        /// Number of events to print
         #[arg(long, default_value_t = 100)]
         events: usize,
-        /// What a line is
+        /// Output format
         #[arg(long, value_enum, default_value_t = Format::Text)]
         format: Format,
     },
@@ -36,93 +37,113 @@ enum Command {
     Svg {
         #[command(flatten)]
         setting: Setting,
-        /// Draw it after this many events; by default where the page opens
+        /// Draw the state after this many events [default: the state that the page opens with]
         #[arg(long)]
         at: Option<usize>,
     },
-    /// Search random schedules for a broken invariant and shrink what is found
+    /// Search random schedules for an invariant violation and minimize the counterexample
     Hunt {
         #[command(flatten)]
         setting: Setting,
-        /// How many schedules to try, from the seed on
+        /// Number of schedules to try, starting at the seed
         #[arg(long, default_value_t = 10_000)]
         seeds: u64,
-        /// Switch a safety rule off
+        /// Disable a safety rule
         #[arg(long, value_name = "RULE")]
         off: Vec<String>,
-        /// Look where this rule matters, in force or not; by default the first one that is off
+        /// Focus on schedules that exercise this rule [default: the first disabled rule]
         #[arg(long, value_name = "RULE")]
         near: Option<String>,
     },
-    /// Search random schedules of all guided runs, whatever can be chosen there, with all that the invariants need in force
+    /// Search random schedules of every scenario and option, with all safety rules enabled
     HuntAll {
-        /// Of which demos, as `list` names them; by default of every one
+        /// The demos to search, as named by `list` [default: all]
         #[arg(value_name = "ID")]
         ids: Vec<String>,
-        /// How many schedules to try of each demo, from the seed on
+        /// Number of schedules to try per demo, starting at the seed
         #[arg(long, default_value_t = 100_000)]
         seeds: u64,
         /// Seed of the first schedule
         #[arg(long, default_value_t = 0)]
         seed: u64,
     },
-    /// Visit every state of a demo's bounded model, and print how many there are or the shortest counterexample
+    /// Model-check a demo and print the number of states or the shortest counterexample
     Check {
         #[command(flatten)]
         setting: Setting,
-        /// Give up after so many states
+        /// Maximum number of states to visit
         #[arg(long, default_value_t = 10_000_000)]
         states: usize,
-        /// Switch a safety rule off
+        /// Disable a safety rule
         #[arg(long, value_name = "RULE")]
         off: Vec<String>,
     },
-    /// Say whether a history of clients is linearizable
+    /// Check whether a Jepsen history is linearizable
     ///
-    /// One event a line, as Jepsen writes them: {"process":4,"type":"invoke|ok|fail|info","f":"read|write|cas","key":"x",
-    /// "value":…}. `key` may be left out. The value of a `cas` is [from, to]. `fail` means that the operation never happened,
-    /// whatever its `error` says; `info` that nobody knows the outcome, as of an invocation that never returns. A `cas` that
-    /// surely found another value than `from` may return with the type `mismatch`. Keys hold null at first. What takes too
-    /// many states to judge is given up, after the same number on every machine.
+    /// Reads history.edn, history.txt and jepsen.log as Jepsen and Maelstrom write them, or JSON lines such as
+    /// {"process":4,"type":"invoke","f":"write","key":"x","value":1}, where `key` is optional. The format is detected.
+    ///
+    /// The operations are `read`, `write` and `cas` (compare-and-set, with the value [from, to]). The type `fail` means that an
+    /// operation had no effect, whatever its error. The type `info`, or a missing completion, means that its outcome is unknown.
+    /// A `cas` that is known to have found a value other than `from` can complete with the type `mismatch`. Nemesis entries and
+    /// log messages are skipped and counted.
+    ///
+    /// Exit codes: 0 if the history is linearizable, 1 if it is not, 2 for invalid input, 3 if the state limit is reached.
     Linearizable {
-        /// File of JSON lines; `-` for standard input
+        /// The history file, or `-` for standard input
         file: PathBuf,
-        /// Give up after so many states, for each key
+        /// Maximum number of states to visit for each key
         #[arg(long, default_value_t = CONFIGURATIONS_MAX)]
         states: usize,
+        /// Whether values are [key value] pairs
+        #[arg(long, value_enum, default_value_t = IndependentKeys::Auto)]
+        independent_keys: IndependentKeys,
+        /// The value that every register starts with, in EDN or JSON [default: nil]
+        #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
+        initial: Option<Literal>,
     },
 }
 
 #[derive(Clone, Copy, ValueEnum)]
+enum IndependentKeys {
+    /// Assume that they are if every operation has that shape
+    Auto,
+    /// Treat each key as a separate register
+    Yes,
+    /// Treat pairs as plain values
+    No,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
 pub(super) enum Format {
-    /// Milliseconds, a tab, and a sentence
+    /// The time in milliseconds, a tab, and a description
     Text,
-    /// A JSON object
+    /// One JSON object per line
     Json,
 }
 
-/// Which run of which demo.
+/// The arguments that select a demo and a run.
 #[derive(Args)]
 struct Setting {
-    /// Which demo, as `list` names it
+    /// The demo, as named by `list`
     id: String,
-    /// Seed of the generator
+    /// Seed for the random number generator
     #[arg(long, default_value_t = 0)]
     seed: u64,
     /// Set an option
     #[arg(long = "set", value_name = "NAME=VALUE")]
     sets: Vec<String>,
-    /// Which guided run; by default the first
+    /// The scenario to run [default: the first]
     #[arg(long)]
     scenario: Option<String>,
 }
 
 impl Arguments {
-    /// Does what was asked.
+    /// Runs the subcommand.
     ///
     /// # Errors
-    /// What is wrong with arguments or input, and what to do about it, for people.
-    pub(super) fn carry_out(&self) -> Result<Answer, String> {
+    /// A message that says what is wrong with the arguments or the input, and how to fix it.
+    pub(super) fn execute(&self) -> Result<Answer, String> {
         match &self.command {
             Command::List => Ok(Answer::new(list::list())),
             Command::Run { setting, events, format } => {
@@ -150,7 +171,16 @@ impl Arguments {
                 let (figure, settings) = setting.read(off)?;
                 check::check(figure, &settings, *states)
             }
-            Command::Linearizable { file, states } => history::judge_file(file, *states),
+            Command::Linearizable { file, states, independent_keys, initial } => {
+                let mut options = jepsen::Options::default();
+                options.initial.clone_from(initial);
+                options.independent_keys = match independent_keys {
+                    IndependentKeys::Auto => None,
+                    IndependentKeys::Yes => Some(true),
+                    IndependentKeys::No => Some(false),
+                };
+                history::check_file(file, &options, *states)
+            }
         }
     }
 }
@@ -165,7 +195,7 @@ impl Setting {
         for rule in off {
             if !rules(figure).any(|known| known == rule) {
                 let hint = nearest(rule, rules(figure));
-                return Err(format!("`{}` has no rule `{rule}` to switch off; {hint}", self.id));
+                return Err(format!("`{}` has no rule `{rule}` to disable; {hint}", self.id));
             }
             settings.options.push((rule.clone(), Value::Flag(false)));
         }
@@ -181,7 +211,7 @@ fn figure(id: &str) -> Result<&'static dyn Figure, String> {
         format!("there is no demo `{id}`; {}", nearest(id, ids))
     })?;
     entry.run().ok_or_else(|| {
-        format!("`{id}` is drawn by its reader and has no run; its page is the place to try it")
+        format!("`{id}` is an editor, not a simulation, so it can't be run here; open it in the book")
     })
 }
 
@@ -191,7 +221,7 @@ fn rules(figure: &dyn Figure) -> impl Iterator<Item = &'static str> {
 }
 
 fn option(set: &str) -> Result<(String, Value), String> {
-    let problem = || format!("`--set {set}` sets nothing; write `--set name=value`");
+    let problem = || format!("`--set {set}` has no value; write `--set name=value`");
     let (name, _) = set.split_once('=').ok_or_else(problem)?;
     if name == "seed" || name == "scenario" {
         return Err(format!("`{name}` is not an option of the demo; write `--{name}`"));
@@ -199,7 +229,7 @@ fn option(set: &str) -> Result<(String, Value), String> {
     parse_settings(set).options.pop().ok_or_else(problem)
 }
 
-/// A refusal of settings with its hint.
+/// A settings error, followed by its hint.
 pub(super) fn explain(problem: SettingsError) -> String {
     match &problem.hint {
         Some(hint) => format!("{problem}; {hint}"),

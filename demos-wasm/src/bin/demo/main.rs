@@ -1,8 +1,7 @@
-//! `demo`: the demos without a page. Runs them, draws them, looks for counterexamples, and judges histories of clients.
+//! `demo`: runs and draws the demos without a browser, searches for counterexamples, and checks Jepsen histories.
 //!
-//! What a command says goes to standard output and depends on nothing but its arguments and input. Exit codes: 0, 1 for a
-//! broken invariant or a history that isn't linearizable, 2 for bad arguments or input, 3 for a history that took too much to
-//! judge.
+//! Results go to standard output and depend only on the arguments and the input. Exit codes: 0 for success, 1 for an invariant
+//! violation or a history that isn't linearizable, 2 for invalid arguments or input, 3 for a history that exceeds the state limit.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod arguments;
@@ -21,11 +20,11 @@ mod report;
 #[cfg(not(target_arch = "wasm32"))]
 mod run;
 
-/// For the page there is nothing to command.
+/// There is no command line in the browser.
 #[cfg(target_arch = "wasm32")]
 fn main() {}
 
-/// What a command has to say.
+/// The result of a subcommand.
 #[cfg(not(target_arch = "wasm32"))]
 struct Answer {
     /// For standard output.
@@ -49,9 +48,9 @@ fn main() -> std::process::ExitCode {
 
     use clap::Parser;
 
-    match arguments::Arguments::parse().carry_out() {
+    match arguments::Arguments::parse().execute() {
         Ok(answer) => {
-            // Whoever reads may have seen enough, as `head` has.
+            // The pipe may be closed early, for example by `head`.
             let _ = std::io::stdout().write_all(answer.text.as_bytes());
             if let Some(remark) = answer.remark {
                 eprintln!("{remark}");

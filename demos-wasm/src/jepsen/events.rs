@@ -1,0 +1,199 @@
+//! Splits the input into events, from maps (EDN or JSON) or from lines of text.
+
+use super::Problem;
+use super::syntax::{Form, Scanner};
+
+/// The fields that decide the verdict, in the order of [`Event`]'s.
+const FIELDS: [&str; 5] = ["process", "type", "f", "key", "value"];
+
+/// An invocation or a completion, not yet interpreted.
+pub(super) struct Event<'a> {
+    pub(super) text: &'a str,
+    pub(super) offset: usize,
+    pub(super) process: Form<'a>,
+    /// Jepsen's `:type`.
+    pub(super) stage: Form<'a>,
+    pub(super) function: Option<Form<'a>>,
+    pub(super) key: Option<Form<'a>>,
+    pub(super) value: Option<Form<'a>>,
+}
+
+/// The clients' events, and a count of everything else.
+#[derive(Default)]
+pub(super) struct Events<'a> {
+    pub(super) list: Vec<Event<'a>>,
+    /// Entries of the nemesis, the process that injects faults.
+    pub(super) nemesis: usize,
+    /// Log messages and continuation lines of errors.
+    pub(super) other_lines: usize,
+}
+
+impl<'a> Events<'a> {
+    /// Detects the format and reads all of the input.
+    pub(super) fn read(input: &'a str) -> Result<Self, Problem> {
+        let start = input.len() - input.trim_start_matches('\u{feff}').len();
+        let mut scanner = Scanner { input, offset: start, is_json: false };
+        let mut events = Self::default();
+        if matches!(scanner.peek(), Some(b'[' | b'(')) {
+            scanner.offset += 1;
+        }
+        if matches!(scanner.peek(), None | Some(b'{' | b'#' | b']' | b')')) {
+            scanner.offset = (scanner.offset + 1).min(input.len());
+            let is_json = scanner.peek() == Some(b'"');
+            events.read_maps(Scanner { input, offset: start, is_json })?;
+        } else {
+            events.read_lines(input, start)?;
+        }
+        Ok(events)
+    }
+
+    /// Reads maps, which may be wrapped in one vector or list.
+    fn read_maps(&mut self, mut scanner: Scanner<'a>) -> Result<(), Problem> {
+        let opening = matches!(scanner.peek(), Some(b'[' | b'(')).then_some(scanner.offset);
+        scanner.offset += usize::from(opening.is_some());
+        while let Some(form) = scanner.next_form()? {
+            self.add_map(form)?;
+        }
+        if let Some(opening) = opening {
+            scanner.close(opening)?;
+        }
+        if scanner.peek().is_some() {
+            let message = "unexpected text after the end of the history; check the brackets".to_owned();
+            return Err(Problem { offset: scanner.offset, message });
+        }
+        Ok(())
+    }
+
+    fn add_map(&mut self, form: Form<'a>) -> Result<(), Problem> {
+        let (text, offset) = (form.text, form.offset);
+        let problem = |message: &str| Problem { offset, message: message.to_owned() };
+        let entries = form.into_entries().ok_or_else(|| {
+            problem(
+                "expected an event such as {:process 0, :type :invoke, :f :write, :value 1}, in EDN or JSON",
+            )
+        })?;
+        let (mut entries, mut fields) = (entries.into_iter(), [const { None }; FIELDS.len()]);
+        while let (Some(name), Some(value)) = (entries.next(), entries.next()) {
+            if let Some(index) = FIELDS.iter().position(|field| *field == name.name()) {
+                if fields[index].replace(value).is_some() {
+                    return Err(name.problem(format!("duplicate field `{}`", name.name())));
+                }
+            } else if let Some(field) = FIELDS[3..].iter().find(|field| is_misspelled(name.name(), field)) {
+                // Tests add their own fields, but without these two optional ones the verdict would be wrong.
+                return Err(name.problem(format!("unknown field `{}`; did you mean `{field}`?", name.name())));
+            }
+        }
+        let [process, stage, function, key, value] = fields;
+        let process = process.ok_or_else(|| problem("missing field `process`"))?;
+        let stage = stage.ok_or_else(|| problem("missing field `type`"))?;
+        if process.name() == "nemesis" {
+            self.nemesis += 1;
+        } else {
+            self.list.push(Event { text, offset, process, stage, function, key, value });
+        }
+        Ok(())
+    }
+
+    /// Reads `history.txt` or a log.
+    fn read_lines(&mut self, input: &'a str, start: usize) -> Result<(), Problem> {
+        let lines = || input[start..].split(['\n', '\r']);
+        let is_log = lines().any(|line| columns(line).is_some_and(|at| has_prefix(line, at)));
+        let (mut next, mut is_in_error) = (start, false);
+        for line in lines() {
+            let offset = next;
+            next += line.len() + 1;
+            let problem = |message: &str| Err(Problem { offset, message: message.to_owned() });
+            match columns(line) {
+                Some(at) if is_log && !has_prefix(line, at) => {
+                    return problem(
+                        "this event lacks the log prefix that others have; use history.edn instead",
+                    );
+                }
+                Some(at) => {
+                    let scanner = Scanner { input: &input[..next - 1], offset: offset + at, is_json: false };
+                    is_in_error = self.add_line(line, offset, scanner)?;
+                }
+                None if line.trim().is_empty() || line.trim_start().starts_with(';') => {}
+                None if (is_log || is_in_error) && !resembles_event(line) => self.other_lines += 1,
+                None => {
+                    return problem(
+                        "expected a process, a type (:invoke, :ok, :fail or :info), an operation and a value, \
+                         such as `0 :invoke :write 1`",
+                    );
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the columns of one line. Returns whether it ends in free text, which may continue on the next line.
+    fn add_line(&mut self, text: &'a str, offset: usize, mut scanner: Scanner<'a>) -> Result<bool, Problem> {
+        let (Some(process), Some(stage)) = (scanner.next_form()?, scanner.next_form()?) else {
+            return Err(Problem { offset, message: "expected a process and a type".to_owned() });
+        };
+        if process.name() == "nemesis" {
+            self.nemesis += 1;
+            return Ok(true);
+        }
+        let function = scanner.next_form()?;
+        let (mut key, mut value) = (None, None);
+        // After `:fail` and `:info`, the value and the error decide nothing, and they need not be EDN.
+        if matches!(stage.name(), "invoke" | "ok") {
+            value = scanner.next_form()?;
+            let last = scanner.input[scanner.offset..].trim();
+            if last == "nil" || is_integer(last) {
+                key = std::mem::replace(&mut value, scanner.next_form()?);
+            }
+        }
+        let has_rest = scanner.peek().is_some_and(|byte| byte != b']');
+        let rest = &scanner.input[scanner.offset..];
+        if has_rest && (stage.name() == "invoke" || columns(rest).is_some()) {
+            let message = "unexpected text after the value; write one event per line".to_owned();
+            return Err(Problem { offset: scanner.offset, message });
+        }
+        let may_continue = has_rest && stage.name() != "ok";
+        self.list.push(Event { text, offset, process, stage, function, key, value });
+        Ok(may_continue)
+    }
+}
+
+/// The offset of the process column, if the line holds an event.
+fn columns(line: &str) -> Option<usize> {
+    let (mut offset, mut previous) = (0, None);
+    for word in line.split([' ', '\t', '[']) {
+        if let Some((at, process)) = previous
+            && matches!(word, ":invoke" | ":ok" | ":fail" | ":info" | ":mismatch")
+        {
+            // Without a log prefix, a process can have any name.
+            let is_name = at == 0 && process != ":type" && !line.starts_with('{');
+            if is_name || is_integer(process) || process == ":nemesis" {
+                return Some(at);
+            }
+        }
+        if !word.is_empty() {
+            previous = Some((offset, word));
+        }
+        offset += word.len() + 1;
+    }
+    None
+}
+
+fn has_prefix(line: &str, at: usize) -> bool {
+    !line[..at].trim_matches([' ', '\t', '[']).is_empty()
+}
+
+/// Whether a line that isn't an event looks like a damaged one, and so must not be skipped.
+fn resembles_event(line: &str) -> bool {
+    let words: Vec<&str> = line.split_ascii_whitespace().collect();
+    words.windows(3).any(|three| is_integer(three[0]) && matches!(three[2], ":read" | ":write" | ":cas"))
+}
+
+fn is_integer(word: &str) -> bool {
+    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether `name` is `field` with its letters swapped or in another case.
+fn is_misspelled(name: &str, field: &str) -> bool {
+    name.len() == field.len()
+        && field.bytes().all(|wanted| name.bytes().any(|byte| byte.to_ascii_lowercase() == wanted))
+}
