@@ -5,6 +5,8 @@
 
 use std::fmt;
 
+pub use super::import::import;
+
 /// Calls that a history may have. A set of them fits into 32 bits.
 pub const OPERATIONS_MAX: usize = 30;
 /// Clients that a history may have.
@@ -110,35 +112,47 @@ impl History {
         }
     }
 
-    /// What is wrong with it, if anything; see the module.
+    /// Describes the first violation of the rules in the [module documentation](self), if there is one.
     pub fn flaw(&self) -> Option<String> {
-        let (clients, items, calls) = (self.clients.len(), self.items.len(), self.operations.len());
-        if clients > CLIENTS_MAX || items > ITEMS_MAX || calls > OPERATIONS_MAX {
+        if self.clients.len() > CLIENTS_MAX
+            || self.items.len() > ITEMS_MAX
+            || self.operations.len() > OPERATIONS_MAX
+        {
             return Some(format!(
-                "it has {clients} clients, {items} items and {calls} calls; at most {CLIENTS_MAX}, {ITEMS_MAX} and \
-                 {OPERATIONS_MAX} can be judged, so take a part of it"
+                "the demo draws at most {CLIENTS_MAX} clients, {ITEMS_MAX} keys and {OPERATIONS_MAX} operations"
             ));
         }
-        for (place, one) in self.operations.iter().enumerate() {
-            if one.client >= clients || one.item >= items || one.from >= one.to || one.to > TIME_MAX {
-                return Some(format!("call {} has no client, no item or no time", place + 1));
-            }
-            let (label, others) = (self.label(one), &self.operations[..place]);
-            if one.is_write && (one.value.is_none() || others.iter().any(|other| self.label(other) == label))
-            {
-                return Some(format!("{label} is written twice; give each write a value of its own"));
-            }
-            if !one.is_write && one.value.is_some() && self.seen(one).is_none() {
-                return Some(format!("somebody has read {label}, and nobody writes that"));
-            }
-            if others
-                .iter()
-                .any(|other| other.client == one.client && other.from <= one.to && one.from <= other.to)
-            {
-                return Some(format!("{} does two things at a time", self.clients[one.client]));
-            }
-        }
-        None
+        self.first_flaw().map(|(_, reason)| reason)
+    }
+
+    /// The index of the first invalid operation, and what is wrong with it.
+    pub(super) fn first_flaw(&self) -> Option<(usize, String)> {
+        self.operations.iter().enumerate().find_map(|(index, one)| {
+            let mut earlier = self.operations[..index].iter();
+            let repeats =
+                |other: &Operation| other.is_write && (other.item, other.value) == (one.item, one.value);
+            let overlaps = |other: &Operation| {
+                other.client == one.client && other.from <= one.to && one.from <= other.to
+            };
+            let (client, key) = (self.clients.get(one.client), self.items.get(one.item));
+            let (Some(client), Some(key), true) = (client, key, one.from < one.to && one.to <= TIME_MAX)
+            else {
+                return Some((index, format!("operation {} has an invalid client, key or time", index + 1)));
+            };
+            let value = one.value.unwrap_or_default();
+            let reason = if one.is_write && (one.value.is_none() || earlier.clone().any(repeats)) {
+                format!(
+                    "{value} is written to {key} twice, and the demo needs a distinct value for each write"
+                )
+            } else if !one.is_write && one.value.is_some() && self.seen(one).is_none() {
+                format!("a read of {key} returns {value}, which no client wrote")
+            } else if earlier.any(overlaps) {
+                format!("client {client} has two operations in progress at once")
+            } else {
+                return None;
+            };
+            Some((index, reason))
+        })
     }
 }
 
@@ -178,97 +192,26 @@ pub fn parse(text: &str, clients: Vec<String>, items: Vec<String>) -> Option<His
     history.flaw().is_none().then_some(history)
 }
 
-/// Reads a history as Jepsen prints it, an event a line: process, `:invoke` or what came of it, `:read` or `:write`, and the value;
-/// where there are several items, `[item value]`. Or as JSON lines, as `demo linearizable` reads them.
-///
-/// A write of which nobody knows what came of it counts if somebody has read it. If nobody has, it can as well have never been.
-///
-/// # Errors
-/// The first line that can't be read, or what else is wrong, and what to do.
-pub fn import(log: &str) -> Result<History, String> {
-    let mut history = History { clients: Vec::new(), items: Vec::new(), operations: Vec::new() };
-    // By call: whether it was answered, and whether it counts.
-    let mut open: Vec<(bool, bool)> = Vec::new();
-    let mut now = 0_u16;
-    for (number, line) in log.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-        let wrong = |what: &str| Err(format!("line {}: {what}", number + 1));
-        let plain = from_json(line).unwrap_or_else(|| line.replace(['[', ']', '{', '}', ','], " "));
-        let words: Vec<&str> = plain.split_whitespace().collect();
-        let outcomes = [":invoke", ":ok", ":fail", ":info"];
-        let Some(at) = words.iter().position(|word| outcomes.contains(word)).filter(|at| *at > 0) else {
-            return wrong("no :invoke, :ok, :fail or :info with a process before it");
-        };
-        let (item, value) = match words.get(at + 2..) {
-            Some([value]) => ("x", *value),
-            Some([item, value]) => (*item, *value),
-            _ => return wrong("a value is missing, or there are too many"),
-        };
-        let is_write = match words[at + 1] {
-            ":write" => true,
-            ":read" => false,
-            _ => return wrong("only :read and :write can be judged"),
-        };
-        let value = match value {
-            "nil" => None,
-            number => match number.parse() {
-                Ok(number) => Some(number),
-                Err(_) => return wrong("a value is a whole number, or nil"),
-            },
-        };
-        now = now.saturating_add(LENGTH).min(TIME_MAX);
-        let client = place_of(&mut history.clients, words[at - 1]);
-        if words[at] == ":invoke" {
-            let item = place_of(&mut history.items, item);
-            history.operations.push(Operation { client, item, is_write, value, from: now, to: TIME_MAX });
-            open.push((false, true));
-            continue;
-        }
-        let is_its = |place: &usize| history.operations[*place].client == client && !open[*place].0;
-        let Some(place) = (0..open.len()).rev().find(is_its) else {
-            return wrong("it answers no call");
-        };
-        open[place] = (true, words[at] == ":ok" || (words[at] == ":info" && is_write));
-        if words[at] == ":ok" {
-            history.operations[place].to = now;
-            if !history.operations[place].is_write {
-                history.operations[place].value = value;
-            }
-        }
-    }
-    let all = history.operations.clone();
-    let is_read = |write: &Operation| {
-        let mut reads =
-            all.iter().zip(&open).filter(|(one, (is_over, counts))| !one.is_write && *is_over && *counts);
-        reads.any(|(read, _)| (read.item, read.value) == (write.item, write.value))
+/// Encodes names for a link, separated by commas. A byte other than a letter, a digit or `-` becomes `.` and two hex digits.
+pub(super) fn encode_names(names: &[String]) -> String {
+    let encode = |byte: u8| match byte.is_ascii_alphanumeric() || byte == b'-' {
+        true => char::from(byte).to_string(),
+        false => format!(".{byte:02x}"),
     };
-    let kept = all.iter().zip(&open).filter(|(one, (is_over, counts))| {
-        let is_known = *is_over && one.to < TIME_MAX;
-        *counts && (is_known || one.is_write && is_read(one))
-    });
-    // What never ended ends with the log.
-    let end = now.saturating_add(LENGTH).min(TIME_MAX);
-    history.operations = kept.map(|(one, _)| Operation { to: one.to.min(end), ..*one }).collect();
-    match history.flaw() {
-        None if history.operations.is_empty() => Err("there is no call in it that was answered".to_owned()),
-        None => Ok(history),
-        Some(flaw) => Err(flaw),
-    }
+    names.iter().map(|name| name.bytes().map(encode).collect()).collect::<Vec<String>>().join(",")
 }
 
-/// An event such as `{"process":0,"type":"ok","f":"read","value":1}` in the words of a log; none where the line is no such object.
-fn from_json(line: &str) -> Option<String> {
-    let members = line.trim().strip_prefix('{')?.strip_suffix('}')?.replace(['"', ' '], "");
-    let member = |name: &str| members.split(',').find_map(|member| member.strip_prefix(name));
-    let value = member("value:").filter(|value| *value != "null").unwrap_or("nil");
-    let (kind, item) = (member("f:").unwrap_or("read"), member("key:").unwrap_or("x"));
-    Some(format!("{} :{} :{kind} {item} {value}", member("process:")?, member("type:")?))
-}
-
-/// The place of a name, which is added where it is new. Only letters and digits of it are kept, so that it fits into a link.
-fn place_of(names: &mut Vec<String>, name: &str) -> usize {
-    let name: String = name.chars().filter(char::is_ascii_alphanumeric).take(9).collect();
-    names.iter().position(|known| *known == name).unwrap_or_else(|| {
-        names.push(name);
-        names.len() - 1
-    })
+/// Reverses [`encode_names`].
+pub(super) fn decode_names(text: &str) -> Option<Vec<String>> {
+    let decode = |name: &str| {
+        let mut pieces = name.split('.');
+        let mut bytes = pieces.next()?.as_bytes().to_vec();
+        for piece in pieces {
+            let (hex, plain) = piece.split_at_checked(2)?;
+            bytes.push(u8::from_str_radix(hex, 16).ok()?);
+            bytes.extend(plain.bytes());
+        }
+        String::from_utf8(bytes).ok()
+    };
+    text.split(',').map(decode).collect()
 }

@@ -12,6 +12,7 @@
 
 mod examples;
 pub mod history;
+mod import;
 pub mod model;
 mod picture;
 mod search;

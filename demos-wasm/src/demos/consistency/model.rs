@@ -11,8 +11,9 @@
 //! | PRAM (Lipton and Sandberg 1988) | the same | each client's own order |
 //! | the session guarantees (Terry and others 1994) | the same | their part of that, see [`Model`] |
 //!
-//! *Monotonic writes* and *writes follow reads* are judged for a reader who doesn't go back (who has monotonic reads): one who may
-//! go back to an old replica at any time can never tell in which order writes came.
+//! *Monotonic writes* and *writes follow reads* each order certain pairs of writes. As in Jepsen's definitions, every client must
+//! observe such a pair in that order: after it has read the second write, its reads can't miss the first. Neither model implies
+//! *monotonic reads*, so a history with a single write can't violate them by going back in time.
 //!
 //! The search is exponential in the worst case, as it has to be (Gibbons and Korach, "Testing Shared Memories", 1997); a history
 //! has at most [`OPERATIONS_MAX`](super::history::OPERATIONS_MAX) calls.
@@ -67,8 +68,9 @@ impl Model {
             Self::Sequential => &[Self::Causal],
             Self::Causal => &[Self::Pram, Self::WritesFollowReads],
             Self::Pram => &[Self::MonotonicWrites, Self::MonotonicReads, Self::ReadYourWrites],
-            Self::WritesFollowReads | Self::MonotonicWrites => &[Self::MonotonicReads],
-            Self::MonotonicReads | Self::ReadYourWrites => &[],
+            Self::WritesFollowReads | Self::MonotonicWrites | Self::MonotonicReads | Self::ReadYourWrites => {
+                &[]
+            }
         }
     }
 
@@ -84,10 +86,9 @@ impl Model {
         let is_kept = |one: &Operation, later: &Operation| match self {
             Self::Linearizable => one.to < later.from || is_own(one, later),
             Self::Sequential | Self::Causal | Self::Pram => is_own(one, later),
-            Self::WritesFollowReads | Self::MonotonicReads => {
-                is_own(one, later) && !one.is_write && !later.is_write
-            }
-            Self::MonotonicWrites => is_own(one, later) && one.is_write == later.is_write,
+            Self::WritesFollowReads => false,
+            Self::MonotonicReads => is_own(one, later) && !one.is_write && !later.is_write,
+            Self::MonotonicWrites => is_own(one, later) && one.is_write && later.is_write,
             Self::ReadYourWrites => is_own(one, later) && one.is_write && !later.is_write,
         };
         let mut before = vec![0; all.len()];
@@ -118,7 +119,30 @@ impl Model {
             }
             _ => {}
         }
+        if matches!(self, Self::MonotonicWrites | Self::WritesFollowReads) {
+            observe_in_order(history, calls, &seen, &mut before);
+        }
         before
+    }
+}
+
+/// Extends an order of writes to the reads that observe them. `seen` pairs each write with a read that returned its value.
+fn observe_in_order(history: &History, calls: Calls, seen: &[(usize, usize)], before: &mut [Calls]) {
+    let all = &history.operations;
+    for &(second, read) in seen {
+        for later in places(calls) {
+            let Operation { client, item, is_write, from, .. } = all[later];
+            if is_write || client != all[read].client || from <= all[read].from {
+                continue;
+            }
+            for first in places(before[second]).filter(|first| all[*first].item == item) {
+                before[later] |= 1 << first;
+                // Reading the first write after the second one observes the two in the wrong order.
+                if all[second].item == item && seen.contains(&(first, later)) {
+                    before[later] |= 1 << second;
+                }
+            }
+        }
     }
 }
 

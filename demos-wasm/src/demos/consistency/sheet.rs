@@ -1,7 +1,8 @@
 //! The history on its sheet: what commands do to it, and what is said of it.
 
 use super::examples::{EXAMPLES, Example, Task};
-use super::history::{History, LENGTH, Operation, import, parse};
+use super::history::{History, LENGTH, Operation, decode_names, encode_names, parse};
+use super::import::import_with_notes;
 use super::model::{Calls, Model, contradiction, explain, has};
 use super::picture::{line, time};
 use crate::editor::{self, Document as _, Editor, Key, Layout, Opening, Reply};
@@ -400,7 +401,23 @@ impl Drawing {
         }
     }
 
-    /// Why the history fits a model, or what speaks against it.
+    /// Replaces the history with the pasted one, and reports what was assumed or left out.
+    fn import(&mut self) -> Reply {
+        match import_with_notes(&self.log.0) {
+            Ok((history, notes)) => {
+                self.log.1.clear();
+                self.place(history);
+                let notes: String = notes.iter().map(|note| format!("; {note}")).collect();
+                Reply::Said(format!("Imported the history{notes}."))
+            }
+            Err(flaw) => {
+                self.log.1 = format!("The history was not imported: {flaw}.");
+                Reply::Said(String::new())
+            }
+        }
+    }
+
+    /// Explains why the history satisfies or violates a model.
     fn reason(&self, model: Model) -> String {
         let history = self.history();
         if let Some(calls) = contradiction(history, model) {
@@ -554,16 +571,7 @@ impl editor::Document for Drawing {
                 value.clone_into(&mut self.log.0);
                 Reply::Quiet
             }
-            "draw" => match import(&self.log.0) {
-                Ok(history) => {
-                    self.log.1.clear();
-                    self.place(history)
-                }
-                Err(flaw) => {
-                    self.log.1 = format!("Not judged: {flaw}.");
-                    Reply::Said(String::new())
-                }
-            },
+            "draw" => self.import(),
             _ => Reply::Quiet,
         }
     }
@@ -652,7 +660,7 @@ impl editor::Document for Drawing {
         let mut text = format!("d={}", self.now.0);
         for (field, names, usual) in [("n", clients, &shop.clients), ("m", items, &shop.items)] {
             if names != usual {
-                text.push_str(&format!(";{field}={}", names.join(",")));
+                text.push_str(&format!(";{field}={}", encode_names(names)));
             }
         }
         text.push_str(if self.is_opening() { "" } else { ";o=0" });
@@ -661,10 +669,11 @@ impl editor::Document for Drawing {
 
     fn restore(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool {
         let shop = History::default();
-        let names = |name: &str, usual: Vec<String>| {
-            field(name).map_or(usual, |names| names.split(',').map(str::to_owned).collect())
+        let names =
+            |name: &str, usual: Vec<String>| field(name).map_or(Some(usual), |names| decode_names(&names));
+        let (Some(clients), Some(items)) = (names("n", shop.clients), names("m", shop.items)) else {
+            return false;
         };
-        let (clients, items) = (names("n", shop.clients), names("m", shop.items));
         let Some(history) = field("d").and_then(|written| parse(&written, clients, items)) else {
             return false;
         };

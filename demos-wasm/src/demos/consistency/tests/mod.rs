@@ -1,5 +1,6 @@
 //! The models against their definitions, tried with all orders; and what readers do with a history.
 
+mod imports;
 mod verdicts;
 
 use super::history::{History, Operation, import, parse};
@@ -86,6 +87,18 @@ fn causes(history: &History) -> Vec<Vec<bool>> {
 fn by_brute_force(history: &History, model: Model) -> bool {
     let count = history.operations.len();
     let causes = if model == Model::Causal { causes(history) } else { Vec::new() };
+    // The pairs of writes that monotonic writes, or else writes follow reads, puts in order.
+    let is_ordered = |first: usize, second: usize| {
+        let second = &history.operations[second];
+        history.operations.iter().enumerate().any(|(index, one)| {
+            let write = if model == Model::MonotonicWrites {
+                one.is_write.then_some(index)
+            } else {
+                history.seen(one)
+            };
+            write == Some(first) && second.is_write && one.client == second.client && one.from < second.from
+        })
+    };
     let must_precede = |a: usize, b: usize| {
         let (one, later) = (&history.operations[a], &history.operations[b]);
         let is_own = one.client == later.client && one.from < later.from;
@@ -96,12 +109,16 @@ fn by_brute_force(history: &History, model: Model) -> bool {
             Model::Causal => causes[a][b],
             Model::ReadYourWrites => is_own && one.is_write && !later.is_write,
             Model::MonotonicReads => own_reads,
-            Model::MonotonicWrites => own_reads || (is_own && one.is_write && later.is_write),
-            Model::WritesFollowReads => {
-                let has_read = |read: &Operation| {
-                    history.seen(read) == Some(a) && read.client == later.client && read.from < later.from
-                };
-                own_reads || (later.is_write && history.operations.iter().any(has_read))
+            Model::MonotonicWrites | Model::WritesFollowReads if later.is_write => is_ordered(a, b),
+            Model::MonotonicWrites | Model::WritesFollowReads => {
+                let earlier = history
+                    .operations
+                    .iter()
+                    .filter(|read| read.client == later.client && read.from < later.from);
+                let mut observed = earlier.filter_map(|read| history.seen(read));
+                let goes_back = history.seen(later).is_some_and(|first| is_ordered(first, a));
+                one.item == later.item
+                    && observed.any(|second| is_ordered(a, second) || (second == a && goes_back))
             }
         }
     };
@@ -186,7 +203,7 @@ fn json_lines_are_read_as_the_log_that_says_the_same() {
 }
 
 #[test]
-fn links_and_logs_bring_histories_back_and_what_is_wrong_is_said() {
+fn links_and_logs_restore_histories() {
     for seed in 0..200 {
         let history = small(seed);
         let History { clients, items, .. } = history.clone();
@@ -195,20 +212,9 @@ fn links_and_logs_bring_histories_back_and_what_is_wrong_is_said() {
     let log = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n2 :invoke :write 2\n1 :ok :read nil\n2 :info :write 2\n";
     let history = import(log).unwrap();
     // Nobody has read 2, of which nobody knows whether it was written.
-    assert_eq!(history.to_string(), "0w0.1.7.14-1r0.n.21.35");
+    assert_eq!(history.to_string(), "0w0.1.1.8-1r0.n.15.22");
     assert!(contradiction(&history, Model::Linearizable).is_some());
     assert_eq!(contradiction(&history, Model::Sequential), None);
-    for (log, flaw) in [
-        ("", "no call in it that was answered"),
-        ("hello", "line 1: no :invoke"),
-        ("0 :invoke :cas [1 2]", "line 1: only :read and :write"),
-        ("0 :ok :read 1", "line 1: it answers no call"),
-        ("0 :invoke :read nil\n0 :ok :read 7", "nobody writes that"),
-        ("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :write 1\n0 :ok :write 1", "x=1 is written twice"),
-    ] {
-        let told = import(log).unwrap_err();
-        assert!(told.contains(flaw), "{told}");
-    }
 }
 
 fn sheet(scenario: &str) -> Box<dyn Widget> {
