@@ -12,9 +12,9 @@ mod tests;
 pub mod votes;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
+use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use node::{Command, Message, Node, Rules, Value};
 use votes::Votes;
@@ -42,6 +42,15 @@ const INVARIANTS: [Invariant<Node, Votes>; 3] = [
     ),
 ];
 
+/// Describes a server that is still proposing, or that has not learned the result.
+fn unfinished(world: &World<Node>, _: &Votes, _: u64) -> Option<String> {
+    world.servers().find_map(|id| match &world.node(id).process {
+        node if node.requested().is_some() => Some(format!("{id} is still retrying its proposal")),
+        node if node.chosen.is_none() => Some(format!("{id} has not learned a chosen value")),
+        _ => None,
+    })
+}
+
 impl Demo for Paxos {
     type Process = Node;
     type GhostState = Votes;
@@ -52,7 +61,7 @@ impl Demo for Paxos {
         summary: "Let servers propose different values, crash them, hold their messages back, and try to get two values chosen.",
         source: "Lamport, Paxos Made Simple, 2001, §2",
     };
-    const VERSION: u32 = 4;
+    const VERSION: u32 = 5;
     const OPTIONS: &'static [OptionSpec] = &[
         OptionSpec::integer("nodes", (3, 7, 3), "servers that decide together"),
         OptionSpec::rule(
@@ -117,6 +126,13 @@ impl Demo for Paxos {
 
     fn invariants() -> &'static [Invariant<Node, Votes>] {
         &INVARIANTS
+    }
+
+    /// With a fixed retry delay, competing proposers can preempt each other forever: the livelock of §2.4.
+    fn liveness(&self) -> Option<Liveness<Node, Votes>> {
+        let claim = "every proposal completes and every server learns the chosen value";
+        let propose = |_: &World<Node>| vec![Intervention::Request(NodeId(0), CommandId::new("a"))];
+        self.rules.backoff.then(|| Liveness::new(claim, 10_000, unfinished).after(propose))
     }
 
     fn observe(votes: &mut Votes, world: &World<Node>, _: Action, change: &Change<Node>) {

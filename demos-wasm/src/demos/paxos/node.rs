@@ -16,7 +16,7 @@ const RETRY_AFTER: std::ops::RangeInclusive<u64> = 80..=300;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// Higher ones win.
-    pub round: u8,
+    pub round: u32,
     /// Between equal rounds, the higher server wins.
     pub proposer: NodeId,
 }
@@ -106,22 +106,27 @@ pub struct Node {
     /// What it knows to be chosen.
     pub chosen: Option<Value>,
     /// What it was asked to propose, until something is chosen.
-    wish: Option<Value>,
+    requested: Option<Value>,
     attempt: Option<Attempt>,
     /// The highest round that anybody has refused it for.
-    latest_round: u8,
+    latest_round: u32,
 }
 
 impl Node {
     /// A server that has never run.
     pub fn new(rules: Rules) -> Self {
         let disk = Disk { promised: Ballot::NONE, accepted: None };
-        Self { rules, disk, chosen: None, wish: None, attempt: None, latest_round: 0 }
+        Self { rules, disk, chosen: None, requested: None, attempt: None, latest_round: 0 }
     }
 
     /// What it is trying to get chosen, and in which ballot.
     pub fn attempt(&self) -> Option<(Ballot, Value)> {
         self.attempt.as_ref().map(|attempt| (attempt.ballot, attempt.value))
+    }
+
+    /// The value that it was asked to propose, until it learns the result.
+    pub(super) fn requested(&self) -> Option<Value> {
+        self.requested
     }
 
     fn save(&self, out: &mut Effects<Self>) {
@@ -130,7 +135,7 @@ impl Node {
 
     /// Phase 1a: a ballot higher than any it has heard of.
     fn propose(&mut self, value: Value, out: &mut Effects<Self>) {
-        let round = self.disk.promised.round.max(self.latest_round).saturating_add(1);
+        let round = self.disk.promised.round.max(self.latest_round) + 1;
         let ballot = Ballot { round, proposer: out.id() };
         let (promises, votes) = (BTreeSet::new(), BTreeSet::new());
         self.attempt = Some(Attempt { ballot, value, highest: None, promises, votes });
@@ -215,7 +220,7 @@ impl Node {
 
     fn learn(&mut self, value: Value, out: &mut Effects<Self>) {
         self.chosen = Some(value);
-        (self.attempt, self.wish) = (None, None);
+        (self.attempt, self.requested) = (None, None);
         out.cancel_timer(());
     }
 }
@@ -247,11 +252,11 @@ impl Process for Node {
                 explain!(out, "is back, and still knows that it has promised ballot {}", self.disk.promised)
             }
             Event::Command(Command::Propose(value)) => {
-                self.wish = Some(value);
+                self.requested = Some(value);
                 self.propose(value, out);
             }
             Event::Timeout(()) => {
-                if let Some(value) = self.wish {
+                if let Some(value) = self.requested {
                     self.propose(value, out);
                 }
             }

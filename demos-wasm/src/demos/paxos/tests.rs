@@ -130,3 +130,27 @@ fn no_message_of_a_duel_lies_on_another() {
         }
     }
 }
+
+/// An isolated proposer retries for 21 seconds, which takes it past round 255, and then crashes.
+#[test]
+fn a_value_is_chosen_after_an_isolated_proposer_has_used_hundreds_of_ballots() {
+    use crate::sim::{CommandId, Groups, Intervention, Tick};
+    let settings = crate::shell::parse_settings("seed=1;retry=fixed;scenario=two-rounds");
+    let mut run = crate::demos::find_run("paxos").unwrap().open(&settings).unwrap();
+    let propose = |id, value| Intervention::Request(id, CommandId::new(value));
+    let steps = [
+        (36, vec![Intervention::TakeOver, Intervention::Partition(Groups::alone(2)), propose(S3, "c")]),
+        (21_000, vec![Intervention::Heal]),
+        (21_097, vec![Intervention::Crash(S3), propose(S1, "a")]),
+        (31_097, Vec::new()),
+    ];
+    for (at, interventions) in steps {
+        while run.next_at().is_some_and(|next| next <= Tick(at)) && run.forward() {}
+        for intervention in interventions {
+            assert!(run.intervene(Tick(at), intervention));
+        }
+    }
+    let last = &run.records().last().unwrap().sentence;
+    assert!(last.ends_with("is chosen."), "{last}");
+    assert_eq!(run.next_at(), None, "the proposer has stopped retrying");
+}
