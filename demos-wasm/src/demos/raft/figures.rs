@@ -11,9 +11,9 @@ use super::member::{Command, Member};
 use super::message::Message;
 use super::safety::GhostState;
 use super::server::Server;
-use super::{asks, invariants, scenarios, view};
+use super::{asks, invariants, liveness, scenarios, view};
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionKind, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, OptionKind, OptionSpec, Scenario, Values};
 use crate::narration;
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node, NodeId, TimerId, World};
 use crate::view::diagram::Lane;
@@ -413,6 +413,10 @@ impl<S: Subject> Demo for RaftDemo<S> {
 
     fn undecided(ghost: &GhostState) -> Option<(usize, String)> {
         invariants::undecided(ghost, S::INVARIANTS)
+    }
+
+    fn liveness(&self) -> Option<Liveness<Member, GhostState>> {
+        liveness::property(&self.config, &self.link, S::MEMBERSHIP)
     }
 
     fn observe(ghost: &mut GhostState, world: &World<Member>, _: Action, change: &Change<Member>) {

@@ -73,6 +73,7 @@ pub mod configuration;
 mod election;
 pub mod figures;
 mod invariants;
+mod liveness;
 pub mod log;
 pub mod member;
 mod membership;

@@ -5,6 +5,7 @@ mod clients;
 mod elections;
 mod figures;
 mod ghost;
+mod liveness;
 mod logs;
 mod members;
 mod mutations;
