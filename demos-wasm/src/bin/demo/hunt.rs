@@ -1,4 +1,7 @@
-//! `demo hunt` and `demo hunt-all`: random schedules until an invariant breaks, and a short one that still breaks it.
+//! `demo hunt` and `demo hunt-all`: search random schedules for an invariant violation and shrink it. `demo hunt` also checks
+//! the liveness property.
+
+mod liveness;
 
 use std::fmt::Write;
 
@@ -33,7 +36,9 @@ pub(super) fn hunt(
         Some(found) => report(figure, found, &format!("{id}, seed {}", found.settings.seed)),
         None => {
             let events = quest.progress().states;
-            Ok(Answer::new(format!("{id}: nothing broke in {seeds} schedules, {events} events\n")))
+            let safety = format!("{id}: nothing broke in {seeds} schedules, {events} events\n");
+            let liveness = liveness::check(figure, settings, seeds)?;
+            Ok(Answer { text: safety + &liveness.text, ..liveness })
         }
     }
 }
