@@ -4,7 +4,7 @@ use super::*;
 
 fn chosen_value(run: &DemoRun) -> Choice {
     let values = all(run, "chosen");
-    Choice::Answer(match (values.contains("a"), values.contains("b")) {
+    Choice::Answer(match (values.contains("Ann"), values.contains("Ben")) {
         _ if is_broken(run, "Agreement") => 2,
         (true, true) => 2,
         (true, false) => 0,
@@ -18,7 +18,7 @@ fn first_majority(run: &DemoRun) -> Option<(&str, &str)> {
     for record in run.records() {
         let Some((_, vote)) = record.sentence.split_once(" accepts ") else { continue };
         let (value, ballot) = vote.trim_end_matches('.').split_once(" in ballot ")?;
-        let refusal = format!("S{} refuses ballot {ballot}:", ballot.split_once('.')?.1);
+        let refusal = format!("Server {} rejects ballot {ballot} ", ballot.split_once('.')?.1);
         votes.push(ballot);
         let others = votes.iter().filter(|known| **known == ballot).count();
         if others + usize::from(!says(run, &refusal)) >= 2 {
@@ -37,7 +37,7 @@ pub(super) const TRUTHS: &[Truth] = &[
     ("paxos", "second-proposal", chosen_value),
     ("paxos", "accepted-by-one", chosen_value),
     ("paxos", "who-wins", |run| match first_majority(run) {
-        Some((value, ballot)) if ballot <= "3.1" => first_if(value == "a"),
+        Some((value, ballot)) if ballot <= "3.1" => first_if(value == "Ann"),
         Some(_) => Choice::Answer(2),
         None => UNKNOWN,
     }),

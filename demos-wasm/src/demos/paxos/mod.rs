@@ -16,11 +16,45 @@ use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Value
 use crate::lesson::Mission;
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
-use node::{Command, Message, Node, Rules, Value};
+use crate::{choices, options};
+use node::{Command, Message, Node, Rules, Value, name};
 use votes::Votes;
 
 /// What servers can be asked to propose.
 const VALUES: [Value; 3] = ['a', 'b', 'c'];
+
+choices! {
+    /// How long a proposer waits before it retries.
+    enum Retry {
+        /// A random delay.
+        Random = "random",
+        /// The same delay every time.
+        Fixed = "fixed",
+    }
+}
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        nodes: u8 = OptionSpec::integer("nodes", (3, 7, 3), "number of servers"),
+        adopt: bool = OptionSpec::rule(
+            "adopt",
+            "a proposer adopts the value with the highest ballot among the promises that it receives (§2.2, P2c)",
+        ),
+        promise: bool = OptionSpec::rule(
+            "promise",
+            "an acceptor rejects ballots lower than the one that it has promised (§2.2, P1a)",
+        ),
+        durable: bool = OptionSpec::rule(
+            "durable",
+            "an acceptor syncs its state to disk before it replies (§2.5)",
+        ),
+        retry: Retry = OptionSpec::choice(
+            "retry",
+            Retry::NAMES, "delay before a proposer retries: random, or always 80 ms (§2.4)",
+        ),
+    }
+}
 
 /// The demo `paxos`.
 #[derive(Debug, Clone)]
@@ -31,12 +65,10 @@ pub struct Paxos {
 
 const INVARIANTS: [Invariant<Node, Votes>; 3] = [
     Invariant::new("Agreement", "only a single value is chosen", "§2.1", |_, votes, _| votes.two_values()),
-    Invariant::new("Validity", "only a value that was proposed is chosen", "§2.1", |_, votes, _| {
-        votes.invented()
-    }),
+    Invariant::new("Validity", "only a proposed value is chosen", "§2.1", |_, votes, _| votes.invented()),
     Invariant::new(
         "Adherence to promises",
-        "nobody accepts a ballot below one that it has promised",
+        "an acceptor never accepts a ballot lower than one that it has promised",
         "§2.2, P1a",
         |_, votes, _| votes.broken_promise(),
     ),
@@ -57,29 +89,26 @@ impl Demo for Paxos {
 
     const INFO: Info = Info {
         id: "paxos",
-        title: "Paxos: one value, whoever proposes what",
-        summary: "Let servers propose different values, crash them, hold their messages back, and try to get two values chosen.",
+        title: "Paxos: agreeing on one value",
+        summary: "The servers must agree on which customer gets the last lamp. Propose different values, \
+                  crash servers, delay messages, and try to get two values chosen.",
         source: "Lamport, Paxos Made Simple, 2001, §2",
     };
     const VERSION: u32 = 5;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::integer("nodes", (3, 7, 3), "servers that decide together"),
-        OptionSpec::rule(
-            "adopt",
-            "propose the value of the highest ballot that anybody has accepted (§2.2, P2c)",
-        ),
-        OptionSpec::rule("promise", "refuse a ballot that is lower than one promised (§2.2, P1a)"),
-        OptionSpec::rule("durable", "write promises to disk before answering (§2.5)"),
-        OptionSpec::choice(
-            "retry",
-            &["random", "fixed"],
-            "how long a proposer waits before it tries again: a random time, or always 80 ms (§2.4)",
-        ),
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const NAMES: &'static [(NodeId, &'static str)] = &[
+        (NodeId(0), "Server 1"),
+        (NodeId(1), "Server 2"),
+        (NodeId(2), "Server 3"),
+        (NodeId(3), "Server 4"),
+        (NodeId(4), "Server 5"),
+        (NodeId(5), "Server 6"),
+        (NodeId(6), "Server 7"),
     ];
     const CARDS: bool = true;
     const MODEL: Model = Model { options: &[], bounds: Bounds { asks: 2, timeouts: [0; 4], ..Bounds::FEW } };
     const HINTS: &'static [Hint] = &[Hint {
-        rule: "durable",
+        rule: Options::durable.name,
         options: &[],
         harms: &[
             Fault::Request,
@@ -95,15 +124,8 @@ impl Demo for Paxos {
     }];
 
     fn new(values: &Values) -> Self {
-        Self {
-            servers: u8::try_from(values.get("nodes")).unwrap_or(3),
-            rules: Rules {
-                adopt: values.is_on("adopt"),
-                promise: values.is_on("promise"),
-                durable: values.is_on("durable"),
-                backoff: values.get("retry") == 0,
-            },
-        }
+        let Options { nodes, adopt, promise, durable, retry } = Options::read(values);
+        Self { servers: nodes, rules: Rules { adopt, promise, durable, backoff: retry == Retry::Random } }
     }
 
     fn world(&self) -> World<Node> {
@@ -116,7 +138,7 @@ impl Demo for Paxos {
     }
 
     fn asks(&self, _: &World<Node>, _: NodeId) -> Vec<(CommandId, String)> {
-        VALUES.map(|value| (CommandId::new(&value.to_string()), format!("Propose {value}"))).to_vec()
+        VALUES.map(|value| (CommandId::new(&value.to_string()), format!("Propose {}", name(value)))).to_vec()
     }
 
     fn command(&self, _: NodeId, ask: CommandId, _: u32) -> Option<Command> {
@@ -149,15 +171,15 @@ impl Demo for Paxos {
 
     fn view(node: &Place<Node>) -> NodeView {
         let Node { disk, chosen, .. } = &node.process;
-        let value = |value: Option<Value>| value.map_or("–".to_owned(), String::from);
+        let value = |value: Option<Value>| value.map_or("–", name);
         let (look, caption) = match (node.process.attempt(), *chosen) {
-            (Some((ballot, value)), _) => (Look::Busy, format!("{value}, ballot {ballot}")),
-            (None, Some(chosen)) => (Look::Leading, format!("{chosen} is chosen")),
+            (Some((_, value)), _) => (Look::Busy, format!("proposing {}", name(value))),
+            (None, Some(chosen)) => (Look::Leading, format!("{} is chosen", name(chosen))),
             (None, None) => (Look::Plain, String::new()),
         };
         let accepted = disk.accepted.map(|(_, value)| value);
         NodeView::new(look, caption)
-            .inside(accepted.map_or(String::new(), |value| format!("has {value}")))
+            .inside(accepted.map_or(String::new(), |value| name(value).to_owned()))
             .stores("promised", disk.promised)
             .stores("accepted", value(accepted))
             .stores("in ballot", disk.accepted.map_or("–".to_owned(), |(ballot, _)| ballot.to_string()))
@@ -166,24 +188,30 @@ impl Demo for Paxos {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Prepare(ballot) => MessageView::asks(format!("promise {ballot}?"))
-                .meaning(format!("will you accept nothing below ballot {ballot}?")),
-            Message::Promise(ballot, None) => MessageView::agrees("yes")
+            Message::Prepare(ballot) => MessageView::asks(format!("prepare {ballot}"))
+                .meaning(format!("a prepare request for ballot {ballot}")),
+            Message::Promise(ballot, None) => MessageView::agrees(format!("promise {ballot}"))
                 .meaning(format!("a promise for ballot {ballot}; nothing accepted so far")),
-            Message::Promise(ballot, Some((earlier, value))) => MessageView::agrees(format!(
-                "yes, has {value}"
-            ))
-            .meaning(format!("a promise for ballot {ballot}; {value} was accepted in ballot {earlier}")),
-            Message::Accept(ballot, value) => MessageView::carries(format!("accept {value}?"))
-                .meaning(format!("accept {value} in ballot {ballot}")),
+            Message::Promise(ballot, Some((earlier, value))) => {
+                let value = name(*value);
+                MessageView::agrees(format!("promise · has {value}")).meaning(format!(
+                    "a promise for ballot {ballot}; {value} was accepted in ballot {earlier}"
+                ))
+            }
+            Message::Accept(ballot, value) => {
+                let value = name(*value);
+                MessageView::carries(format!("accept {value}"))
+                    .meaning(format!("a request to accept {value} in ballot {ballot}"))
+            }
             Message::Accepted(ballot) => {
-                MessageView::agrees("accepted").meaning(format!("accepted in ballot {ballot}"))
+                MessageView::agrees("accepted").meaning(format!("an acceptance of ballot {ballot}"))
             }
-            Message::Refused { promised, .. } => {
-                MessageView::refuses("too low").meaning(format!("refused: ballot {promised} was promised"))
-            }
+            Message::Refused { promised, .. } => MessageView::refuses("rejected")
+                .meaning(format!("a rejection; ballot {promised} was already promised")),
             Message::Chosen(value) => {
-                MessageView::new("sync", format!("{value}!")).meaning(format!("{value} is chosen"))
+                let value = name(*value);
+                MessageView::new("sync", format!("chosen: {value}"))
+                    .meaning(format!("the announcement that {value} is chosen"))
             }
         }
     }

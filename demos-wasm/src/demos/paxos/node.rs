@@ -9,6 +9,16 @@ use crate::sim::{Effects, Event, NodeId, Process};
 /// What is agreed on.
 pub type Value = char;
 
+/// The display name of a value: the customer who gets the last lamp. Links keep the letter.
+pub(super) fn name(value: Value) -> &'static str {
+    match value {
+        'a' => "Ann",
+        'b' => "Ben",
+        'c' => "Cleo",
+        _ => "another customer",
+    }
+}
+
 /// How long a proposer waits before it tries again, in milliseconds; without `backoff` always the shortest.
 const RETRY_AFTER: std::ops::RangeInclusive<u64> = 80..=300;
 
@@ -139,7 +149,7 @@ impl Node {
         let ballot = Ballot { round, proposer: out.id() };
         let (promises, votes) = (BTreeSet::new(), BTreeSet::new());
         self.attempt = Some(Attempt { ballot, value, highest: None, promises, votes });
-        explain!(out, "wants {value}, and asks everybody to promise it ballot {ballot}");
+        explain!(out, "wants {} and sends a prepare request for ballot {ballot}", name(value));
         out.broadcast(&Message::Prepare(ballot));
         self.try_again_later(out);
     }
@@ -155,7 +165,7 @@ impl Node {
         let promised = self.disk.promised;
         let is_own = from == out.id();
         if ballot < promised && self.rules.promise {
-            explain!(out, "refuses ballot {ballot}: it has promised to accept nothing below {promised}");
+            explain!(out, "rejects ballot {ballot} because it has promised ballot {promised}");
             return out.send(from, Message::Refused { ballot, promised });
         }
         self.disk.promised = promised.max(ballot);
@@ -163,7 +173,7 @@ impl Node {
             self.disk.accepted = Some((ballot, value));
             self.save(out);
             if !is_own {
-                explain!(out, "accepts {value} in ballot {ballot}");
+                explain!(out, "accepts {} in ballot {ballot}", name(value));
             }
             return out.send(from, Message::Accepted(ballot));
         }
@@ -174,7 +184,8 @@ impl Node {
             Some((earlier, value)) => {
                 explain!(
                     out,
-                    "promises ballot {ballot}, and tells that it accepted {value} in ballot {earlier}"
+                    "promises ballot {ballot} and reports that it accepted {} in ballot {earlier}",
+                    name(value)
                 );
             }
         }
@@ -194,13 +205,22 @@ impl Node {
                 attempt.value = value;
                 explain!(
                     out,
-                    "must propose {value} in place of {own}: somebody accepted it in ballot {earlier}"
+                    "must propose {} instead of {}, because an acceptor accepted {} in ballot \
+                     {earlier}",
+                    name(value),
+                    name(own),
+                    name(value)
                 );
             }
             Some((_, value)) if value != own => {
-                explain!(out, "has a majority, and proposes {own} although somebody has accepted {value}");
+                explain!(
+                    out,
+                    "has a majority and proposes {}, even though an acceptor has accepted {}",
+                    name(own),
+                    name(value)
+                );
             }
-            _ => explain!(out, "has promises of a majority, and asks all to accept {own}"),
+            _ => explain!(out, "has promises from a majority and asks the acceptors to accept {}", name(own)),
         }
         let value = attempt.value;
         out.broadcast(&Message::Accept(ballot, value));
@@ -210,7 +230,7 @@ impl Node {
         let Some(attempt) = &mut self.attempt else { return };
         if attempt.votes.insert(from) && attempt.votes.len() == out.majority() {
             let value = attempt.value;
-            explain!(out, "has a majority for {value}: {value} is chosen");
+            explain!(out, "learns that a majority has accepted its proposal, so {} is chosen", name(value));
             for peer in out.peers() {
                 out.send(peer, Message::Chosen(value));
             }
@@ -246,10 +266,14 @@ impl Process for Node {
         let current = self.attempt.as_ref().map(|attempt| attempt.ballot);
         match event {
             Event::Start if self.disk.promised == Ballot::NONE => {
-                explain!(routine, out, "starts, and has promised nothing");
+                explain!(routine, out, "starts with no promises");
             }
             Event::Start => {
-                explain!(out, "is back, and still knows that it has promised ballot {}", self.disk.promised)
+                explain!(
+                    out,
+                    "restarts and reads from disk that it has promised ballot {}",
+                    self.disk.promised
+                )
             }
             Event::Command(Command::Propose(value)) => {
                 self.requested = Some(value);
@@ -267,12 +291,15 @@ impl Process for Node {
                 }
                 Message::Accepted(ballot) if Some(ballot) == current => self.count_vote(from, out),
                 Message::Refused { ballot, promised } if Some(ballot) == current => {
-                    explain!(out, "gives ballot {ballot} up: somebody has promised {promised}");
+                    explain!(
+                        out,
+                        "abandons ballot {ballot} because an acceptor has promised ballot {promised}"
+                    );
                     self.latest_round = self.latest_round.max(promised.round);
                     self.attempt = None;
                 }
                 Message::Chosen(value) => {
-                    explain!(routine, out, "learns that {value} is chosen");
+                    explain!(routine, out, "learns that {} is chosen", name(value));
                     self.learn(value, out);
                 }
                 // Answers to a ballot that it has given up.

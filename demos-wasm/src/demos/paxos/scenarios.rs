@@ -1,15 +1,10 @@
 //! The guided runs.
 
-use super::node::{Ballot, Node};
-use super::votes::Votes;
-use crate::figure;
-use crate::lesson::{self, Choice, Choices, Judgement, Mission, Solution, Standing};
+use super::node::{Ballot, name};
+use super::{Options, Paxos};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{CommandId, EventKind, Intervention, NodeId, Record};
-
-type Run = figure::Scenario<Node, Votes>;
-type Cue = figure::Cue<Node, Votes>;
-type Now<'a> = figure::Now<'a, Node, Votes>;
-type Question = lesson::Question<Node, Votes>;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -20,82 +15,76 @@ const fn propose(server: NodeId, value: &str) -> Intervention {
     Intervention::Request(server, CommandId::new(value))
 }
 
-fn quiet(now: &Now<'_>) -> bool {
+fn quiet(now: &NowOf<'_, Paxos>) -> bool {
     now.world.messages_sent() > 0 && now.world.flights().is_empty()
 }
 
-fn all_started(now: &Now<'_>) -> bool {
+fn all_started(now: &NowOf<'_, Paxos>) -> bool {
     now.ghost.all_started(now.world)
 }
 
 /// What a server has accepted.
-fn accepted(now: &Now<'_>, id: NodeId) -> Option<char> {
+fn accepted(now: &NowOf<'_, Paxos>, id: NodeId) -> Option<char> {
     now.world.node(id).process.disk.accepted.map(|(_, value)| value)
 }
 
 /// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[TWO_ROUNDS, SECOND_VALUE, MINORITY, DUEL, DISK];
-
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: all_started,
-    cues: &[],
-};
+pub(super) const ALL: &[ScenarioOf<Paxos>] = &[TWO_ROUNDS, SECOND_VALUE, MINORITY, DUEL, DISK];
 
 /// Asked where it is a, b or both.
-fn which_value(now: &Now<'_>, _: &[Record], _: Choice) -> Judgement {
+fn which_value(now: &NowOf<'_, Paxos>, _: &[Record], _: Choice) -> Judgement {
     if let Some(both) = now.ghost.two_values() {
-        return Judgement::answer(2, format!("Nothing kept them apart: {both}."));
+        return Judgement::answer(2, format!("Agreement is violated: {both}."));
     }
     match now.ghost.chosen().first() {
         Some((ballot, 'a')) => Judgement::answer(
             0,
-            format!("a had a majority in ballot {ballot}, and whoever asked later heard of it."),
+            format!(
+                "A majority accepted Ann in ballot {ballot}, and every later proposer had to adopt that \
+                 value."
+            ),
         ),
         Some((ballot, _)) => Judgement::answer(
             1,
-            format!("b got a majority in ballot {ballot}, and none of them had heard of a."),
+            format!(
+                "A majority accepted Ben in ballot {ballot}. None of the promises for that ballot reported \
+                 Ann."
+            ),
         ),
-        None => Judgement { right: None, because: "Nothing has been chosen yet.".to_owned() },
+        None => Judgement { right: None, because: "No value has been chosen yet.".to_owned() },
     }
 }
 
 /// Asked for when the run begins.
-const A_IS_CHOSEN: Cue = Cue {
+const A_IS_CHOSEN: CueOf<Paxos> = Cue {
     when: all_started,
     act: |_| vec![propose(S1, "a")],
-    say: |_| "S1 proposes a. First it needs promises from a majority, then votes.".to_owned(),
+    say: |_| {
+        "S1 proposes that Ann gets the last lamp. In phase 1, it asks the acceptors to promise its ballot."
+            .to_owned()
+    },
 };
 
 /// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission<Node, Votes>] = &[
+pub(super) const MISSIONS: &[MissionOf<Paxos>] = &[
     Mission {
-        start: Run {
-            id: "two-values",
-            title: "Two values chosen",
-            options: &[("adopt", 0)],
+        start: Scenario {
+            options: &[Options::adopt.off()],
             opening: |now| quiet(now) && !now.ghost.chosen().is_empty(),
             cues: &[Cue { when: all_started, act: |_| vec![propose(S1, "a")], say: |_| String::new() }],
-            ..NEW
+            ..Scenario::new("two-values", "Get two values chosen")
         },
-        task: "a is chosen. One rule is off: who proposes needn’t care what others have accepted. Get b chosen, too.",
+        task: "Ann is chosen. One rule is off: a proposer may ignore values that were already accepted. \
+               Get Ben chosen too.",
         standing: |now, _, _| match now.ghost.two_values() {
             Some(both) => Standing::Done {
-                because: format!(
-                    "Nobody told the second proposer to keep to what had been accepted: {both}."
-                ),
+                because: format!("The second proposer ignored the accepted value: {both}."),
                 evidence: now.world.ids().filter(|&id| accepted(now, id).is_some()).collect(),
             },
             None => {
                 let count = |value| now.world.ids().filter(|&id| accepted(now, id) == Some(value)).count();
                 Standing::Open(format!(
-                    "{} servers have accepted a, and {} have accepted b.",
+                    "Acceptors with Ann: {}. Acceptors with Ben: {}. Propose Ben at any server.",
                     count('a'),
                     count('b')
                 ))
@@ -109,30 +98,35 @@ pub(super) const MISSIONS: &[Mission<Node, Votes>] = &[
 /// For so many milliseconds nothing may be chosen; left alone, a proposer needs 69 at most.
 const DUEL_MIN: u64 = 120;
 
-const ENDLESS_DUEL: Mission<Node, Votes> = Mission {
-    start: Run {
-        id: "nothing-chosen",
-        title: "Nothing chosen, without a crash",
+const ENDLESS_DUEL: MissionOf<Paxos> = Mission {
+    start: Scenario {
         opening: |now| now.world.messages_sent() > 0,
         cues: &[Cue { when: all_started, act: |_| vec![propose(S1, "a")], say: |_| String::new() }],
-        ..NEW
+        ..Scenario::new("nothing-chosen", "Cause a livelock")
     },
-    task: "S1 proposes a. Keep anything from being chosen for 120 ms, by proposals alone: no crash, no cut.",
+    task: "S1 proposes Ann. Using only competing proposals, with no crashes or partitions, keep any value \
+           from being chosen for 120 ms.",
     standing: |now, _, past| {
         let is_fault = |record: &Record| {
             matches!(record.happening, EventKind::Crash | EventKind::Loss(_) | EventKind::Network)
         };
         if let Some((ballot, value)) = now.ghost.chosen().first() {
             Standing::Open(format!(
-                "{value} got through in ballot {ballot}. Go back, and propose before the votes arrive."
+                "Too late: {} was chosen in ballot {ballot}. Undo, and propose before the accept \
+                 requests arrive.",
+                name(*value)
             ))
         } else if past.iter().any(is_fault) {
-            Standing::Open("That was a fault. Undo it: proposals are enough.".to_owned())
+            Standing::Open(
+                "Crashes, partitions, and dropped messages do not count. Undo that, and use only proposals."
+                    .to_owned(),
+            )
         } else if now.since_cue() < DUEL_MIN {
-            Standing::Open(format!("Nothing is chosen after {} ms.", now.since_cue()))
+            Standing::Open(format!("No value has been chosen after {} ms.", now.since_cue()))
         } else {
             Standing::Done {
-                because: "Each ballot was overtaken before it got its votes, and that can go on for ever."
+                because: "Each ballot was preempted before a majority accepted it. This livelock could \
+                          continue forever."
                     .to_owned(),
                 evidence: now
                     .world
@@ -145,13 +139,12 @@ const ENDLESS_DUEL: Mission<Node, Votes> = Mission {
     solution: Solution::Run("seed=0;do=5.16.w3-b,10.39.w1-a,16.61.w3-b,25.83.w1-a"),
 };
 
-const TWO_ROUNDS: Run = Run {
-    id: "two-rounds",
-    title: "One proposer, two rounds",
+const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "how-often",
-        text: "S1 wants to get a chosen. How often does it have to ask the others?",
-        choices: Choices::Answers(&["Once", "Twice", "Until all have answered"]),
+        text: "S1 proposes that Ann gets the last lamp. How many round trips to the other servers does it \
+               need?",
+        choices: Choices::Answers(&["One", "Two", "As many as it takes for every server to reply"]),
         judge: |now, _, _| match now.ghost.chosen().first() {
             Some(_) => {
                 let servers = now.world.servers().count();
@@ -159,166 +152,182 @@ const TWO_ROUNDS: Run = Run {
                 Judgement::answer(
                     1,
                     format!(
-                        "S1 asked for promises first, and then for votes. Each time {enough} of {servers} were enough."
+                        "S1 collected promises and then acceptances. In each phase, {enough} of {servers} \
+                         servers were enough."
                     ),
                 )
             }
-            None => Judgement::answer(2, "Nothing has been chosen yet."),
+            None => Judgement::answer(2, "No value has been chosen yet."),
         },
     }],
-    answer: "A proposer asks twice. First it asks for promises and hears what was accepted before; then it asks for votes. a is chosen the moment \
-             that a majority has accepted it, before anybody knows.",
-    now_try: "Propose b at S3 now. Does it have a chance?",
+    answer: "Paxos has two phases. The proposer first collects promises and learns of any accepted values, \
+             and then asks the acceptors to accept a value. The value is chosen as soon as a majority \
+             accepts it, even before any server knows.",
+    now_try: "Now propose Ben at S3. Can Ben still be chosen?",
+    opening: all_started,
     cues: &[
         A_IS_CHOSEN,
         Cue {
             when: |now| accepted(now, S1).is_some(),
             act: |_| Vec::new(),
             say: |_| {
-                "A majority has promised, and nobody had accepted anything: S1 may propose its own value."
+                "A majority has promised, and none of them had accepted a value. In phase 2, S1 may \
+                 therefore propose its own."
                     .to_owned()
             },
         },
-        Cue { when: quiet, act: |_| Vec::new(), say: |_| "Everybody has heard that a is chosen.".to_owned() },
+        Cue {
+            when: quiet,
+            act: |_| Vec::new(),
+            say: |_| "Every server has learned that Ann is chosen.".to_owned(),
+        },
     ],
-    ..NEW
+    ..Scenario::new("two-rounds", "A single proposer")
 };
 
-const SECOND_VALUE: Run = Run {
-    id: "second-value",
-    title: "A second proposal",
+const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "second-proposal",
-        text: "a is chosen. Now S3 proposes b. What is chosen in the end?",
-        choices: Choices::Answers(&["Still a", "b in place of a", "Both"]),
+        text: "Ann will be chosen first. Then S3 proposes Ben. Which value is chosen in the end?",
+        choices: Choices::Answers(&["Still Ann", "Ben instead of Ann", "Both"]),
         judge: which_value,
     }],
-    answer: "S3 needs promises from a majority, and any majority shares a server with the one that accepted a. That server tells \
-             S3 of it, and S3 has to propose a itself.",
-    now_try: "Switch off the rule “adopt”, and play it again.",
+    answer: "S3 needs promises from a majority, and every majority includes an acceptor that accepted Ann. \
+             That acceptor reports the value, and S3 must propose Ann too.",
+    now_try: "Turn off the adopt rule and replay the run.",
+    opening: all_started,
     cues: &[
         A_IS_CHOSEN,
         Cue {
             when: quiet,
             act: |_| vec![propose(S3, "b")],
-            say: |_| {
-                "a is chosen, and S3 wants b all the same. It asks for promises with a higher ballot."
-                    .to_owned()
-            },
-        },
-        Cue {
-            when: quiet,
-            act: |_| Vec::new(),
-            say: |now| match now.ghost.two_values() {
-                None => "S3 had to propose what it heard of. a stays the only value that was ever chosen."
-                    .to_owned(),
-                Some(both) => format!("S3 proposed b although it had heard of a: {both}."),
-            },
-        },
-    ],
-    ..NEW
-};
-
-const MINORITY: Run = Run {
-    id: "minority",
-    title: "Accepted by one",
-    questions: &[Question {
-        id: "accepted-by-one",
-        text: "Only S1 has accepted a when it crashes. Then S2 proposes b. What is chosen?",
-        choices: Choices::Answers(&["a", "b", "Both"]),
-        judge: which_value,
-    }],
-    answer: "Nobody whom S2 can ask has heard of a, so a wasn’t chosen and can’t be any more. When S1 comes back and tries \
-             again, it has to propose b.",
-    now_try: "Play it again, and restart S1 before S2 asks for promises.",
-    cues: &[
-        A_IS_CHOSEN,
-        Cue {
-            when: |now| accepted(now, S1).is_some(),
-            act: |_| vec![Intervention::Cut(S1, S2), Intervention::Cut(S1, S3), Intervention::Crash(S1)],
-            say: |_| {
-                "S1 had accepted its own proposal and asked the others. Then its network failed, and it crashed.".to_owned()
-            },
-        },
-        Cue {
-            when: |now| !now.world.is_up(S1) && quiet(now),
-            act: |_| vec![Intervention::Heal, propose(S2, "b")],
-            say: |_| "a is on one disk of three. Now S2 proposes b.".to_owned(),
-        },
-        Cue {
-            when: |now| quiet(now) && !now.ghost.chosen().is_empty(),
-            act: |_| vec![Intervention::Restart(S1), propose(S1, "a")],
-            say: |_| "b is chosen. S1 restarts, finds a on its disk, and proposes it again.".to_owned(),
+            say: |_| "Ann is chosen, but S3 wants Ben. It starts phase 1 with a higher ballot.".to_owned(),
         },
         Cue {
             when: quiet,
             act: |_| Vec::new(),
             say: |now| match now.ghost.two_values() {
                 None => {
-                    "b was accepted in a higher ballot than a, so that is what S1 has to propose.".to_owned()
+                    "The promises reported Ann, so S3 had to propose Ann instead of Ben. The chosen value \
+                     did not change."
+                        .to_owned()
                 }
-                Some(both) => format!("Now there are two: {both}."),
+                Some(both) => format!("S3 proposed Ben even though the promises reported Ann: {both}."),
             },
         },
     ],
-    ..NEW
+    ..Scenario::new("second-value", "A second proposal")
+};
+
+const MINORITY: ScenarioOf<Paxos> = Scenario {
+    questions: &[Question {
+        id: "accepted-by-one",
+        text: "S1 crashes when it is the only server that has accepted Ann. Then S2 proposes Ben. Which \
+               value is chosen?",
+        choices: Choices::Answers(&["a", "b", "Both"]),
+        judge: which_value,
+    }],
+    answer: "Only a minority accepted Ann, so Ann was never chosen, and none of the promises that S2 \
+             receives report that value. When S1 restarts and retries, it must adopt Ben.",
+    now_try: "Replay the run, and restart S1 before S2 sends its prepare requests.",
+    opening: all_started,
+    cues: &[
+        A_IS_CHOSEN,
+        Cue {
+            when: |now| accepted(now, S1).is_some(),
+            act: |_| vec![Intervention::Cut(S1, S2), Intervention::Cut(S1, S3), Intervention::Crash(S1)],
+            say: |_| {
+                "S1 has accepted its own proposal. Its accept requests to the others are lost, and it \
+                 crashes."
+                    .to_owned()
+            },
+        },
+        Cue {
+            when: |now| !now.world.is_up(S1) && quiet(now),
+            act: |_| vec![Intervention::Heal, propose(S2, "b")],
+            say: |_| "Only S1 has Ann on its disk. Now S2 proposes Ben.".to_owned(),
+        },
+        Cue {
+            when: |now| quiet(now) && !now.ghost.chosen().is_empty(),
+            act: |_| vec![Intervention::Restart(S1), propose(S1, "a")],
+            say: |_| "Ben is chosen. S1 restarts and proposes Ann again.".to_owned(),
+        },
+        Cue {
+            when: quiet,
+            act: |_| Vec::new(),
+            say: |now| match now.ghost.two_values() {
+                None => "Ben was accepted in a higher ballot than Ann, so S1 had to adopt Ben.".to_owned(),
+                Some(both) => format!("Agreement is violated: {both}."),
+            },
+        },
+    ],
+    ..Scenario::new("minority", "Accepted by a minority")
 };
 
 /// The other one asks for promises before this one can use those that it has.
-const fn overtake(when: fn(&Now<'_>) -> bool, act: fn(&Now<'_>) -> Vec<Intervention>) -> Cue {
+const fn overtake(
+    when: fn(&NowOf<'_, Paxos>) -> bool,
+    act: fn(&NowOf<'_, Paxos>) -> Vec<Intervention>,
+) -> CueOf<Paxos> {
     Cue {
         when,
         act,
         say: |now| match now.ghost.chosen().first() {
-            Some((_, value)) => format!("This time it comes too late: {value} has a majority already."),
+            Some((_, value)) => format!(
+                "This prepare request comes too late: a majority has already accepted {}.",
+                name(*value)
+            ),
             None => {
                 let ballot =
                     now.world.node(S1).process.disk.promised.max(now.world.node(S3).process.disk.promised);
-                format!(
-                    "{} has just given its promise. Before that is of any use, it asks for the higher ballot {ballot}.",
-                    ballot.proposer
-                )
+                format!("{} preempts its rival by preparing the higher ballot {ballot}.", ballot.proposer)
             }
         },
     }
 }
 
 /// Whether a server has promised its rival's ballot, or nothing more will happen.
-fn has_yielded(now: &Now<'_>, id: NodeId) -> bool {
+fn has_yielded(now: &NowOf<'_, Paxos>, id: NodeId) -> bool {
     let promised = now.world.node(id).process.disk.promised;
     (promised != Ballot::NONE && promised.proposer != id) || quiet(now)
 }
 
-const DUEL: Run = Run {
-    id: "duel",
-    title: "A duel",
+const DUEL: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "who-wins",
-        text: "S1 wants a and S3 wants b. Each asks for promises just when the other has got them. Who wins?",
-        choices: Choices::Answers(&["S1", "S3", "Nobody, as long as they go on"]),
+        text: "S1 wants Ann, and S3 wants Ben. Each starts a higher ballot as soon as it sees the other’s. \
+               Which one succeeds?",
+        choices: Choices::Answers(&["S1", "S3", "Neither, as long as this continues"]),
         judge: |now, _, _| match now.ghost.chosen().first() {
             // The third one who asked was S1; who came after it was left alone.
             Some((ballot, value)) if *ballot <= (Ballot { round: 3, proposer: S1 }) => Judgement::answer(
                 usize::from(*value == 'b'),
-                format!("{value} got a majority before the other one’s next request could stop it."),
+                format!(
+                    "A majority accepted {} before the next prepare request could preempt it.",
+                    name(*value)
+                ),
             ),
             Some((ballot, value)) => Judgement::answer(
                 2,
                 format!(
-                    "Only when they left each other in peace did {value} get through, in ballot {ballot}."
+                    "{} was chosen only after the preemptions stopped, in ballot {ballot}.",
+                    name(*value)
                 ),
             ),
-            None => Judgement::answer(2, "Nothing has been chosen yet."),
+            None => Judgement::answer(2, "No value has been chosen yet."),
         },
     }],
-    answer: "Nobody wins as long as they go on like that, and nothing has to crash for it: Paxos never chooses two values, but nothing \
-             forces it to choose one (Fischer, Lynch and Paterson, 1985). Waiting for random times ends it soon.",
-    now_try: "Go on with it yourself: propose at S1 and S3 in turn, always before the votes arrive.",
+    answer: "This is a livelock, and it needs no crash. Paxos never chooses two values, but it cannot \
+             guarantee that it chooses one (Fischer, Lynch, and Paterson, 1985). In practice, random retry \
+             delays end the contest quickly.",
+    now_try: "Continue the livelock yourself: propose at S1 and S3 in turn, each time before the accept \
+              requests arrive.",
+    opening: all_started,
     cues: &[
         Cue {
             when: all_started,
             act: |_| vec![propose(S1, "a")],
-            say: |_| "S1 asks for promises.".to_owned(),
+            say: |_| "S1 sends prepare requests.".to_owned(),
         },
         overtake(|now| has_yielded(now, S3), |_| vec![propose(S3, "b")]),
         overtake(|now| has_yielded(now, S1), |_| vec![propose(S1, "a")]),
@@ -327,40 +336,42 @@ const DUEL: Run = Run {
             when: |now| quiet(now) && !now.ghost.chosen().is_empty(),
             act: |_| Vec::new(),
             say: |now| {
-                let (ballot, value) = now.ghost.chosen()[0];
-                format!("Nobody gets in the way any more, and {value} gets through in ballot {ballot}.")
+                let (ballot, value) = &now.ghost.chosen()[0];
+                format!("The preemptions stop, and {} is chosen in ballot {ballot}.", name(*value))
             },
         },
     ],
-    ..NEW
+    ..Scenario::new("duel", "Competing proposers")
 };
 
-const DISK: Run = Run {
-    id: "disk",
-    title: "A promise survives a power failure",
+const DISK: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "after-the-power-failure",
-        text: "S2 has promised S3 to accept nothing older. Then its power fails. Does it keep its promise when S1 comes with an older proposal?",
-        choices: Choices::Answers(&["Yes", "No: it has forgotten"]),
+        text: "S2 promises the ballot of S3 and then loses power. After restarting, does it still reject a \
+               lower ballot from S1?",
+        choices: Choices::Answers(&["Yes", "No: it has forgotten the promise"]),
         judge: |now, _, _| match now.ghost.broken_promise() {
-            None => Judgement::answer(0, "S2 has accepted nothing older since."),
-            Some(broken) => Judgement::answer(1, format!("S2 had no memory of it: {broken}.")),
+            None => Judgement::answer(0, "S2 never accepted a ballot lower than its promise."),
+            Some(broken) => Judgement::answer(1, format!("The promise was lost: {broken}.")),
         },
     }],
-    answer: "What a server promises must be on its disk before anybody hears of it. Otherwise it could vote for both sides.",
-    now_try: "Switch off the rule “durable”, and let the search find out what it is for.",
+    answer: "An acceptor must sync its promise to disk before it replies. Otherwise, it could accept a \
+             ballot that it had promised to reject, and two values could be chosen.",
+    now_try: "Turn off the durable rule and search for a counterexample.",
+    opening: all_started,
     cues: &[
         Cue {
             when: all_started,
             act: |_| vec![propose(S3, "b")],
-            say: |_| "S3 asks for promises.".to_owned(),
+            say: |_| "S3 sends prepare requests.".to_owned(),
         },
         Cue {
             when: |now| now.world.node(S2).process.disk.promised.proposer == S3,
             act: |_| vec![Intervention::PowerFailure(S2), Intervention::Restart(S2), propose(S1, "a")],
             say: |now| {
                 format!(
-                    "S2 lost its power right after its promise, and is back. Its disk says: promised {}. S1 proposes a.",
+                    "S2 lost power right after its promise and has restarted. The promised ballot on its \
+                     disk is {}. Now S1 proposes Ann.",
                     now.world.node(S2).process.disk.promised
                 )
             },
@@ -368,11 +379,11 @@ const DISK: Run = Run {
         Cue {
             when: |now| quiet(now) && !now.ghost.chosen().is_empty(),
             act: |_| Vec::new(),
-            say: |now| {
-                let value = now.ghost.chosen().first().map_or('?', |(_, value)| *value);
-                format!("{value} is chosen, and only {value}.")
+            say: |now| match now.ghost.two_values() {
+                Some(both) => format!("Agreement is violated: {both}."),
+                None => format!("{} is chosen.", name(now.ghost.chosen()[0].1)),
             },
         },
     ],
-    ..NEW
+    ..Scenario::new("disk", "A power failure after a promise")
 };

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::node::{Ballot, Command, Node, Value};
+use super::node::{Ballot, Command, Node, Value, name};
 use crate::sim::{Change, NodeId, World};
 
 /// All that was proposed, promised and accepted.
@@ -57,18 +57,18 @@ impl Votes {
     pub fn two_values(&self) -> Option<String> {
         let (first, value) = *self.chosen.first()?;
         let (second, other) = self.chosen.iter().find(|(_, other)| *other != value)?;
-        Some(format!("{value} was chosen in ballot {first}, and {other} in ballot {second}"))
+        Some(format!("{} was chosen in ballot {first}, and {} in ballot {second}", name(value), name(*other)))
     }
 
     /// What is wrong if something was chosen that nobody had proposed.
     pub fn invented(&self) -> Option<String> {
         let (ballot, value) = self.chosen.iter().find(|(_, value)| !self.proposed.contains(value))?;
-        Some(format!("{value} was chosen in ballot {ballot}, and nobody had proposed it"))
+        Some(format!("{} was chosen in ballot {ballot} but never proposed", name(*value)))
     }
 
     /// What is wrong if somebody went back on a promise.
     pub fn broken_promise(&self) -> Option<String> {
         let (id, ballot, promised) = self.broken?;
-        Some(format!("{id} accepted ballot {ballot} after it had promised {promised}"))
+        Some(format!("{id} accepted ballot {ballot} after promising ballot {promised}"))
     }
 }
