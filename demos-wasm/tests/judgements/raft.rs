@@ -29,8 +29,14 @@ fn holders(run: &DemoRun) -> usize {
 
 pub(super) const TRUTHS: &[Truth] = &[
     ("raft", "first-leader", |run| server(leaders(run).2)),
+    ("raft", "after-the-crash", |run| match leaders(run).2 {
+        Some(new) if reigns(run) > 1 => {
+            Choice::Answer(if cell(run, &new.to_string(), "log").contains("write of 1") { 2 } else { 1 })
+        }
+        _ => Choice::Answer(0),
+    }),
     ("raft", "next-leader", |run| server(leaders(run).2)),
-    ("raft", "equal-timeouts", |run| match (leaders(run).2, says(run, "leads term 1")) {
+    ("raft", "equal-timeouts", |run| match (leaders(run).2, says(run, "becomes the leader of term 1")) {
         (None, _) => Choice::Answer(2),
         (Some(_), is_first) => first_if(is_first),
     }),
@@ -38,7 +44,7 @@ pub(super) const TRUTHS: &[Truth] = &[
     ("raft", "which-write", |run| first_if(cell(run, "S1", "log").contains("write of 2"))),
     ("raft", "returning-server", |run| first_if(reigns(run) == 1)),
     ("raft", "deaf-leader", |run| Choice::Answer(if reigns(run) > 1 { 0 } else { 2 })),
-    ("raft", "old-entry", |run| first_if(!cell(run, "S2", "log").contains("of term 3"))),
+    ("raft", "old-entry", |run| first_if(!cell(run, "S2", "log").contains("from term 3"))),
     ("raft", "when-to-answer", |run| match holders(run) {
         0 => UNKNOWN,
         1 => Choice::Answer(0),
@@ -52,7 +58,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         Choice::Answer(if logs.collect::<BTreeSet<_>>().len() == 1 { 1 } else { 2 })
     }),
     ("raft", "old-leader-read", |run| {
-        let healed = run.records().iter().position(|record| record.sentence == "All links are mended.");
+        let healed = run.records().iter().rposition(|record| record.happening == EventKind::Network);
         let mut answers = arrived(run, "client-answer").filter(|answer| answer.to == NodeId::client(1));
         Choice::Answer(if answers.any(|answer| answer.ended_by < healed) { 0 } else { 2 })
     }),
@@ -63,8 +69,10 @@ pub(super) const TRUTHS: &[Truth] = &[
         first_if(stores.is_none() || stores > votes)
     }),
     ("raft", "two-leaders-two-changes", |run| first_if(!is_broken(run, "Quorum overlap"))),
-    ("raft", "who-decides", |run| Choice::Answer(if says(run, "a majority of both has it") { 2 } else { 0 })),
+    ("raft", "who-decides", |run| {
+        Choice::Answer(if says(run, "a majority of both configurations") { 2 } else { 0 })
+    }),
     ("raft", "missing-entries", |run| {
-        Choice::Answer(if did(run, "S3", "takes over the snapshot").is_some() { 2 } else { 1 })
+        Choice::Answer(if did(run, "S3", "installs the snapshot").is_some() { 2 } else { 1 })
     }),
 ];

@@ -82,7 +82,7 @@ pub(super) fn possible(world: &World<Member>, node: NodeId, has_members: bool) -
         return [
             (WRITE, "Write x"),
             (READ, "Read x"),
-            (SWAP, "Swap x"),
+            (SWAP, "Compare-and-swap x"),
             (WRITE_Y, "Write y"),
             (READ_Y, "Read y"),
         ]
@@ -96,13 +96,13 @@ pub(super) fn possible(world: &World<Member>, node: NodeId, has_members: bool) -
     for other in world.servers() {
         let configuration = server.configuration;
         if other != node && configuration.electors().has(other) {
-            possible.push((transfer(other), format!("Hand over to {other}")));
+            possible.push((transfer(other), format!("Transfer leadership to {other}")));
         }
         if !has_members {
             continue;
         }
         let change = if configuration.learners.has(other) {
-            possible.push((reconfigure(Reconfiguration::Promote(other)), format!("Let {other} vote")));
+            possible.push((reconfigure(Reconfiguration::Promote(other)), format!("Promote {other}")));
             continue;
         } else if configuration.voters.has(other) {
             (Reconfiguration::Remove(other), "Remove")

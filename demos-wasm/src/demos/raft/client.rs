@@ -48,7 +48,7 @@ impl Client {
             Event::Timeout(Timer::Retry) => self.ask_another(out),
             Event::Receive { message: Message::Response { serial, outcome }, .. } => {
                 if self.requests.waits_for(serial) {
-                    explain!(routine, out, "has its answer: {}", told(outcome));
+                    explain!(routine, out, "receives its response: {}", told(outcome));
                     self.end(outcome, out);
                 }
             }
@@ -56,7 +56,7 @@ impl Client {
                 // Only of the server asked last, so that late answers don't multiply requests.
                 if self.requests.waits_for(serial) && from == self.leader && leader != from && self.may_ask()
                 {
-                    explain!(routine, out, "is sent on by {from}");
+                    explain!(routine, out, "is redirected by {from}");
                     self.leader = leader;
                     self.ask(out);
                 }
@@ -72,7 +72,7 @@ impl Client {
 
     fn begin(&mut self, operation: Operation, out: &mut Out) {
         if self.requests.pending().is_some() {
-            explain!(routine, out, "still waits for an answer to its last request");
+            explain!(routine, out, "is still waiting for the response to its previous request");
             out.reply(Reply::Busy);
             return;
         }
@@ -82,7 +82,7 @@ impl Client {
 
     fn ask(&mut self, out: &mut Out) {
         let Some((serial, operation)) = self.requests.next_try() else { return };
-        explain!(routine, out, "asks {} for its {operation}", self.leader);
+        explain!(routine, out, "sends {} its {operation}", self.leader);
         out.send(self.leader, Message::Request { serial, operation });
         out.set_timer(Timer::Retry, self.config.retry_after.clone());
     }
@@ -91,11 +91,11 @@ impl Client {
     /// took effect or will.
     fn ask_another(&mut self, out: &mut Out) {
         if self.may_ask() {
-            explain!(routine, out, "has waited long enough");
+            explain!(routine, out, "times out");
             self.leader = NodeId((self.leader.0 + 1) % self.config.servers);
             self.ask(out);
         } else if self.requests.pending().is_some() {
-            explain!(routine, out, "gives up, and can’t know whether its request took effect, or still will");
+            explain!(routine, out, "gives up without knowing whether its request took effect");
             self.end(Outcome::Unknown, out);
         }
     }

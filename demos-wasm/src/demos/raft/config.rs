@@ -4,6 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
 use super::configuration::{Configuration, Servers};
+use crate::choices;
 
 /// The safety rules, each of which can be taken away to see what it is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -52,7 +53,7 @@ impl Rules {
 /// What later work added so that a cluster makes progress more often; none of it is needed for safety.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Additions {
-    /// CommandId whether one could win before raising the term (dissertation §9.6).
+    /// Check whether an election could be won before starting a new term (dissertation §9.6).
     pub pre_vote: bool,
     /// A leader that hears no majority for an election timeout steps down (dissertation §6.2), and in return those who
     /// hear a leader disregard requests for votes (§4.2.3), as etcd couples the two.
@@ -62,26 +63,30 @@ pub struct Additions {
     pub no_op: bool,
 }
 
-/// How a leader answers reads.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub enum Reads {
-    /// As writes: an entry in the log (§8).
-    #[default]
-    Log,
-    /// From its own state, once a round of heartbeats has confirmed that it led when the read came (dissertation §6.4).
-    Index,
-    /// From its own state, at once while it holds a lease, else as [`Reads::Index`] (dissertation §6.4.1).
-    Lease,
+choices! {
+    /// How a leader answers reads.
+    #[derive(Default)]
+    pub enum Reads {
+        /// As writes: an entry in the log (§8).
+        #[default]
+        Log = "log",
+        /// From its own state, once a round of heartbeats has confirmed that it led when the read came (dissertation §6.4).
+        Index = "index",
+        /// From its own state, at once while it holds a lease, else as [`Reads::Index`] (dissertation §6.4.1).
+        Lease = "lease",
+    }
 }
 
-/// How a configuration gives way to another.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub enum Transition {
-    /// One voter more or less at a time, in one entry (dissertation §4.1).
-    #[default]
-    SingleServer,
-    /// Any change, in two entries: first both configurations decide together, then the new one alone (§6).
-    JointConsensus,
+choices! {
+    /// How a configuration gives way to another.
+    #[derive(Default)]
+    pub enum Transition {
+        /// One voter more or less at a time, in one entry (dissertation §4.1).
+        #[default]
+        SingleServer = "single",
+        /// Any change, in two entries: first both configurations decide together, then the new one alone (§6).
+        JointConsensus = "joint",
+    }
 }
 
 /// What every node of a cluster is told at installation and never changes. Times are in milliseconds.

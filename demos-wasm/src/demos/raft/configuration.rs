@@ -149,11 +149,11 @@ impl Configuration {
 impl fmt::Display for Configuration {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_joint() {
-            write!(formatter, "{{{}}} and {{{}}} together", self.outgoing, self.voters)?;
+            write!(formatter, "{{{}}} jointly with {{{}}}", self.outgoing, self.voters)?;
         } else {
             write!(formatter, "{{{}}}", self.voters)?;
         }
-        if self.learners.is_empty() { Ok(()) } else { write!(formatter, ", learning {}", self.learners) }
+        if self.learners.is_empty() { Ok(()) } else { write!(formatter, ", non-voting {}", self.learners) }
     }
 }
 

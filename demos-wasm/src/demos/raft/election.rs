@@ -50,10 +50,14 @@ impl Server {
         if self.is_leader() || !self.may_stand() {
             return;
         }
-        explain!(routine, out, "sees its election timer run out");
+        explain!(routine, out, "reaches its election timeout");
         // By its own clock it can't be here before the lease it has promised is over, but a reader can make it.
         if self.leader_is_fresh && self.config.reads == Reads::Lease {
-            explain!(routine, out, "does nothing: it has promised a leader to wait longer");
+            explain!(
+                routine,
+                out,
+                "does not start an election, because the leader’s lease may still be valid"
+            );
             self.await_leader(out);
             return;
         }
@@ -67,7 +71,7 @@ impl Server {
     /// Dissertation §9.6: nothing changes yet, but for the question.
     fn ask_first(&mut self, out: &mut Out) {
         let term = self.term();
-        explain!(routine, out, "asks the others whether they would vote for it, and stays in term {term}");
+        explain!(routine, out, "requests pre-votes and stays in term {term}");
         self.role = Role::PreCandidate { votes: Servers::only(self.id) };
         self.await_leader(out);
         let (last_log_index, last_log_term) = (self.log().last_index(), self.log().last_term());
@@ -81,7 +85,11 @@ impl Server {
         self.persistent.voted_for = Some(self.id);
         self.save_vote(out);
         let term = self.term();
-        explain!(routine, out, "stands for election in term {term}, votes for itself, and asks the others");
+        explain!(
+            routine,
+            out,
+            "becomes a candidate in term {term}, votes for itself, and sends RequestVote to the others"
+        );
         self.role = Role::Candidate { votes: Servers::only(self.id) };
         self.leader_is_fresh = false;
         self.await_leader(out);
@@ -111,7 +119,7 @@ impl Server {
     }
 
     fn become_leader(&mut self, out: &mut Out) {
-        explain!(routine, out, "leads term {}", self.term());
+        explain!(routine, out, "becomes the leader of term {}", self.term());
         let first_index = self.log().last_index().next();
         self.role = Role::Leader(Rc::new(Leader {
             progress: vec![Progress::unknown(first_index); usize::from(self.config.servers)],
@@ -175,7 +183,7 @@ impl Server {
             self.become_follower(None, out);
             self.await_leader(out);
         } else {
-            explain!(routine, out, "refuses {from}: {}", self.objection(term, last));
+            explain!(routine, out, "denies {from} its vote: {}", self.objection(term, last));
         }
         out.send(from, Message::Vote { term: self.term(), granted });
     }
@@ -198,23 +206,23 @@ impl Server {
         match self.persistent.voted_for {
             _ if term < self.term() => self.is_over(term),
             _ if is_behind => "its own log is more up to date".to_owned(),
-            Some(other) if other != self.id => format!("in term {term} it has voted for {other}"),
-            Some(_) | None => format!("in term {term} it has voted for itself"),
+            Some(other) if other != self.id => format!("it has already voted for {other} in term {term}"),
+            Some(_) | None => format!("it has already voted for itself in term {term}"),
         }
     }
 
     pub(super) fn receive_vote(&mut self, from: NodeId, term: Term, granted: bool, out: &mut Out) {
         let all = self.configuration.electors().count();
         if !granted {
-            explain!(routine, out, "gets no vote from {from}");
+            explain!(routine, out, "is denied a vote by {from}");
         } else if term == self.term()
             && let Role::Candidate { votes } = &mut self.role
         {
             *votes = votes.with(from);
-            explain!(routine, out, "gets the vote of {from}: that makes {} of {all}", votes.count());
+            explain!(routine, out, "receives a vote from {from} and now has {} of {all}", votes.count());
             self.count_votes(out);
         } else {
-            explain!(routine, out, "no longer needs the vote of {from}");
+            explain!(routine, out, "ignores a late vote from {from}");
         }
     }
 
@@ -229,16 +237,16 @@ impl Server {
             && !self.hears_leader()
             && self.log().is_at_most_as_up_to_date_as(last_term, last_index);
         if granted {
-            explain!(routine, out, "would vote for {from}");
+            explain!(routine, out, "grants {from} a pre-vote");
         } else {
             let why = if self.hears_leader() {
-                "it hears a leader"
+                "it has recently heard from a leader"
             } else if term < self.term() {
                 "it is in a later term"
             } else {
                 "its own log is more up to date"
             };
-            explain!(routine, out, "would not vote for {from}: {why}");
+            explain!(routine, out, "denies {from} a pre-vote: {why}");
         }
         out.send(from, Message::PreVote { term: self.term(), granted });
     }
@@ -246,15 +254,15 @@ impl Server {
     pub(super) fn receive_pre_vote(&mut self, from: NodeId, term: Term, granted: bool, out: &mut Out) {
         let all = self.configuration.electors().count();
         if !granted {
-            explain!(routine, out, "would not get the vote of {from}");
+            explain!(routine, out, "is denied a pre-vote by {from}");
         } else if term == self.term()
             && let Role::PreCandidate { votes } = &mut self.role
         {
             *votes = votes.with(from);
-            explain!(routine, out, "would have the vote of {from}: that makes {} of {all}", votes.count());
+            explain!(routine, out, "receives a pre-vote from {from} and now has {} of {all}", votes.count());
             self.count_votes(out);
         } else {
-            explain!(routine, out, "would have the vote of {from}, too");
+            explain!(routine, out, "ignores a late pre-vote from {from}");
         }
     }
 
@@ -264,13 +272,17 @@ impl Server {
         let Some(leader) = self.leader_mut() else { return };
         let answered = std::mem::take(&mut leader.answered).with(id);
         if self.configuration.decides(answered) {
-            explain!(routine, out, "has heard from a majority within an election timeout, and leads on");
+            explain!(
+                routine,
+                out,
+                "has heard from a majority within the election timeout and remains leader"
+            );
             self.await_answers(out);
         } else {
             explain!(
                 routine,
                 out,
-                "no longer leads: it has not heard from a majority for an election timeout"
+                "steps down because it has not heard from a majority within the election timeout"
             );
             self.become_follower(None, out);
         }
@@ -294,7 +306,7 @@ impl Server {
         if let Some(refusal) = refusal {
             return refuse(refusal, out);
         }
-        explain!(routine, out, "hands over as soon as {target} has its whole log");
+        explain!(routine, out, "will transfer leadership as soon as {target} has caught up");
         let patience = self.config.shortest_timeout();
         out.set_timer(Timer::Transfer, patience..=patience);
         if let Some(leader) = self.leader_mut() {
@@ -314,7 +326,7 @@ impl Server {
             && !std::mem::replace(&mut leader.is_told, true)
         {
             leader.has_handed_over = true;
-            explain!(routine, out, "tells {follower} to stand for election");
+            explain!(routine, out, "tells {follower} to start an election");
             out.send(follower, Message::TimeoutNow { term });
         }
     }
@@ -328,10 +340,10 @@ impl Server {
 
     pub(super) fn receive_timeout_now(&mut self, from: NodeId, term: Term, out: &mut Out) {
         if term == self.term() && matches!(self.role, Role::Follower { .. }) && self.may_stand() {
-            explain!(routine, out, "is told by {from} to take over");
+            explain!(routine, out, "receives a leadership transfer from {from}");
             self.stand_for_election(true, out);
         } else {
-            explain!(routine, out, "no longer needs to take over from {from}");
+            explain!(routine, out, "ignores an outdated leadership transfer from {from}");
         }
     }
 }

@@ -11,37 +11,39 @@ const ELECTION_SAFETY: Invariant =
     Invariant::new("Election Safety", "at most one leader is elected in a term", "§5.2", |_, ghost, _| {
         breach(ghost, Property::ElectionSafety)
     });
-const LEADER_APPEND_ONLY: Invariant =
-    Invariant::new("Leader Append-Only", "a leader only appends to its own log", "§5.3", |_, ghost, _| {
-        breach(ghost, Property::LeaderAppendOnly)
-    });
+const LEADER_APPEND_ONLY: Invariant = Invariant::new(
+    "Leader Append-Only",
+    "a leader never overwrites or deletes entries in its own log",
+    "§5.3",
+    |_, ghost, _| breach(ghost, Property::LeaderAppendOnly),
+);
 const LOG_MATCHING: Invariant = Invariant::new(
     "Log Matching",
-    "logs that agree in index and term of an entry are identical up to it",
+    "if two logs have an entry with the same index and term, they are identical up to that entry",
     "§5.3",
     |_, ghost, _| breach(ghost, Property::LogMatching),
 );
 const LEADER_COMPLETENESS: Invariant = Invariant::new(
     "Leader Completeness",
-    "what is committed in a term is in the log of every later leader",
+    "a committed entry is in the log of every later leader",
     "§5.4",
     |_, ghost, _| breach(ghost, Property::LeaderCompleteness),
 );
 const STATE_MACHINE_SAFETY: Invariant = Invariant::new(
     "State Machine Safety",
-    "no two servers apply different entries at one index",
+    "no two servers apply different entries at the same index",
     "§5.4.3",
     |_, ghost, _| breach(ghost, Property::StateMachineSafety),
 );
 const LINEARIZABILITY: Invariant = Invariant::new(
     "Linearizability",
-    "what clients were told could have come from a single copy",
+    "every response is one that a single copy of the data could have given",
     "Herlihy and Wing, 1990; dissertation §6.3",
     |_, ghost, _| breach(ghost, Property::Linearizability),
 );
 const QUORUMS_OVERLAP: Invariant = Invariant::new(
     "Quorum overlap",
-    "any two sets of servers that can decide share one",
+    "any two quorums have a server in common",
     "§6; dissertation §4.1",
     |_, ghost, _| breach(ghost, Property::QuorumsOverlap),
 );
@@ -72,40 +74,43 @@ pub(super) const WITH_QUORUMS: &[Invariant] = &[
 pub(super) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
     Some(match ghost.breach(property)? {
         Breach::TwoLeaders { term, first, second } if first == second => {
-            format!("{first} was elected twice in term {term}, and had forgotten the first time")
+            format!(
+                "{first} was elected twice in term {term}, because it lost its record of the first election"
+            )
         }
         Breach::TwoLeaders { term, first, second } => {
             format!("{first} and {second} were both elected in term {term}")
         }
-        Breach::Overwritten { leader } => format!("{leader} changed its own log while it led"),
+        Breach::Overwritten { leader } => format!("{leader} overwrote its own log while it was the leader"),
         Breach::Mismatch { one, other, index } => format!(
-            "{one} and {other} have entries of one term at an index, but differ before it, at index {index}"
+            "{one} and {other} have an entry with the same index and term, but differ at the earlier index \
+             {index}"
         ),
         Breach::Incomplete { leader, index } => {
             let missing = ghost.committed().get(index.previous().0 as usize).map(|it| it.entry);
             let missing =
-                missing.map_or_else(String::new, |it| format!(": {}, of term {}", it.payload, it.term));
-            format!("{leader} was elected without what is committed at index {index}{missing}")
+                missing.map_or_else(String::new, |it| format!(" ({}, from term {})", it.payload, it.term));
+            format!("{leader} was elected without the committed entry at index {index}{missing}")
         }
         Breach::Different { server, index } => {
-            format!("{server} applied something else at index {index} than another server before it")
+            format!("{server} and another server applied different entries at index {index}")
         }
         Breach::Apart { one, other } => {
-            format!("{one} and {other} can each decide without any server in common")
+            format!("{one} and {other} can form quorums that have no server in common")
         }
         Breach::Unexplained { operation: number } => {
             let operations = ghost.operations().operations();
             let answer = operations.get(number).map_or_else(String::new, |it| {
                 format!("{}: {}", Operation { key: it.key, kind: it.kind }, told(it.outcome))
             });
-            format!("no single copy could have answered that way ({answer})")
+            format!("no single copy of the data could have given this response ({answer})")
         }
     })
 }
 
 /// The place among `invariants` of the one of which it isn't known whether it holds, and why.
 pub(super) fn undecided(ghost: &GhostState, invariants: &[Invariant]) -> Option<(usize, String)> {
-    let why = format!("too many operations on {} are open at once", key_name(*ghost.undecided().first()?));
+    let why = format!("too many concurrent operations on {}", key_name(*ghost.undecided().first()?));
     let name = LINEARIZABILITY.info.name;
     invariants.iter().position(|invariant| invariant.info.name == name).map(|place| (place, why))
 }

@@ -86,7 +86,7 @@ pub enum Payload {
 impl fmt::Display for Payload {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoOp => formatter.write_str("an empty entry"),
+            Self::NoOp => formatter.write_str("a no-op"),
             Self::Request(request) => request.operation.fmt(formatter),
             Self::Configuration(configuration) => write!(formatter, "configuration {configuration}"),
         }

@@ -72,8 +72,8 @@ impl fmt::Display for Command {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Operate(operation) => operation.fmt(formatter),
-            Self::Transfer(to) => write!(formatter, "hand-over to {to}"),
-            Self::Reconfigure(_) => formatter.write_str("change of members"),
+            Self::Transfer(to) => write!(formatter, "leadership transfer to {to}"),
+            Self::Reconfigure(_) => formatter.write_str("membership change"),
             Self::TakeSnapshot => formatter.write_str("snapshot"),
         }
     }
@@ -127,19 +127,19 @@ pub enum Refusal {
 impl fmt::Display for Refusal {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
-            Self::ChangeUnderWay => "the latest configuration isn’t committed yet",
-            Self::NothingCommittedInTerm => "it hasn’t committed an entry of its own term yet",
-            Self::NotCaughtUp => "the learner lacks committed entries",
-            Self::MoreThanOneVoter => "that would change more than one voter at once",
-            Self::NoSuchChange => "that would change nothing, or leave nobody",
-            Self::HandingOver => "it is handing over",
+            Self::ChangeUnderWay => "the previous membership change is not committed yet",
+            Self::NothingCommittedInTerm => "it has not yet committed an entry from its own term",
+            Self::NotCaughtUp => "the learner has not caught up",
+            Self::MoreThanOneVoter => "the change affects more than one voter",
+            Self::NoSuchChange => "the change has no effect or would leave no voters",
+            Self::HandingOver => "it is transferring leadership",
         })
     }
 }
 
 /// Tells an administrator why a leader won't.
 pub(super) fn refuse(why: Refusal, out: &mut Out) {
-    explain!(routine, out, "won’t: {why}");
+    explain!(routine, out, "rejects the request: {why}");
     out.reply(Reply::Refused(why));
 }
 

@@ -86,7 +86,7 @@ impl Server {
             let outgoing = super::configuration::Servers::NONE;
             self.append_configuration(Configuration { outgoing, ..configuration }, out);
         } else if !configuration.voters.has(self.id) {
-            explain!(routine, out, "isn’t a member any more, and no longer leads");
+            explain!(routine, out, "steps down because it is no longer a member");
             self.become_follower(None, out);
         }
     }

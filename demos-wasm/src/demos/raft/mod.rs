@@ -78,6 +78,7 @@ pub mod log;
 pub mod member;
 mod membership;
 pub mod message;
+mod options;
 pub mod reads;
 mod replication;
 pub mod safety;

@@ -56,7 +56,7 @@ impl Server {
         operation: Operation,
         out: &mut Out,
     ) {
-        explain!(routine, out, "is asked by {client} for a {operation}");
+        explain!(routine, out, "receives a {operation} from {client}");
         if !self.is_leader() || self.known_leader().is_some() {
             self.point_to_leader(out);
             out.send(client, Message::Redirect { serial, leader: self.known_leader() });
@@ -74,7 +74,7 @@ impl Server {
         let index = commit_index.max(leader.first_index);
         leader.reads.push(PendingRead { client, serial, key, index, round: leader.round.next() });
         if needs_round {
-            explain!(routine, out, "makes sure first that it still leads");
+            explain!(routine, out, "sends heartbeats to confirm that it is still the leader");
             self.begin_round(out);
         }
         self.answer_reads(out);
@@ -94,7 +94,7 @@ impl Server {
             let is_ready = read.index <= commit_index && (is_confirmed || read.round <= confirmed);
             if is_ready {
                 let outcome = Outcome::Saw(store.value(read.key));
-                explain!(routine, out, "answers {}: {}", read.client, told(outcome));
+                explain!(routine, out, "responds to {}: {}", read.client, told(outcome));
                 out.send(read.client, Message::Response { serial: read.serial, outcome });
             }
             !is_ready
@@ -151,7 +151,7 @@ impl Server {
 
     /// A lease timer has run out.
     pub(super) fn lease_ends(&mut self, place: usize, out: &mut Out) {
-        explain!(routine, out, "comes to the end of a lease");
+        explain!(routine, out, "reaches the end of a lease");
         if let Some(leader) = self.leader_mut() {
             leader.leases.0[place] = None;
         }

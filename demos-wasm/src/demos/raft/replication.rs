@@ -15,7 +15,7 @@ use crate::sim::NodeId;
 impl Server {
     pub(super) fn send_heartbeats(&mut self, out: &mut Out) {
         if self.is_leader() {
-            explain!(routine, out, "sends its heartbeats as leader of term {}", self.term());
+            explain!(routine, out, "sends heartbeats as the leader of term {}", self.term());
             self.wind_up_heartbeat(out);
             self.begin_round(out);
             self.answer_reads(out);
@@ -57,11 +57,11 @@ impl Server {
     /// Whether it is the leader of this term that speaks, which is then followed.
     fn follows(&mut self, from: NodeId, term: Term, out: &mut Out) -> bool {
         if term != self.term() {
-            explain!(routine, out, "refuses {from}: {}", self.is_over(term));
+            explain!(routine, out, "rejects the message from {from}: {}", self.is_over(term));
             return false;
         }
         if self.is_leader() {
-            explain!(routine, out, "no longer leads: {from} leads term {term}, too");
+            explain!(routine, out, "steps down because {from} is also a leader of term {term}");
         }
         self.become_follower(Some(from), out);
         self.hear_leader(out);
@@ -78,7 +78,7 @@ impl Server {
         let is_current = self.follows(from, sent.term, out);
         if is_current && sent.entries.is_empty() {
             if is_known {
-                explain!(routine, out, "hears the heartbeat of {from}");
+                explain!(routine, out, "receives a heartbeat from {from}");
             } else {
                 explain!(routine, out, "follows {from}, the leader of term {}", sent.term);
             }
@@ -123,11 +123,12 @@ impl Server {
         let follows_on = prev_log_index < base || found == Some(prev_log_term);
         if !follows_on {
             let refuses = self.config.rules.consistency_check;
-            let [word, because] = if refuses { ["refuses to go", "as"] } else { ["goes", "although"] };
+            let [word, because] = if refuses { ["rejects", "because"] } else { ["accepts", "although"] };
             explain!(
                 routine,
                 out,
-                "{word} on from index {prev_log_index}, {because} its log differs there from that of {from}"
+                "{word} the AppendEntries from {from} {because} their logs do not match at index \
+                 {prev_log_index}"
             );
             if refuses {
                 let log = self.log();
@@ -142,14 +143,18 @@ impl Server {
             let [deleted, stored] = [last_index, last_new].map(|last| last.since(first.previous()));
             if deleted > 0 {
                 // Worth a pause: somebody's write is about to vanish.
-                explain!(out, "deletes {} that {from} lacks, and stores {stored}", count(deleted));
+                explain!(
+                    out,
+                    "deletes {} in conflict with the log of {from} and stores {stored} from {from}",
+                    count(deleted)
+                );
             } else {
                 explain!(routine, out, "stores {} from {from}", count(stored));
             }
             self.persistent.log.merge(prev_log_index, entries);
             self.log_changed(out);
         } else if !entries.is_empty() {
-            explain!(routine, out, "gets entries from {from} that it has already");
+            explain!(routine, out, "already has the entries that {from} sent");
         }
         // Never past the last entry known to agree: what lies behind it may be an old leader's.
         let committed = leader_commit.min(last_new);
@@ -182,9 +187,9 @@ impl Server {
         match agreement {
             Agreement::Matches(index) => {
                 if index == LogIndex(0) {
-                    explain!(routine, out, "gets an answer from {from} to its heartbeat");
+                    explain!(routine, out, "receives a heartbeat response from {from}");
                 } else {
-                    explain!(routine, out, "hears that {from} has index {index}");
+                    explain!(routine, out, "learns that the log of {from} matches up to index {index}");
                 }
                 follower.match_index = follower.match_index.max(index);
                 follower.next_index = follower.next_index.max(follower.match_index.next());
@@ -200,7 +205,7 @@ impl Server {
                     explain!(
                         routine,
                         out,
-                        "sends {from} everything from index {back} on: their logs did not match"
+                        "backs up to index {back} for {from} and resends the entries from there"
                     );
                     follower.next_index = back;
                     self.replicate_to(from, out);
@@ -239,8 +244,8 @@ impl Server {
         }
         let is_own = self.log().term_at(decided) == Some(self.term());
         if decided > self.commit_index && (is_own || !self.config.rules.commit_current_term_only) {
-            let both = if self.configuration.is_joint() { " of both" } else { "" };
-            explain!(routine, out, "commits index {decided}: a majority{both} has it");
+            let both = if self.configuration.is_joint() { " of both configurations" } else { "" };
+            explain!(routine, out, "commits index {decided}, which a majority{both} has stored");
             self.commit_up_to(decided, out);
             self.finish_change(out);
         }
@@ -265,11 +270,11 @@ impl Server {
                     return;
                 }
                 if request.client.is_client() {
-                    explain!(routine, out, "answers {}: {}", request.client, told(outcome));
+                    explain!(routine, out, "responds to {}: {}", request.client, told(outcome));
                     out.send(request.client, Message::Response { serial: request.serial, outcome });
                 } else if entry.term == self.term() {
                     // Only the leader that took the request has somebody waiting beside it.
-                    explain!(routine, out, "tells its client: {}", told(outcome));
+                    explain!(routine, out, "responds to its client: {}", told(outcome));
                     out.reply(Reply::Done { index: self.commit_index, outcome });
                 }
             }

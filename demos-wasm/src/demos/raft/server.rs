@@ -197,15 +197,15 @@ impl Server {
         match event {
             Event::Start => {
                 if self.persistent == Persistent::default() {
-                    explain!(routine, out, "starts as a follower, and waits for a leader");
+                    explain!(routine, out, "starts as a follower and waits for a leader");
                 } else {
-                    explain!(routine, out, "starts with what is on its disk: {}", self.persistent);
+                    explain!(routine, out, "recovers its state from disk: {}", self.persistent);
                 }
                 if self.log().last_index() > self.commit_index {
                     let known = self.commit_index;
                     let since =
                         if known == LogIndex(0) { String::new() } else { format!(" after index {known}") };
-                    explain!(routine, out, "has to learn anew what is committed{since}");
+                    explain!(routine, out, "does not yet know which entries{since} are committed");
                 }
                 if self.leader_is_fresh {
                     self.hear_leader(out);
@@ -216,8 +216,9 @@ impl Server {
             Event::Command(command) => self.take_command(command, out),
             Event::Receive { from, message } => {
                 if self.disregards(&message) {
-                    let why = if self.is_leader() { "leads" } else { "hears a leader" };
-                    return explain!(routine, out, "disregards {from}: it {why}");
+                    let why =
+                        if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
+                    return explain!(routine, out, "ignores the vote request from {from} because it {why}");
                 }
                 if message.term() > self.term() && !self.only_refuses(&message) {
                     self.enter_term(from, message.term(), out);
@@ -236,12 +237,12 @@ impl Server {
                 explain!(
                     routine,
                     out,
-                    "has heard no leader for the shortest election timeout, and would now vote for another"
+                    "has not heard from a leader for the minimum election timeout, so it may vote again"
                 );
                 self.leader_is_fresh = false;
             }
             Timer::Transfer => {
-                explain!(routine, out, "has waited too long for its successor, and leads on");
+                explain!(routine, out, "aborts the leadership transfer after a timeout and remains leader");
                 self.give_up_transfer();
             }
             Timer::Lease => self.lease_ends(0, out),
@@ -252,7 +253,7 @@ impl Server {
     }
 
     fn take_command(&mut self, command: Command, out: &mut Out) {
-        explain!(routine, out, "is asked for a {command}");
+        explain!(routine, out, "receives a request for a {command}");
         if command == Command::TakeSnapshot {
             self.take_snapshot(out);
             return;
@@ -277,9 +278,13 @@ impl Server {
     /// Says why it takes no requests, and who does.
     pub(super) fn point_to_leader(&self, out: &mut Out) {
         match self.known_leader() {
-            Some(successor) if self.is_leader() => explain!(routine, out, "is handing over to {successor}"),
-            Some(leader) => explain!(routine, out, "does not lead, and points to {leader}"),
-            None => explain!(routine, out, "does not lead, and knows no leader"),
+            Some(successor) if self.is_leader() => {
+                explain!(routine, out, "is transferring leadership to {successor}")
+            }
+            Some(leader) => {
+                explain!(routine, out, "is not the leader, so it redirects the request to {leader}")
+            }
+            None => explain!(routine, out, "is not the leader and does not know of one"),
         }
     }
 
@@ -324,8 +329,8 @@ impl Server {
         let index = self.persistent.log.append(Entry { term, payload });
         // Of a configuration more is said where it is looked up.
         if !matches!(payload, Payload::Configuration(_)) {
-            let what = if payload == Payload::NoOp { "an empty entry" } else { "it" };
-            explain!(routine, out, "stores {what} at index {index}, and sends it to the others");
+            let what = if payload == Payload::NoOp { "a no-op entry" } else { "the request" };
+            explain!(routine, out, "appends {what} at index {index} and sends it to the followers");
         }
         self.log_changed(out);
         self.begin_round(out);
@@ -338,7 +343,7 @@ impl Server {
         self.look_up_configuration();
         let (now, index) = (self.configuration, self.configuration_index);
         if now != before {
-            explain!(routine, out, "goes by other members from index {index} on: {now}");
+            explain!(routine, out, "switches to the configuration at index {index}: {now}");
         }
         self.save(out);
     }
@@ -360,9 +365,9 @@ impl Server {
     /// Any message with a later term makes its receiver a follower in that term (§5.1).
     fn enter_term(&mut self, from: NodeId, term: Term, out: &mut Out) {
         match self.role {
-            Role::Leader(_) => explain!(routine, out, "no longer leads: {from} is in term {term}"),
+            Role::Leader(_) => explain!(routine, out, "steps down because {from} is in term {term}"),
             Role::Candidate { .. } => {
-                explain!(routine, out, "no longer stands for election: {from} is in term {term}");
+                explain!(routine, out, "abandons its election because {from} is in term {term}");
             }
             Role::Follower { .. } | Role::PreCandidate { .. } => {}
         }
@@ -374,7 +379,7 @@ impl Server {
 
     /// Why what comes from an earlier term counts for nothing, in words.
     pub(super) fn is_over(&self, earlier: Term) -> String {
-        format!("term {earlier} is over, {} is in term {}", self.id, self.term())
+        format!("term {earlier} is stale, and {} is in term {}", self.id, self.term())
     }
 
     /// Whoever waits beside a leader hears from it when it leads no more: its request may still be committed by the next leader,
@@ -393,7 +398,7 @@ impl Server {
             index = index.next();
         }
         if is_waited_for {
-            explain!(routine, out, "can’t tell its client the outcome");
+            explain!(routine, out, "can no longer report the outcome of the pending request");
         }
     }
 

@@ -38,9 +38,9 @@ impl Server {
         let last_index = self.commit_index;
         let Some(last_term) = self.log().term_at(last_index).filter(|_| last_index > self.log().base_index())
         else {
-            return explain!(routine, out, "has applied nothing new");
+            return explain!(routine, out, "has applied no entries since its last snapshot");
         };
-        explain!(routine, out, "replaces its log up to index {last_index} by a snapshot");
+        explain!(routine, out, "compacts its log up to index {last_index} into a snapshot");
         let (configuration_index, configuration) = self.configuration_up_to(last_index);
         let snapshot =
             Snapshot { last_index, last_term, configuration, configuration_index, store: self.store.clone() };
@@ -60,13 +60,18 @@ impl Server {
     /// Figure 13, receiver implementation, 5 to 8. What this server has committed itself, it needn't be sent.
     pub(super) fn install(&mut self, from: NodeId, snapshot: &Rc<Snapshot>, out: &mut Out) -> Agreement {
         if snapshot.last_index > self.commit_index {
-            explain!(routine, out, "takes over the snapshot of {from}, up to index {}", snapshot.last_index);
+            explain!(
+                routine,
+                out,
+                "installs the snapshot from {from}, which covers the log up to index {}",
+                snapshot.last_index
+            );
             self.persistent.log.compact(snapshot.clone());
             self.commit_index = snapshot.last_index;
             self.store = snapshot.store.clone();
             self.log_changed(out);
         } else {
-            explain!(routine, out, "gets a snapshot from {from} that tells it nothing new");
+            explain!(routine, out, "ignores an outdated snapshot from {from}");
         }
         Agreement::Matches(snapshot.last_index)
     }

@@ -39,7 +39,7 @@ impl fmt::Display for Operation {
             Kind::Read => write!(formatter, "read of {key}"),
             Kind::Write(value) => write!(formatter, "write of {} to {key}", value.0),
             Kind::CompareAndSwap { from, to } => {
-                write!(formatter, "swap of {key} from {} to {}", from.0, to.0)
+                write!(formatter, "compare-and-swap of {key} from {} to {}", from.0, to.0)
             }
         }
     }
@@ -53,11 +53,11 @@ pub fn key_name(key: Key) -> &'static str {
 /// What came of an operation, as its client is told.
 pub fn told(outcome: Outcome) -> String {
     match outcome {
-        Outcome::Done => "done".to_owned(),
-        Outcome::Mismatch => "not done, the value was another one".to_owned(),
+        Outcome::Done => "OK".to_owned(),
+        Outcome::Mismatch => "failed, because the value did not match".to_owned(),
         Outcome::Saw(value) => format!("the value is {}", value.0),
-        Outcome::Failed => "not done".to_owned(),
-        Outcome::Unknown => "nobody knows".to_owned(),
+        Outcome::Failed => "failed".to_owned(),
+        Outcome::Unknown => "outcome unknown".to_owned(),
     }
 }
 

@@ -8,8 +8,8 @@ use super::member::{Disk, Member};
 use super::message::{Agreement, Entries, Message};
 use super::safety::{Erased, acting_leader};
 use super::server::{Persistent, Role, Server};
-use super::store::{key_name, told};
-use crate::check::linearizability::{Key, Kind};
+use super::store::{Operation, key_name, told};
+use crate::check::linearizability::{Kind, Outcome};
 use crate::sim::{Node, World};
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
@@ -20,10 +20,10 @@ pub(super) fn describe(world: &World<Member>) -> String {
     let (all, up) = (world.servers().count(), world.servers().filter(|&id| world.is_up(id)).count());
     let latest = world.nodes().iter().filter_map(|node| node.process.server()).map(Server::term).max();
     let lead = match acting_leader(world).and_then(|id| world.node(id).process.server()) {
-        Some(leader) => format!("{} leads term {}", leader.id, leader.term()),
-        None => format!("nobody leads, and the latest term is {}", latest.unwrap_or_default()),
+        Some(leader) => format!("{} is the leader of term {}", leader.id, leader.term()),
+        None => format!("there is no leader, and the latest term is {}", latest.unwrap_or_default()),
     };
-    format!("{up} of {all} servers are up, {lead}. {}", nodes::under_way(world))
+    format!("{up} of {all} servers are up, and {lead}. {}", nodes::under_way(world))
 }
 
 /// A node; of a server also the members that it goes by, where they can change.
@@ -42,9 +42,8 @@ pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
 
 fn a_client(client: &Client, is_up: bool) -> NodeView {
     match client.requests.pending() {
-        Some(operation) if is_up => {
-            NodeView::new(Look::Client, "waits").meaning(format!("a client that waits for its {operation}"))
-        }
+        Some(operation) if is_up => NodeView::new(Look::Client, "waiting")
+            .meaning(format!("a client waiting for the response to its {operation}")),
         Some(_) | None => NodeView::new(Look::Client, "client").meaning("a client"),
     }
 }
@@ -56,14 +55,14 @@ fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     let (caption, spoken) = match &server.role {
         Role::PreCandidate { votes } => {
             let (caption, votes) = tally(votes);
-            (caption, format!("asks first, {votes} of {all} would vote for it"))
+            (caption, format!("pre-candidate with {votes} of {all} pre-votes"))
         }
         Role::Candidate { votes } => {
             let (caption, votes) = tally(votes);
             (caption, format!("{name} with {votes} of {all} votes"))
         }
         Role::Follower { .. } if look == Look::Outside => (name.to_owned(), name.to_owned()),
-        Role::Follower { leader: Some(leader) } => (name.to_owned(), format!("{name}, led by {leader}")),
+        Role::Follower { leader: Some(leader) } => (name.to_owned(), format!("{name} of {leader}")),
         Role::Follower { leader: None } => (name.to_owned(), format!("{name} without a leader")),
         Role::Leader(_) => (name.to_owned(), name.to_owned()),
     };
@@ -83,10 +82,10 @@ fn role(server: &Server) -> (Look, &'static str) {
     match server.role {
         Role::Leader(_) => (Look::Leading, "leader"),
         Role::Candidate { .. } => (Look::Busy, "candidate"),
-        Role::PreCandidate { .. } => (Look::Asking, "would stand"),
+        Role::PreCandidate { .. } => (Look::Asking, "pre-candidate"),
         Role::Follower { .. } if configuration.electors().has(server.id) => (Look::Plain, "follower"),
         Role::Follower { .. } if configuration.learners.has(server.id) => (Look::Outside, "learner"),
-        Role::Follower { .. } => (Look::Outside, "no member"),
+        Role::Follower { .. } => (Look::Outside, "non-member"),
     }
 }
 
@@ -94,7 +93,7 @@ fn role(server: &Server) -> (Look, &'static str) {
 pub(super) fn lane(node: &Node<Member>) -> Lane {
     let (look, label) = match &node.process {
         _ if !node.up => return Lane { class: "crashed", label: "crashed".to_owned() },
-        Member::Client(client) if client.requests.pending().is_some() => (Look::Client, "waits".to_owned()),
+        Member::Client(client) if client.requests.pending().is_some() => (Look::Client, "waiting".to_owned()),
         Member::Client(_) => (Look::Client, String::new()),
         Member::Server(server) => {
             let ((look, name), term) = (role(server), server.term());
@@ -110,7 +109,7 @@ fn log(disk: &Persistent, commit_index: LogIndex) -> Vec<Block> {
     let snapshot = disk.log.snapshot().map(|snapshot| Block {
         state: BlockState::Snapshot,
         label: format!("≤{index}"),
-        words: format!("a snapshot of everything up to index {index}"),
+        words: format!("a snapshot up to index {index}"),
         group: snapshot.last_term.0.saturating_sub(1),
     });
     let entries = disk.log.entries().iter().map(|entry| {
@@ -128,7 +127,7 @@ fn block(index: LogIndex, entry: &Entry, state: BlockState, standing: &str) -> B
     Block {
         state,
         label: format!("{}·{}", entry.term, label(entry)),
-        words: format!("index {index}: {} of term {}, {standing}", entry.payload, entry.term),
+        words: format!("index {index}: {} from term {}, {standing}", entry.payload, entry.term),
         group: entry.term.0.saturating_sub(1),
     }
 }
@@ -139,24 +138,37 @@ pub(super) fn with_erased(mut view: NodeView, erased: &Erased, log: &Log) -> Nod
     let place = (snapshots + erased.first.previous().since(log.base_index())).min(view.log.len());
     let gone = erased.entries.iter().zip(0..);
     let gone =
-        gone.map(|(entry, after)| block(erased.first.plus(after), entry, BlockState::Erased, "erased"));
+        gone.map(|(entry, after)| block(erased.first.plus(after), entry, BlockState::Erased, "overwritten"));
     view.log.splice(place..place, gone);
     view
 }
 
-/// A few characters for an entry: `w3`, `r`, `–`, `C`.
-fn label(entry: &Entry) -> String {
-    let operation = match &entry.payload {
-        Payload::NoOp => return "–".to_owned(),
-        Payload::Configuration(_) => return "C".to_owned(),
-        Payload::Request(request) => request.operation,
-    };
-    let other_key = if operation.key == Key(0) { "" } else { key_name(operation.key) };
+/// A short label for an entry, such as `x=3` or `no-op`.
+pub(super) fn label(entry: &Entry) -> String {
+    match &entry.payload {
+        Payload::NoOp => "no-op".to_owned(),
+        Payload::Configuration(_) => "config".to_owned(),
+        Payload::Request(request) => operation_label(request.operation),
+    }
+}
+
+/// A short label for an operation, such as `x=3` or `get x`.
+pub(super) fn operation_label(operation: Operation) -> String {
+    let key = key_name(operation.key);
     match operation.kind {
-        Kind::Read => format!("r{other_key}"),
-        Kind::Write(value) if other_key.is_empty() => format!("w{}", value.0),
-        Kind::Write(value) => format!("{other_key}={}", value.0),
-        Kind::CompareAndSwap { to, .. } => format!("s{}", to.0),
+        Kind::Read => format!("get {key}"),
+        Kind::Write(value) => format!("{key}={}", value.0),
+        Kind::CompareAndSwap { from, to } => format!("{key}:{}→{}", from.0, to.0),
+    }
+}
+
+/// A short label for the outcome of an operation.
+pub(super) fn outcome_label(outcome: Outcome) -> String {
+    match outcome {
+        Outcome::Done => "OK".to_owned(),
+        Outcome::Saw(value) => format!("value {}", value.0),
+        Outcome::Mismatch | Outcome::Failed => "failed".to_owned(),
+        Outcome::Unknown => "no response".to_owned(),
     }
 }
 
@@ -165,61 +177,63 @@ pub(super) fn message(message: &Message) -> MessageView {
     let (view, words) = match message {
         Message::RequestVote { term, last_log_index: index, last_log_term: of, .. } => (
             MessageView::asks("vote?"),
-            format!("a request for a vote in term {term}; last entry at index {index} of term {of}"),
+            format!("a RequestVote for term {term}; the last log entry is at index {index}, from term {of}"),
         ),
         Message::RequestPreVote { term, last_log_index: index, last_log_term: of } => (
-            MessageView::asks("would you?"),
+            MessageView::asks("pre-vote?"),
             format!(
-                "a question whether it would get a vote; term {term}, last entry at index {index} of term {of}"
+                "a pre-vote request in term {term}; the last log entry is at index {index}, from term {of}"
             ),
         ),
         Message::PreVote { term, granted: true } => {
-            (MessageView::new("maybe", "would"), format!("an answer that it would vote; term {term}"))
+            (MessageView::new("maybe", "pre-vote ✓"), format!("a granted pre-vote; term {term}"))
         }
         Message::PreVote { term, granted: false } => {
-            (MessageView::refuses("no"), format!("an answer that it would not vote; term {term}"))
+            (MessageView::refuses("denied"), format!("a denied pre-vote; term {term}"))
         }
         Message::Vote { term, granted: true } => {
-            (MessageView::agrees("yes"), format!("a vote in term {term}"))
+            (MessageView::agrees("vote ✓"), format!("a vote in term {term}"))
         }
         Message::Vote { term, granted: false } => {
-            (MessageView::refuses("no"), format!("a refusal to vote; term {term}"))
+            (MessageView::refuses("denied"), format!("a denied vote; term {term}"))
         }
         Message::AppendEntries(sent) => entries(sent),
         Message::InstallSnapshot { term, snapshot, .. } => (
             MessageView::carries("snapshot"),
             format!(
-                "a snapshot of everything up to index {} (term {}); from the leader of term {term}",
+                "a snapshot up to index {} (term {}); from the leader of term {term}",
                 snapshot.last_index, snapshot.last_term
             ),
         ),
         Message::Appended { term, agreement: Agreement::Matches(LogIndex(0)), .. } => {
-            (MessageView::new("ack", ""), format!("an answer to a heartbeat; term {term}"))
+            (MessageView::new("ack", ""), format!("a heartbeat response; term {term}"))
         }
         Message::Appended { term, agreement: Agreement::Matches(index), .. } => {
-            (MessageView::new("ack", ""), format!("an acknowledgement up to index {index}; term {term}"))
+            (MessageView::new("ack", ""), format!("an acknowledgment up to index {index}; term {term}"))
         }
         Message::Appended { term, agreement: Agreement::Conflicts { first_index, .. }, .. } => {
-            let words = format!("a refusal in term {term}; try from index {first_index}");
-            (MessageView::refuses("no match"), words)
+            let words = format!("a rejected AppendEntries in term {term}; retry from index {first_index}");
+            (MessageView::refuses("rejected"), words)
         }
         Message::TimeoutNow { term } => (
             MessageView::asks("take over"),
-            format!("a request to take over; from the leader of term {term}"),
+            format!("a leadership transfer (TimeoutNow); from the leader of term {term}"),
         ),
-        Message::Request { serial, operation } => {
-            (MessageView::new("client-ask", "request"), format!("request {serial} for a {operation}"))
-        }
+        Message::Request { serial, operation } => (
+            MessageView::new("client-ask", operation_label(*operation)),
+            format!("request {serial}, a {operation}"),
+        ),
         Message::Response { serial, outcome } => (
-            MessageView::new("client-answer", "answer"),
-            format!("the answer to request {serial}; {}", told(*outcome)),
+            MessageView::new("client-answer", outcome_label(*outcome)),
+            format!("the response to request {serial}; {}", told(*outcome)),
         ),
         Message::Redirect { serial, leader: Some(leader) } => {
-            (MessageView::refuses("not me"), format!("request {serial} should go to {leader}"))
+            (MessageView::refuses("not leader"), format!("a redirect of request {serial} to {leader}"))
         }
-        Message::Redirect { serial, leader: None } => {
-            (MessageView::refuses("not me"), format!("no leader is known for request {serial}"))
-        }
+        Message::Redirect { serial, leader: None } => (
+            MessageView::refuses("not leader"),
+            format!("a rejection of request {serial}; no leader is known"),
+        ),
     };
     view.meaning(words)
 }
@@ -232,11 +246,11 @@ fn entries(sent: &Entries) -> (MessageView, String) {
         more => MessageView::carries(count(more.len())),
     };
     let what = match entries.len() {
-        0 => format!("a heartbeat of term {term}"),
+        0 => format!("a heartbeat for term {term}"),
         some => format!("{} from the leader of term {term}", count(some)),
     };
     let words = format!(
-        "{what}; to follow index {prev_log_index} (term {prev_log_term}), committed up to {leader_commit}"
+        "{what}; previous index {prev_log_index} (term {prev_log_term}), commit index {leader_commit}"
     );
     (view, words)
 }

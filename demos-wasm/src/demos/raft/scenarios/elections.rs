@@ -1,23 +1,29 @@
 //! Elections: cold start, equal timeouts, a crash, a lonely server, a deaf leader.
 
 use super::{
-    Choices, Cue, Intervention, Judgement, Now, ONE_ENTRY, Question, Role, Run, Term, all_started,
-    applied_everywhere, asks, cut_off, first_leader, ids, is_quiet, leader, leader_or_first, next_to,
-    nothing, opened_with_one_entry, others, race, server, settled,
+    Choices, Cue, Intervention, Judgement, NowOf, ONE_ENTRY, Question, Raft, Role, Scenario, ScenarioOf,
+    Term, all_started, applied_everywhere, asks, cut_off, first_leader, ids, is_quiet, is_request, leader,
+    leader_or_first, next_to, nothing, opened_with_one_entry, options, others, race, server, settled,
 };
 use crate::sim::NodeId;
 
-pub(super) const ELECTION: Run = Run {
+pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
     id: "election",
-    title: "A cold start",
+    title: "The first election",
     questions: &[Question {
         id: "first-leader",
-        text: "Five servers have just started. Each waits for a leader, for a random time. Who will lead?",
-        choices: Choices::Server { hint: "Tap a server. The ring around it is its patience.", flag: "leads" },
+        text: "The servers have just started, each with a random election timeout. Which one becomes the \
+               leader?",
+        choices: Choices::Server {
+            hint: "Select a server. The arc around it shows the time left on its election timer.",
+            flag: "leader",
+        },
         judge: race,
     }],
-    answer: "Whoever’s patience ends first asks for votes, and leads as soon as a majority has voted for it.",
-    now_try: "Take a new seed a few times. Does the same server win? How long does it take at most?",
+    answer: "The first server to time out becomes a candidate and requests votes. It becomes the leader as \
+             soon as a majority has voted for it.",
+    now_try: "Try a few other seeds. Does the same server always win? How long does the slowest election \
+              take?",
     options: &[],
     requires: &[],
     opening: all_started,
@@ -28,7 +34,8 @@ pub(super) const ELECTION: Run = Run {
             say: |now| {
                 let first = ids(now).find(|&id| server(now, id).term() > Term(0)).unwrap_or(NodeId(0));
                 format!(
-                    "{first} lost patience first. It starts term 1, votes for itself and asks the others. Their timers are still running: that is what the random spread is for."
+                    "{first} times out first. It starts term 1, votes for itself, and sends RequestVote to \
+                     the other servers."
                 )
             },
         },
@@ -38,7 +45,8 @@ pub(super) const ELECTION: Run = Run {
             say: |now| {
                 let servers = server(now, NodeId(0)).config.servers;
                 format!(
-                    "{} has {} of {} votes. That is a majority, so it leads; votes still on their way change nothing.",
+                    "{} has {} of {} votes. That is a majority, so it becomes the leader without waiting \
+                     for the rest.",
                     leader_or_first(now),
                     servers / 2 + 1,
                     servers
@@ -49,43 +57,48 @@ pub(super) const ELECTION: Run = Run {
             when: |now| settled(now) && now.since_cue() > 60,
             act: nothing,
             say: |_| {
-                "Every heartbeat winds the followers’ timers up again. As long as they arrive in time, nobody stands for election.".to_owned()
+                "Each heartbeat resets the followers’ election timers. As long as heartbeats arrive in \
+                 time, no server starts an election."
+                    .to_owned()
             },
         },
     ],
 };
 
-pub(super) const SPLIT_VOTE: Run = Run {
+pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
     id: "split-vote",
     title: "Equal timeouts",
     questions: &[Question {
         id: "equal-timeouts",
-        text: "This time all of them wait equally long. When is there a leader?",
+        text: "This time, every server has the same election timeout. When is a leader elected?",
         choices: Choices::Answers(&[
-            "After the first vote",
-            "After another vote or two",
-            "Not as long as they stay equal",
+            "In the first election",
+            "After a few more elections",
+            "Never, while the timeouts stay equal",
         ]),
         judge: |now, _, _| match now.ghost.leaders().first() {
             None => {
                 let term = server(now, NodeId(0)).term();
                 Judgement::answer(
                     2,
-                    format!("In term {term} they still ask all at once, and each votes for itself."),
+                    format!(
+                        "In term {term}, the servers still time out together, and each votes for itself."
+                    ),
                 )
             }
             Some(led) => {
                 let place = usize::from(led.term > Term(1));
                 Judgement::answer(
                     place,
-                    format!("{} was a little faster than the others, and won term {}.", led.id, led.term),
+                    format!("{} timed out slightly before the others and won term {}.", led.id, led.term),
                 )
             }
         },
     }],
-    answer: "Nobody did anything wrong, and no two leaders were elected; only progress is missing as long as nothing breaks the tie. That is what random timeouts are for.",
-    now_try: "In the settings, set the spread to 10 ms, then to 150 ms. How many terms does it take each time?",
-    options: &[("spread", 0)],
+    answer: "Every election ends in a split vote. This is a livelock: safety holds, but the cluster makes \
+             no progress. Raft randomizes election timeouts to break the tie.",
+    now_try: "Set the spread to 10 ms, and then to 150 ms. How many terms does it take to elect a leader?",
+    options: &[options::SPREAD.is(0)],
     requires: &[],
     opening: all_started,
     cues: &[
@@ -94,20 +107,29 @@ pub(super) const SPLIT_VOTE: Run = Run {
             act: nothing,
             say: |now| {
                 if ids(now).all(|id| matches!(server(now, id).role, Role::Candidate { .. })) {
-                    "All timers ran out in the same millisecond. Each server has voted for itself, and a server votes only once in a term.".to_owned()
+                    "All timers expired in the same millisecond. Each server has voted for itself, and a \
+                     server has only one vote per term."
+                        .to_owned()
                 } else {
-                    "The timers no longer run out together: someone was first, and its request reached the others before their own patience ended.".to_owned()
+                    "The timers no longer expire together, so one candidate can request votes before the \
+                     others time out."
+                        .to_owned()
                 }
             },
         },
         Cue {
             when: |now| is_quiet(now) || leader(now).is_some(),
             act: nothing,
-            say: |now| {
-                match leader(now) {
-                None => "Every request has been refused, and every refusal is in. Nobody has a majority in term 1. All of them wait for the same timeout again.".to_owned(),
-                Some(leader) => format!("{leader} has a majority and leads term {}.", server(now, leader).term()),
-            }
+            say: |now| match leader(now) {
+                None => {
+                    "Every vote request was denied, so no candidate has a majority. This is a split vote. \
+                     All servers now wait for the same timeout again."
+                        .to_owned()
+                }
+                Some(leader) => format!(
+                    "{leader} has a majority and becomes the leader of term {}.",
+                    server(now, leader).term()
+                ),
             },
         },
         Cue {
@@ -115,7 +137,7 @@ pub(super) const SPLIT_VOTE: Run = Run {
             act: nothing,
             say: |now| match leader(now) {
                 None => format!(
-                    "Term {} begins like term 1. Terms rise, messages fly, and no leader comes of it: a live-lock.",
+                    "Term {} begins just like term 1. The terms keep increasing, but no leader is elected.",
                     server(now, NodeId(0)).term()
                 ),
                 Some(leader) => {
@@ -126,17 +148,44 @@ pub(super) const SPLIT_VOTE: Run = Run {
     ],
 };
 
-pub(super) const LEADER_CRASH: Run = Run {
+pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
     id: "leader-crash",
     title: "The leader crashes",
-    questions: &[Question {
-        id: "next-leader",
-        text: "The leader is about to crash. Who leads next?",
-        choices: Choices::Server { hint: "Tap a server.", flag: "leads" },
-        judge: race,
-    }],
-    answer: "Nobody notices a crash, only silence. And whoever wins has every confirmed write: a majority has them, and a majority must vote.",
-    now_try: "Crash two servers of five, then a third. What does the cluster still do with two left?",
+    questions: &[
+        Question {
+            id: "after-the-crash",
+            text: "The leader has committed the write x=1 and is about to crash. What does the cluster do?",
+            choices: Choices::Answers(&[
+                "It waits for the leader to restart",
+                "It elects a new leader and loses the write",
+                "It elects a new leader and keeps the write",
+            ]),
+            judge: |now, _, _| match (
+                now.ghost.leaders(),
+                now.ghost.committed().iter().position(|it| is_request(&it.entry)),
+            ) {
+                ([_, .., new], Some(place)) => {
+                    let kept = server(now, new.id).log().entries().get(place).is_some_and(is_request);
+                    let (answer, verb) = if kept { (2, "contains") } else { (1, "does not contain") };
+                    Judgement::answer(
+                        answer,
+                        format!("{} won term {}, and its log {verb} x=1.", new.id, new.term),
+                    )
+                }
+                _ => Judgement::answer(0, "No other server has been elected."),
+            },
+        },
+        Question {
+            id: "next-leader",
+            text: "The leader is about to crash. Election timeouts are random, so take a guess: which server \
+               takes over?",
+            choices: Choices::Server { hint: "Select a server.", flag: "leader" },
+            judge: race,
+        },
+    ],
+    answer: "Followers detect a crash only by missing heartbeats. The new leader has every committed \
+             write, because a majority stores each one and a majority must vote for the winner.",
+    now_try: "Crash two of the five servers, and then a third. Can the remaining two commit a write?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -147,8 +196,8 @@ pub(super) const LEADER_CRASH: Run = Run {
             act: |now| vec![Intervention::Crash(leader_or_first(now))],
             say: |now| {
                 format!(
-                    "{} has crashed. For the others nothing has happened yet: they only stop hearing from it. The square in each server is a \
-                     client’s write, which all of them have stored.",
+                    "{} has crashed. The followers do not know that yet, but without heartbeats their \
+                     election timers run down.",
                     first_leader(now)
                 )
             },
@@ -159,8 +208,8 @@ pub(super) const LEADER_CRASH: Run = Run {
             say: |now| {
                 let new = leader_or_first(now);
                 format!(
-                    "{new} has votes from a majority, and leads. It has the write, too: nobody would have voted for a server without \
-                     it."
+                    "{new} timed out, requested votes, and won a majority. It is the new leader, and its \
+                     log contains the committed write."
                 )
             },
         },
@@ -169,7 +218,7 @@ pub(super) const LEADER_CRASH: Run = Run {
             act: |now| vec![Intervention::Restart(first_leader(now))],
             say: |now| {
                 format!(
-                    "{} restarts. From its disk it knows the write and for whom it voted, but not that it once led.",
+                    "{} restarts as a follower. It recovers its term, vote, and log from disk.",
                     first_leader(now)
                 )
             },
@@ -179,7 +228,8 @@ pub(super) const LEADER_CRASH: Run = Run {
             act: nothing,
             say: |now| {
                 format!(
-                    "{} has heard from the new leader, and follows it. The write is still there, on every server.",
+                    "{} has received a heartbeat from the new leader and follows it. Every server still \
+                     has the write.",
                     first_leader(now)
                 )
             },
@@ -187,35 +237,43 @@ pub(super) const LEADER_CRASH: Run = Run {
     ],
 };
 
-fn isolated(now: &Now<'_>) -> NodeId {
+fn isolated(now: &NowOf<'_, Raft>) -> NodeId {
     next_to(now, first_leader(now))
 }
 
-pub(super) const REJOIN: Run = Run {
+pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
     id: "rejoin",
-    title: "A lonely server comes back",
+    title: "A partitioned follower returns",
     questions: &[Question {
         id: "returning-server",
-        text: "One server is cut off for a while. The others have a healthy leader. What becomes of that leader when the lost server is back?",
-        choices: Choices::Answers(&["It leads on", "It has to step down"]),
+        text: "One follower is partitioned from a healthy cluster for a while. What happens to the leader \
+               when the partition heals?",
+        choices: Choices::Answers(&["It remains the leader", "It steps down"]),
         judge: |now, _, _| {
             let (lonely, first) = (isolated(now), first_leader(now));
             let term = now.ghost.leaders().first().map_or(Term(0), |led| led.term);
             if now.ghost.leaders().len() < 2 {
                 Judgement::answer(
                     0,
-                    format!("{lonely} came back without a later term, and {first} still leads term {term}."),
+                    format!(
+                        "{lonely} returned without a higher term, so {first} is still the leader of term \
+                         {term}."
+                    ),
                 )
             } else {
                 Judgement::answer(
                     1,
-                    format!("{lonely} came back with a later term than {term}, and {first} gave way to it."),
+                    format!(
+                        "{lonely} returned with a term higher than {term}, which forced {first} to step \
+                         down."
+                    ),
                 )
             }
         },
     }],
-    answer: "Nothing is lost, but nobody can write for a while, and for nothing. With pre-vote a server asks first whether it could win, and only then begins a new term (dissertation, §9.6).",
-    now_try: "Switch pre-vote on under Rules and play it again, from the same seed.",
+    answer: "A server that returns with a higher term forces a needless election, and writes wait until it \
+             ends. With PreVote, a server starts a new term only if it could win (dissertation §9.6).",
+    now_try: "Turn on pre-vote under Rules and replay the run with the same seed.",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -226,7 +284,8 @@ pub(super) const REJOIN: Run = Run {
             act: |now| vec![cut_off(now, &[isolated(now)])],
             say: |now| {
                 format!(
-                    "{} is cut off. It hears no heartbeat, and soon it will think that the leader is dead.",
+                    "{} is partitioned from the others. It receives no heartbeats, so its election timer \
+                     will expire.",
                     isolated(now)
                 )
             },
@@ -243,11 +302,13 @@ pub(super) const REJOIN: Run = Run {
                 let (its_term, term) = (server(now, lonely).term(), server(now, leader).term());
                 if its_term > term {
                     format!(
-                        "Alone, {lonely} has stood for election again and again and is in term {its_term}. {leader} and the others are still in term {term}. The link is mended."
+                        "{lonely} has started one election after another and reached term {its_term}. \
+                         {leader} and the others are still in term {term}. Now the partition heals."
                     )
                 } else {
                     format!(
-                        "Again and again {lonely} has asked whether it could win, and nobody answered. It is still in term {its_term}, like the others. The link is mended."
+                        "{lonely} kept requesting pre-votes and got no replies, so it is still in term \
+                         {its_term}. Now the partition heals."
                     )
                 }
             },
@@ -259,11 +320,13 @@ pub(super) const REJOIN: Run = Run {
                 let leader = first_leader(now);
                 if server(now, leader).is_leader() {
                     format!(
-                        "{leader} leads as before. Servers that hear a leader say no to one that asks whether it could win."
+                        "{leader} is still the leader. Servers that have recently heard from a leader deny \
+                         pre-votes."
                     )
                 } else {
                     format!(
-                        "A later term has reached {leader}, and so it no longer leads, although it was healthy and all others heard it."
+                        "{leader} sees the higher term and steps down, even though it was healthy and in \
+                         contact with a majority."
                     )
                 }
             },
@@ -277,10 +340,11 @@ pub(super) const REJOIN: Run = Run {
                 if leader == first_leader(now)
                     && term == now.ghost.leaders().first().map_or(Term(0), |led| led.term)
                 {
-                    format!("{leader} still leads term {term}. Nobody had to wait.")
+                    format!("{leader} is still the leader of term {term}. Writes were never interrupted.")
                 } else {
                     format!(
-                        "{leader} leads term {term}. The entry is still there, but for a while nobody could write."
+                        "{leader} is the leader of term {term}. No data was lost, but the cluster could \
+                         not accept writes during the election."
                     )
                 }
             },
@@ -288,37 +352,37 @@ pub(super) const REJOIN: Run = Run {
     ],
 };
 
-pub(super) const ONE_WAY: Run = Run {
+pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
     id: "one-way",
-    title: "A leader that can talk but not hear",
+    title: "A one-way partition",
     questions: &[Question {
         id: "deaf-leader",
-        text: "Nothing reaches the leader any more, but what it sends arrives. What happens?",
+        text: "The leader can still send messages, but it no longer receives any. What happens?",
         choices: Choices::Answers(&[
             "Another server takes over",
-            "It leads on, and clients can write",
-            "It leads on, and nobody can write",
+            "It remains the leader, and writes succeed",
+            "It remains the leader, and writes stall",
         ]),
         judge: |now, _, _| match now.ghost.leaders() {
             [first] => Judgement::answer(
                 2,
                 format!(
-                    "All others heard {} and followed it. It never heard that they had stored the write.",
+                    "The followers kept receiving heartbeats from {}, but their acknowledgments never \
+                     reached it.",
                     first.id
                 ),
             ),
             [first, .., last] => Judgement::answer(
                 0,
-                format!(
-                    "{} noticed that nobody answers and stepped down, and {} took over.",
-                    first.id, last.id
-                ),
+                format!("{} received no responses and stepped down, and {} took over.", first.id, last.id),
             ),
-            [] => Judgement { right: None, because: "Nobody has led yet.".to_owned() },
+            [] => Judgement { right: None, because: "No leader has been elected yet.".to_owned() },
         },
     }],
-    answer: "Whoever hears a leader doesn’t stand against it. With check-quorum a leader steps down by itself when it hears no majority for a while.",
-    now_try: "Switch check-quorum on, and pre-vote with it, and play it again. Or cut the other direction: the leader hears but cannot send.",
+    answer: "Followers do not start an election while heartbeats arrive, even from a leader that cannot \
+             commit. With CheckQuorum, a leader steps down when it stops hearing from a majority.",
+    now_try: "Turn on check-quorum and pre-vote, and replay the run. Or block the other direction, so that \
+              the leader can receive but not send.",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -333,7 +397,8 @@ pub(super) const ONE_WAY: Run = Run {
             },
             say: |now| {
                 format!(
-                    "Nothing reaches {} any more. A client, close to it, has just written.",
+                    "Messages from the followers no longer reach {}. It has just accepted a write from a \
+                     local client.",
                     first_leader(now)
                 )
             },
@@ -345,11 +410,13 @@ pub(super) const ONE_WAY: Run = Run {
                 let deaf = first_leader(now);
                 match leader(now) {
                     Some(new) if new != deaf => format!(
-                        "{deaf} noticed that nobody answers and stepped down. {new} leads term {}: clients can write again, though {deaf} is still deaf.",
+                        "{deaf} received no responses and stepped down. {new} is the leader of term {}, so \
+                         writes can succeed again.",
                         server(now, new).term()
                     ),
                     _ => format!(
-                        "More than a whole timeout has passed. All followers have the write and still follow {deaf}. It is not committed, because no acknowledgement comes back."
+                        "The followers have stored the write and still follow {deaf}. It cannot commit the \
+                         write, because their acknowledgments are lost."
                     ),
                 }
             },
@@ -357,7 +424,7 @@ pub(super) const ONE_WAY: Run = Run {
         Cue {
             when: |now| now.since_cue() > 60,
             act: |_| vec![Intervention::Heal],
-            say: |_| "The links are mended.".to_owned(),
+            say: |_| "The partition heals.".to_owned(),
         },
         Cue {
             when: |now| {
@@ -370,9 +437,13 @@ pub(super) const ONE_WAY: Run = Run {
             act: nothing,
             say: |now| {
                 if applied_everywhere(now, 2) {
-                    "The next round of acknowledgements arrives and the write is committed. Its client waited all that time, although no server had failed.".to_owned()
+                    "The next acknowledgments arrive, and the write is committed. Its client had to wait \
+                     all this time, even though no server failed."
+                        .to_owned()
                 } else {
-                    "The write of the old term is on every server; it becomes committed with the first entry of the new one.".to_owned()
+                    "The write from the old term is stored but not committed. It will be committed \
+                     together with the first entry of the new term."
+                        .to_owned()
                 }
             },
         },

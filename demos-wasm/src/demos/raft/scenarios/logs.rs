@@ -1,22 +1,22 @@
 //! The log: a write, a partition, figures 7 and 8 of the paper, stale reads, retries.
 
-use super::super::log::{Entry, Payload};
 use super::{
-    C1, C2, Choices, Cue, Intervention, Judgement, LogIndex, Now, ONE_ENTRY, Question, Run, S1, S1_LEADS, S2,
-    S3, S4, S5, Term, all_started, answers, applied_everywhere, asks, cut_off, first_leader, has, ids,
-    is_known_to_match, is_quiet, leader, leader_or_first, leads, list, minority, nothing,
-    opened_with_one_entry, server, settled,
+    C1, C2, Choices, Cue, Intervention, Judgement, LogIndex, NowOf, ONE_ENTRY, Question, Raft, S1, S1_LEADS,
+    S2, S3, S4, S5, Scenario, ScenarioOf, Term, all_started, answers, applied_everywhere, asks, cut_off,
+    first_leader, has, ids, is_known_to_match, is_quiet, is_request, leader, leader_or_first, leads, list,
+    minority, nothing, opened_with_one_entry, options, server, settled,
 };
 use crate::check::linearizability::Outcome;
 use crate::sim::NodeId;
 
-pub(super) const PARTITION: Run = Run {
+pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
     id: "partition",
-    title: "The leader is cut off with a minority",
+    title: "A network partition isolates the leader",
     questions: &[Question {
         id: "which-write",
-        text: "The leader is cut off with the smaller part of the cluster. Clients write on both sides. Which write survives?",
-        choices: Choices::Answers(&["The old leader’s", "The one on the larger side", "Both"]),
+        text: "A network partition leaves the leader with a minority of the servers. Clients write on both \
+               sides. Which write survives?",
+        choices: Choices::Answers(&["The one on the minority side", "The one on the majority side", "Both"]),
         judge: |now, _, _| {
             let old = first_leader(now);
             let first = now.ghost.leaders().first().map_or(Term(0), |led| led.term);
@@ -25,17 +25,19 @@ pub(super) const PARTITION: Run = Run {
                 Some(kept) if kept.entry.term > first => Judgement::answer(
                     1,
                     format!(
-                        "{old} had stored its write on {} of {} servers, and no majority ever confirmed it.",
+                        "{old} replicated its write to only {} of {} servers, so it was never committed.",
                         minority(now, old).len(),
                         ids(now).count()
                     ),
                 ),
-                _ => Judgement::answer(0, format!("{old} got its write onto a majority after all.")),
+                _ => Judgement::answer(0, format!("{old} replicated its write to a majority after all.")),
             }
         },
     }],
-    answer: "Only a side with a majority can confirm a write. The client on the other side was never told that its write was done.",
-    now_try: "Cut the cluster so that no side has a majority (into three parts, for instance). Who leads then, and which term is it after a second?",
+    answer: "Only the side with a majority can commit. The write on the minority side was never \
+             acknowledged, so discarding it breaks no guarantee.",
+    now_try: "Partition the cluster into three groups so that none has a majority. Can any server commit a \
+              write? What happens to the terms?",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -51,7 +53,8 @@ pub(super) const PARTITION: Run = Run {
                 let old = first_leader(now);
                 let names = minority(now, old);
                 format!(
-                    "Cut off together: {}. {old} goes on leading and takes a write. It can put it on {} of {} servers, and that is no majority.",
+                    "The partition separates {} from the rest. {old} accepts a write, but it can reach \
+                     only {} of {} servers, which is not a majority.",
                     list(&names),
                     names.len(),
                     ids(now).count()
@@ -64,7 +67,8 @@ pub(super) const PARTITION: Run = Run {
             say: |now| {
                 let new = leader_or_first(now);
                 format!(
-                    "{new} leads term {} on the larger side, and {} still believes it leads term {}. Two leaders at one time, but not of one term. A client writes to {new}.",
+                    "The majority elects {new} for term {}, while {} still acts as the leader of term {}. \
+                     A client now writes to {new}.",
                     server(now, new).term(),
                     first_leader(now),
                     server(now, first_leader(now)).term()
@@ -76,7 +80,8 @@ pub(super) const PARTITION: Run = Run {
             act: |_| vec![Intervention::Heal],
             say: |now| {
                 format!(
-                    "The larger side has committed its write. That of {} waits for a majority. Now the network heals.",
+                    "The majority side has committed its write. The write on {} is still uncommitted. Now \
+                     the partition heals.",
                     first_leader(now)
                 )
             },
@@ -86,7 +91,8 @@ pub(super) const PARTITION: Run = Run {
             act: nothing,
             say: |now| {
                 format!(
-                    "{} has seen the later term and follows. Its own write at index 2 is gone, replaced by the committed one. All logs agree again.",
+                    "{} saw the higher term and stepped down. Its write at index 2 was overwritten by the \
+                     committed one, and all logs match again.",
                     first_leader(now)
                 )
             },
@@ -96,25 +102,35 @@ pub(super) const PARTITION: Run = Run {
 
 /// Figure 8 of the paper, brought about by crashes, cut links and impatience alone. Timeouts are long, so that nobody
 /// stands for election who isn't told to.
-pub(super) const FIGURE_8: Run = Run {
+pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
     id: "figure-8",
-    title: "On a majority, and yet not committed",
+    title: "Figure 8: an entry from an earlier term",
     questions: &[Question {
         id: "old-entry",
-        text: "A write of an old term is stored on three of five servers. May the leader tell the client that it’s safe?",
-        choices: Choices::Answers(&["Yes: three of five are a majority", "No: it can still be lost"]),
+        text: "A new leader copies a write from an earlier term to three of five servers. Is it safe to \
+               acknowledge that write?",
+        choices: Choices::Answers(&["Yes: three of five is a majority", "No: it can still be lost"]),
         judge: |now, _, _| {
             if [S2, S3].iter().all(|&id| has(now, id, 2, 3)) {
-                Judgement::answer(1, "S5 was elected without it, and overwrote it on S2 and S3.")
+                Judgement::answer(1, "S5 was elected without that write and overwrote it on S2 and S3.")
             } else {
-                Judgement::answer(0, "In this run it is still there, committed with a later one.")
+                Judgement::answer(0, "In this run, the write was not overwritten.")
             }
         },
     }],
-    answer: "Only an entry of the leader’s own term counts as committed when a majority has it, and all before it with it (§5.4.2).",
-    now_try: "Switch the commit rule off under Rules and play it again: the entry is announced as committed and then erased, and the lamps say so.",
-    options: &[("nodes", 5), ("timeout", 3_000), ("spread", 500)],
-    requires: &[("nodes", 5), ("start", 0), ("reads", 0), ("no-op", 0), ("pre-vote", 0), ("check-quorum", 0)],
+    answer: "A leader commits by counting replicas only for entries from its own term. Earlier entries are \
+             committed indirectly, together with such an entry (§5.4.2).",
+    now_try: "Turn off commit-rule under Rules and replay the run. The entry is committed and then \
+              overwritten, which violates Leader Completeness.",
+    options: &[options::NODES.is(5), options::TIMEOUT.is(3_000), options::SPREAD.is(500)],
+    requires: &[
+        options::NODES.is(5),
+        options::START.named("empty"),
+        options::READS.named("log"),
+        options::NO_OP.off(),
+        options::PRE_VOTE.off(),
+        options::CHECK_QUORUM.off(),
+    ],
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 1),
     cues: &[
         Cue { when: all_started, act: |_| vec![Intervention::Hurry(S1, None)], say: |_| String::new() },
@@ -126,10 +142,7 @@ pub(super) const FIGURE_8: Run = Run {
         Cue {
             when: |now| applied_everywhere(now, 1),
             act: |_| vec![Intervention::Crash(S1), Intervention::Restart(S1), Intervention::Hurry(S1, None)],
-            say: |_| {
-                "S1 restarts and stands for election again, in term 2. Index 1 is committed everywhere."
-                    .to_owned()
-            },
+            say: |_| "Index 1 is committed. S1 restarts and starts an election for term 2.".to_owned(),
         },
         Cue {
             when: |now| leads(now, S1, 2) && settled(now),
@@ -141,13 +154,18 @@ pub(super) const FIGURE_8: Run = Run {
                     Intervention::Request(S1, asks::WRITE),
                 ]
             },
-            say: |_| "(a) S1 leads term 2 and takes a write, but reaches only S2 with it.".to_owned(),
+            say: |_| {
+                "(a) S1 is the leader of term 2. It accepts the write x=2, but can replicate it only to S2."
+                    .to_owned()
+            },
         },
         Cue {
             when: |now| has(now, S2, 2, 2),
             act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::Hurry(S5, None)],
             say: |_| {
-                "(b) S1 crashes. S5 stands in term 3. S2 will refuse, since its log is more up to date; S3 and S4 have no reason to.".to_owned()
+                "(b) S1 crashes, and S5 starts an election for term 3. S2 has a more up-to-date log and \
+                 will deny its vote, but S3 and S4 will grant theirs."
+                    .to_owned()
             },
         },
         Cue {
@@ -160,7 +178,9 @@ pub(super) const FIGURE_8: Run = Run {
                     .collect()
             },
             say: |_| {
-                "(b) S5 leads term 3 and takes another write at index 2. Nobody else gets it.".to_owned()
+                "(b) S5 is the leader of term 3. It appends a different write, x=3, at index 2, but cannot \
+                 replicate it."
+                    .to_owned()
             },
         },
         Cue {
@@ -174,7 +194,9 @@ pub(super) const FIGURE_8: Run = Run {
                 ]
             },
             say: |_| {
-                "(c) S5 crashes, S1 returns. Its disk knows term 2, so it stands in term 3, where S3 and S4 have given their votes away.".to_owned()
+                "(c) S5 crashes, and S1 restarts. S1 cannot win term 3, in which S3 and S4 have already \
+                 voted, so it will try again in term 4."
+                    .to_owned()
             },
         },
         Cue {
@@ -186,8 +208,9 @@ pub(super) const FIGURE_8: Run = Run {
             when: |now| leads(now, S1, 4),
             act: |_| vec![Intervention::Cut(S1, S4)],
             say: |_| {
-                "(c) S1 leads term 4 and copies its old entry of term 2 to S3. S4 is out of its reach."
-                    .to_owned()
+                "(c) S1 is the leader of term 4 and replicates its old entry, x=2, to S3. It cannot reach \
+                 S4."
+                .to_owned()
             },
         },
         Cue {
@@ -195,9 +218,13 @@ pub(super) const FIGURE_8: Run = Run {
             act: nothing,
             say: |now| {
                 if server(now, S1).commit_index >= LogIndex(2) {
-                    "(c) The entry of term 2 is on S1, S2 and S3. Without the rule, S1 counts copies, commits it and would tell the client so.".to_owned()
+                    "(c) x=2 is now on S1, S2, and S3. Without the commit rule, S1 counts three replicas \
+                     and commits it."
+                        .to_owned()
                 } else {
-                    "(c) The entry of term 2 is on S1, S2 and S3, a majority. S1 does not count it as committed: it is not of its own term.".to_owned()
+                    "(c) x=2 is now on S1, S2, and S3, a majority. S1 does not commit it, because the \
+                     entry is from an earlier term."
+                        .to_owned()
                 }
             },
         },
@@ -212,7 +239,8 @@ pub(super) const FIGURE_8: Run = Run {
                 ]
             },
             say: |_| {
-                "(d) S1 crashes, S5 returns. Its last entry is of term 3, later than the term 2 of S2 and S3."
+                "(d) S1 crashes, and S5 restarts. Its last entry is from term 3, so its log counts as more \
+                 up to date than those of S2 and S3."
                     .to_owned()
             },
         },
@@ -225,7 +253,7 @@ pub(super) const FIGURE_8: Run = Run {
             when: |now| leads(now, S5, 5),
             act: nothing,
             say: |_| {
-                "(d) S5 leads term 5, elected by servers that hold the entry it is about to erase.".to_owned()
+                "(d) S5 is elected for term 5, even though a majority stores x=2 and S5 does not.".to_owned()
             },
         },
         Cue {
@@ -233,44 +261,43 @@ pub(super) const FIGURE_8: Run = Run {
             act: nothing,
             say: |now| {
                 let promise = if now.ghost.breaches().is_empty() {
-                    "Had S1 announced it after counting three copies, a client would now hold"
+                    "If S1 had committed it after counting three replicas, a committed write would now be \
+                     lost."
                 } else {
-                    "S1 has announced it after counting three copies. A client now holds"
+                    "S1 had committed it, so a committed write is lost."
                 };
-                format!("(d) Index 2 is overwritten on S2 and S3. {promise} a promise that nobody keeps.")
+                format!("(d) x=2 is overwritten on S2 and S3. {promise}")
             },
         },
     ],
 };
 
-fn is_request(entry: &Entry) -> bool {
-    matches!(entry.payload, Payload::Request(_))
-}
-
-pub(super) const WRITE: Run = Run {
+pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
     id: "write",
-    title: "A write and its answer",
+    title: "Replicating a write",
     questions: &[Question {
         id: "when-to-answer",
-        text: "A client writes. When does the leader answer that it’s done?",
+        text: "A client sends a write. When does the leader acknowledge it?",
         choices: Choices::Answers(&[
-            "When it has stored the write itself",
-            "When a majority has",
-            "When all servers have",
+            "When the leader has stored it",
+            "When a majority has stored it",
+            "When every server has stored it",
         ]),
         judge: |now, _, _| {
             let servers = ids(now).count();
             Judgement::answer(
                 1,
                 format!(
-                    "The leader answered once it knew of {} of {servers} servers that had the write.",
+                    "The leader responded as soon as it knew that {} of {servers} servers had stored the \
+                     write.",
                     servers / 2 + 1
                 ),
             )
         },
     }],
-    answer: "As soon as a majority holds the entry, the leader commits it, applies it and answers. The other followers learn of the commitment with the next message.",
-    now_try: "Freeze one follower, then two, and write again. Which of the two stops the answer?",
+    answer: "As soon as a majority has stored the entry, the leader commits it, applies it, and responds. \
+             Followers learn the new commit index from the next AppendEntries.",
+    now_try: "Pause one follower and write again. Then pause both. When does the leader stop responding?",
     options: &[],
     requires: &[],
     opening: |now| settled(now) && is_quiet(now),
@@ -287,7 +314,8 @@ pub(super) const WRITE: Run = Run {
                 let leader = leader_or_first(now);
                 let index = server(now, leader).log().last_index();
                 format!(
-                    "The request has reached {leader}, which stores it at index {index} of its own log and sends it on. It isn’t committed yet."
+                    "{leader} appends the write to its log at index {index} and sends it to the followers. \
+                     It is not committed yet."
                 )
             },
         },
@@ -298,7 +326,8 @@ pub(super) const WRITE: Run = Run {
                 let leader = leader_or_first(now);
                 let servers = ids(now).count();
                 format!(
-                    "{} of {servers} servers hold the entry, {leader} itself included: it is committed, applied, and answered at once.",
+                    "{leader} now knows that {} of {servers} servers, including itself, have stored the \
+                     entry. It commits the entry, applies it, and responds.",
                     servers / 2 + 1
                 )
             },
@@ -307,57 +336,78 @@ pub(super) const WRITE: Run = Run {
             when: |now| answers(now) >= 1 && applied_everywhere(now, 1),
             act: nothing,
             say: |_| {
-                "Client and followers know: the client by the answer, the followers by what the leader’s next messages say.".to_owned()
+                "The client has its response. The followers learned the commit index from the leader’s \
+                 next message and applied the entry too."
+                    .to_owned()
             },
         },
     ],
 };
 
 /// Seven servers with the logs of figure 7; S1 has the log of the leader of term 8.
-pub(super) const FIGURE_7: Run = Run {
+pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
     id: "figure-7",
-    title: "Six logs and a leader that mends them",
+    title: "Figure 7: logs that have diverged",
     questions: &[Question {
         id: "other-logs",
-        text: "S1 is about to lead. The other logs lack entries, or have some that S1 hasn’t. What becomes of those?",
-        choices: Choices::Answers(&["S1 copies them", "They are erased", "Each server keeps its own"]),
+        text: "S1 is about to become the leader. Some followers have entries that S1 does not have. What \
+               happens to those entries?",
+        choices: Choices::Answers(&["S1 copies them", "They are deleted", "Each server keeps its own"]),
         judge: |now, _, _| {
             let mine = server(now, S1).log().entries();
             if ids(now).all(|id| server(now, id).log().entries() == mine) {
                 Judgement::answer(
                     1,
-                    "All seven logs are now as S1’s was. None of what is gone had been committed.",
+                    "All seven logs now match the log of S1. None of the deleted entries had been committed.",
                 )
             } else {
-                Judgement::answer(2, "Nobody compared what came before, and the logs still differ.")
+                Judgement::answer(2, "Without the consistency check, the logs still differ.")
             }
         },
     }],
-    answer: "Only what agrees with the leader’s log stays. For each follower the leader finds the last entry in common, a term at a time, and from there on the follower’s log becomes its own (§5.3).",
-    now_try: "Take the consistency check away under Rules and play it again. Which lamp turns red first?",
-    options: &[("nodes", 7), ("clients", 1), ("start", 1), ("timeout", 3_000), ("spread", 500)],
-    requires: &[("nodes", 7), ("start", 1), ("reads", 0), ("no-op", 0)],
+    answer: "The leader backs up, one term at a time, to the last entry that it shares with each follower. \
+             The follower deletes everything after that entry and copies the leader’s log (§5.3).",
+    now_try: "Turn off consistency-check under Rules and replay the run. Which invariant is violated first?",
+    options: &[
+        options::NODES.is(7),
+        options::CLIENTS.is(1),
+        options::START.named("figure-7"),
+        options::TIMEOUT.is(3_000),
+        options::SPREAD.is(500),
+    ],
+    requires: &[
+        options::NODES.is(7),
+        options::START.named("figure-7"),
+        options::READS.named("log"),
+        options::NO_OP.off(),
+    ],
     opening: all_started,
     cues: &[
         Cue {
             when: all_started,
             act: |_| vec![Intervention::Hurry(S1, None)],
             say: |_| {
-                "S1 stands for election in term 8. Who has a log that is more up to date than its own must refuse: S4 and S5 do.".to_owned()
+                "S1 starts an election for term 8. S4 and S5 have more up-to-date logs and will deny their \
+                 votes, but the other four are enough."
+                    .to_owned()
             },
         },
         Cue {
             when: |now| leads(now, S1, 8),
             act: |_| vec![Intervention::Request(S1, asks::WRITE)],
             say: |_| {
-                "S1 leads term 8 and takes a write at index 11. Its first messages ask each follower whether it has the entry before.".to_owned()
+                "S1 is the leader of term 8 and appends a write at index 11. A follower accepts it only if \
+                 its own entry at index 10 matches."
+                    .to_owned()
             },
         },
         Cue {
             when: |now| ids(now).filter(|&id| has(now, id, 11, 8)).count() >= 4,
             act: nothing,
             say: |_| {
-                "A majority has the entry of term 8: it is committed, and everything before it with it. The others are still being mended.".to_owned()
+                "A majority has stored the entry from term 8. Once S1 has their acknowledgments, it \
+                 commits that entry and everything before it."
+                    .to_owned()
             },
         },
         Cue {
@@ -367,9 +417,12 @@ pub(super) const FIGURE_7: Run = Run {
             act: nothing,
             say: |now| {
                 if now.ghost.breaches().is_empty() {
-                    "All seven logs are the same. What S4, S5, S6 and S7 had that the leader’s log hasn’t is gone: none of it was ever committed.".to_owned()
+                    "All seven logs now match. The conflicting entries on S4, S5, S6, and S7 were deleted; \
+                     none of them had been committed."
+                        .to_owned()
                 } else {
-                    "All seven logs end with the entry of term 8, and before it they differ. Nobody looked."
+                    "All seven logs end with the entry from term 8, but they differ before it, because no \
+                     follower checked the preceding entry."
                         .to_owned()
                 }
             },
@@ -378,39 +431,55 @@ pub(super) const FIGURE_7: Run = Run {
 };
 
 /// The answer that the last operation of a client got.
-fn last_answer(now: &Now<'_>, client: NodeId) -> Option<Outcome> {
+fn last_answer(now: &NowOf<'_, Raft>, client: NodeId) -> Option<Outcome> {
     let operations = now.ghost.operations().operations();
     let last = operations.iter().rev().find(|operation| operation.process == u32::from(client.0))?;
     last.returned.map(|_| last.outcome)
 }
 
-pub(super) const STALE_READ: Run = Run {
+pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
     id: "stale-read",
-    title: "A leader, deposed without knowing it",
+    title: "Reading from a deposed leader",
     questions: &[Question {
         id: "old-leader-read",
-        text: "The old leader is cut off, and doesn’t know that another one has taken a write. A client asks the old one for x. What does it get?",
-        choices: Choices::Answers(&["The old value", "The new value", "No answer until the cut is mended"]),
+        text: "A partitioned leader does not know that a new leader has changed x. A client asks the old \
+               leader for x. What does it get?",
+        choices: Choices::Answers(&[
+            "The old value",
+            "The new value",
+            "No response until the partition heals",
+        ]),
         judge: |now, _, _| {
             if now.ghost.breaches().is_empty() {
-                Judgement::answer(2, "S1 asked the others whether it still leads, and nobody answered.")
+                Judgement::answer(2, "S1 tried to confirm its leadership and could not reach a majority.")
             } else {
-                Judgement::answer(0, "S1 answered from memory, after a newer write had been confirmed.")
+                Judgement::answer(
+                    0,
+                    "S1 served the read from its own state after a newer write had been acknowledged.",
+                )
             }
         },
     }],
-    answer: "A leader may answer from memory only after a round of messages has told it that it still leads.",
-    now_try: "Switch the read’s confirmation off under Rules and play it again: the answer comes at once, and it is wrong.",
-    options: &[("nodes", 3), ("clients", 2), ("reads", 1), ("tries", 9), ("timeout", 300)],
+    answer: "Before it serves a read from its own state, a leader must confirm with a majority that it is \
+             still the leader. etcd calls this ReadIndex.",
+    now_try: "Turn off read-confirmation under Rules and replay the run. The response is immediate, but \
+              stale.",
+    options: &[
+        options::NODES.is(3),
+        options::CLIENTS.is(2),
+        options::READS.named("index"),
+        options::TRIES.is(9),
+        options::TIMEOUT.is(300),
+    ],
     requires: &[
-        ("clients", 2),
-        ("reads", 1),
-        ("reads", 2),
-        ("tries", 5),
-        ("tries", 6),
-        ("tries", 7),
-        ("tries", 8),
-        ("tries", 9),
+        options::CLIENTS.is(2),
+        options::READS.named("index"),
+        options::READS.named("lease"),
+        options::TRIES.is(5),
+        options::TRIES.is(6),
+        options::TRIES.is(7),
+        options::TRIES.is(8),
+        options::TRIES.is(9),
     ],
     opening: |now| now.cues_given() >= 2 && answers(now) >= 1,
     cues: &[
@@ -423,14 +492,15 @@ pub(super) const STALE_READ: Run = Run {
         Cue {
             when: |now| answers(now) >= 1 && applied_everywhere(now, 1),
             act: |now| vec![cut_off(now, &[S1, C2])],
-            say: |_| "S1 and the client C2 are cut off from everybody else.".to_owned(),
+            say: |_| "A partition separates S1 and client C2 from the rest of the cluster.".to_owned(),
         },
         Cue {
             when: |now| leader(now).is_some_and(|new| new != S1),
             act: |_| vec![Intervention::Request(C1, asks::WRITE)],
             say: |now| {
                 format!(
-                    "{} leads term {}. C1 writes again; its old leader doesn’t answer, so it will find the new one.",
+                    "{} is the leader of term {}. C1 sends another write, which will time out at S1 and be \
+                     retried at the new leader.",
                     leader_or_first(now),
                     server(now, leader_or_first(now)).term()
                 )
@@ -440,23 +510,28 @@ pub(super) const STALE_READ: Run = Run {
             when: |now| answers(now) >= 2,
             act: |_| vec![Intervention::Request(C2, asks::READ)],
             say: |_| {
-                "The new value is committed, and C1 knows. Now C2 reads x at S1, the only server it can reach.".to_owned()
+                "The new value is committed and acknowledged. Now C2 reads x from S1, the only server that \
+                 it can reach."
+                    .to_owned()
             },
         },
         Cue {
             when: |now| now.since_cue() > 250 || last_answer(now, C2).is_some(),
             act: nothing,
-            say: |now| {
-                match last_answer(now, C2) {
-                Some(Outcome::Saw(value)) => format!("S1 has answered from its own state: x is {}. That was true once.", value.0),
-                _ => "S1 has asked the others whether it still leads. Nobody answers, and so it answers nobody.".to_owned(),
-            }
+            say: |now| match last_answer(now, C2) {
+                Some(Outcome::Saw(value)) => format!(
+                    "S1 served the read from its own state and returned the stale value x={}.",
+                    value.0
+                ),
+                _ => "S1 sent heartbeats to confirm its leadership. No follower responds, so S1 does not \
+                     serve the read."
+                    .to_owned(),
             },
         },
         Cue {
             when: |now| now.since_cue() > 50,
             act: |_| vec![Intervention::Heal],
-            say: |_| "The links are mended.".to_owned(),
+            say: |_| "The partition heals.".to_owned(),
         },
         Cue {
             when: |now| last_answer(now, C2).is_some() && now.since_cue() > 100,
@@ -464,52 +539,56 @@ pub(super) const STALE_READ: Run = Run {
             say: |now| match last_answer(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
-                        "C2 has its answer from the new leader: x is {}. It had to wait; it was never told anything false.",
+                        "C2 reads x={} from the new leader. It had to wait, but it never saw a stale value.",
                         value.0
                     )
                 }
                 Some(Outcome::Saw(_)) => {
-                    "Too late for C2: it was told something false, and the lamp says so.".to_owned()
+                    "C2 has already read a stale value, which violates linearizability.".to_owned()
                 }
-                _ => "C2 has given up before anybody could answer.".to_owned(),
+                _ => "C2 gave up before any server could respond.".to_owned(),
             },
         },
     ],
 };
 
-pub(super) const RETRY: Run = Run {
+pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
     id: "retry",
-    title: "The answer is lost, the client asks again",
+    title: "Retrying after a lost response",
     questions: &[Question {
         id: "asked-twice",
-        text: "C1’s write is done, but the answer got lost, so it asks again. Is the write done twice?",
+        text: "C1’s write is committed, but the response is lost, so C1 retries. Is the write applied twice?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
             if now.ghost.breaches().is_empty() {
                 Judgement::answer(
                     1,
-                    "The servers knew C1’s request by its number, and only repeated the answer.",
+                    "The servers recognized the retry by its serial number and repeated the original \
+                     response.",
                 )
             } else {
                 Judgement::answer(
                     0,
-                    "Nobody knew the request again, and it overwrote what C2 had written since.",
+                    "The servers did not recognize the retry, so it overwrote the value that C2 had \
+                     written in between.",
                 )
             }
         },
     }],
-    answer: "Servers keep each client’s last number and its answer. Who asks again with the same number gets the same answer, and nothing changes (dissertation §6.3).",
-    now_try: "Switch session-dedup off under Rules and play it again. What does C2 read at the end?",
-    options: &[("nodes", 3), ("clients", 2), ("retry", 500)],
+    answer: "The state machine stores each client’s latest serial number and response. A retry gets the \
+             stored response and changes nothing (dissertation §6.3). In this model, sessions never \
+             expire.",
+    now_try: "Turn off session-dedup under Rules and replay the run. What does C2 read at the end?",
+    options: &[options::NODES.is(3), options::CLIENTS.is(2), options::RETRY.is(500)],
     requires: &[
-        ("clients", 2),
-        ("tries", 3),
-        ("tries", 4),
-        ("tries", 5),
-        ("tries", 6),
-        ("tries", 7),
-        ("tries", 8),
-        ("tries", 9),
+        options::CLIENTS.is(2),
+        options::TRIES.is(3),
+        options::TRIES.is(4),
+        options::TRIES.is(5),
+        options::TRIES.is(6),
+        options::TRIES.is(7),
+        options::TRIES.is(8),
+        options::TRIES.is(9),
     ],
     opening: |now| settled(now) && leader(now) == Some(S1) && is_quiet(now),
     cues: &[
@@ -517,46 +596,51 @@ pub(super) const RETRY: Run = Run {
         Cue {
             when: |now| settled(now) && leader(now) == Some(S1) && is_quiet(now),
             act: |_| vec![Intervention::Cut(S1, C1), Intervention::Request(C1, asks::WRITE)],
-            say: |_| "What S1 sends to C1 is lost from now on. C1 writes 1 to x.".to_owned(),
+            say: |_| "From now on, messages from S1 to C1 are lost. C1 writes x=1.".to_owned(),
         },
         Cue {
             when: |now| applied_everywhere(now, 1),
             act: |_| vec![Intervention::Request(C2, asks::READ)],
             say: |_| {
-                "The write is committed and applied, and its answer is lost. C1 waits. Meanwhile C2 reads."
+                "The write is committed and applied, but the response is lost. While C1 waits, C2 reads x."
                     .to_owned()
             },
         },
         Cue {
             when: |now| last_answer(now, C2).is_some(),
             act: |_| vec![Intervention::Request(C2, asks::WRITE)],
-            say: |_| "C2 has seen C1’s value and writes its own, 3.".to_owned(),
+            say: |_| "C2 has read the value from C1 and now writes x=3.".to_owned(),
         },
         Cue {
             when: |now| last_answer(now, C2) == Some(Outcome::Done),
             act: |_| vec![Intervention::Mend(S1, C1)],
             say: |_| {
-                "C2’s write is done; the link to C1 is mended. C1 knows nothing of all this, and its patience is about to end.".to_owned()
+                "C2’s write is committed, and the link to C1 is restored. C1 is still waiting and is about \
+                 to time out."
+                    .to_owned()
             },
         },
         Cue {
             when: |now| last_answer(now, C1).is_some(),
             act: |_| vec![Intervention::Request(C2, asks::READ)],
             say: |_| {
-                "C1 has asked again, with the same serial number, and got its answer. C2 reads once more."
-                    .to_owned()
+                "C1 retried with the same serial number and received a response. C2 reads x again.".to_owned()
             },
         },
         Cue {
             when: |now| matches!(last_answer(now, C2), Some(Outcome::Saw(_))) && now.since_cue() > 20,
             act: nothing,
-            say: |now| {
-                match last_answer(now, C2) {
+            say: |now| match last_answer(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
-                    format!("x is {}, what C2 wrote last. The retry changed nothing.", value.0)
+                    format!(
+                        "C2 reads x={}, its own write. The retry is in the log, but it was not applied \
+                         again.",
+                        value.0
+                    )
                 }
-                _ => "x is what C1 wrote, once more: the retry was applied a second time, over a later write. No single copy behaves like that.".to_owned(),
-            }
+                _ => "C2 reads the value from C1 again. The retry was applied a second time and overwrote a \
+                     later write, which violates linearizability."
+                    .to_owned(),
             },
         },
     ],

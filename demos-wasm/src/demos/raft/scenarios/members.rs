@@ -2,45 +2,50 @@
 
 use super::super::configuration::{Reconfiguration, Servers};
 use super::{
-    Choices, Cue, Intervention, Judgement, LogIndex, Now, Question, Run, S1, S1_LEADS, S2, S3, S4, S5,
-    applied_everywhere, asks, cut_off, has, is_known_to_match, is_quiet, leader, leads, nothing, server,
-    settled,
+    Choices, Cue, Intervention, Judgement, LogIndex, NowOf, Question, Raft, S1, S1_LEADS, S2, S3, S4, S5,
+    Scenario, ScenarioOf, applied_everywhere, asks, cut_off, has, is_known_to_match, is_quiet, leader, leads,
+    nothing, options, server, settled,
 };
 use crate::sim::NodeId;
 
 /// Nobody stands for election who isn't told to.
-const CALM: (&str, i64) = ("timeout", 3_000);
+const CALM: (&str, i64) = options::TIMEOUT.is(3_000);
 /// Who hears a leader disregards candidates (§6): servers that were removed hear none, and would depose one after the other.
-const STEADY: (&str, i64) = ("check-quorum", 1);
+const STEADY: (&str, i64) = options::CHECK_QUORUM.on();
 
 fn change(reconfiguration: Reconfiguration) -> Intervention {
     Intervention::Request(S1, asks::reconfigure(reconfiguration))
 }
 
-fn has_committed_configuration(now: &Now<'_>, id: NodeId) -> bool {
+fn has_committed_configuration(now: &NowOf<'_, Raft>, id: NodeId) -> bool {
     let server = server(now, id);
     server.configuration_index > LogIndex(0) && server.commit_index >= server.configuration_index
 }
 
-pub(super) const LEARNER: Run = Run {
+pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
     id: "learner",
-    title: "A server joins",
+    title: "Adding a server",
     questions: &[Question {
         id: "when-to-vote",
-        text: "S4 joins the three others with an empty log. From when on does its vote count?",
-        choices: Choices::Answers(&["At once", "When it has what the others have"]),
+        text: "S4 is about to join the cluster with an empty log. To keep the cluster available, when \
+               should its vote start to count?",
+        choices: Choices::Answers(&["Immediately", "After it has caught up"]),
         judge: |now, _, _| {
             let entries = server(now, S4).log().last_index();
             Judgement::answer(
                 1,
-                format!("S4 had caught up before S1 let it vote, and now has all {entries} entries."),
+                format!(
+                    "S4 caught up as a learner before S1 promoted it, and it now has all {entries} entries."
+                ),
             )
         },
     }],
-    answer: "A voter without the log raises the number needed for a majority and can’t help to reach it. As a learner it catches up first; then its vote costs nothing.",
-    now_try: "Add S5 as a voter at once and crash S3: how many servers must answer now, and how many can?",
-    options: &[("nodes", 5), ("members", 3), CALM, STEADY, ("no-op", 1)],
-    requires: &[("members", 3)],
+    answer: "A voter with an empty log raises the size of a majority but cannot help to commit until it \
+             catches up. Adding it as a non-voting learner first avoids that gap.",
+    now_try: "Crash two followers, and then add S5 directly as a voter. How many servers does a majority \
+              need before and after?",
+    options: &[options::NODES.is(5), options::MEMBERS.is(3), CALM, STEADY, options::NO_OP.on()],
+    requires: &[options::MEMBERS.is(3)],
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 3),
     cues: &[
         S1_LEADS,
@@ -54,47 +59,61 @@ pub(super) const LEARNER: Run = Run {
             act: |_| vec![change(Reconfiguration::AddLearner(S4))],
             say: |now| {
                 if !now.world.has(S4) {
-                    return "There is no fourth server here. Set nodes to 4 or more.".to_owned();
+                    return "This cluster has no fourth server. Set nodes to 4 or more.".to_owned();
                 }
-                "S4 becomes a learner. The configuration is an entry of the log like any other, in force on each server as soon as it is there.".to_owned()
+                "S4 joins as a learner, which receives entries but does not vote. The new configuration is \
+                 a log entry, and each server uses it as soon as it stores it."
+                    .to_owned()
             },
         },
         Cue {
             when: |now| is_known_to_match(now, S1, S4, 4) && server(now, S1).commit_index >= LogIndex(4),
             act: |_| vec![change(Reconfiguration::Promote(S4))],
-            say: |_| "S4 has everything that is committed. Now it may vote.".to_owned(),
+            say: |_| "S4 has every committed entry, so S1 promotes it to a voter.".to_owned(),
         },
         Cue {
             when: |now| server(now, S4).configuration.voters.has(S4) && has_committed_configuration(now, S4),
             act: nothing,
-            say: |_| "Four voters: three make a majority now, where two did before.".to_owned(),
+            say: |_| {
+                "The cluster now has four voters, so a majority is three servers instead of two.".to_owned()
+            },
         },
     ],
 };
 
 /// Announced by Ongaro on raft-dev in 2015.
-pub(super) const TWO_CHANGES: Run = Run {
+pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
     id: "two-changes",
-    title: "Two leaders, two changes, no overlap",
+    title: "Two leaders, two membership changes",
     questions: &[Question {
         id: "two-leaders-two-changes",
-        text: "One leader begins to add a server, and crashes. The next one removes another. Can two groups then decide without each other?",
-        choices: Choices::Answers(&["No", "Yes, and a decision is lost"]),
+        text: "A leader starts to add one server and crashes. The next leader is asked to remove another. \
+               Can two separate majorities form?",
+        choices: Choices::Answers(&["No", "Yes, and a committed entry is lost"]),
         judge: |now, _, _| {
             if now.ghost.breaches().is_empty() {
                 Judgement::answer(
                     0,
-                    "S2 may not change the members before it has committed something itself, and it never had.",
+                    "S2 rejected the second change, because it had not yet committed an entry from its own \
+                     term.",
                 )
             } else {
-                Judgement::answer(1, "S2 decided with S3, and S1 was elected by S4 and S5.")
+                Judgement::answer(1, "S2 committed its change with S3, while S1 was elected by S4 and S5.")
             }
         },
     }],
-    answer: "Both changes start from the same members, so a majority after the one needs nobody of a majority after the other. Therefore a leader settles what came before it first, and only then changes anything.",
-    now_try: "Switch the membership rule off under Rules and play it again: a committed configuration is overwritten.",
-    options: &[("nodes", 5), ("members", 4), CALM, ("spread", 500)],
-    requires: &[("nodes", 5), ("members", 4), ("pre-vote", 0), ("check-quorum", 0)],
+    answer: "Two single-server changes that start from the same configuration can have disjoint \
+             majorities. To prevent that, a leader must commit an entry from its own term before it \
+             changes the membership.",
+    now_try: "Turn off membership-rule under Rules and replay the run. A committed configuration is \
+              overwritten.",
+    options: &[options::NODES.is(5), options::MEMBERS.is(4), CALM, options::SPREAD.is(500)],
+    requires: &[
+        options::NODES.is(5),
+        options::MEMBERS.is(4),
+        options::PRE_VOTE.off(),
+        options::CHECK_QUORUM.off(),
+    ],
     opening: |now| leads(now, S1, 1) && settled(now),
     cues: &[
         S1_LEADS,
@@ -112,14 +131,18 @@ pub(super) const TWO_CHANGES: Run = Run {
                 acts
             },
             say: |_| {
-                "S1 leads term 1 and begins to add S5. Only S5 gets the new configuration of five; S2, S3 and S4 never hear of it.".to_owned()
+                "S1, the leader of term 1, starts to add S5. The new five-server configuration reaches \
+                 only S5."
+                    .to_owned()
             },
         },
         Cue {
             when: |now| server(now, S5).configuration.voters.has(S5),
             act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::Hurry(S2, None)],
             say: |_| {
-                "S1 crashes. S2 stands in term 2; for S2, S3 and S4 the cluster still has four members, and three of them vote for it.".to_owned()
+                "S1 crashes, and S2 starts an election for term 2. S2, S3, and S4 still use the \
+                 four-server configuration, so their three votes are enough."
+                    .to_owned()
             },
         },
         Cue {
@@ -132,9 +155,13 @@ pub(super) const TWO_CHANGES: Run = Run {
             },
             say: |now| {
                 if server(now, S2).configuration.voters.has(S1) {
-                    "S2 leads term 2 and is asked to remove S1. It won’t: it has not committed an entry of its own term yet.".to_owned()
+                    "S2 is elected and asked to remove S1. It rejects the request, because it has not yet \
+                     committed an entry from its own term."
+                        .to_owned()
                 } else {
-                    "S2 leads term 2 and removes S1: three members, S2, S3 and S4. Only S3 gets it, and two of three are a majority.".to_owned()
+                    "S2 is elected and removes S1, which leaves S2, S3, and S4. Only S3 receives the \
+                     entry, but two of three is a majority."
+                        .to_owned()
                 }
             },
         },
@@ -142,7 +169,8 @@ pub(super) const TWO_CHANGES: Run = Run {
             when: |now| has_committed_configuration(now, S2) || now.since_cue() > 100,
             act: |_| vec![Intervention::Restart(S1), Intervention::Hurry(S1, None)],
             say: |_| {
-                "S1 returns. On its disk is the configuration of five, so three votes will do.".to_owned()
+                "S1 restarts with the five-server configuration in its log, so it needs three votes."
+                    .to_owned()
             },
         },
         Cue {
@@ -159,33 +187,51 @@ pub(super) const TWO_CHANGES: Run = Run {
             act: nothing,
             say: |now| {
                 if now.ghost.breaches().is_empty() {
-                    "With the rule, nothing that was committed can be lost, whoever wins: S2 never began a second change.".to_owned()
+                    "S2 never started a second change, so any two majorities still overlap. No committed \
+                     entry can be lost."
+                        .to_owned()
                 } else {
-                    "S1, S4 and S5 are a majority of five; S2 and S3 were a majority of three. They share nobody, and what S2 committed is about to be erased.".to_owned()
+                    "S1, S4, and S5 are a majority of five, and S2 and S3 were a majority of three. The \
+                     two have no server in common, so the entry that S2 committed will be overwritten."
+                        .to_owned()
                 }
             },
         },
     ],
 };
 
-pub(super) const JOINT: Run = Run {
+pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
     id: "joint",
-    title: "Two members replaced at once",
+    title: "Replacing two servers at once",
     questions: &[Question {
         id: "who-decides",
-        text: "S4 and S5 are to take the places of S2 and S3, both at once. Who decides while that goes on?",
-        choices: Choices::Answers(&["The old three", "The new three", "A majority of each"]),
+        text: "S4 and S5 are about to replace S2 and S3 in a single change. Which servers must agree to \
+               commit an entry during the change?",
+        choices: Choices::Answers(&[
+            "A majority of the old three",
+            "A majority of the new three",
+            "A majority of each",
+        ]),
         judge: |_, _, _| {
             Judgement::answer(
                 2,
-                "S1 went on only when two of the old three and two of the new three had agreed.",
+                "S1 continued only after two of the old three and two of the new three had stored the entry.",
             )
         },
     }],
-    answer: "Neither the old members nor the new ones decide alone. In between, every decision needs a majority of both (§6), so no moment exists at which two separate groups could decide.",
-    now_try: "Cut S4 and S5 off before the change and ask for it. Why does the cluster stand still, and what gets it going again?",
-    options: &[("nodes", 5), ("members", 3), ("change", 1), CALM, STEADY, ("no-op", 1)],
-    requires: &[("nodes", 5), ("members", 3), ("change", 1)],
+    answer: "During joint consensus, every election and every commit needs a majority of both the old and \
+             the new configuration (§6). Two separate groups can therefore never decide independently.",
+    now_try: "Partition S4 and S5 from the others before the change. Why does the cluster stop committing, \
+              and what lets it continue?",
+    options: &[
+        options::NODES.is(5),
+        options::MEMBERS.is(3),
+        options::CHANGE.named("joint"),
+        CALM,
+        STEADY,
+        options::NO_OP.on(),
+    ],
+    requires: &[options::NODES.is(5), options::MEMBERS.is(3), options::CHANGE.named("joint")],
     opening: |now| leads(now, S1, 1) && settled(now) && applied_everywhere(now, 1),
     cues: &[
         S1_LEADS,
@@ -193,7 +239,8 @@ pub(super) const JOINT: Run = Run {
             when: |now| leads(now, S1, 1) && settled(now) && applied_everywhere(now, 1) && is_quiet(now),
             act: |_| vec![change(Reconfiguration::Replace(Servers(0b1_1001)))],
             say: |_| {
-                "S1 appends the joint configuration: the old three and the new three decide together."
+                "S1 appends the joint configuration. Commits now need a majority of the old three and a \
+                 majority of the new three."
                     .to_owned()
             },
         },
@@ -203,7 +250,9 @@ pub(super) const JOINT: Run = Run {
             },
             act: nothing,
             say: |_| {
-                "The joint configuration is committed, by a majority of each. Now S1 appends the new one alone.".to_owned()
+                "A majority of each configuration has stored the joint entry, so it is committed. S1 now \
+                 appends the new configuration."
+                    .to_owned()
             },
         },
         Cue {
@@ -213,42 +262,45 @@ pub(super) const JOINT: Run = Run {
                     && is_quiet(now)
             },
             act: nothing,
-            say: |_| "S1, S4 and S5 are the cluster. S2 and S3 can be switched off.".to_owned(),
+            say: |_| "The cluster is now S1, S4, and S5. S2 and S3 can be shut down.".to_owned(),
         },
     ],
 };
 
-pub(super) const SNAPSHOT: Run = Run {
+pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
     id: "snapshot",
-    title: "The log is gone, the state isn’t",
+    title: "Catching up after log compaction",
     questions: &[Question {
         id: "missing-entries",
-        text: "S3 was away, and the entries that it missed are gone from all logs. What does the leader send?",
+        text: "S3 is about to miss five writes, and the other servers will compact their logs. What does \
+               the leader send when S3 returns?",
         choices: Choices::Answers(&[
-            "Nothing: S3 has to start anew",
-            "All writes once more",
-            "What the writes have led to",
+            "Nothing: S3 must be replaced",
+            "Every write that it missed",
+            "The state that the writes produced",
         ]),
         judge: |now, _, _| {
             let base = server(now, S3).log().base_index();
             if base > LogIndex(0) {
-                Judgement::answer(2, format!("S3 got the state after entry {base}, in one piece."))
+                Judgement::answer(2, format!("S3 received a snapshot of the state at index {base}."))
             } else {
-                Judgement::answer(1, "The entries were still there, and S3 got them.")
+                Judgement::answer(1, "The entries had not been compacted yet, so S3 received them.")
             }
         },
     }],
-    answer: "The leader sends its snapshot: the state that the entries made, with the index and term of the last one, the configuration and what it knows of clients. From there on the log continues (§7).",
-    now_try: "Set the snapshot to 1 entry. What do the tables show of the log now?",
-    options: &[("nodes", 3), ("members", 3), ("snapshot", 3), CALM, STEADY],
+    answer: "The leader sends a snapshot: the state machine, the last included index and term, the \
+             configuration, and the client sessions. Log replication continues from there (§7). This model \
+             sends it in one message; real systems send chunks.",
+    now_try: "Set snapshot to 1 entry. How much of each log remains?",
+    options: &[options::NODES.is(3), options::MEMBERS.is(3), options::SNAPSHOT.is(3), CALM, STEADY],
     requires: &[
-        ("nodes", 3),
-        ("members", 3),
-        ("snapshot", 1),
-        ("snapshot", 2),
-        ("snapshot", 3),
-        ("snapshot", 4),
-        ("snapshot", 5),
+        options::NODES.is(3),
+        options::MEMBERS.is(3),
+        options::SNAPSHOT.is(1),
+        options::SNAPSHOT.is(2),
+        options::SNAPSHOT.is(3),
+        options::SNAPSHOT.is(4),
+        options::SNAPSHOT.is(5),
     ],
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 1),
     cues: &[
@@ -265,14 +317,15 @@ pub(super) const SNAPSHOT: Run = Run {
                 acts.extend([Intervention::Request(S1, asks::WRITE); 5]);
                 acts
             },
-            say: |_| "S3 is cut off. Five more writes go to S1 and S2.".to_owned(),
+            say: |_| "S3 is partitioned from the others. S1 replicates five more writes to S2.".to_owned(),
         },
         Cue {
             when: |now| server(now, S1).log().base_index() > LogIndex(1) && is_quiet(now),
             act: |_| vec![Intervention::Heal],
             say: |now| {
                 format!(
-                    "S1 has replaced its entries up to index {} by a snapshot. The link to S3 is mended; S3 has index 1 and nothing else.",
+                    "S1 has compacted its log up to index {} into a snapshot. The partition heals, but the \
+                     entries that S3 needs no longer exist.",
                     server(now, S1).log().base_index()
                 )
             },
@@ -280,19 +333,17 @@ pub(super) const SNAPSHOT: Run = Run {
         Cue {
             when: |now| server(now, S3).log().base_index() > LogIndex(0),
             act: nothing,
-            say: |_| {
-                "S3 has taken the snapshot over in one piece. Nobody played it the entries, and nobody could have.".to_owned()
-            },
+            say: |_| "S3 installs the snapshot from S1 instead of replaying the entries.".to_owned(),
         },
         Cue {
             when: |now| has(now, S3, 6, 1) && server(now, S3).commit_index >= LogIndex(6),
             act: nothing,
             say: |now| {
                 let rest = match server(now, S3).log().entries().len() {
-                    0 => "It covered everything.",
-                    _ => "The entries after the snapshot came as entries.",
+                    0 => "The snapshot covered every write.",
+                    _ => "The entries after the snapshot were replicated as usual.",
                 };
-                format!("{rest} All three are in the same state again.")
+                format!("{rest} All three servers have the same state again.")
             },
         },
     ],

@@ -6,26 +6,21 @@ mod members;
 mod missions;
 mod rules;
 
-use super::asks;
-use super::figures::Run;
-use super::log::{LogIndex, Term};
-use super::member::Member;
-use super::safety::{GhostState, acting_leader};
+use super::figures::Raft;
+use super::log::{Entry, LogIndex, Payload, Term};
+use super::safety::acting_leader;
 use super::server::{Role, Server};
-use crate::figure;
-use crate::lesson::{self, Choice, Choices, Judgement};
+use super::{asks, options};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choice, Choices, Judgement, Mission, Question};
 use crate::sim::{EventKind, Groups, Intervention, NodeId, Record};
 
-type Now<'a> = figure::Now<'a, Member, GhostState>;
-type Cue = figure::Cue<Member, GhostState>;
-type Question = lesson::Question<Member, GhostState>;
-
 pub(super) use missions::{
-    ELECTION as ELECTION_MISSIONS, LOG as LOG_MISSIONS, MEMBERSHIP as MEMBERSHIP_MISSIONS, Mission,
+    ELECTION as ELECTION_MISSIONS, LOG as LOG_MISSIONS, MEMBERSHIP as MEMBERSHIP_MISSIONS,
 };
 
 /// Those of `raft-election`.
-pub(super) const ELECTION: &[Run] = &[
+pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
     elections::ELECTION,
     elections::SPLIT_VOTE,
     elections::LEADER_CRASH,
@@ -35,9 +30,10 @@ pub(super) const ELECTION: &[Run] = &[
     logs::FIGURE_8,
 ];
 /// Those of `raft-log`.
-pub(super) const LOG: &[Run] = &[logs::WRITE, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
+pub(super) const LOG: &[ScenarioOf<Raft>] =
+    &[logs::WRITE, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
 /// Those of `raft-membership`.
-pub(super) const MEMBERSHIP: &[Run] =
+pub(super) const MEMBERSHIP: &[ScenarioOf<Raft>] =
     &[members::LEARNER, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];
 
 const S1: NodeId = NodeId(0);
@@ -48,7 +44,7 @@ const S5: NodeId = NodeId(4);
 const C1: NodeId = NodeId::client(0);
 const C2: NodeId = NodeId::client(1);
 
-fn server<'a>(now: &'a Now<'_>, id: NodeId) -> &'a Server {
+fn server<'a>(now: &'a NowOf<'_, Raft>, id: NodeId) -> &'a Server {
     let found = now.world.node(id).process.server();
     // Every server is one.
     found
@@ -56,84 +52,84 @@ fn server<'a>(now: &'a Now<'_>, id: NodeId) -> &'a Server {
         .unwrap_or_else(|| unreachable!())
 }
 
-fn ids(now: &Now<'_>) -> impl Iterator<Item = NodeId> + use<> {
+fn ids(now: &NowOf<'_, Raft>) -> impl Iterator<Item = NodeId> + use<> {
     now.world.servers()
 }
 
-fn up<'a>(now: &'a Now<'_>) -> impl Iterator<Item = NodeId> + 'a {
+fn up<'a>(now: &'a NowOf<'_, Raft>) -> impl Iterator<Item = NodeId> + 'a {
     ids(now).filter(|&id| now.world.node(id).up)
 }
 
-fn leader(now: &Now<'_>) -> Option<NodeId> {
+fn leader(now: &NowOf<'_, Raft>) -> Option<NodeId> {
     acting_leader(now.world)
 }
 
-fn leader_or_first(now: &Now<'_>) -> NodeId {
+fn leader_or_first(now: &NowOf<'_, Raft>) -> NodeId {
     leader(now).unwrap_or(S1)
 }
 
-fn all_started(now: &Now<'_>) -> bool {
+fn all_started(now: &NowOf<'_, Raft>) -> bool {
     ids(now).all(|id| now.world.node(id).timers().next().is_some() || !server(now, id).may_stand())
 }
 
 /// No message is under way.
-fn is_quiet(now: &Now<'_>) -> bool {
+fn is_quiet(now: &NowOf<'_, Raft>) -> bool {
     now.world.flights().is_empty()
 }
 
-fn follows(now: &Now<'_>, id: NodeId, leader: NodeId) -> bool {
+fn follows(now: &NowOf<'_, Raft>, id: NodeId, leader: NodeId) -> bool {
     matches!(server(now, id).role, Role::Follower { leader: Some(known) } if known == leader)
 }
 
 /// Every voter who is up follows one leader.
-fn settled(now: &Now<'_>) -> bool {
+fn settled(now: &NowOf<'_, Raft>) -> bool {
     leader(now).is_some_and(|leader| {
         up(now).all(|id| id == leader || follows(now, id, leader) || !server(now, id).may_stand())
     })
 }
 
 /// Every voter who is up has applied this many entries.
-fn applied_everywhere(now: &Now<'_>, entries: u32) -> bool {
+fn applied_everywhere(now: &NowOf<'_, Raft>, entries: u32) -> bool {
     up(now).all(|id| server(now, id).commit_index.0 >= entries || !server(now, id).may_stand())
 }
 
-fn opened_with_one_entry(now: &Now<'_>) -> bool {
+fn opened_with_one_entry(now: &NowOf<'_, Raft>) -> bool {
     now.cues_given() >= 1 && applied_everywhere(now, 1)
 }
 
 /// One entry, committed everywhere: a cluster in its everyday state, to which something can then happen.
-const ONE_ENTRY: Cue = Cue {
+const ONE_ENTRY: CueOf<Raft> = Cue {
     when: settled,
     act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE)],
     say: |_| String::new(),
 };
 
 /// S1 leads, in term 1 as a rule.
-const S1_LEADS: Cue =
+const S1_LEADS: CueOf<Raft> =
     Cue { when: all_started, act: |_| vec![Intervention::Hurry(S1, None)], say: |_| String::new() };
 
 /// One side of a cut: these servers and clients against all others.
-fn cut_off(now: &Now<'_>, group: &[NodeId]) -> Intervention {
+fn cut_off(now: &NowOf<'_, Raft>, group: &[NodeId]) -> Intervention {
     let roster = now.world.roster();
     let with = |groups: Groups, id: &NodeId| groups.with(roster.position(*id), 1);
     Intervention::Partition(group.iter().fold(Groups::default(), with))
 }
 
-fn next_to(now: &Now<'_>, id: NodeId) -> NodeId {
+fn next_to(now: &NowOf<'_, Raft>, id: NodeId) -> NodeId {
     NodeId((id.0 + 1) % now.world.roster().servers)
 }
 
 /// `leader` and as many of the servers after it as stay short of a majority.
-fn minority(now: &Now<'_>, leader: NodeId) -> Vec<NodeId> {
+fn minority(now: &NowOf<'_, Raft>, leader: NodeId) -> Vec<NodeId> {
     let count = now.world.roster().servers;
     (0..(count - 1) / 2).map(|place| NodeId((leader.0 + place) % count)).collect()
 }
 
-fn first_leader(now: &Now<'_>) -> NodeId {
+fn first_leader(now: &NowOf<'_, Raft>) -> NodeId {
     now.ghost.leaders().first().map_or(S1, |led| led.id)
 }
 
-fn others(now: &Now<'_>, id: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+fn others(now: &NowOf<'_, Raft>, id: NodeId) -> impl Iterator<Item = NodeId> + use<> {
     ids(now).filter(move |&other| other != id)
 }
 
@@ -146,27 +142,31 @@ fn list(ids: &[NodeId]) -> String {
     text
 }
 
-fn nothing(_: &Now<'_>) -> Vec<Intervention> {
+fn is_request(entry: &Entry) -> bool {
+    matches!(entry.payload, Payload::Request(_))
+}
+
+fn nothing(_: &NowOf<'_, Raft>) -> Vec<Intervention> {
     Vec::new()
 }
 
-fn leads(now: &Now<'_>, id: NodeId, term: u32) -> bool {
+fn leads(now: &NowOf<'_, Raft>, id: NodeId, term: u32) -> bool {
     now.world.node(id).up && server(now, id).is_leader() && server(now, id).term() == Term(term)
 }
 
-fn has(now: &Now<'_>, id: NodeId, index: u32, term: u32) -> bool {
+fn has(now: &NowOf<'_, Raft>, id: NodeId, index: u32, term: u32) -> bool {
     server(now, id).log().term_at(LogIndex(index)) == Some(Term(term))
 }
 
-fn is_known_to_match(now: &Now<'_>, leader: NodeId, follower: NodeId, index: u32) -> bool {
+fn is_known_to_match(now: &NowOf<'_, Raft>, leader: NodeId, follower: NodeId, index: u32) -> bool {
     let progress = server(now, leader).leader().and_then(|it| it.progress.get(follower.index()));
     progress.is_some_and(|progress| progress.match_index >= LogIndex(index))
 }
 
 /// Who was elected last, and what became of the others’ patience.
-fn race(now: &Now<'_>, past: &[Record], choice: Choice) -> Judgement {
+fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
     let Some(winner) = now.ghost.leaders().last().map(|elected| elected.id) else {
-        return Judgement { right: None, because: "Nobody has won an election yet.".to_owned() };
+        return Judgement { right: None, because: "No server has won an election yet.".to_owned() };
     };
     let right = Some(Choice::Server(winner));
     let is_leading = |record: &Record| record.lane.as_ref().is_some_and(|lane| lane.class == "leader");
@@ -175,7 +175,10 @@ fn race(now: &Now<'_>, past: &[Record], choice: Choice) -> Judgement {
         record.node == Some(id) && record.happening == EventKind::Timeout && !is_leading(record)
     };
     let Some(stood) = past.iter().rposition(|record| stands(winner, record)) else {
-        return Judgement { right, because: format!("{winner} was told to stand, and had a majority.") };
+        return Judgement {
+            right,
+            because: format!("{winner} received a leadership transfer and won a majority."),
+        };
     };
     // The race began when nobody led any more, and was over when somebody led again.
     let began = past[..stood].iter().rposition(is_leading).unwrap_or(0);
@@ -188,22 +191,22 @@ fn race(now: &Now<'_>, past: &[Record], choice: Choice) -> Judgement {
     };
     let because = match choice {
         Choice::Server(id) if id != winner && !now.world.is_up(id) => {
-            format!("{id} was down, and {winner} had a majority first.")
+            format!("{id} was down, and {winner} won the election.")
         }
         Choice::Server(id) if id != winner && has_stood(id) => {
-            format!("{id} asked for votes, too, but {winner} had a majority first.")
+            format!("{id} also requested votes, but {winner} reached a majority first.")
         }
         Choice::Server(id) if id != winner => match patience(id) {
-            Some(late) => format!("{winner}’s timer ran out {late} ms earlier."),
-            None => format!("{winner} had a majority first."),
+            Some(late) => format!("{winner}’s election timer expired {late} ms earlier."),
+            None => format!("{winner} reached a majority first."),
         },
         Choice::Server(_) | Choice::Answer(_) => {
             let others: Vec<NodeId> = now.world.servers().filter(|id| *id != winner).collect();
             match others.iter().filter_map(|&id| Some((patience(id)?, id))).min() {
                 Some((late, id)) if !others.iter().any(|&id| has_stood(id)) => {
-                    format!("{winner}’s timer ran out first, {late} ms before {id}’s.")
+                    format!("{winner}’s election timer expired first, {late} ms before {id}’s.")
                 }
-                _ => format!("{winner} had a majority first."),
+                _ => format!("{winner} reached a majority first."),
             }
         }
     };
@@ -211,7 +214,7 @@ fn race(now: &Now<'_>, past: &[Record], choice: Choice) -> Judgement {
 }
 
 /// How many operations of clients have ended with an answer.
-fn answers(now: &Now<'_>) -> usize {
+fn answers(now: &NowOf<'_, Raft>) -> usize {
     let operations = now.ghost.operations().operations();
     operations.iter().filter(|operation| operation.returned.is_some()).count()
 }

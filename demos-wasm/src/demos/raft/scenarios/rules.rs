@@ -1,25 +1,27 @@
 //! Missions in which one of Raft's rules is off. Each begins where little is left to do, and ends when what the rule prevents has happened.
 //! `missions` has those for the rules that readers miss most.
 
-use super::missions::{AT_WORK, C1_WRITES, Mission, OLD_VALUE, SERVING, open};
+use super::missions::{AT_WORK, C1_WRITES, OLD_VALUE, SERVING, open};
 use super::{
-    Cue, Intervention, LogIndex, Now, ONE_ENTRY, Role, Run, S1, S1_LEADS, S2, S3, Term, all_started, answers,
-    applied_everywhere, asks, ids, leader, leads, list, server, settled, up,
+    Cue, Intervention, LogIndex, Mission, MissionOf, NowOf, ONE_ENTRY, Raft, Role, S1, S1_LEADS, S2, S3,
+    Scenario, ScenarioOf, Term, all_started, answers, applied_everywhere, asks, ids, leader, leads, list,
+    options, server, settled, up,
 };
 use crate::demos::raft::safety::{Breach, Property};
 use crate::lesson::{Solution, Standing};
 use crate::sim::NodeId;
 
 /// Two elections won in one term; none as long as there aren't two.
-fn elected_twice(now: &Now<'_>) -> Option<Standing> {
+fn elected_twice(now: &NowOf<'_, Raft>) -> Option<Standing> {
     let Breach::TwoLeaders { term, first, second } = now.ghost.breach(Property::ElectionSafety)? else {
         return None;
     };
     let because = if first == second {
-        format!("{first} was elected twice in term {term}, and knows nothing of the first time.")
+        format!("{first} was elected twice in term {term}, because it lost its record of the first election.")
     } else {
         format!(
-            "{first} and {second} were both elected in term {term}. Any two majorities have a server in common, and it has voted for both."
+            "{first} and {second} were both elected in term {term}. Their majorities have a server in \
+             common, and it voted for both."
         )
     };
     let mut evidence = vec![first, second];
@@ -28,54 +30,59 @@ fn elected_twice(now: &Now<'_>) -> Option<Standing> {
 }
 
 /// Holds back what is under way from one server to another.
-fn hold_back(now: &Now<'_>, from: NodeId, to: NodeId) -> Vec<Intervention> {
+fn hold_back(now: &NowOf<'_, Raft>, from: NodeId, to: NodeId) -> Vec<Intervention> {
     let flights = now.world.flights().iter().filter(|flight| (flight.from, flight.to) == (from, to));
     flights.map(|flight| Intervention::Hold(Some(flight.id))).collect()
 }
 
 /// Who stands for election at the moment.
-fn candidates(now: &Now<'_>) -> String {
+fn candidates(now: &NowOf<'_, Raft>) -> String {
     let stands = |id: &NodeId| matches!(server(now, *id).role, Role::Candidate { .. });
     let candidates: Vec<NodeId> = up(now).filter(stands).collect();
     match (&candidates[..], leader(now)) {
         ([], Some(leader)) => {
-            format!("{leader} leads term {}, and nobody else wants to.", server(now, leader).term())
+            format!(
+                "{leader} is the leader of term {}, and there are no candidates.",
+                server(now, leader).term()
+            )
         }
-        ([], None) => "Nobody leads at the moment.".to_owned(),
-        ([one], _) => format!("{one} alone stands for election, in term {}.", server(now, *one).term()),
-        (more, _) => format!("{} stand for election at the same time.", list(more)),
+        ([], None) => "There is no leader at the moment.".to_owned(),
+        ([one], _) => format!("{one} is the only candidate, in term {}.", server(now, *one).term()),
+        (more, _) => format!("{} are candidates at the same time.", list(more)),
     }
 }
 
-pub(super) const TWO_VOTES: Mission = Mission {
-    start: Run {
+pub(super) const TWO_VOTES: MissionOf<Raft> = Mission {
+    start: Scenario {
         id: "two-votes",
-        title: "A vote for everybody",
-        options: &[("one-vote", 0)],
+        title: "Vote twice in one term",
+        options: &[options::ONE_VOTE.off()],
         // Left to themselves, two could be elected in term 1, before the reader has done anything.
         cues: &[S1_LEADS, ONE_ENTRY],
         ..AT_WORK
     },
-    task: "One rule is off: a server votes for everybody who asks. Get two leaders elected in one term.",
+    task: "One rule is off: a server may vote more than once per term. Get two leaders elected in the same \
+           term.",
     standing: |now, _, _| elected_twice(now).unwrap_or_else(|| open(candidates(now))),
     solution: Solution::Run("seed=0;do=40.117.t2,t3"),
 };
 
-pub(super) const FORGOTTEN_VOTE: Mission = Mission {
-    start: Run {
+pub(super) const FORGOTTEN_VOTE: MissionOf<Raft> = Mission {
+    start: Scenario {
         id: "forgotten-vote",
-        title: "A vote that is forgotten",
-        options: &[("nodes", 3), ("vote-durable", 0)],
+        title: "Forget a vote",
+        options: &[options::NODES.is(3), options::VOTE_DURABLE.off()],
         ..AT_WORK
     },
-    task: "One rule is off: a server sends its vote before the vote is safe on its disk. Get somebody elected in a term that has a leader already.",
+    task: "One rule is off: a server sends its vote before syncing it to disk. Get a server elected in a \
+           term that already had a leader.",
     standing: |now, _, _| {
         let forgetful: Vec<NodeId> = up(now).filter(|id| now.world.node(*id).has_unsynced_writes()).collect();
         elected_twice(now).unwrap_or_else(|| {
             open(match forgetful.len() {
                 0 => candidates(now),
                 _ => format!(
-                    "{} What {} voted last isn’t on disk yet. A power failure would take it back.",
+                    "{} A power failure would erase the latest vote on {}, because it is not on disk yet.",
                     candidates(now),
                     list(&forgetful)
                 ),
@@ -85,20 +92,20 @@ pub(super) const FORGOTTEN_VOTE: Mission = Mission {
     solution: Solution::Run("seed=0;do=27.313.t1,39.402.v1,42.447.r1,43.455.t1"),
 };
 
-pub(super) const OTHER_PAST: Mission = Mission {
-    start: Run {
+pub(super) const OTHER_PAST: MissionOf<Raft> = Mission {
+    start: Scenario {
         id: "other-past",
-        title: "The same entry, another past",
-        options: &[("nodes", 3), ("consistency-check", 0)],
+        title: "Make two logs diverge",
+        options: &[options::NODES.is(3), options::CONSISTENCY.off()],
         ..AT_WORK
     },
-    task: "One rule is off: a server stores new entries even if it lacks those before them. Get two logs that agree in an entry, and differ \
-           before it.",
+    task: "One rule is off: a follower appends entries without checking the preceding one. Create two logs \
+           that share an entry but differ before it.",
     standing: |now, _, _| {
         if let Some(Breach::Mismatch { one, other, index }) = now.ghost.breach(Property::LogMatching) {
             let because = format!(
-                "{one} and {other} have an entry of the same term at the same index, and differ at index {index}, before it. Whoever counts \
-                 copies counts different things."
+                "{one} and {other} have an entry with the same index and term, but they differ at the \
+                 earlier index {index}."
             );
             return Standing::Done { because, evidence: vec![one, other] };
         }
@@ -106,9 +113,10 @@ pub(super) const OTHER_PAST: Mission = Mission {
         let longest = ids(now).map(last).max();
         let short: Vec<NodeId> = ids(now).filter(|&id| Some(last(id)) < longest).collect();
         open(match short.len() {
-            0 => "All logs are equally long. Whoever misses nothing can’t be led astray.".to_owned(),
+            0 => "All logs have the same length. Make one server miss an entry first.".to_owned(),
             _ => format!(
-                "Missing entries: {}. Who leads knows what it has sent. A new leader sends only what comes next.",
+                "Entries are missing on {}. The current leader will resend them, but a new leader starts \
+                 by sending only new entries.",
                 list(&short)
             ),
         })
@@ -118,8 +126,13 @@ pub(super) const OTHER_PAST: Mission = Mission {
 
 /// The paper's figure 8, with three servers: two old leaders have an entry each that nobody else has, and one of them is down. Nobody
 /// stands for election soon who isn't told to.
-const TWO_OLD_ENTRIES: Run = Run {
-    requires: &[("nodes", 3), ("no-op", 0), ("pre-vote", 0), ("check-quorum", 0)],
+const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
+    requires: &[
+        options::NODES.is(3),
+        options::NO_OP.off(),
+        options::PRE_VOTE.off(),
+        options::CHECK_QUORUM.off(),
+    ],
     opening: |now| now.cues_given() == 5 && now.world.is_up(S1),
     cues: &[
         S1_LEADS,
@@ -160,31 +173,42 @@ const TWO_OLD_ENTRIES: Run = Run {
     ..AT_WORK
 };
 
-pub(super) const COMMITTED_AND_LOST: Mission = Mission {
-    start: Run {
+pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
+    start: Scenario {
         id: "committed-and-lost",
-        title: "Committed, and lost",
-        options: &[("nodes", 3), ("timeout", 1_000), ("spread", 500), ("commit-rule", 0)],
+        title: "Lose a committed entry",
+        options: &[
+            options::NODES.is(3),
+            options::TIMEOUT.is(1_000),
+            options::SPREAD.is(500),
+            options::COMMIT_RULE.off(),
+        ],
         ..TWO_OLD_ENTRIES
     },
-    task: "One rule is off: a write counts as committed once a majority has it, even if it is of an earlier term. Get one committed, and then \
-           a leader elected that lacks it.",
+    task: "One rule is off: an entry from an earlier term counts as committed once a majority stores it. \
+           Commit such an entry, and then elect a leader that does not have it.",
     standing: |now, _, _| {
         if let Some(Breach::Incomplete { leader, index }) = now.ghost.breach(Property::LeaderCompleteness) {
             let because = format!(
-                "{leader} was elected without the write at index {index}, which was committed. Its own last entry was of a later term."
+                "{leader} was elected without the committed write at index {index}, because its own last \
+                 entry is from a later term."
             );
             return Standing::Done { because, evidence: vec![leader] };
         }
         let Some(committed) = now.ghost.committed().first() else {
-            return open("S1 has a write of term 1, and S3 one of term 2. Neither is committed.".to_owned());
+            return open(
+                "S1 has a write from term 1, and S3 has one from term 2. Neither is committed.".to_owned(),
+            );
         };
         let lacks = |id: &NodeId| server(now, *id).log().term_at(LogIndex(1)) != Some(committed.entry.term);
         let lacking: Vec<NodeId> = ids(now).filter(lacks).collect();
         open(match lacking.len() {
-            0 => "All servers have what is committed. Nobody can lose it any more.".to_owned(),
+            0 => "Too late: every server has the committed entry, so it can no longer be lost. Undo, and \
+                 keep it from one server."
+                .to_owned(),
             _ => format!(
-                "The write of term {} is committed. {} lacks it. What if it led?",
+                "The write from term {} is committed, but {} does not have it. What if that server became \
+                 the leader?",
                 committed.entry.term,
                 list(&lacking)
             ),
@@ -193,22 +217,22 @@ pub(super) const COMMITTED_AND_LOST: Mission = Mission {
     solution: Solution::Run("seed=0;do=27.84.t1,28.92.t1,41.170.c1,42.179.r3"),
 };
 
-pub(super) const FAST_CLOCKS: Mission = Mission {
-    start: Run {
+pub(super) const FAST_CLOCKS: MissionOf<Raft> = Mission {
+    start: Scenario {
         id: "fast-clocks",
-        title: "Five seconds, by whose clock?",
+        title: "Outlast a lease with clock drift",
         options: &[
-            ("reads", 2),
-            ("timeout", 5_000),
-            ("spread", 100),
-            ("heartbeat", 500),
-            ("latency", 1),
-            ("jitter", 0),
-            ("retry", 50),
-            ("tries", 9),
-            ("lease-bound", 0),
+            options::READS.named("lease"),
+            options::TIMEOUT.is(5_000),
+            options::SPREAD.is(100),
+            options::HEARTBEAT.is(500),
+            options::LATENCY.is(1),
+            options::JITTER.is(0),
+            options::RETRY.is(50),
+            options::TRIES.is(9),
+            options::LEASE_BOUND.off(),
         ],
-        requires: &[("reads", 2)],
+        requires: &[options::READS.named("lease")],
         cues: &[
             Cue {
                 when: all_started,
@@ -222,27 +246,27 @@ pub(super) const FAST_CLOCKS: Mission = Mission {
         ],
         ..SERVING
     },
-    task: "The others stay with S1 for five seconds after they have heard it, so for so long it answers reads alone. But their clocks run a \
-           tenth fast, and the rule that allows for that is off. Get an old value read.",
+    task: "S1 serves reads under a five-second lease. The followers’ clocks run 10% fast, and the rule \
+           that allows for clock drift is off. Make a client read a stale value.",
     standing: OLD_VALUE.standing,
     solution: Solution::Run("seed=0;do=23.436.p257,41.4578.w65,47.4705.w66-read"),
 };
 
-pub(super) const BROKEN_PROMISE: Mission = Mission {
-    start: Run {
+pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
+    start: Scenario {
         id: "broken-promise",
-        title: "A promise, and a later term",
+        title: "Elect a leader during a lease",
         options: &[
-            ("reads", 2),
-            ("timeout", 1_000),
-            ("spread", 100),
-            ("heartbeat", 500),
-            ("jitter", 0),
-            ("retry", 100),
-            ("tries", 9),
-            ("stay-with-leader", 0),
+            options::READS.named("lease"),
+            options::TIMEOUT.is(1_000),
+            options::SPREAD.is(100),
+            options::HEARTBEAT.is(500),
+            options::JITTER.is(0),
+            options::RETRY.is(100),
+            options::TRIES.is(9),
+            options::STAY_WITH_LEADER.off(),
         ],
-        requires: &[("nodes", 3), ("reads", 2), ("pre-vote", 0)],
+        requires: &[options::NODES.is(3), options::READS.named("lease"), options::PRE_VOTE.off()],
         cues: &[
             Cue { when: all_started, act: |_| vec![Intervention::Hurry(S2, None)], say: |_| String::new() },
             // S2's request to S3 is held back, and S1 wins.
@@ -268,15 +292,19 @@ pub(super) const BROKEN_PROMISE: Mission = Mission {
         opening: |now| now.cues_given() == 5,
         ..SERVING
     },
-    task: "S2 hears S1, and has promised to vote for nobody else. One rule is off: the promise ends when S2 hears of a later term. Two \
-           messages are late: S3’s request for S2’s vote in term 2, and S2’s own in term 1. Get an old value read.",
+    task: "The lease of S1 relies on S2 ignoring vote requests. One rule is off: S2 stops doing so when it \
+           learns of a later term. Two vote requests are delayed, from S3 to S2 (term 2) and from S2 to S3 \
+           (term 1). Make a client read a stale value.",
     standing: |now, links, past| match server(now, S3).role {
-        Role::Candidate { .. } if server(now, S2).term() < server(now, S3).term() => {
-            open("S2 knows of no later term, and votes for nobody but S1. Who could tell it?".to_owned())
-        }
-        Role::Candidate { .. } => {
-            open("S2 has heard of a later term. Now it would vote for S3, and S1 doesn’t know.".to_owned())
-        }
+        Role::Candidate { .. } if server(now, S2).term() < server(now, S3).term() => open(
+            "S2 has not seen term 2, so it ignores vote requests. Which message would get it a reply \
+                 from term 2?"
+                .to_owned(),
+        ),
+        Role::Candidate { .. } => open(
+            "S2 has seen the later term and would now vote for S3, while S1 still holds its lease."
+                .to_owned(),
+        ),
         _ => (OLD_VALUE.standing)(now, links, past),
     },
     solution: Solution::Run("seed=0;do=42.1652.p65,e1,46.1789.g28,w66,59.2009.w65-read"),

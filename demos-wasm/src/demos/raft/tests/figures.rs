@@ -183,7 +183,7 @@ fn equal_timeouts_never_elect_and_a_spread_does() {
     let told = play("split-vote", 7, &[("spread", Value::Integer(150))]);
     let said =
         told.records().iter().filter_map(|record| record.note.as_deref()).collect::<Vec<_>>().join(" ");
-    assert!(!said.contains("same millisecond") && said.contains("leads term"), "{said}");
+    assert!(!said.contains("same millisecond") && said.contains("leader of term"), "{said}");
 }
 
 /// What stands in a column of the table of states, a row a server.
@@ -198,7 +198,7 @@ fn column(run: &DemoRun, column: usize) -> Vec<String> {
 fn a_stale_leader_steps_down_after_the_heal_and_its_write_is_gone() {
     let run = play("partition", 7, &[]);
     let said = |part: &str| run.records().iter().any(|record| record.sentence.contains(part));
-    assert!(said("no longer leads"));
+    assert!(said("steps down"));
     assert!(said("deletes 1 entry"));
     let logs = column(&run, 2);
     assert!(logs.iter().all(|log| *log == logs[0]), "{logs:?}");
@@ -208,7 +208,7 @@ fn a_stale_leader_steps_down_after_the_heal_and_its_write_is_gone() {
 fn with_pre_vote_a_returning_server_deposes_nobody() {
     for seed in 0..100 {
         let run = play("rejoin", seed, &[("pre-vote", Value::Flag(true))]);
-        let deposed = run.records().iter().any(|record| record.sentence.contains("no longer leads"));
+        let deposed = run.records().iter().any(|record| record.sentence.contains("steps down"));
         assert!(!deposed, "seed {seed}");
         let terms = column(&run, 0);
         assert!(terms.iter().all(|term| *term == terms[0]), "seed {seed}: {terms:?}");
@@ -269,7 +269,7 @@ fn a_leader_can_be_asked_for_what_could_come_of_it() {
     for id in NodeId::all(4) {
         let is_member = id.0 < 3;
         if is_member && id != leader {
-            expected.push(format!("Hand over to {id}"));
+            expected.push(format!("Transfer leadership to {id}"));
         }
         if is_member {
             expected.push(format!("Remove {id}"));
@@ -280,7 +280,7 @@ fn a_leader_can_be_asked_for_what_could_come_of_it() {
     expected.push("Take a snapshot".to_owned());
     assert_eq!(labels, expected);
     let (leader, labels, _) = asked(&Registered::<RaftElection>::NEW, &[]);
-    let others = NodeId::all(5).filter(|&id| id != leader).map(|id| format!("Hand over to {id}"));
+    let others = NodeId::all(5).filter(|&id| id != leader).map(|id| format!("Transfer leadership to {id}"));
     assert_eq!(labels, [vec!["Client write".to_owned()], others.collect()].concat());
 }
 
@@ -355,7 +355,7 @@ fn a_timer_runs_down_and_captions_say_who_belongs() {
         .filter_map(|it| it.split('>').nth(1))
         .collect();
     let roles = classes.iter().zip(&captions).skip(3).collect::<Vec<_>>();
-    assert_eq!(roles, [(&"outsider", &"no member"), (&"outsider", &"no member")]);
+    assert_eq!(roles, [(&"outsider", &"non-member"), (&"outsider", &"non-member")]);
     assert!(classes.iter().zip(&captions).take(3).all(|(class, caption)| class == caption), "{captions:?}");
 }
 
@@ -386,7 +386,7 @@ fn boxes_of_a_log_say_what_is_in_it_and_what_is_committed() {
                 .count();
             assert_eq!(committed, commit.min(entries), "{row}");
         }
-        for (text, label) in [("an empty entry of", "·–"), ("configuration {", "·C")] {
+        for (text, label) in [("a no-op from", "·no-op"), ("configuration {", "·config")] {
             for one in between(html.as_str(), "<span class=\"entry ", "<span class=\"entry") {
                 let is_one = one.contains(text);
                 assert_eq!(is_one, one.contains(label), "{one}");
@@ -411,7 +411,7 @@ fn a_wiped_disk_is_empty_whatever_was_on_it_at_first() {
         assert!(run.intervene(run.now(), what));
     }
     let said = &run.records().last().unwrap().sentence;
-    assert_eq!(said, "S2 starts as a follower, and waits for a leader.");
+    assert_eq!(said, "S2 starts as a follower and waits for a leader.");
 }
 
 #[test]
@@ -455,7 +455,7 @@ fn a_lease_holds_when_a_voter_learns_the_term_from_a_refusal() {
                  99.4500.l5-2-0,t5,104.4520.g2,106.4535.x1-2,x2-1,x1-3,x3-1,117.4650.x65-1,x1-65,w65,149.5200.w66-read";
     let kept = played(figure, state, 5_300);
     assert!(kept.verdicts().iter().all(|verdict| verdict.broken.is_none()));
-    assert!(says(&kept, "disregards S5: it hears a leader"));
+    assert!(says(&kept, "ignores the vote request from S5 because it has recently heard from a leader"));
     let broken = played(figure, &state.replace("reads=lease", "stay-with-leader=false;reads=lease"), 5_300);
     assert!(broken.verdicts().iter().any(|verdict| verdict.broken.is_some()));
 }
@@ -464,7 +464,7 @@ fn a_lease_holds_when_a_voter_learns_the_term_from_a_refusal() {
 fn a_read_by_index_waits_for_nobody_to_write() {
     let state = "seed=3;reads=index;scenario=write;do=57.600.c1,118.1500.w65-read";
     let run = played(&Registered::<RaftLog>::NEW, state, 6_000);
-    assert!(says(&run, "answers C1: the value is 1"));
+    assert!(says(&run, "responds to C1: the value is 1"));
 }
 
 #[test]
@@ -473,7 +473,7 @@ fn servers_that_were_removed_depose_nobody() {
         let settings = Settings { seed, scenario: Some("joint".to_owned()), ..Settings::default() };
         let mut run = Registered::<RaftMembership>::NEW.open(&settings).unwrap();
         while run.next_at().is_some_and(|at| at.0 <= 33_000) && run.forward() {}
-        assert!(says(&run, "S2 sees its election timer run out"), "seed {seed}");
-        assert!(!says(&run, "no longer leads"), "seed {seed}");
+        assert!(says(&run, "S2 reaches its election timeout"), "seed {seed}");
+        assert!(!says(&run, "steps down"), "seed {seed}");
     }
 }
