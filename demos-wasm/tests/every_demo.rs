@@ -870,7 +870,7 @@ fn a_frozen_node_hears_its_overdue_timers_before_the_messages_that_have_waited()
     shell.handle("next", "");
     let said = shell.region("now").into_string();
     assert!(
-        said.contains("S1 sees its election timer run out") || said.contains("S1 sends its heartbeats"),
+        said.contains("S1 reaches its election timeout") || said.contains("S1 sends heartbeats"),
         "{said}"
     );
 }
