@@ -17,6 +17,7 @@ mod liveness;
 mod missions;
 mod pace;
 mod previews;
+mod scenes;
 mod shiviz;
 mod side_by_side;
 mod stateright;

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::figure::{Demo, Frame, Now, Scenario, Typing, Values};
+use crate::figure::{Demo, Frame, Moment, Now, Scenario, Typing, Values};
 use crate::lesson::{Choice, Judgement, Mission, ScenarioText, Standing};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::narration;
 use crate::run::{ClusterView, RunText};
+use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::cluster::{Cluster, Progress, Report, Sent};
 use crate::sim::history::{Record, Violation};
 use crate::sim::{
@@ -30,6 +31,8 @@ pub struct DemoCluster<D: Demo> {
     requests: u32,
     /// The first breach of each invariant that was broken, in the order in which they were.
     violations: Vec<Violation>,
+    /// What the last step adds to the event log.
+    facts: Vec<Fact>,
 }
 
 impl<D: Demo> DemoCluster<D> {
@@ -53,6 +56,7 @@ impl<D: Demo> DemoCluster<D> {
             ghost: D::GhostState::default(),
             requests: 0,
             violations: Vec::new(),
+            facts: Vec::new(),
         }
     }
 
@@ -163,6 +167,8 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         let change = self.change(action, context)?;
         D::observe(&mut self.ghost, &self.world, action, &change);
         self.judge(change.node);
+        self.facts =
+            if speak { self.demo.facts(&self.world, &self.ghost, action, &change) } else { Vec::new() };
         let is_hidden = change.node.is_some() && change.node == self.demo.hidden(&self.world);
         let sentence = match (speak, is_hidden) {
             (true, true) => "Something happens behind the curtain.".to_owned(),
@@ -264,6 +270,10 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         asks.map(|(ask, label)| (ask, self.in_words(label))).collect()
     }
 
+    fn facts(&self) -> &[Fact] {
+        &self.facts
+    }
+
     fn lane(&self, node: NodeId) -> Lane {
         let Lane { class, label } = D::lane(self.world.node(node));
         Lane { class, label: self.in_words(label) }
@@ -315,6 +325,18 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
 
     fn picture(&self, looking: RenderContext<'_>, html: &mut Html) {
         self.demo.picture(&self.frame(looking), html);
+    }
+
+    fn scene(&self, log: EventLog<'_>) -> Scene {
+        self.demo.scene(&Moment { world: &self.world, ghost: &self.ghost, log })
+    }
+
+    fn hidden(&self) -> Option<NodeId> {
+        self.demo.hidden(&self.world)
+    }
+
+    fn names(&self) -> Names {
+        Names(D::NAMES)
     }
 
     fn bench(&self, looking: RenderContext<'_>, html: &mut Html) {

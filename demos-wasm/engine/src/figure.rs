@@ -8,6 +8,7 @@ use crate::model::{Bounds, Model};
 use crate::names::Names;
 use crate::narration;
 use crate::run::DemoRun;
+use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Tick, TimerId, World};
 use crate::view::diagram::{Lane, MessageMark};
 use crate::view::node_view::{Look, MessageView, NodeView};
@@ -129,6 +130,17 @@ impl<D: Demo> Frame<'_, D> {
             None
         }
     }
+}
+
+/// What a scene is computed from: the state at one instant, and everything that happened before.
+#[non_exhaustive]
+pub struct Moment<'a, D: Demo> {
+    /// The nodes and the messages in flight.
+    pub world: &'a World<D::Process>,
+    /// What the invariants remember.
+    pub ghost: &'a D::GhostState,
+    /// The past, the time, and the state of the network.
+    pub log: EventLog<'a>,
 }
 
 /// How much of the way from `start` to `end` has passed at `cursor`, a time in microseconds; in thousandths.
@@ -256,7 +268,23 @@ pub trait Demo: Sized + Clone + 'static {
     fn narrate(&self, _: &World<Self::Process>, action: Action, change: &Change<Self::Process>) -> String {
         narration::sentence(action, change, Self::tell)
     }
-    /// Draws the picture of an instant, as an `svg` element.
+    /// Describes what readers see at an instant. It is also the static preview and the text for screen readers.
+    ///
+    /// If the scene is empty, the engine uses [`Demo::picture`] and [`Demo::describe`] instead.
+    fn scene(&self, _moment: &Moment<'_, Self>) -> Scene {
+        Scene::new()
+    }
+    /// Adds entries to the event log, for a scene that shows the past. `world` and `ghost` are as they are after the step.
+    fn facts(
+        &self,
+        _world: &World<Self::Process>,
+        _ghost: &Self::GhostState,
+        _action: Action,
+        _change: &Change<Self::Process>,
+    ) -> Vec<Fact> {
+        Vec::new()
+    }
+    /// Draws the picture of a demo that has no [scene](Demo::scene), as an `svg` element.
     fn picture(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         frame.ring(html);
     }

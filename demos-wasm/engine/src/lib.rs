@@ -6,6 +6,7 @@
 //! | Module | Provides |
 //! |---|---|
 //! | [`sim`] | a deterministic simulator with virtual time, a faulty network, disks and rewinding |
+//! | [`scene`] | cards, logs, timelines and messages, laid out and animated from plain data |
 //! | [`lesson`] | guided runs, questions and missions |
 //! | [`shell`] | the player: playback, fault injection, share links and static previews |
 //! | [`explore`] | random and exhaustive searches for violations of [invariants](invariant) and [liveness] properties |
@@ -29,6 +30,7 @@ pub mod narration;
 pub mod options;
 pub mod order;
 pub mod run;
+pub mod scene;
 pub mod settings;
 pub mod shell;
 pub mod sim;

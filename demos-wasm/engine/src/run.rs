@@ -6,11 +6,13 @@ use crate::invariant::InvariantInfo;
 use crate::lesson::{Choice, Judgement, MissionInfo, QuestionInfo, ScenarioText, Standing};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
+use crate::scene::{EventLog, Layout, Scene, Stage};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
 use crate::sim::{CommandId, History, Links, MessageId, NodeId};
-use crate::view::ring::Overlay;
+use crate::view::geometry::Point;
+use crate::view::ring::{self, Cut, Overlay};
 use crate::view::{Html, RenderContext};
 
 /// A run of any demo.
@@ -75,6 +77,18 @@ pub trait ClusterView: Cluster {
     fn describe(&self) -> String;
     /// Writes the state of all nodes.
     fn state(&self, html: &mut Html);
+    /// The demo's scene; empty if it draws a [picture](ClusterView::picture) instead.
+    fn scene(&self, _log: EventLog<'_>) -> Scene {
+        Scene::new()
+    }
+    /// The node behind a curtain, if any.
+    fn hidden(&self) -> Option<NodeId> {
+        None
+    }
+    /// The display names of the nodes.
+    fn names(&self) -> Names {
+        Names::default()
+    }
     /// Evaluates the demo's liveness property against an earlier [`LivenessStatus::baseline`]; `None` if it claims none.
     fn liveness(&self, _baseline: u64) -> Option<LivenessStatus> {
         None
@@ -165,7 +179,46 @@ impl DemoRun {
     ) -> RenderContext<'a> {
         let acted = self.position().checked_sub(1).and_then(|step| self.records().get(step)?.node);
         let scheduler = self.scheduler();
-        RenderContext { scheduler, cursor, selected, acted, live, names: Names::default(), overlay }
+        RenderContext { scheduler, cursor, selected, acted, live, names: self.cluster().names(), overlay }
+    }
+
+    /// The demo's scene and the run that it is drawn for; `None` if the demo has no scene.
+    fn staged<'a>(&'a self, view: RenderContext<'a>) -> Option<(Scene, Stage<'a>)> {
+        let (facts, interventions) = self.logged();
+        let sent = self.flights().partition_point(|flight| flight.sent_by < self.position());
+        let (records, flights) = (self.past(), &self.flights()[..sent]);
+        let log = EventLog {
+            records,
+            flights,
+            facts,
+            interventions,
+            scheduler: view.scheduler,
+            cursor: view.cursor,
+        };
+        let cluster = self.cluster();
+        let scene = cluster.scene(log);
+        (!scene.is_empty()).then(|| (scene, Stage { log, cluster, view, hidden: cluster.hidden() }))
+    }
+
+    fn layout(&self, view: RenderContext<'_>) -> Option<Layout> {
+        self.staged(view).map(|(scene, stage)| scene.layout(&stage))
+    }
+
+    /// The labels of the scene that are clipped or overlap at time `cursor`, in microseconds. A demo's tests should find none.
+    pub fn scene_problems(&self, cursor: u64) -> Vec<String> {
+        let layout = self.layout(self.context(cursor, None, false, &Overlay::NONE));
+        layout.map(|layout| layout.problems()).unwrap_or_default()
+    }
+
+    /// Finds what a line across the picture separates. Its ends are in the picture's own units.
+    pub(crate) fn cut(&self, cursor: u64, ends: [Point; 2]) -> Cut {
+        match self.layout(self.context(cursor, None, false, &Overlay::NONE)) {
+            Some(Layout { anchors, .. }) => {
+                let place = |id| anchors.iter().find(|(node, _)| *node == id).map(|(_, at)| *at);
+                ring::cut_between(self.roster(), ends, &place)
+            }
+            None => ring::cut(self.roster(), ends),
+        }
     }
 
     /// Draws the picture at time `cursor`, in microseconds; `live` if it can be acted on.
@@ -182,7 +235,11 @@ impl DemoRun {
         overlay: &Overlay,
         html: &mut Html,
     ) {
-        self.cluster().picture(self.context(cursor, selected, live, overlay), html);
+        let view = self.context(cursor, selected, live, overlay);
+        match self.layout(view) {
+            Some(layout) => html.add(&layout.svg),
+            None => self.cluster().picture(view, html),
+        }
     }
 
     /// Writes what the reader works on besides the picture, which is drawn as [`DemoRun::picture`] is.
@@ -192,7 +249,10 @@ impl DemoRun {
 
     /// The picture in words.
     pub fn describe(&self) -> String {
-        self.cluster().describe()
+        match self.staged(self.context(self.now().0 * 1_000, None, false, &Overlay::NONE)) {
+            Some((scene, stage)) => scene.describe(&stage),
+            None => self.cluster().describe(),
+        }
     }
 
     /// Writes the state of all nodes.

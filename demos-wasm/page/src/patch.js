@@ -144,6 +144,8 @@ function demoNode(old, fresh) {
 
 // What a step has changed in a node's state stands out for a moment.
 function demoFlash(changed) {
+  if (changed.matches?.("[data-live] .demo-scene .item") && !demoIsCalm())
+    changed.firstChild.animate([{ offset: 0, strokeWidth: 7, stroke: "var(--flash)" }], 1200);
   if (!changed.closest?.(".demo-state td, .node text") || demoIsCalm()) return;
   const look = { offset: 0, backgroundColor: "var(--flash)", fill: "var(--flash-ink, var(--accent))" };
   (changed.closest(".entry") ?? changed).animate([look], 1500);
@@ -202,7 +204,7 @@ function demoDrag({ type, target, buttons, clientX: x, clientY: y }) {
   if (type === "pointerdown") {
     demoDropped = false;
     const chip = target.closest("[data-drag]:enabled");
-    const ring = !target.closest(".node, .message") && target.closest(".demo-ring[role=group]");
+    const ring = !target.closest(".node, .message, .button") && target.closest(":is(.demo-ring, .demo-scene)[role=group]");
     demoDragged = (chip || ring) && { chip, ring, x, y };
     // A line goes on outside; captured, what is under the pointer wouldn't be clicked. Touch would keep sending to where it began.
     if (demoDragged && !target.closest("[data-do]")) ring.setPointerCapture?.(arguments[0].pointerId);

@@ -5,7 +5,7 @@ use super::{Selection, Shell};
 use crate::put;
 use crate::sim::{CommandId, Groups, NodeId, Trouble};
 use crate::view::geometry::Point;
-use crate::view::{Flag, Html, ring};
+use crate::view::{Flag, Html};
 
 /// Groups offered for a split, and what they are called.
 const GROUPS: [char; 4] = ['A', 'B', 'C', 'D'];
@@ -187,7 +187,7 @@ impl Shell {
         let mut numbers = ends.split(' ').map(|number| number.parse::<i64>().unwrap_or(0));
         let mut next = || numbers.next().unwrap_or(0);
         let ends = [Point { x: next(), y: next() }, Point { x: next(), y: next() }];
-        let cut = ring::cut(self.run.roster(), ends);
+        let cut = self.run.cut(self.cursor, ends);
         if cut.is_whole {
             let mut groups = Groups::default();
             for (position, side) in cut.sides.iter().enumerate() {

@@ -343,6 +343,7 @@ impl Shell {
                 return PageRequest::Look;
             }
             "tool" => self.take_up(first, second),
+            "request" => self.request(node(first), second),
             "pass" => self.pass(),
             "more" => self.more = !self.more,
             "lab" => self.lab = !self.lab,

@@ -87,6 +87,14 @@ impl Shell {
         }
     }
 
+    /// Sends a request from a button in the scene.
+    pub(super) fn request(&mut self, id: Option<NodeId>, request: &str) {
+        if let (Some(id), Some(request)) = (id, CommandId::read(request)) {
+            self.tool = None;
+            self.apply(Tool::Ask(request), id);
+        }
+    }
+
     fn apply(&mut self, tool: Tool, id: NodeId) {
         let code = format!("{}", id.code());
         // Who breaks something after the answer, or makes a request, wants to see what comes of it.

@@ -7,6 +7,7 @@ use std::ops::RangeInclusive;
 
 use super::Intervention;
 use super::command::CommandId;
+use super::fact::Fact;
 use super::history::{Record, Violation};
 use super::look::{Lane, MessageMark};
 use super::network::Links;
@@ -110,4 +111,8 @@ pub trait Cluster {
     fn asks(&self, node: NodeId) -> Vec<(CommandId, String)>;
     /// How a node's line looks from now on.
     fn lane(&self, node: NodeId) -> Lane;
+    /// What the last step adds to the event log. Only called after steps that were taken with words.
+    fn facts(&self) -> &[Fact] {
+        &[]
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::cluster::{Cluster, Progress};
 use super::command::CommandId;
+use super::fact::Fact;
 use super::intervention::Intervention;
 use super::look::{Lane, MessageMark};
 use super::network::{Links, Trouble};
@@ -184,6 +185,9 @@ pub struct History<C: ?Sized> {
     records: Vec<Record>,
     flights: Vec<MessageRecord>,
     checkpoints: Vec<RunState<C>>,
+    facts: Vec<Fact>,
+    /// The interventions of the reader and of the scenario.
+    interventions: Vec<TimedIntervention>,
     checkpoint_every: usize,
     deeds: Vec<TimedIntervention>,
     branches: Vec<Branch>,
@@ -217,6 +221,8 @@ where
             opened_at: None,
             records: Vec::new(),
             flights: Vec::new(),
+            facts: Vec::new(),
+            interventions: Vec::new(),
             deeds: Vec::new(),
             branches: Vec::new(),
             is_hushed: false,
@@ -293,6 +299,7 @@ where
             note = Some(self.moment.cues_given - 1);
         }
         if fresh {
+            self.log(&step);
             self.record(step, note, broken);
         }
         self.position += 1;
@@ -341,6 +348,27 @@ where
             self.moment.pending.push((what, (place + 1 == last).then_some(given)));
         }
         last == 0
+    }
+
+    /// Adds the facts and the intervention of the current step to the event log.
+    fn log(&mut self, taken: &Step) {
+        let (step, at) = (self.position, self.now());
+        self.interventions.extend(taken.by.map(|what| TimedIntervention { step, at, what }));
+        // A step that only changes the network or a clock doesn't reach the cluster.
+        if taken.action.is_some() {
+            self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
+                step,
+                at,
+                ..fact.clone()
+            }));
+        }
+    }
+
+    /// The facts and interventions up to the position.
+    pub(crate) fn logged(&self) -> (&[Fact], &[TimedIntervention]) {
+        let facts = self.facts.partition_point(|fact| fact.step < self.position);
+        let interventions = self.interventions.partition_point(|event| event.step < self.position);
+        (&self.facts[..facts], &self.interventions[..interventions])
     }
 
     fn record(&mut self, step: Step, note: Option<usize>, broken_before: usize) {
@@ -438,6 +466,8 @@ where
     fn cut_off_future(&mut self) {
         let position = self.position;
         self.records.truncate(position);
+        self.facts.retain(|fact| fact.step < position);
+        self.interventions.retain(|event| event.step < position);
         self.deeds.retain(|deed| deed.step < position);
         self.checkpoints.truncate(position / self.checkpoint_every + 1);
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);

@@ -12,6 +12,7 @@
 pub mod clock;
 pub mod cluster;
 pub mod command;
+mod fact;
 pub mod fingerprint;
 pub mod history;
 pub mod intervention;
@@ -28,6 +29,7 @@ mod tests;
 pub use clock::Clock;
 pub use cluster::{Cluster, Progress, Report, Sent};
 pub use command::CommandId;
+pub use fact::Fact;
 pub use fingerprint::Fingerprint;
 pub use history::{EventKind, History, MessageRecord, Record, TimedIntervention, Violation};
 pub use intervention::{Groups, Intervention};

@@ -224,19 +224,28 @@ pub struct Cut {
 /// Finds what the line from one end to the other separates.
 pub fn cut(roster: Roster, ends: [Point; 2]) -> Cut {
     let servers = roster.ids().filter(|id| !id.is_client()).count();
-    let [from, to] = ends.map(|end| Point { x: end.x * 10, y: end.y * 10 });
-    let side = |id: NodeId| place(id, servers).is_right_of(from, to);
+    let ends = ends.map(|end| Point { x: end.x * 10, y: end.y * 10 });
+    cut_between(roster, ends, &|id| Some(place(id, servers)))
+}
+
+/// Finds what a line separates, given where the nodes are. Nodes without a place stay on side 0 and keep their links.
+pub(crate) fn cut_between(
+    roster: Roster,
+    [from, to]: [Point; 2],
+    place: &dyn Fn(NodeId) -> Option<Point>,
+) -> Cut {
+    let side = |id: NodeId| place(id).is_some_and(|at| at.is_right_of(from, to));
     let mut cut = Cut { sides: Vec::new(), crossed: Vec::new(), is_whole: true };
     for b in roster.ids() {
         cut.sides.push(u8::from(side(b)));
         // Clients have no links with each other.
-        for a in roster.ids().filter(|a| !a.is_client() && roster.position(*a) < roster.position(b)) {
-            let (at, other) = (place(a, servers), place(b, servers));
-            if side(a) == side(b) {
-            } else if from.is_right_of(at, other) == to.is_right_of(at, other) {
-                cut.is_whole = false;
-            } else {
-                cut.crossed.push((a, b));
+        let earlier = roster.ids().filter(|a| !a.is_client() && roster.position(*a) < roster.position(b));
+        for a in earlier.filter(|a| side(*a) != side(b)) {
+            match (place(a), place(b)) {
+                (Some(at), Some(other)) if from.is_right_of(at, other) != to.is_right_of(at, other) => {
+                    cut.crossed.push((a, b))
+                }
+                _ => cut.is_whole = false,
             }
         }
     }

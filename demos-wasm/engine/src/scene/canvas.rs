@@ -1,0 +1,421 @@
+//! Drawing primitives. The canvas writes SVG and remembers where labels are, so that later labels can avoid them.
+
+use super::text::LINE;
+use super::{Align, EventLog, Layout, Text, Tone, WIDTH, duration, join, units};
+use crate::put;
+use crate::sim::{Cluster, MessageId, NodeId};
+use crate::view::geometry::Point;
+use crate::view::{Html, RenderContext, ring};
+
+/// The height of a tag: a short label in a rounded box.
+pub(super) const TAG_HEIGHT: i64 = 18;
+/// The strip at the bottom that shows when time is fast-forwarded.
+const FOOTER: i64 = 12;
+
+/// The run that a scene is drawn for.
+pub(crate) struct Stage<'a> {
+    pub(crate) log: EventLog<'a>,
+    pub(crate) cluster: &'a dyn Cluster,
+    pub(crate) view: RenderContext<'a>,
+    /// The node behind the curtain. Nothing that is drawn may reveal its state or that of its links.
+    pub(crate) hidden: Option<NodeId>,
+}
+
+impl Stage<'_> {
+    pub(super) fn name(&self, text: &str) -> String {
+        self.view.names.put(text.to_owned())
+    }
+
+    /// A node's display name, as a heading.
+    pub(super) fn title(&self, node: NodeId) -> String {
+        crate::names::capital(self.view.names.of(node))
+    }
+
+    pub(super) fn hides(&self, a: NodeId, b: NodeId) -> bool {
+        self.hidden.is_some_and(|hidden| hidden == a || hidden == b)
+    }
+
+    /// `crashed`, `paused`, or nothing for a running node.
+    pub(super) fn outage(&self, node: NodeId) -> &'static str {
+        if self.hidden == Some(node) {
+            ""
+        } else if !self.cluster.is_up(node) {
+            "crashed"
+        } else if self.log.scheduler.is_paused(node) {
+            "paused"
+        } else {
+            ""
+        }
+    }
+
+    /// The faults of a node in a few words.
+    pub(super) fn status(&self, node: NodeId) -> String {
+        let outage = self.outage(node);
+        if self.hidden == Some(node) || !outage.is_empty() {
+            return outage.to_owned();
+        }
+        let clock = ring::fault(self.log.scheduler.clock(node), self.log.scheduler.now());
+        let clock = if clock.is_empty() { clock } else { format!("clock {clock}") };
+        let unsynced = if self.cluster.has_unsynced_writes(node) { "unsynced" } else { "" };
+        join([clock, unsynced.to_owned()], ", ")
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Rect {
+    pub(super) x: i64,
+    pub(super) y: i64,
+    pub(super) width: i64,
+    pub(super) height: i64,
+}
+
+impl Rect {
+    pub(super) fn new(x: i64, y: i64, width: i64, height: i64) -> Self {
+        Self { x, y, width, height }
+    }
+
+    pub(super) fn around(center: Point, width: i64, height: i64) -> Self {
+        Self::new(center.x - width / 2, center.y - height / 2, width, height)
+    }
+
+    pub(super) fn right(self) -> i64 {
+        self.x + self.width
+    }
+
+    pub(super) fn bottom(self) -> i64 {
+        self.y + self.height
+    }
+
+    pub(super) fn center(self) -> Point {
+        Point { x: self.x + self.width / 2, y: self.y + self.height / 2 }
+    }
+
+    pub(super) fn grown(self, by: i64) -> Self {
+        Self::new(self.x - by, self.y - by, self.width + 2 * by, self.height + 2 * by)
+    }
+
+    pub(super) fn overlaps(self, other: Self) -> bool {
+        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+    }
+
+    /// The same, moved sideways until it is inside the scene.
+    pub(super) fn inside_scene(self) -> Self {
+        Self { x: self.x.min(WIDTH - 2 - self.width).max(2), ..self }
+    }
+}
+
+/// The layer that a shape goes to.
+#[derive(Clone, Copy)]
+pub(super) enum Layer {
+    /// Links, arrows and axes.
+    Back,
+    /// Nodes and their content.
+    Main,
+    /// Tags, which nothing may cover.
+    Front,
+}
+
+pub(super) struct Canvas<'a> {
+    pub(super) stage: &'a Stage<'a>,
+    pub(super) back: Html,
+    pub(super) main: Html,
+    pub(super) front: Html,
+    /// Areas that floating labels must avoid.
+    obstacles: Vec<Rect>,
+    labels: Vec<(Rect, String)>,
+    anchors: Vec<(NodeId, Point)>,
+    /// The nodes that have a card. Other panels don't offer a second control for them.
+    carded: Vec<NodeId>,
+}
+
+impl<'a> Canvas<'a> {
+    pub(super) fn new(stage: &'a Stage<'a>, carded: Vec<NodeId>) -> Self {
+        let (back, main, front) = Default::default();
+        Self {
+            stage,
+            back,
+            main,
+            front,
+            obstacles: Vec::new(),
+            labels: Vec::new(),
+            anchors: Vec::new(),
+            carded,
+        }
+    }
+
+    pub(super) fn layer(&mut self, layer: Layer) -> &mut Html {
+        match layer {
+            Layer::Back => &mut self.back,
+            Layer::Main => &mut self.main,
+            Layer::Front => &mut self.front,
+        }
+    }
+
+    /// The text with display names in place of node ids. Measure text only after this.
+    pub(super) fn named(&self, text: &Text) -> Text {
+        text.reworded(self.stage.name(&text.words))
+    }
+
+    /// Writes one line whose top is at `y`.
+    pub(super) fn text(&mut self, layer: Layer, text: &Text, (x, y): (i64, i64), align: Align) {
+        if text.is_empty() {
+            return;
+        }
+        let text = self.named(text);
+        let width = text.width();
+        let (anchor, left) = match align {
+            Align::Start => ("start", x),
+            Align::Center => ("center", x - width / 2),
+            Align::End => ("end", x - width),
+        };
+        let (classes, baseline) = (text.classes(), y + text.baseline());
+        put!(
+            self.layer(layer),
+            "<text class=\"{}{}\" x=\"{}\" y=\"{}\">{}</text>",
+            anchor,
+            classes,
+            x,
+            baseline,
+            text.words
+        );
+        let rect = Rect::new(left, y + 1, width, text.line_height() - 2);
+        self.obstacles.push(rect);
+        self.labels.push((rect, text.words));
+    }
+
+    pub(super) fn paragraph_height(&self, text: &Text, width: i64) -> i64 {
+        units(self.named(text).wrap(width).len()) * text.line_height()
+    }
+
+    /// Writes wrapped text into a column, and returns its height.
+    pub(super) fn paragraph(
+        &mut self,
+        text: &Text,
+        (left, top): (i64, i64),
+        width: i64,
+        align: Align,
+    ) -> i64 {
+        let x = match align {
+            Align::Start => left,
+            Align::Center => left + width / 2,
+            Align::End => left + width,
+        };
+        let mut y = top;
+        for line in self.named(text).wrap(width) {
+            self.text(Layer::Main, &line, (x, y), align);
+            y += line.line_height();
+        }
+        y - top
+    }
+
+    /// Whether two texts fit on one line of `width`.
+    fn fit_together(&self, left: &Text, right: &Text, width: i64) -> bool {
+        self.named(left).width() + 6 + self.named(right).width() <= width
+    }
+
+    pub(super) fn pair_height(&self, left: &Text, right: &Text, width: i64) -> i64 {
+        if self.fit_together(left, right, width) {
+            return left.line_height().max(right.line_height());
+        }
+        [left, right]
+            .iter()
+            .filter(|text| !text.is_empty())
+            .map(|text| self.paragraph_height(text, width))
+            .sum()
+    }
+
+    /// Writes one text at the left edge and one at the right edge, on separate lines if necessary.
+    pub(super) fn pair(&mut self, left: &Text, right: &Text, (x, y): (i64, i64), width: i64) {
+        if self.fit_together(left, right, width) {
+            let baseline = y + left.baseline().max(right.baseline());
+            self.text(Layer::Main, left, (x, baseline - left.baseline()), Align::Start);
+            self.text(Layer::Main, right, (x + width, baseline - right.baseline()), Align::End);
+        } else {
+            let used = if left.is_empty() { 0 } else { self.paragraph(left, (x, y), width, Align::Start) };
+            self.paragraph(right, (x, y + used), width, Align::End);
+        }
+    }
+
+    pub(super) fn rect(&mut self, layer: Layer, class: &str, rect: Rect, radius: i64) {
+        put!(
+            self.layer(layer),
+            "<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"{}\"/>",
+            class,
+            rect.x,
+            rect.y,
+            rect.width.max(0),
+            rect.height.max(0),
+            radius
+        );
+    }
+
+    pub(super) fn circle(&mut self, layer: Layer, class: &str, center: Point, radius: i64) {
+        put!(
+            self.layer(layer),
+            "<circle class=\"{}\" cx=\"{}\" cy=\"{}\" r=\"{}\"/>",
+            class,
+            center.x,
+            center.y,
+            radius
+        );
+    }
+
+    pub(super) fn path(&mut self, layer: Layer, class: &str, data: &str) {
+        put!(self.layer(layer), "<path class=\"{}\" d=\"{}\"/>", class, data);
+    }
+
+    pub(super) fn line(&mut self, layer: Layer, class: &str, from: Point, to: Point) {
+        self.path(layer, class, &format!("M{} {}L{} {}", from.x, from.y, to.x, to.y));
+    }
+
+    /// Draws an arrowhead at `tip` that points away from `from`.
+    pub(super) fn arrowhead(&mut self, layer: Layer, tone: Tone, from: Point, tip: Point) {
+        if from == tip {
+            return;
+        }
+        let base = tip.step(from, 8);
+        let [left, right] = [4, -4].map(|offset| base.beside(tip, from, offset));
+        let data = format!("M{} {}L{} {}L{} {}Z", tip.x, tip.y, left.x, left.y, right.x, right.y);
+        self.path(layer, &format!("head{}", tone.class()), &data);
+    }
+
+    /// Marks the place where something was lost or rejected.
+    pub(super) fn cross(&mut self, at: Point) {
+        self.path(Layer::Main, "cross bad", &format!("M{} {}l10 10m0 -10l-10 10", at.x - 5, at.y - 5));
+        self.reserve(Rect::around(at, 12, 12));
+    }
+
+    /// Fills a rectangle with diagonal stripes, as for a wall or a pause.
+    pub(super) fn hatch(&mut self, layer: Layer, tone: Tone, rect: Rect) {
+        let mut data = String::new();
+        for sum in (1..rect.width + rect.height).step_by(6) {
+            let (start, end) = ((sum - rect.height).max(0), sum.min(rect.width));
+            data += &format!("M{} {}l{} {}", rect.x + start, rect.y + sum - start, end - start, start - end);
+        }
+        self.rect(layer, &format!("tint{}", tone.class()), rect, 0);
+        self.path(layer, &format!("hatch{}", tone.class()), &data);
+    }
+
+    /// Keeps floating labels away from an area.
+    pub(super) fn reserve(&mut self, rect: Rect) {
+        self.obstacles.push(rect);
+    }
+
+    pub(super) fn is_free(&self, rect: Rect) -> bool {
+        !self.obstacles.iter().any(|obstacle| obstacle.overlaps(rect))
+    }
+
+    /// The first of `centers` at which a box of this size is free and between the rows `top` and `bottom`.
+    pub(super) fn find_room(
+        &self,
+        (width, height): (i64, i64),
+        (top, bottom): (i64, i64),
+        centers: &mut dyn Iterator<Item = Point>,
+    ) -> Option<Rect> {
+        let mut rects = centers.map(|center| Rect::around(center, width, height).inside_scene());
+        rects.find(|rect| rect.y >= top && rect.bottom() <= bottom && self.is_free(rect.grown(1)))
+    }
+
+    pub(super) fn tag_size(&self, text: &Text) -> (i64, i64) {
+        (self.named(text).width() + 12, TAG_HEIGHT)
+    }
+
+    /// Draws a short label in a rounded box. With `message`, readers can select that message by it.
+    pub(super) fn tag(&mut self, class: &str, text: &Text, rect: Rect, message: Option<MessageId>) {
+        put!(self.front, "<g class=\"{}{}\"", class, text.tone.class());
+        if let Some(id) = message.filter(|_| self.stage.view.live) {
+            put!(self.front, " data-key=\"{}\" data-do=\"message:{}\"", id.0, id.0);
+        }
+        put!(self.front, ">");
+        self.rect(Layer::Front, "pill", rect, 9);
+        self.text(
+            Layer::Front,
+            &text.clone().tone(Tone::Neutral),
+            (rect.center().x, rect.y + 1),
+            Align::Center,
+        );
+        put!(self.front, "</g>");
+        self.reserve(rect);
+    }
+
+    /// Draws a message without a label.
+    pub(super) fn dot(&mut self, tone: Tone, at: Point, message: MessageId) {
+        put!(self.back, "<g class=\"message{}\" data-key=\"{}\"", tone.class(), message.0);
+        if self.stage.view.live {
+            put!(self.back, " data-do=\"message:{}\"", message.0);
+        }
+        put!(self.back, ">");
+        self.circle(Layer::Back, "touch", at, 14);
+        self.circle(Layer::Back, "dot", at, 4);
+        put!(self.back, "</g>");
+    }
+
+    /// Starts the group of a node that readers can select. The caller closes it with `</g>`.
+    pub(super) fn open_node(&mut self, node: NodeId, tone: Tone, (rect, radius): (Rect, i64), words: &str) {
+        let view = &self.stage.view;
+        let is_selected = view.selected == Some(node);
+        let states = [
+            (is_selected, " selected"),
+            (view.acted == Some(node) && self.stage.hidden != Some(node), " acted"),
+            (view.overlay.evidence.contains(&node), " evidence"),
+            (node.is_client(), " client"),
+        ];
+        let states: String = states.iter().filter(|(is_set, _)| *is_set).map(|(_, class)| *class).collect();
+        let class = join([format!("node{}{states}", tone.class()), self.stage.outage(node).to_owned()], " ");
+        put!(self.main, "<g class=\"{}\" data-key=\"{}\"", class, node);
+        if view.live {
+            put!(
+                self.main,
+                " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}\" data-do=\"select:{}\"",
+                is_selected,
+                words,
+                node.code()
+            );
+        }
+        put!(self.main, ">");
+        self.rect(Layer::Main, "halo", rect.grown(3), radius + 3);
+        self.anchors.push((node, rect.center()));
+    }
+
+    /// Writes a node's name as the heading of a row or column. It selects the node, unless another element already does.
+    pub(super) fn node_label(&mut self, node: Option<NodeId>, text: &Text, rect: Rect, align: Align) {
+        let is_new =
+            |node: &NodeId| !self.carded.contains(node) && self.anchors.iter().all(|(id, _)| id != node);
+        let node = node.filter(is_new);
+        if let Some(node) = node {
+            let words = join([text.words.clone(), self.stage.status(node)], ", ");
+            self.open_node(node, Tone::Neutral, (rect, 4), &words);
+        }
+        let height = self.paragraph_height(text, rect.width);
+        self.paragraph(text, (rect.x, rect.y + (rect.height - height) / 2), rect.width, align);
+        if node.is_some() {
+            put!(self.main, "</g>");
+        }
+    }
+
+    pub(super) fn finish(mut self, content_height: i64, description: &str) -> Layout {
+        let view = self.stage.view;
+        let height = content_height + FOOTER;
+        if let Some(passing) = view.overlay.passing {
+            let text = Text::muted(format!("fast-forwarding {}", duration(passing)));
+            self.text(Layer::Front, &text, (WIDTH - super::MARGIN, height - LINE), Align::End);
+        }
+        let mut svg = Html::new();
+        put!(
+            svg,
+            "<svg class=\"demo-scene{}\" viewBox=\"0 0 {} {}\" role=\"{}\" aria-label=\"{}\"><g aria-hidden=\"true\">",
+            if view.overlay.is_choosing { " choosing" } else { "" },
+            WIDTH,
+            height,
+            if view.live { "group" } else { "img" },
+            description
+        );
+        svg.add(&self.back);
+        put!(svg, "</g><g>");
+        svg.add(&self.main);
+        put!(svg, "</g><g aria-hidden=\"true\">");
+        svg.add(&self.front);
+        put!(svg, "</g><line class=\"slash\"/></svg>");
+        Layout { svg, height, anchors: self.anchors, canvas_labels: self.labels }
+    }
+}

@@ -1,0 +1,107 @@
+//! Boxes, labels and arrows at given coordinates, for structures that no other panel covers.
+
+use super::canvas::{Canvas, Layer, Rect};
+use super::{Align, Item, Text, Tone};
+use crate::view::geometry::Point;
+
+#[derive(Debug, Clone)]
+enum Shape {
+    Item { center: Point, width: Option<i64>, item: Item },
+    Text { at: Point, align: Align, text: Text },
+    Line { from: Point, to: Point, bend: i64, tone: Tone, is_dashed: bool, has_head: bool },
+    Cross(Point),
+}
+
+/// A free-form drawing, such as a tree or a queue. `x` runs from 0 to [`WIDTH`](super::WIDTH), and `y` from 0 to the diagram's height.
+#[derive(Debug, Clone)]
+pub struct Diagram {
+    height: i64,
+    description: String,
+    shapes: Vec<Shape>,
+}
+
+fn point((x, y): (i64, i64)) -> Point {
+    Point { x, y }
+}
+
+impl Diagram {
+    /// An empty diagram. Screen readers get `description` in its place.
+    pub fn new(height: i64, description: impl Into<String>) -> Self {
+        Self { height, description: description.into(), shapes: Vec::new() }
+    }
+
+    /// Adds a box around `center`, with the given width or as wide as its text. It is 20 units high, and 15 more per detail.
+    pub fn item(&mut self, center: (i64, i64), width: Option<i64>, item: Item) {
+        self.shapes.push(Shape::Item { center: point(center), width, item });
+    }
+
+    /// Adds one line of text, vertically centered on `at`.
+    pub fn text(&mut self, at: (i64, i64), align: Align, text: impl Into<Text>) {
+        self.shapes.push(Shape::Text { at: point(at), align, text: text.into() });
+    }
+
+    /// Adds a straight line behind the boxes.
+    pub fn line(&mut self, from: (i64, i64), to: (i64, i64), tone: Tone, is_dashed: bool) {
+        self.shapes.push(Shape::Line {
+            from: point(from),
+            to: point(to),
+            bend: 0,
+            tone,
+            is_dashed,
+            has_head: false,
+        });
+    }
+
+    /// Adds an arrow whose middle is moved down by `bend` units, or up if that is negative.
+    pub fn arrow(&mut self, from: (i64, i64), to: (i64, i64), bend: i64, tone: Tone, is_dashed: bool) {
+        self.shapes.push(Shape::Line {
+            from: point(from),
+            to: point(to),
+            bend,
+            tone,
+            is_dashed,
+            has_head: true,
+        });
+    }
+
+    /// Adds a cross, which marks something as lost or rejected.
+    pub fn cross(&mut self, at: (i64, i64)) {
+        self.shapes.push(Shape::Cross(point(at)));
+    }
+
+    pub(super) fn description(&self) -> &str {
+        &self.description
+    }
+
+    pub(super) fn draw(&self, canvas: &mut Canvas<'_>, top: i64) -> i64 {
+        let moved = |at: &Point| Point { x: at.x, y: at.y + top };
+        for shape in &self.shapes {
+            match shape {
+                Shape::Item { center, width, item } => {
+                    let width = width.unwrap_or_else(|| item.natural_width(canvas));
+                    item.draw(
+                        canvas,
+                        Rect::around(moved(center), width, item.height(canvas, width)),
+                        Align::Center,
+                    );
+                }
+                Shape::Text { at, align, text } => {
+                    canvas.text(Layer::Front, text, (at.x, moved(at).y - text.line_height() / 2), *align);
+                }
+                Shape::Line { from, to, bend, tone, is_dashed, has_head } => {
+                    let (from, to) = (moved(from), moved(to));
+                    let control = Point { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 + 2 * bend };
+                    let class = format!("stroke{}{}", if *is_dashed { " dashed" } else { "" }, tone.class());
+                    let data =
+                        format!("M{} {}Q{} {} {} {}", from.x, from.y, control.x, control.y, to.x, to.y);
+                    canvas.path(Layer::Back, &class, &data);
+                    if *has_head {
+                        canvas.arrowhead(Layer::Back, *tone, control, to);
+                    }
+                }
+                Shape::Cross(at) => canvas.cross(moved(at)),
+            }
+        }
+        self.height
+    }
+}

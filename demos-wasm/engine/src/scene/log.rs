@@ -1,0 +1,148 @@
+//! The past of a run, as a scene sees it.
+
+use crate::sim::history::{MessageRecord, Record};
+use crate::sim::{Fact, Intervention, MessageId, NodeId, Scheduler, Tick, TimedIntervention, TimerId};
+
+/// Everything that happened up to the instant that is shown. It never reveals the future, even after a rewind.
+#[derive(Debug, Clone, Copy)]
+pub struct EventLog<'a> {
+    pub(crate) records: &'a [Record],
+    pub(crate) flights: &'a [MessageRecord],
+    pub(crate) facts: &'a [Fact],
+    pub(crate) interventions: &'a [TimedIntervention],
+    pub(crate) scheduler: &'a Scheduler,
+    /// The time shown, in microseconds.
+    pub(crate) cursor: u64,
+}
+
+/// Why a node took no steps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OutageKind {
+    /// It crashed or lost power.
+    Crashed,
+    /// It was paused, as by a garbage collector.
+    Paused,
+}
+
+/// An interval in which a node took no steps.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outage {
+    /// The cause.
+    pub kind: OutageKind,
+    /// When it began.
+    pub from: Tick,
+    /// When it ended; `None` while it lasts.
+    pub to: Option<Tick>,
+}
+
+/// What became of a message so far.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fate {
+    /// It has covered this many thousandths of its way.
+    InFlight(i64),
+    Delivered,
+    Lost,
+}
+
+impl<'a> EventLog<'a> {
+    /// The time shown, in milliseconds. It advances smoothly between steps.
+    pub fn now(&self) -> u64 {
+        self.cursor / 1_000
+    }
+
+    /// All steps so far.
+    pub fn records(&self) -> &'a [Record] {
+        self.records
+    }
+
+    /// All facts from [`Demo::facts`](crate::figure::Demo::facts), oldest first.
+    pub fn facts(&self) -> &'a [Fact] {
+        self.facts
+    }
+
+    /// The facts of one kind, oldest first.
+    pub fn facts_of(&self, kind: &'static str) -> impl DoubleEndedIterator<Item = &'a Fact> + use<'a> {
+        self.facts.iter().filter(move |fact| fact.kind == kind)
+    }
+
+    /// All faults and requests, whether the reader or a guided run caused them.
+    pub fn interventions(&self) -> &'a [TimedIntervention] {
+        self.interventions
+    }
+
+    /// The current state of links, clocks and timers.
+    pub fn scheduler(&self) -> &'a Scheduler {
+        self.scheduler
+    }
+
+    /// Whether messages can currently travel in both directions.
+    pub fn is_connected(&self, a: NodeId, b: NodeId) -> bool {
+        let links = self.scheduler.links();
+        links.get(a, b).up && links.get(b, a).up
+    }
+
+    /// What a node's own clock reads, in milliseconds.
+    pub fn clock(&self, node: NodeId) -> u64 {
+        self.scheduler.clock(node).read(Tick(self.now()))
+    }
+
+    /// The remaining and the total time of a timer, in milliseconds; `None` if it isn't set.
+    pub fn countdown(&self, node: NodeId, timer: TimerId) -> Option<(u64, u64)> {
+        let (start, end) = self.scheduler.countdown(node, timer)?;
+        Some((end.0.saturating_sub(self.now()), end.0 - start.0))
+    }
+
+    /// The crashes and pauses of a node, oldest first.
+    pub fn outages(&self, node: NodeId) -> Vec<Outage> {
+        let mut outages: Vec<Outage> = Vec::new();
+        for event in self.interventions.iter().filter(|event| event.what.nodes().0 == Some(node)) {
+            let begins = match event.what {
+                Intervention::Crash(_) | Intervention::PowerFailure(_) => Some(OutageKind::Crashed),
+                Intervention::Pause(_) => Some(OutageKind::Paused),
+                Intervention::Restart(_) | Intervention::Resume(_) => None,
+                _ => continue,
+            };
+            if let Some(last) = outages.last_mut() {
+                last.to.get_or_insert(event.at);
+            }
+            outages.extend(begins.map(|kind| Outage { kind, from: event.at, to: None }));
+        }
+        outages
+    }
+
+    /// The messages sent so far, newest first.
+    pub(super) fn messages(&self) -> impl Iterator<Item = (MessageId, &'a MessageRecord, Fate)> + use<'a> {
+        let log = *self;
+        let ids = 0..u32::try_from(self.flights.len()).unwrap_or(u32::MAX);
+        ids.zip(self.flights)
+            .rev()
+            .map(move |(id, flight)| (MessageId(id), flight, log.fate(MessageId(id), flight)))
+    }
+
+    pub(super) fn message(&self, id: MessageId) -> Option<(&'a MessageRecord, Fate)> {
+        self.flights.get(id.index()).map(|flight| (flight, self.fate(id, flight)))
+    }
+
+    fn fate(&self, id: MessageId, flight: &MessageRecord) -> Fate {
+        if flight.ended_by.is_some_and(|step| step < self.records.len()) {
+            return if flight.lost { Fate::Lost } else { Fate::Delivered };
+        }
+        let Some((start, end)) = self.scheduler.journey(id) else { return Fate::InFlight(500) };
+        let (start, end) = (start.0 * 1_000, end.0.max(start.0).saturating_mul(1_000));
+        let progress = ((self.cursor.clamp(start, end) - start) * 1_000).checked_div(end - start);
+        Fate::InFlight(progress.and_then(|progress| i64::try_from(progress).ok()).unwrap_or(1_000))
+    }
+}
+
+/// Formats milliseconds for a label: `250 ms`, `1.5 s`, `40 s` or `5 min 40 s`.
+pub fn duration(milliseconds: u64) -> String {
+    let (seconds, tenths) = (milliseconds / 1_000, milliseconds / 100 % 10);
+    match seconds {
+        0 => format!("{milliseconds} ms"),
+        1..10 if tenths > 0 => format!("{seconds}.{tenths} s"),
+        1..10 => format!("{seconds} s"),
+        _ => Tick(milliseconds).to_string(),
+    }
+}

@@ -1,0 +1,215 @@
+//! The scene kit. A demo describes what to show as data, and the engine lays it out, animates it and describes it to screen readers.
+//!
+//! A [`Scene`] is a vertical stack of panels:
+//!
+//! | Panel | Shows | The engine adds |
+//! |---|---|---|
+//! | [`Network`] | nodes as [`Card`]s, in tiers or on a ring | links, moving messages, lost messages, partitions, crashes and pauses |
+//! | [`Grid`] | logs or other sequences, aligned across nodes | a window on the latest columns |
+//! | [`Sequence`] | a message sequence chart, one message per row | messages and their fate, faults |
+//! | [`Timeline`] | intervals and events against a time axis | messages, crashes and pauses |
+//! | [`Diagram`] | boxes and arrows at given coordinates, such as a tree | |
+//! | [`Text`] | a legend or a summary line | line wrapping |
+//!
+//! Every scene is [`WIDTH`] units wide, and a unit is one pixel on a phone, where labels are 12 px high. Larger screens scale the scene up.
+//! About 58 characters fit across the scene, and about 16 in each of three cards. Text wraps instead of being cut off.
+//!
+//! ```
+//! use demos_engine::scene::{Card, Item, Network, Scene, Text, Tone};
+//! use demos_engine::sim::NodeId;
+//!
+//! let (shop, payment) = (NodeId::client(0), NodeId(0));
+//! let ledger = Card::node(payment).item(Item::new("Ann").right("€30")).row("Total", Text::new("€30").tone(Tone::Good));
+//! let scene = Scene::new().with(Network::new().tier([Card::node(shop)]).tier([ledger]).link(shop, payment));
+//! # assert!(!scene.is_empty());
+//! ```
+
+mod canvas;
+mod card;
+mod diagram;
+mod grid;
+mod item;
+mod log;
+mod network;
+mod sequence;
+#[cfg(test)]
+mod tests;
+mod text;
+mod timeline;
+
+pub use crate::sim::Fact;
+pub(crate) use canvas::Stage;
+pub use card::{Card, Device};
+pub use diagram::Diagram;
+pub use grid::{Grid, GridRow};
+pub use item::Item;
+pub use log::{EventLog, Outage, OutageKind, duration};
+pub use network::Network;
+pub use sequence::Sequence;
+pub use text::{Align, Text, Tone};
+pub use timeline::{Timeline, Track};
+
+use crate::put;
+use crate::sim::NodeId;
+use crate::view::Html;
+use crate::view::geometry::Point;
+use canvas::Canvas;
+
+/// The width of every scene, in scene units.
+pub const WIDTH: i64 = 384;
+/// The empty margin on each side.
+const MARGIN: i64 = 8;
+/// The width available to panels.
+const INNER: i64 = WIDTH - 2 * MARGIN;
+/// The vertical gap between panels.
+const PANEL_GAP: i64 = 8;
+
+/// One part of a scene. Each panel type converts into it.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub enum Panel {
+    /// Nodes and the messages between them.
+    Network(Network),
+    /// Aligned logs.
+    Grid(Grid),
+    /// A message sequence chart.
+    Sequence(Sequence),
+    /// Intervals and events over time.
+    Timeline(Timeline),
+    /// A free-form drawing.
+    Diagram(Diagram),
+    /// A centered line of text.
+    Text(Text),
+    /// A sentence that states the outcome; see [`Scene::conclusion`].
+    Conclusion(Text),
+}
+
+macro_rules! panels {
+    ($($panel:ident),*) => {$(
+        impl From<$panel> for Panel {
+            fn from(panel: $panel) -> Self {
+                Self::$panel(panel)
+            }
+        }
+    )*};
+}
+panels!(Network, Grid, Sequence, Timeline, Diagram, Text);
+
+/// What a demo shows at one instant.
+#[derive(Debug, Clone, Default)]
+pub struct Scene {
+    panels: Vec<Panel>,
+    min_height: i64,
+}
+
+/// A scene after layout.
+pub(crate) struct Layout {
+    pub(crate) svg: Html,
+    pub(crate) height: i64,
+    /// The center of each node that is drawn.
+    pub(crate) anchors: Vec<(NodeId, Point)>,
+    canvas_labels: Vec<(canvas::Rect, String)>,
+}
+
+impl Scene {
+    /// An empty scene.
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Appends a panel.
+    #[must_use]
+    pub fn with(mut self, panel: impl Into<Panel>) -> Self {
+        self.panels.push(panel.into());
+        self
+    }
+
+    /// Appends one bold line that states the outcome, such as “desired: 1 · running: 2”. An empty text reserves the line.
+    #[must_use]
+    pub fn conclusion(self, text: impl Into<Text>) -> Self {
+        self.with(Panel::Conclusion(text.into().bold()))
+    }
+
+    /// Reserves height, so that the page doesn't move when the scene grows during a run.
+    #[must_use]
+    pub fn min_height(self, min_height: i64) -> Self {
+        Self { min_height, ..self }
+    }
+
+    /// Whether the scene has no panels.
+    pub fn is_empty(&self) -> bool {
+        self.panels.is_empty()
+    }
+
+    pub(crate) fn layout(&self, stage: &Stage<'_>) -> Layout {
+        let networks = self.panels.iter().filter_map(|panel| match panel {
+            Panel::Network(network) => Some(network),
+            _ => None,
+        });
+        let mut canvas = Canvas::new(stage, networks.flat_map(Network::nodes).collect());
+        let mut top = 6;
+        for panel in &self.panels {
+            top += PANEL_GAP
+                + match panel {
+                    Panel::Network(network) => network.draw(&mut canvas, top),
+                    Panel::Grid(grid) => grid.draw(&mut canvas, top),
+                    Panel::Sequence(sequence) => sequence.draw(&mut canvas, top),
+                    Panel::Timeline(timeline) => timeline.draw(&mut canvas, top),
+                    Panel::Diagram(diagram) => diagram.draw(&mut canvas, top),
+                    Panel::Text(text) => canvas.paragraph(text, (MARGIN, top), INNER, Align::Center),
+                    Panel::Conclusion(text) => {
+                        put!(canvas.main, "<g class=\"conclusion\">");
+                        let height = canvas.paragraph(text, (MARGIN, top), INNER, Align::Center);
+                        put!(canvas.main, "</g>");
+                        height
+                    }
+                };
+        }
+        canvas.finish(top.max(self.min_height), &self.describe(stage))
+    }
+
+    /// The scene in words, for screen readers.
+    pub(crate) fn describe(&self, stage: &Stage<'_>) -> String {
+        let mut sentences = Vec::new();
+        for panel in &self.panels {
+            match panel {
+                Panel::Network(network) => network.describe(stage, &mut sentences),
+                Panel::Grid(grid) => grid.describe(&mut sentences),
+                Panel::Sequence(sequence) => sequence.describe(stage, &mut sentences),
+                Panel::Timeline(timeline) => timeline.describe(&mut sentences),
+                Panel::Diagram(diagram) => sentences.push(diagram.description().to_owned()),
+                Panel::Text(text) | Panel::Conclusion(text) => sentences.push(text.spoken()),
+            }
+        }
+        let sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
+        let finish =
+            |sentence: String| crate::names::capital(stage.name(sentence.trim_end_matches('.'))) + ".";
+        sentences.map(finish).collect::<Vec<_>>().join(" ")
+    }
+}
+
+impl Layout {
+    /// Labels that leave the scene or overlap each other.
+    pub(crate) fn problems(&self) -> Vec<String> {
+        let mut problems = Vec::new();
+        for (index, (rect, text)) in self.canvas_labels.iter().enumerate() {
+            if rect.x < 0 || rect.y < 0 || rect.right() > WIDTH || rect.bottom() > self.height {
+                problems.push(format!("“{text}” is clipped"));
+            }
+            for (_, other) in self.canvas_labels[..index].iter().filter(|(other, _)| other.overlaps(*rect)) {
+                problems.push(format!("“{text}” overlaps “{other}”"));
+            }
+        }
+        problems
+    }
+}
+
+/// A count as a coordinate.
+fn units(count: usize) -> i64 {
+    i64::try_from(count).unwrap_or(i64::MAX)
+}
+
+/// Joins the parts that aren't empty.
+fn join(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
+}

@@ -1,0 +1,233 @@
+//! Draws links, partitions and messages between cards that are already placed.
+
+use super::route::Route;
+use super::{Network, Placed, RECENT_MESSAGES, ring, tiers};
+use crate::put;
+use crate::scene::canvas::{Canvas, Layer, Rect};
+use crate::scene::log::Fate;
+use crate::scene::{Text, Tone, join};
+use crate::sim::history::MessageRecord;
+use crate::sim::{Intervention, MessageId, NodeId, Trouble};
+use crate::view::geometry::Point;
+
+pub(super) struct Traffic<'a> {
+    pub(super) network: &'a Network,
+    pub(super) placed: &'a [Placed],
+    pub(super) pairs: &'a [(NodeId, NodeId)],
+    /// The top and the bottom of the area in which labels may float.
+    pub(super) rows: (i64, i64),
+}
+
+impl Traffic<'_> {
+    pub(super) fn place(&self, node: NodeId) -> Option<Placed> {
+        self.placed.iter().copied().find(|placed| placed.node == node)
+    }
+
+    fn route(&self, from: NodeId, to: NodeId) -> Option<Route> {
+        let (from, to) = (self.place(from)?, self.place(to)?);
+        let is_disc = |placed: Placed| self.network.ring_radius.is_some() && placed.tier == 0;
+        if from.tier == to.tier && !is_disc(from) {
+            let slots = [from, to].map(|end| self.network.slot(end.tier, end.node).unwrap_or(0));
+            let distance = slots[0].abs_diff(slots[1]);
+            let depth = 2 * tiers::arc_depth(distance);
+            let (y, bend) = if self.network.arcs_upward(from.tier) {
+                (from.rect.y, -depth)
+            } else {
+                (from.rect.bottom(), depth)
+            };
+            let port = |own: Rect, other: Rect| {
+                let inward = if distance == 1 { own.width / 6 } else { -own.width / 6 };
+                Point { x: own.center().x + (other.x - own.x).signum() * inward, y }
+            };
+            let (from, to) = (port(from.rect, to.rect), port(to.rect, from.rect));
+            return Some(Route { from, control: Point { x: (from.x + to.x) / 2, y: y + bend }, to });
+        }
+        let port = |own: Placed, other: Placed| {
+            let (center, target) = (own.rect.center(), other.rect.center());
+            if is_disc(own) {
+                return center.step(target, ring::OUTER + 1);
+            }
+            // A wide card sends straight down to a narrow one.
+            let share = if own.rect.width > other.rect.width * 3 / 2 { 75 } else { 20 };
+            let reach = (own.rect.width / 2 - 14).max(0);
+            let x = center.x + ((target.x - center.x) * share / 100).clamp(-reach, reach);
+            Point { x, y: if other.tier > own.tier { own.rect.bottom() + 1 } else { own.rect.y - 1 } }
+        };
+        Some(Route::straight(port(from, to), port(to, from)))
+    }
+
+    pub(super) fn draw(&self, canvas: &mut Canvas<'_>) {
+        let stage = canvas.stage;
+        let is_cut = |&(a, b): &(NodeId, NodeId)| !stage.hides(a, b) && !stage.log.is_connected(a, b);
+        let cut: Vec<(NodeId, NodeId)> = self.pairs.iter().copied().filter(is_cut).collect();
+        let walled = self.draw_walls(canvas);
+        let mut is_labeled = !walled.is_empty();
+        for &(a, b) in self.pairs {
+            let Some(route) = self.route(a, b) else { continue };
+            let is_cut = cut.contains(&(a, b));
+            // Across a wall, the many links of a ring would only be noise.
+            if self.network.ring_radius.is_none() || !walled.contains(&(a, b)) {
+                self.draw_link(canvas, (a, b), route, is_cut);
+            }
+            if is_cut && !walled.contains(&(a, b)) {
+                self.draw_barrier(canvas, (a, b), route, !std::mem::replace(&mut is_labeled, true));
+            }
+        }
+        self.draw_messages(canvas);
+    }
+
+    fn draw_link(&self, canvas: &mut Canvas<'_>, (a, b): (NodeId, NodeId), route: Route, is_cut: bool) {
+        let stage = canvas.stage;
+        let links = stage.log.scheduler.links();
+        let has = |trouble: &Trouble| {
+            !stage.hides(a, b) && (links.get(a, b).has(*trouble) || links.get(b, a).has(*trouble))
+        };
+        let troubles =
+            join(Trouble::ALL.into_iter().filter(has).map(|trouble| trouble.name().to_owned()), ", ");
+        put!(canvas.back, "<g class=\"link\" data-key=\"{}{}\"", a, b);
+        if stage.view.live {
+            put!(
+                canvas.back,
+                " data-do=\"link:{}:{}\"><path class=\"touch\" d=\"{}\"/>",
+                a.code(),
+                b.code(),
+                route.data()
+            );
+        } else {
+            put!(canvas.back, ">");
+        }
+        let class = match (is_cut, troubles.is_empty()) {
+            (true, _) => "wire cut",
+            (false, false) => "wire troubled",
+            (false, true) => "wire",
+        };
+        canvas.path(Layer::Back, class, &route.data());
+        put!(canvas.back, "</g>");
+        if !is_cut && !troubles.is_empty() {
+            self.label(canvas, "tag", &Text::new(troubles).tone(Tone::Warn), &mut route.spots(300), None);
+        }
+    }
+
+    /// Draws a short bar across a link that is cut.
+    fn draw_barrier(&self, canvas: &mut Canvas<'_>, (a, b): (NodeId, NodeId), route: Route, is_first: bool) {
+        let middle = route.at(500);
+        let ends = [8, -8].map(|offset| middle.beside(route.to, route.from, offset));
+        canvas.line(Layer::Back, "barrier bad", ends[0], ends[1]);
+        let links = canvas.stage.log.scheduler.links();
+        let words = match (links.get(a, b).up, links.get(b, a).up) {
+            (false, true) => format!("{a} → {b} blocked"),
+            (true, false) => format!("{b} → {a} blocked"),
+            _ if is_first => "partition".to_owned(),
+            _ => return,
+        };
+        self.label(
+            canvas,
+            "tag solid",
+            &Text::new(words).tone(Tone::Bad).bold(),
+            &mut route.spots(500),
+            None,
+        );
+    }
+
+    /// Draws messages in flight, then the latest loss on each link, then the most recent deliveries.
+    fn draw_messages(&self, canvas: &mut Canvas<'_>) {
+        let stage = canvas.stage;
+        if !self.network.shows_messages {
+            return;
+        }
+        // While time is fast-forwarded, messages would only flicker.
+        let in_flight =
+            if stage.view.overlay.passing.is_some() { Vec::new() } else { stage.cluster.flights() };
+        let mut busy = Vec::new();
+        for (id, from, to) in in_flight {
+            let Some((flight, Fate::InFlight(progress))) = stage.log.message(id) else { continue };
+            self.draw_moving(canvas, id, flight, progress);
+            busy.extend((!flight.mark.label.is_empty()).then_some((from, to)));
+        }
+        let is_repair =
+            |what| matches!(what, Intervention::Heal | Intervention::Mend(..) | Intervention::Restart(_));
+        let repaired =
+            stage.log.interventions.iter().rfind(|event| is_repair(event.what)).map(|event| event.step);
+        let (mut ended, mut labeled, mut has_loss) = (Vec::new(), 0, false);
+        for (_, flight, fate) in stage.log.messages().take(RECENT_MESSAGES) {
+            let (from, to) = (flight.from, flight.to);
+            let Some(route) = self.route(from, to).filter(|_| from != to) else { continue };
+            if matches!(fate, Fate::InFlight(_)) || fate == Fate::Lost && stage.hides(from, to) {
+                continue;
+            }
+            let has_label = !flight.mark.label.is_empty();
+            let is_recent = has_label && labeled < self.network.kept_messages && !busy.contains(&(from, to));
+            labeled += usize::from(has_label);
+            if fate == Fate::Lost {
+                // Beyond the recent messages, one label explains a fault; more would bury the picture.
+                let is_current = !ended.contains(&(from, to)) && flight.ended_by > repaired;
+                let is_first = is_current && has_label && !std::mem::replace(&mut has_loss, true);
+                if is_recent || is_first {
+                    self.draw_lost(canvas, route.lane(), Some(&flight.mark.label));
+                } else if is_current && stage.log.is_connected(from, to) && stage.outage(to).is_empty() {
+                    self.draw_lost(canvas, route.lane(), None);
+                }
+            } else if is_recent {
+                let tone = Tone::of_message(flight.mark.class);
+                self.draw_arrow(canvas, route.lane(), tone);
+                let text = Text::new(&flight.mark.label).tone(tone);
+                self.label(canvas, "tag delivered", &text, &mut route.lane().spots(500), None);
+            }
+            ended.push((from, to));
+            busy.extend(has_label.then_some((from, to)));
+        }
+    }
+
+    fn draw_arrow(&self, canvas: &mut Canvas<'_>, route: Route, tone: Tone) {
+        canvas.path(Layer::Back, &format!("stroke{}", tone.class()), &route.data());
+        canvas.arrowhead(Layer::Back, tone, route.control, route.to);
+        canvas.reserve(Rect::around(route.to.step(route.control, 4), 6, 6));
+    }
+
+    fn draw_moving(&self, canvas: &mut Canvas<'_>, id: MessageId, flight: &MessageRecord, progress: i64) {
+        let Some(route) = self.route(flight.from, flight.to).filter(|_| flight.from != flight.to) else {
+            return;
+        };
+        let (route, tone) = (route.lane(), Tone::of_message(flight.mark.class));
+        if !flight.mark.label.is_empty() {
+            self.draw_arrow(canvas, route, tone);
+            let held = if canvas.stage.log.scheduler.is_held(id) { " (held)" } else { "" };
+            let text = Text::new(format!("{}{held}", flight.mark.label)).tone(tone).bold();
+            // The label stops short of the arrowhead.
+            if self.label(
+                canvas,
+                "message solid",
+                &text,
+                &mut route.spots(150 + progress * 55 / 100),
+                Some(id),
+            ) {
+                return;
+            }
+        }
+        canvas.dot(tone, route.at(progress), id);
+    }
+
+    fn draw_lost(&self, canvas: &mut Canvas<'_>, route: Route, label: Option<&String>) {
+        let mut stops = [350, 250, 450, 600, 150].into_iter();
+        let Some(stop) = stops.find(|at| canvas.is_free(Rect::around(route.at(*at), 10, 10))) else { return };
+        canvas.path(Layer::Back, "stroke dashed bad", &route.until(stop).data());
+        canvas.cross(route.at(stop));
+        if let Some(label) = label {
+            let text = Text::new(format!("lost: {label}")).tone(Tone::Bad);
+            self.label(canvas, "tag dashed", &text, &mut route.spots(stop), None);
+        }
+    }
+
+    /// Draws a tag at the first free spot. Returns `false` if there is none.
+    pub(super) fn label(
+        &self,
+        canvas: &mut Canvas<'_>,
+        class: &str,
+        text: &Text,
+        spots: &mut dyn Iterator<Item = Point>,
+        message: Option<MessageId>,
+    ) -> bool {
+        let room = canvas.find_room(canvas.tag_size(text), self.rows, spots);
+        room.inspect(|rect| canvas.tag(class, text, *rect, message)).is_some()
+    }
+}

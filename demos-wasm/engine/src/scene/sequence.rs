@@ -1,0 +1,218 @@
+//! A message sequence chart: time runs downward, and each message or event has a row of its own.
+
+use super::canvas::{Canvas, Layer, Rect, Stage, TAG_HEIGHT};
+use super::log::Fate;
+use super::text::LINE;
+use super::{Align, INNER, MARGIN, Text, Tone, units};
+use crate::order::in_order;
+use crate::sim::history::MessageRecord;
+use crate::sim::{Intervention, MessageId, MessageMark, NodeId};
+use crate::view::geometry::Point;
+
+const ROW: i64 = 24;
+const HEADER: i64 = 26;
+/// How far back the chart looks for messages.
+const MESSAGES_MAX: usize = 500;
+
+/// The latest messages between a few nodes, each with its fate, interleaved with faults and the demo's own notes.
+#[derive(Debug, Clone)]
+pub struct Sequence {
+    nodes: Vec<NodeId>,
+    rows: usize,
+    has_header: bool,
+    filter: fn(&MessageMark) -> bool,
+    notes: Vec<(usize, NodeId, Text)>,
+    since: usize,
+}
+
+enum Row<'a> {
+    Message(MessageId, &'a MessageRecord, Fate),
+    /// A tag on one lifeline, or across all of them.
+    Note(Option<NodeId>, Text),
+}
+
+impl Sequence {
+    /// A chart of two to four nodes with room for `rows` rows of 24 units. It shows every message that has a label.
+    pub fn new(nodes: impl IntoIterator<Item = NodeId>, rows: usize) -> Self {
+        Self {
+            nodes: nodes.into_iter().collect(),
+            rows,
+            has_header: true,
+            filter: |_| true,
+            notes: Vec::new(),
+            since: 0,
+        }
+    }
+
+    /// Omits the nodes' names, for a chart directly below a tier with the same nodes in the same order.
+    #[must_use]
+    pub fn without_header(self) -> Self {
+        Self { has_header: false, ..self }
+    }
+
+    /// Shows only the messages that `filter` accepts.
+    #[must_use]
+    pub fn messages(self, filter: fn(&MessageMark) -> bool) -> Self {
+        Self { filter, ..self }
+    }
+
+    /// Omits everything before this step.
+    #[must_use]
+    pub fn since(self, step: usize) -> Self {
+        Self { since: step, ..self }
+    }
+
+    /// Adds a tag on a node's lifeline, such as “timeout”. It precedes the messages that were sent in the same step.
+    #[must_use]
+    pub fn note(mut self, step: usize, node: NodeId, text: impl Into<Text>) -> Self {
+        self.notes.push((step, node, text.into()));
+        self
+    }
+
+    fn x(&self, node: NodeId) -> Option<i64> {
+        let index = self.nodes.iter().position(|known| *known == node)?;
+        Some(MARGIN + INNER * (2 * units(index) + 1) / (2 * units(self.nodes.len())))
+    }
+
+    /// The rows that fit, oldest first.
+    fn visible<'a>(&self, stage: &Stage<'a>) -> Vec<Row<'a>> {
+        let is_shown = |flight: &MessageRecord, fate: Fate| {
+            let is_between =
+                flight.from != flight.to && self.x(flight.from).is_some() && self.x(flight.to).is_some();
+            let is_secret = fate == Fate::Lost && stage.hides(flight.from, flight.to);
+            is_between && !is_secret && !flight.mark.label.is_empty() && (self.filter)(&flight.mark)
+        };
+        let messages =
+            stage.log.messages().take(MESSAGES_MAX).filter(|(_, flight, fate)| is_shown(flight, *fate));
+        let messages = messages
+            .take(self.rows)
+            .map(|(id, flight, fate)| ((flight.sent_by, id.0 + 1), Row::Message(id, flight, fate)));
+        let notes = self.notes.iter().rev().take(self.rows).rev();
+        let notes = notes.map(|(step, node, text)| ((*step, 0), Row::Note(Some(*node), text.clone())));
+        let rows = self
+            .faults(stage)
+            .into_iter()
+            .chain(notes)
+            .chain(messages)
+            .filter(|((step, _), _)| *step >= self.since);
+        let rows = in_order(rows, |(key, _)| *key);
+        let hidden = rows.len().saturating_sub(self.rows);
+        rows.into_iter().skip(hidden).map(|(_, row)| row).collect()
+    }
+
+    fn faults<'a>(&self, stage: &Stage<'_>) -> Vec<((usize, u32), Row<'a>)> {
+        let mut rows = Vec::new();
+        let mut is_partitioned = false;
+        for event in stage.log.interventions.iter().filter(|_| stage.hidden.is_none()) {
+            let (node, words, tone) = match event.what {
+                Intervention::Crash(node) => (Some(node), "crashes", Tone::Bad),
+                Intervention::PowerFailure(node) => (Some(node), "loses power", Tone::Bad),
+                Intervention::Restart(node) => (Some(node), "restarts", Tone::Muted),
+                Intervention::Pause(node) => (Some(node), "pauses", Tone::Warn),
+                Intervention::Resume(node) => (Some(node), "resumes", Tone::Muted),
+                Intervention::Partition(_) | Intervention::Cut(..) if !is_partitioned => {
+                    (None, "network partition", Tone::Bad)
+                }
+                Intervention::Heal | Intervention::Mend(..) if is_partitioned => {
+                    (None, "network heals", Tone::Muted)
+                }
+                _ => continue,
+            };
+            is_partitioned ^= node.is_none();
+            if node.is_none_or(|node| self.x(node).is_some()) {
+                rows.push(((event.step, 0), Row::Note(node, Text::new(words).tone(tone).bold())));
+            }
+        }
+        rows.split_off(rows.len().saturating_sub(self.rows))
+    }
+
+    pub(super) fn draw(&self, canvas: &mut Canvas<'_>, top: i64) -> i64 {
+        let stage = canvas.stage;
+        let start = top + if self.has_header { HEADER } else { 0 };
+        let bottom = start + units(self.rows) * ROW;
+        let width = INNER / units(self.nodes.len().max(1)) - 8;
+        for (&node, x) in self.nodes.iter().filter_map(|node| Some((node, self.x(*node)?))) {
+            if self.has_header {
+                let title = Text::new(stage.title(node)).bold();
+                canvas.node_label(
+                    Some(node),
+                    &title,
+                    Rect::new(x - width / 2, top, width, HEADER - 2),
+                    Align::Center,
+                );
+            }
+            let from = if self.has_header { start } else { top - super::PANEL_GAP };
+            canvas.path(Layer::Back, "wire", &format!("M{x} {from}V{bottom}"));
+        }
+        for (index, row) in (0..).zip(self.visible(stage)) {
+            let y = start + index * ROW;
+            match row {
+                Row::Message(id, flight, fate) => self.draw_message(canvas, y, (id, flight, fate)),
+                Row::Note(node, text) => {
+                    let center = Point {
+                        x: node.and_then(|node| self.x(node)).unwrap_or(MARGIN + INNER / 2),
+                        y: y + ROW / 2,
+                    };
+                    if node.is_none() {
+                        canvas.hatch(Layer::Back, text.tone, Rect::around(center, INNER, 6));
+                    }
+                    let rect = Rect::around(center, canvas.tag_size(&text).0, TAG_HEIGHT).inside_scene();
+                    canvas.tag("tag", &text, rect, None);
+                }
+            }
+        }
+        bottom - top
+    }
+
+    fn draw_message(
+        &self,
+        canvas: &mut Canvas<'_>,
+        y: i64,
+        (id, flight, fate): (MessageId, &MessageRecord, Fate),
+    ) {
+        let (Some(from), Some(to)) = (self.x(flight.from), self.x(flight.to)) else { return };
+        let [from, to] = [from, to].map(|x| Point { x, y: y + LINE + 3 });
+        let tone = if fate == Fate::Lost { Tone::Bad } else { Tone::of_message(flight.mark.class) };
+        let class = format!("stroke{}", tone.class());
+        match fate {
+            Fate::Delivered => {
+                canvas.line(Layer::Back, &class, from, to);
+                canvas.arrowhead(Layer::Back, tone, from, to);
+            }
+            Fate::InFlight(progress) => {
+                canvas.line(Layer::Back, &format!("{class} dashed faint"), from, to);
+                canvas.line(Layer::Back, &class, from, from.towards(to, progress));
+                canvas.dot(tone, from.towards(to, progress), id);
+            }
+            Fate::Lost => {
+                let end = to.step(from, 16);
+                canvas.line(Layer::Back, "stroke dashed bad", from, end);
+                canvas.cross(end);
+            }
+        }
+        let text = Text::new(label(flight, fate)).tone(tone).bold();
+        let middle = Point { x: (from.x + to.x) / 2, y: y + LINE / 2 };
+        let rect = Rect::around(middle, canvas.named(&text).width() + 6, LINE).inside_scene();
+        let message = matches!(fate, Fate::InFlight(_)).then_some(id);
+        canvas.tag("message plain", &text, Rect { y: rect.y - 1, ..rect }, message);
+    }
+
+    pub(super) fn describe(&self, stage: &Stage<'_>, sentences: &mut Vec<String>) {
+        sentences.extend(self.visible(stage).into_iter().map(|row| match row {
+            Row::Message(_, flight, fate) => {
+                format!("{} to {}: {}", flight.from, flight.to, label(flight, fate))
+            }
+            Row::Note(Some(node), text) => format!("{node}: {}", text.spoken()),
+            Row::Note(None, text) => text.spoken(),
+        }));
+    }
+}
+
+fn label(flight: &MessageRecord, fate: Fate) -> String {
+    let prefix = match fate {
+        Fate::Lost => "lost: ",
+        Fate::InFlight(_) | Fate::Delivered if flight.copy_of.is_some() => "duplicate: ",
+        Fate::InFlight(_) | Fate::Delivered => "",
+    };
+    format!("{prefix}{}", flight.mark.label)
+}
