@@ -2,4 +2,6 @@
 
 pub mod client;
 pub mod store;
+#[cfg(test)]
+pub(crate) mod testing;
 pub mod znodes;

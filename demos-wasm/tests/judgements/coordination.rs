@@ -14,7 +14,7 @@ pub(super) const TRUTHS: &[Truth] = &[
     }),
     // Machines that run payment are drawn as leaders are.
     ("kubernetes", "how-many-run", |run| Choice::Answer(leaders(run).0)),
-    ("kubernetes", "moved-by-itself", |run| first_if(is_broken(run, "Uniqueness of names"))),
+    ("kubernetes", "moved-by-itself", |run| first_if(is_broken(run, "Unique pod identity"))),
     ("kubernetes", "will-it-start", |run| first_if(leaders(run).1 == 2)),
     ("kubernetes", "taken-back", |run| {
         Choice::Answer(match leaders(run) {

@@ -1,15 +1,20 @@
-//! Kubernetes as a distributed system: an API server that keeps all objects, and a controller and machines that act on copies of them,
-//! each as of a revision of its own.
+//! Kubernetes as a distributed system: an API server that stores all objects, and a controller and kubelets that act on cached copies.
 //!
-//! [`node`] is the protocol, [`truth`] what the invariants remember, [`strip`] the minutes of a cut, `scenarios` the guided runs and
-//! missions. Times are those of Kubernetes 1.32 and later: a machine is unknown after 50 s, and given up 300 s after that
-//! ([Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)).
+//! [`node`] is the protocol, `plan` decides how to scale, [`truth`] is the ghost state, and `scenarios` has the guided runs and missions.
+//! The timing is that of Kubernetes 1.32 and later: a node is unreachable after 50 s without a heartbeat, and its pods are evicted 300 s
+//! after that ([Nodes](https://kubernetes.io/docs/concepts/architecture/nodes/)).
 //!
-//! What this leaves out: etcd's members and the API server's own cache of it; watches that send single changes, where here everybody
-//! gets all objects; leases as objects with revisions; patches, which change part of an object; and a scheduler apart from the
-//! controller. A kubelet that restarts takes no copy older than the last one it knew, which Kubernetes doesn't promise.
+//! Simplifications:
+//!
+//! - etcd and the API server’s watch cache are part of the API server. A watch event carries all objects, not a single change.
+//! - One controller stands for the node lifecycle, taint eviction, ReplicaSet and StatefulSet controllers and the scheduler. It picks
+//!   the node with the fewest pods, and creates no pod while no node is schedulable; Kubernetes would create a pending one.
+//! - Leases have no revisions. A heartbeat also restores the Ready condition and removes the taint.
+//! - A pod is ready as soon as it runs, and stops without a grace period.
+//! - A restarted kubelet accepts no state older than the last one it knew, which Kubernetes doesn’t guarantee.
 
 pub mod node;
+mod plan;
 mod scenarios;
 pub mod strip;
 #[cfg(test)]
@@ -17,18 +22,49 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, OptionKind, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Frame, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::Html;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::{choices, options};
 use node::{API, CONTROLLER, Command, GRACE, Health, MACHINES, Message, Node, Pod, Rules, WANTED_MAX};
 use truth::Truth;
 
 const MORE: CommandId = CommandId::new("more");
 const LESS: CommandId = CommandId::new("less");
 const FORCE: CommandId = CommandId::new("force");
+
+choices! {
+    /// The kind of workload.
+    enum Workload {
+        Deployment = "deployment",
+        StatefulSet = "statefulset",
+    }
+}
+
+options! {
+    struct Options {
+        kind: Workload = OptionSpec::choice(
+            "kind",
+            Workload::NAMES,
+            "the workload: interchangeable pods (Deployment) or pods with stable identities (StatefulSet)",
+        ),
+        toleration: u64 = OptionSpec::integer(
+            "toleration",
+            (0, 300, 300),
+            "how long pods stay on an unreachable node before they are evicted",
+        )
+        .with_unit("s"),
+        proof: bool = OptionSpec::rule("proof", "keep a deleted pod’s object until its node confirms that the pod has stopped"),
+        version: bool = OptionSpec::rule("version", "reject updates that are based on a stale version (optimistic concurrency)"),
+        compare: bool = OptionSpec::rule("compare", "reconcile desired and observed state even when no event has arrived"),
+    }
+}
+
+/// The overrides that select a StatefulSet.
+const STATEFUL_SET: &[(&str, i64)] = &[Options::kind.named("statefulset")];
 
 /// The demo `kubernetes`.
 #[derive(Debug, Clone)]
@@ -38,23 +74,23 @@ pub struct Kubernetes {
 
 const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     Invariant::new(
-        "Uniqueness of names",
-        "no two machines run pods of the same name, unless somebody has used force",
+        "Unique pod identity",
+        "no two nodes run a pod with the same name, unless it was force-deleted",
         "Kubernetes, Force Delete StatefulSet Pods",
-        |_, truth, _| truth.doubled.map(|name| format!("{name} has run on two machines at the same time")),
+        |_, truth, _| truth.doubled.map(|name| format!("{name} ran on two nodes at the same time")),
     ),
     Invariant::new(
-        "Freedom from lost updates",
-        "whoever changes a pod has seen its last change",
+        "No lost updates",
+        "every update to a pod is based on its latest version",
         "Kubernetes, API Conventions, Concurrency Control",
         |_, truth, _| {
             let (id, name) = truth.lost?;
-            Some(format!("{id} has written over a change of {name} that it hadn’t seen"))
+            Some(format!("{id} overwrote a change to {name} that it had not seen"))
         },
     ),
     Invariant::new(
         "Convergence",
-        "a controller that knows all there is brings about what is wanted",
+        "a controller with an up-to-date cache works toward the desired state",
         "Kubernetes, Controllers",
         |world, _, _| truth::idle(world),
     ),
@@ -66,35 +102,18 @@ impl Demo for Kubernetes {
 
     const INFO: Info = Info {
         id: "kubernetes",
-        title: "Kubernetes: everybody acts on the past",
-        summary: "Cut machines off, crash the controller, change your mind, and count the payment services that run.",
+        title: "Kubernetes: controllers, caches and node failures",
+        summary: "Partition a node, crash the controller or scale the payment service, and compare desired, observed and actual state. \
+                  One controller stands in for the scheduler and all built-in controllers.",
         source: "Kubernetes documentation: Controllers, Nodes, API Concepts",
     };
-    const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::choice(
-            "kind",
-            &["deployment", "statefulset"],
-            "whether pods can stand in for each other, or each has a name and a disk that it keeps",
-        ),
-        OptionSpec {
-            name: "toleration",
-            kind: OptionKind::Integer { min: 0, max: 300, default: 300 },
-            unit: "s",
-            summary: "how long a machine that has become unknown may still come back",
-        },
-        OptionSpec::rule("proof", "a pod is there until its machine has said that it has stopped"),
-        OptionSpec::rule("version", "nobody can change what has changed since they read it"),
-        OptionSpec::rule(
-            "compare",
-            "the controller compares what is with what should be, and doesn’t wait for something to happen",
-        ),
-    ];
+    const VERSION: u32 = 3;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(CONTROLLER, "controller"), (MACHINES[0], "node 1"), (API, "API server"), (MACHINES[1], "node 2")];
     const MODEL: Model = Model {
         // The controller loses patience once, and gives the first machine up although it may live.
-        options: &[("toleration", 0)],
+        options: &[Options::toleration.is(0)],
         bounds: Bounds {
             timeouts: [0, 1, 0, 0],
             asks: 1,
@@ -107,15 +126,15 @@ impl Demo for Kubernetes {
     };
     const HINTS: &'static [Hint] = &[
         Hint {
-            rule: "proof",
-            options: &[("kind", 1)],
+            rule: Options::proof.name,
+            options: STATEFUL_SET,
             harms: &[Fault::Request, Fault::Request, Fault::Isolate],
             asks: &[LESS, MORE],
             ..Hint::NONE
         },
-        Hint { rule: "version", harms: &[Fault::Request], asks: &[MORE, LESS], ..Hint::NONE },
+        Hint { rule: Options::version.name, harms: &[Fault::Request], asks: &[MORE, LESS], ..Hint::NONE },
         Hint {
-            rule: "compare",
+            rule: Options::compare.name,
             harms: &[Fault::Crash, Fault::Request, Fault::Restart],
             asks: &[MORE],
             ..Hint::NONE
@@ -123,15 +142,9 @@ impl Demo for Kubernetes {
     ];
 
     fn new(values: &Values) -> Self {
-        Self {
-            rules: Rules {
-                is_named: values.get("kind") == 1,
-                toleration: u64::try_from(values.get("toleration")).unwrap_or(0) * 1_000,
-                proof: values.is_on("proof"),
-                version: values.is_on("version"),
-                compare: values.is_on("compare"),
-            },
-        }
+        let Options { kind, toleration, proof, version, compare } = Options::read(values);
+        let is_named = kind == Workload::StatefulSet;
+        Self { rules: Rules { is_named, toleration: toleration * 1_000, proof, version, compare } }
     }
 
     fn world(&self) -> World<Node> {
@@ -143,9 +156,9 @@ impl Demo for Kubernetes {
             return Vec::new();
         }
         let objects = &world.node(API).process.objects;
-        let more = (MORE, "Want one payment more".to_owned());
-        let less = (LESS, "Want one payment less".to_owned());
-        let force = objects.pods.keys().next().map(|name| (FORCE, format!("Delete {name} by force")));
+        let more = (MORE, "Scale up".to_owned());
+        let less = (LESS, "Scale down".to_owned());
+        let force = objects.pods.keys().next().map(|name| (FORCE, format!("Force-delete {name}")));
         let more = Some(more).filter(|_| objects.wanted < WANTED_MAX);
         let less = Some(less).filter(|_| objects.wanted > 0);
         [more, less, force].into_iter().flatten().collect()
@@ -165,6 +178,12 @@ impl Demo for Kubernetes {
         &INVARIANTS
     }
 
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        // Without `compare`, the controller stalls on purpose.
+        let claim = "exactly the desired number of pods is running and ready";
+        self.rules.compare.then(|| Liveness::new(claim, 30_000, |world, _, _| truth::divergence(world)))
+    }
+
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
         truth.observe(world, change);
     }
@@ -180,11 +199,11 @@ impl Demo for Kubernetes {
     fn view(node: &Place<Node>) -> NodeView {
         let Node { id, objects, .. } = &node.process;
         let pods = listed(objects.pods.iter().map(|(name, pod)| {
-            let ending = if pod.is_ending { ", shall stop" } else { "" };
+            let ending = if pod.is_ending { " (terminating)" } else { "" };
             format!("{name} on {}{ending}", pod.machine)
         }));
         let (look, caption) = match *id {
-            API => (Look::Plain, format!("{} wanted", objects.wanted)),
+            API => (Look::Plain, format!("desired: {}", objects.wanted)),
             CONTROLLER => (Look::Plain, lost_machines(&node.process)),
             _ => match &objects.on(*id)[..] {
                 [] => (Look::Plain, String::new()),
@@ -195,9 +214,12 @@ impl Demo for Kubernetes {
             .inside(format!("rev {}", objects.revision))
             .stores("revision", objects.revision);
         if *id == API {
-            view.stores("wanted", objects.wanted).stores("pods", pods)
+            view.stores("desired", objects.wanted)
+                .stores("pods", pods)
+                .stores("endpoints", listed(objects.endpoints().iter()))
+                .stores("unreachable nodes", listed(objects.unreachable.iter()))
         } else {
-            view.knows("sees", pods)
+            view.knows("cached pods", pods)
         }
     }
 
@@ -213,26 +235,27 @@ impl Demo for Kubernetes {
     fn message(message: &Message) -> MessageView {
         match message {
             Message::Alive(known) => {
-                MessageView::new("beat", "").meaning(format!("I am here, and know revision {known}"))
+                MessageView::new("beat", "").meaning(format!("heartbeat, with a cache at revision {known}"))
             }
-            Message::Heard(id) => MessageView::new("beat", "").meaning(format!("{id} is there")),
-            Message::News(objects) => MessageView::new("sync", format!("rev {}", objects.revision))
-                .meaning(format!("all objects, as of revision {}", objects.revision)),
+            Message::Heard(id) => MessageView::new("beat", "").meaning(format!("{id} has renewed its lease")),
+            Message::News(objects) => MessageView::new("sync", format!("revision {}", objects.revision))
+                .meaning(format!("watch event for revision {}", objects.revision)),
             Message::Write { name, pod: None, .. } => {
-                MessageView::agrees(format!("{name} is gone")).meaning(format!("{name} is gone; remove it"))
+                MessageView::agrees(format!("remove {name}")).meaning(format!("remove the object of {name}"))
             }
             Message::Write { name, pod: Some(Pod { is_ending: true, .. }), .. } => {
-                MessageView::refuses(format!("stop {name}")).meaning(format!("{name} shall stop"))
+                MessageView::refuses(format!("delete {name}")).meaning(format!("mark {name} as terminating"))
             }
             Message::Write { name, pod: Some(Pod { is_running: true, .. }), .. } => {
-                MessageView::agrees(format!("{name} runs"))
+                MessageView::agrees(format!("{name} running")).meaning(format!("{name} is running"))
             }
             Message::Write { name, pod: Some(Pod { machine, .. }), .. } => {
-                MessageView::carries(format!("new {name}")).meaning(format!("{name} shall run on {machine}"))
+                MessageView::carries(format!("create {name}")).meaning(format!("create {name} on {machine}"))
             }
-            Message::Conflict(name) => {
-                MessageView::refuses("changed").meaning(format!("{name} has changed since you read it"))
-            }
+            Message::Conflict(name) => MessageView::refuses("409 Conflict")
+                .meaning(format!("409 Conflict, because {name} has changed since it was read")),
+            Message::Taint { machine, .. } => MessageView::refuses(format!("{machine} unreachable"))
+                .meaning(format!("mark {machine} as unreachable")),
         }
     }
 
@@ -254,7 +277,7 @@ fn listed(items: impl Iterator<Item = impl ToString>) -> String {
 fn lost_machines(controller: &Node) -> String {
     listed(MACHINES.into_iter().filter_map(|id| match controller.machine(id).health {
         Health::Ready => None,
-        Health::Unknown => Some(format!("{id} unknown")),
-        Health::GivenUp => Some(format!("{id} given up")),
+        Health::Unknown => Some(format!("{id} unreachable")),
+        Health::GivenUp => Some(format!("{id} unreachable, pods evicted")),
     }))
 }

@@ -1,8 +1,9 @@
 //! The protocol. The API server keeps all objects; everybody else has a copy, compares it with what should be, and takes the next step.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use super::plan::{self, Step};
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
@@ -59,9 +60,21 @@ pub struct Objects {
     pub wanted: usize,
     /// All pods.
     pub pods: BTreeMap<PodName, Pod>,
+    /// The nodes whose Node object has the condition `Ready=Unknown` and the taint `node.kubernetes.io/unreachable`.
+    pub unreachable: BTreeSet<NodeId>,
 }
 
 impl Objects {
+    /// Whether a pod is ready, and therefore among the endpoints of its Service.
+    pub(super) fn is_ready(&self, pod: &Pod) -> bool {
+        pod.is_running && !pod.is_ending && !self.unreachable.contains(&pod.machine)
+    }
+
+    /// The pods that receive the Service’s traffic.
+    pub(super) fn endpoints(&self) -> Vec<PodName> {
+        self.pods.iter().filter(|(_, pod)| self.is_ready(pod)).map(|(name, _)| *name).collect()
+    }
+
     /// The version of a pod; 0 where there is none.
     pub fn version(&self, name: PodName) -> Revision {
         self.pods.get(&name).map_or(0, |pod| pod.version)
@@ -106,6 +119,13 @@ pub enum Message {
     },
     /// That pod isn’t any more what it was when you read it (409 Conflict).
     Conflict(PodName),
+    /// Mark a node as unreachable in its Node object.
+    Taint {
+        /// The node.
+        machine: NodeId,
+        /// The revision that the controller has read. The API server ignores a request that is based on an older one.
+        read: Revision,
+    },
 }
 
 /// What people ask of the API server.
@@ -199,19 +219,19 @@ impl Node {
 
     /// The API server changes something for people.
     fn obey(&mut self, command: Command, out: &mut Effects<Self>) {
-        let Objects { revision, wanted, pods } = &mut self.objects;
+        let Objects { revision, wanted, pods, .. } = &mut self.objects;
         *revision += 1;
         match command {
             Command::More => *wanted = (*wanted + 1).min(WANTED_MAX),
             Command::Less => *wanted = wanted.saturating_sub(1),
             Command::Force => {
                 if let Some((name, pod)) = pods.pop_first() {
-                    explain!(out, "forgets {name}, and doesn’t ask {} whether it has stopped", pod.machine);
+                    explain!(out, "force-deletes {name} without waiting for {} to stop it", pod.machine);
                 }
                 return self.publish(out);
             }
         }
-        explain!(out, "notes that {wanted} shall run, and tells everybody");
+        explain!(out, "sets the desired number of replicas to {wanted}");
         self.publish(out);
     }
 
@@ -227,18 +247,40 @@ impl Node {
                 if from != CONTROLLER {
                     out.send(CONTROLLER, Message::Heard(from));
                 }
-                if known < self.objects.revision {
+                if self.objects.unreachable.remove(&from) {
+                    explain!(out, "receives a heartbeat from {from} and marks it Ready again");
+                    self.objects.revision += 1;
+                    self.publish(out);
+                } else if known < self.objects.revision {
                     out.send(from, Message::News(self.objects.clone()));
                 }
             }
             Message::Write { name, read, .. } if self.rules.version && self.objects.version(name) != read => {
-                explain!(out, "refuses that: {name} has changed since {from} read it");
+                explain!(
+                    out,
+                    "rejects the update from {from} with 409 Conflict: {name} has changed since it was read"
+                );
                 out.send(from, Message::Conflict(name));
             }
             Message::Write { name, pod, .. } => {
                 self.objects.write(name, pod);
-                explain!(routine, out, "has revision {} now, and tells everybody", self.objects.revision);
+                explain!(
+                    routine,
+                    out,
+                    "stores the change as revision {} and notifies its watchers",
+                    self.objects.revision
+                );
                 self.publish(out);
+            }
+            Message::Taint { machine, read } => {
+                if read == self.objects.revision && self.objects.unreachable.insert(machine) {
+                    explain!(
+                        out,
+                        "marks {machine} as unreachable, which removes its pods from the Service’s endpoints"
+                    );
+                    self.objects.revision += 1;
+                    self.publish(out);
+                }
             }
             Message::Heard(_) | Message::News(_) | Message::Conflict(_) => {}
         }
@@ -247,7 +289,9 @@ impl Node {
     /// Says that it is there, and hears what it has missed.
     fn report(&self, out: &mut Effects<Self>) {
         let known = if self.has_read { self.objects.revision } else { 0 };
-        explain!(routine, out, "says that it is there");
+        let purpose =
+            if self.id == CONTROLLER { "checks that its cache is up to date" } else { "sends a heartbeat" };
+        explain!(routine, out, "{purpose}");
         out.send(API, Message::Alive(known));
         let period = if self.id == CONTROLLER { MONITOR_PERIOD } else { LEASE_RENEWAL };
         out.set_timer(Timer::Report, period..=period);
@@ -265,10 +309,40 @@ impl Node {
         out.persist(Objects { revision: self.objects.revision, ..Objects::default() });
         self.asked.retain(|name, read| self.objects.version(*name) == *read);
         if self.id == CONTROLLER {
+            if is_first {
+                self.adopt_taints(out);
+            }
             self.react(!is_first, out);
         } else {
             self.run_pods(&before, out);
         }
+    }
+
+    /// A restarted controller finds unreachable nodes in their Node objects. Its eviction timers were in memory, so they start again.
+    fn adopt_taints(&mut self, out: &mut Effects<Self>) {
+        let toleration = self.rules.toleration;
+        for &id in &self.objects.unreachable {
+            explain!(out, "reads that {id} is unreachable, and will schedule no pods there");
+            let heard_at = out.clock().saturating_sub(GRACE);
+            self.machines.insert(id, Machine { heard_at, health: Health::Unknown });
+            out.set_timer(Timer::Silence(id), toleration..=toleration);
+        }
+    }
+
+    /// Records silent nodes in their Node objects, where that hasn’t happened yet.
+    fn taint_silent_nodes(&self, out: &mut Effects<Self>) {
+        let Objects { revision, unreachable, .. } = &self.objects;
+        let is_silent = |id: &NodeId| self.machine(*id).health > Health::Ready;
+        if let Some(machine) = MACHINES.into_iter().filter(is_silent).find(|id| !unreachable.contains(id))
+            && self.has_read
+        {
+            out.send(API, Message::Taint { machine, read: *revision });
+        }
+    }
+
+    /// Whether the controller may place a new pod on a node.
+    pub(super) fn is_schedulable(&self, id: NodeId) -> bool {
+        self.machine(id).health == Health::Ready && !self.objects.unreachable.contains(&id)
     }
 
     /// Asks for a change, once for each version.
@@ -303,37 +377,38 @@ impl Node {
         }
     }
 
-    /// What should be, what is, and what is the next step?
+    /// One round of reconciliation: evicts a pod, or takes one step toward the desired number of replicas.
     fn take_next_step(&mut self, out: &mut Effects<Self>) {
         let (wanted, live) = (self.objects.wanted, self.objects.live());
-        let lost = live.iter().find(|(_, pod)| self.machine(pod.machine).health == Health::GivenUp);
-        let surplus = live.last().filter(|_| live.len() > wanted);
-        if let Some(&(name, pod)) = lost.or(surplus) {
-            if lost.is_some() {
-                explain!(out, "wants {name} to stop, because it has given {} up", pod.machine);
-            } else {
-                explain!(out, "wants {wanted} and sees {}: {name} shall stop", live.len());
-            }
-            let ending = Pod { is_ending: true, ..pod };
-            return self.write(name, self.rules.proof.then_some(ending), out);
+        let evicted = live.iter().find(|(_, pod)| self.machine(pod.machine).health == Health::GivenUp);
+        if let Some(&(name, pod)) = evicted {
+            explain!(out, "evicts {name} from {}", pod.machine);
+            return self.delete(name, out);
         }
-        if live.len() < wanted
-            && let Some((name, machine)) = self.vacancy()
-        {
-            explain!(out, "wants {wanted} and sees {}: {machine} shall run {name}", live.len());
-            self.write(name, Some(Pod { machine, is_running: false, is_ending: false, version: 0 }), out);
+        let plan = if self.rules.is_named { plan::stateful_set } else { plan::replica_set };
+        match (plan(&self.objects), self.least_loaded_node()) {
+            (Some(Step::Delete(name)), _) => {
+                explain!(out, "deletes {name} (desired: {wanted}, observed: {})", live.len());
+                self.delete(name, out);
+            }
+            (Some(Step::Create(name)), Some(machine)) => {
+                explain!(out, "creates {name} on {machine} (desired: {wanted}, observed: {})", live.len());
+                self.write(name, Some(Pod { machine, is_running: false, is_ending: false, version: 0 }), out);
+            }
+            (Some(Step::Create(_)), None) | (None, _) => {}
         }
     }
 
-    /// A name that is free, and the machine that has the least to do; none while there is no such name or no machine.
-    fn vacancy(&self) -> Option<(PodName, NodeId)> {
-        let Objects { revision, wanted, pods } = &self.objects;
-        let ready = MACHINES.into_iter().rev().filter(|id| self.machine(*id).health == Health::Ready);
-        let machine = ready.min_by_key(|id| self.objects.on(*id).len())?;
-        let mut names = (0..).take(*wanted).map(PodName);
-        let free = names.find(|name| !pods.contains_key(name));
-        let name = if self.rules.is_named { free? } else { PodName(*revision) };
-        Some((name, machine))
+    /// Marks a pod as terminating, or removes it at once if the rule `proof` is off.
+    fn delete(&mut self, name: PodName, out: &mut Effects<Self>) {
+        let terminating = self.objects.pods.get(&name).map(|pod| Pod { is_ending: true, ..*pod });
+        self.write(name, terminating.filter(|_| self.rules.proof), out);
+    }
+
+    /// The scheduler’s choice: the schedulable node with the fewest pods.
+    fn least_loaded_node(&self) -> Option<NodeId> {
+        let schedulable = MACHINES.into_iter().rev().filter(|id| self.is_schedulable(*id));
+        schedulable.min_by_key(|id| self.objects.on(*id).len())
     }
 
     /// Whether no lease holds any more. Then the controller may be the one that is cut off.
@@ -345,23 +420,33 @@ impl Node {
     fn lose_patience(&mut self, id: NodeId, out: &mut Effects<Self>) {
         let (now, toleration) = (out.clock(), self.rules.toleration);
         if self.hears_nobody(now) {
-            explain!(out, "hears of no machine at all. That may be its own fault, so it moves nothing");
+            explain!(
+                out,
+                "receives no heartbeats from any node. The fault may be on its own side, so it evicts nothing"
+            );
             for (other, machine) in &mut self.machines {
                 machine.health = machine.health.max(Health::Unknown);
                 out.cancel_timer(Timer::Silence(*other));
             }
-            return;
+            return self.taint_silent_nodes(out);
         }
         let Some(machine) = self.machines.get_mut(&id) else { return };
         let silence = now.saturating_sub(machine.heard_at) / 1_000;
         if machine.health == Health::Ready && toleration > 0 {
             machine.health = Health::Unknown;
-            explain!(out, "has heard nothing of {id} for {silence} s. It may be dead, or cut off");
+            explain!(
+                out,
+                "has had no heartbeat from {id} for {silence} s. The node may have crashed or be partitioned"
+            );
             out.set_timer(Timer::Silence(id), toleration..=toleration);
         } else {
             machine.health = Health::GivenUp;
-            explain!(out, "has heard nothing of {id} for {silence} s, and gives it up");
+            explain!(
+                out,
+                "stops waiting for {id}, which has been unreachable for longer than its pods tolerate"
+            );
         }
+        self.taint_silent_nodes(out);
         self.react(true, out);
     }
 
@@ -383,7 +468,7 @@ impl Node {
         out.set_timer(Timer::Silence(id), GRACE..=GRACE + MONITOR_PERIOD);
         let is_back = before.is_some_and(|before| before.health > Health::Ready);
         if is_back {
-            explain!(out, "hears of {id} again");
+            explain!(out, "sees heartbeats from {id} again");
         }
         self.react(is_back, out);
     }
@@ -422,6 +507,7 @@ impl Process for Node {
                 // What hasn’t come to anything by now was lost on its way.
                 self.asked.clear();
                 if self.id == CONTROLLER {
+                    self.taint_silent_nodes(out);
                     self.react(false, out);
                 } else {
                     self.run_pods(&self.objects.clone(), out);
@@ -432,7 +518,8 @@ impl Process for Node {
             Event::Receive { message: Message::Heard(machine), .. } => self.hear(machine, out),
             // Whoever is refused waits for the news.
             Event::Receive {
-                message: Message::Conflict(_) | Message::Alive(_) | Message::Write { .. },
+                message:
+                    Message::Conflict(_) | Message::Alive(_) | Message::Write { .. } | Message::Taint { .. },
                 ..
             }
             | Event::Command(_)

@@ -1,91 +1,85 @@
-//! The guided runs, and what readers can try to bring about.
+//! The guided runs and missions.
 
-use super::node::{API, CONTROLLER, Health, MACHINES, Node};
-use super::truth::{Truth, doubled, idle, running};
-use super::{FORCE, LESS, MORE};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
+use super::node::{API, CONTROLLER, Health, MACHINES, Objects};
+use super::truth::{doubled, idle, running};
+use super::{FORCE, Kubernetes, LESS, MORE, Options, STATEFUL_SET};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{CommandId, EventKind, Groups, Intervention, NodeId, Tick};
 
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
-
-/// Where payment runs at first.
+/// The node that runs the first pod.
 const FIRST: NodeId = MACHINES[0];
-/// Milliseconds after which a machine that was cut off has been given up, whatever is set.
+/// Milliseconds after which the pods of a partitioned node have been evicted, with any toleration.
 const LONG: u64 = 420_000;
-/// When all leases are renewed for the first time, in milliseconds.
+/// The time of the first lease renewal, in milliseconds.
 const RENEWAL: u64 = 10_000;
-/// Milliseconds in which everybody says at least once that it is there.
+/// Milliseconds in which every node sends at least one heartbeat.
 const ROUND: u64 = 11_000;
 
-const fn ask(what: CommandId) -> Intervention {
-    Intervention::Request(API, what)
+const fn request(command: CommandId) -> Intervention {
+    Intervention::Request(API, command)
 }
 
-fn cut_off(machine: NodeId) -> Intervention {
-    Intervention::Partition(Groups::alone(machine.index()))
+fn partition(node: NodeId) -> Intervention {
+    Intervention::Partition(Groups::alone(node.index()))
 }
 
-/// Whether everybody has heard that all machines are there.
-fn is_normal(now: &Now<'_>) -> bool {
+fn objects<'a>(now: &NowOf<'a, Kubernetes>) -> &'a Objects {
+    &now.world.node(API).process.objects
+}
+
+/// Whether the first round of heartbeats is in flight.
+fn has_opened(now: &NowOf<'_, Kubernetes>) -> bool {
+    now.progress.now.0 > RENEWAL || now.progress.now.0 == RENEWAL && now.world.flights().len() > 2
+}
+
+/// Whether the first round of heartbeats has arrived.
+fn is_steady(now: &NowOf<'_, Kubernetes>) -> bool {
     now.progress.now.0 > RENEWAL && now.world.flights().is_empty()
 }
 
-/// `Payment runs on S2 and S4.`
-fn told(now: &Now<'_>) -> String {
-    let mut machines: Vec<String> = running(now.world).iter().map(|(id, _)| id.to_string()).collect();
-    machines.dedup();
-    match &machines[..] {
-        [] => "Payment runs nowhere.".to_owned(),
-        [one] => format!("Payment runs on {one}."),
-        [rest @ .., last] => format!("Payment runs on {} and {last}.", rest.join(", ")),
+/// A sentence such as `The payment service is running on S2 and S4.`
+fn placement(now: &NowOf<'_, Kubernetes>) -> String {
+    let mut nodes: Vec<String> = running(now.world).iter().map(|(id, _)| id.to_string()).collect();
+    nodes.dedup();
+    if nodes.is_empty() {
+        return "The payment service is not running on any node.".to_owned();
     }
+    format!("The payment service is running on {}.", nodes.join(" and "))
 }
 
-/// For how long the controller has heard nothing of the first machine.
-fn silence(now: &Now<'_>) -> Tick {
+/// A sentence such as `Desired pods: 2; running: 1.`
+fn counts(now: &NowOf<'_, Kubernetes>) -> String {
+    format!("Desired pods: {}; running: {}.", objects(now).wanted, running(now.world).len())
+}
+
+/// The time since the controller saw a heartbeat from the first node.
+fn silence(now: &NowOf<'_, Kubernetes>) -> Tick {
     Tick(now.progress.now.0.saturating_sub(now.world.node(CONTROLLER).process.machine(FIRST).heard_at))
 }
 
-fn health(now: &Now<'_>) -> Health {
-    now.world.node(CONTROLLER).process.machine(FIRST).health
+/// Whether the first node’s pods have been evicted, and everything that follows from it has happened.
+fn is_evicted(now: &NowOf<'_, Kubernetes>) -> bool {
+    now.world.node(CONTROLLER).process.machine(FIRST).health == Health::GivenUp
+        && now.world.flights().is_empty()
 }
 
-const fn wait(when: fn(&Now<'_>) -> bool, say: fn(&Now<'_>) -> String) -> Cue {
+const fn wait(
+    when: fn(&NowOf<'_, Kubernetes>) -> bool,
+    say: fn(&NowOf<'_, Kubernetes>) -> String,
+) -> CueOf<Kubernetes> {
     Cue { when, act: |_| Vec::new(), say }
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    // With three who say that they are there.
-    opening: |now| {
-        let Now { world, progress, .. } = now;
-        progress.now.0 > RENEWAL || progress.now.0 == RENEWAL && world.flights().len() > 2
-    },
-    cues: &[],
-};
+/// All guided runs; the first is the default.
+pub(super) const ALL: &[ScenarioOf<Kubernetes>] = &[CUT_OFF, ONLY_ONE, UNHEARD, TOO_LATE];
 
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[CUT_OFF, ONLY_ONE, UNHEARD, TOO_LATE];
-
-const CUT_OFF: Run = Run {
-    id: "cut-off",
-    title: "A machine is cut off",
+const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
     questions: &[
         Question {
             id: "when-elsewhere",
-            text: "The payment service of a shop runs on node 1. Node 1 loses its network. When does Kubernetes start payment on another \
-                   machine?",
+            text: "A shop’s payment service runs in a pod on node 1. A network partition isolates node 1. When does Kubernetes start a \
+                   replacement on another node?",
             choices: Choices::Line(&[
                 "Within a minute",
                 "After 1 to 2 minutes",
@@ -94,280 +88,307 @@ const CUT_OFF: Run = Run {
                 "After 4 to 5 minutes",
                 "After 5 to 6 minutes",
                 "After 6 to 7 minutes",
-                "Later still",
-                "When node 1 is back",
+                "After more than 7 minutes",
+                "Not until node 1 is back",
             ]),
             judge: |now, past, _| {
-                let elsewhere = now.ghost.shifts.iter().find(|shift| shift.machine != FIRST);
+                let replacement = now.ghost.shifts.iter().find(|shift| shift.machine != FIRST);
                 let Some(cut) = past.iter().find(|record| record.happening == EventKind::Network) else {
                     return Judgement { right: None, because: "Nothing has happened yet.".to_owned() };
                 };
-                let Some(shift) = elsewhere else {
-                    return Judgement::answer(8, "As long as node 1 was silent, payment ran nowhere else.");
+                let Some(shift) = replacement else {
+                    return Judgement::answer(8, "No replacement started while node 1 was unreachable.");
                 };
                 let after = shift.from.saturating_sub(cut.at.0);
-                let place = (1..=7).filter(|minutes| after >= minutes * 60_000).count();
-                Judgement::answer(place, format!("It took {}. {}", Tick(after), told(now)))
+                let index = (1..=7).filter(|minutes| after >= minutes * 60_000).count();
+                Judgement::answer(index, format!("It took {}. {}", Tick(after), placement(now)))
             },
         },
         Question {
             id: "how-many-run",
-            text: "Node 1 runs the payment service of a shop, and loses its network for some minutes. How many payment services run then?",
+            text: "A shop’s payment service runs in one pod on node 1. A network partition isolates node 1 and doesn’t heal. How many \
+                   payment pods end up running?",
             choices: Choices::Answers(&["None", "One", "Two"]),
             judge: |now, _, _| match now.ghost.shifts[..] {
                 [first, second, ..] if first.to.is_none_or(|to| to > second.from) => {
-                    Judgement::answer(2, "Node 2 had started one, and node 1 had never stopped.")
+                    Judgement::answer(2, "Node 2 started a replacement, and the pod on node 1 never stopped.")
                 }
-                _ => Judgement::answer(1, "Only node 1 ran it, and nobody could reach it there."),
+                _ => Judgement::answer(1, "Only the pod on node 1 was running, and it was unreachable."),
             },
         },
     ],
-    answer: "Silence proves nothing, so Kubernetes waits for almost six minutes. Then it acts without knowing, and two payment services \
-             run. For most services that is better than none.",
-    now_try: "Set the toleration to 0 s, and play it again. What do you pay for being quick?",
+    answer: "Kubernetes can’t tell a crashed node from a partitioned one. By default it waits almost six minutes, and then a Deployment \
+             starts a replacement even though the old pod may still be running. The old pod gets no Service traffic, but its background \
+             work continues.",
+    now_try: "Set the toleration to 0 s and replay. What does a faster failover cost?",
+    opening: has_opened,
     cues: &[
         Cue {
-            when: is_normal,
-            act: |_| vec![cut_off(FIRST)],
+            when: is_steady,
+            act: |_| vec![partition(FIRST)],
             say: |_| {
-                "Every ten seconds a machine says that it is there. Now node 1 loses its network. Payment goes on running on it."
-                    .to_owned()
+                "Each node sends a heartbeat every 10 seconds. Now a partition isolates node 1. Its pod keeps running.".to_owned()
             },
         },
         wait(
-            |now| health(now) > Health::Ready || now.since_cue() > LONG,
+            |now| objects(now).unreachable.contains(&FIRST) || now.since_cue() > LONG,
             |now| {
-                let then = if health(now) == Health::GivenUp { "gives it up at once" } else { "waits" };
+                let next = match now.world.node(CONTROLLER).process.rules.toleration {
+                    0 => "With no toleration, the pod is evicted immediately.".to_owned(),
+                    toleration => format!(
+                        "The controller waits another {} s before it evicts the pod.",
+                        toleration / 1_000
+                    ),
+                };
                 format!(
-                    "The controller has heard nothing of node 1 for {}. Is it dead, or cut off? It can’t know, and {then}.",
+                    "After {} without a heartbeat, node 1 is marked unreachable and its pod leaves the Service’s endpoints. {next}",
                     silence(now)
                 )
             },
         ),
         wait(
-            |now| {
-                let is_decided = health(now) == Health::GivenUp && now.world.flights().is_empty();
-                running(now.world).len() > 1 || is_decided || now.since_cue() > LONG
-            },
+            |now| is_evicted(now) || now.since_cue() > LONG,
             |now| match running(now.world).len() {
                 0 | 1 => format!(
-                    "After {} node 1 is given up. {} Its name isn’t free as long as nobody knows that it has stopped.",
-                    silence(now),
-                    told(now)
+                    "After {} the pod is evicted, but node 1 can’t confirm that it has stopped. A StatefulSet starts no replacement until \
+                     it does.",
+                    silence(now)
                 ),
                 _ => format!(
-                    "After {} payment was started again. {} Both take orders.",
-                    silence(now),
-                    told(now)
+                    "After {} a replacement is running on node 2. Node 1 never learned of the eviction, so two pods are running, but only \
+                     the new pod is in the Service’s endpoints.",
+                    silence(now)
                 ),
             },
         ),
     ],
-    ..NEW
+    ..Scenario::new("cut-off", "A partitioned node")
 };
 
-const ONLY_ONE: Run = Run {
-    id: "only-one",
-    title: "A service that must not run twice",
+const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
     questions: &[Question {
         id: "moved-by-itself",
-        text: "This payment service keeps its books on a disk, and must never run twice. Node 1, where it runs, is cut off. Does Kubernetes \
-               start it on node 2 in the end?",
-        choices: Choices::Answers(&["Yes, after some minutes", "Not unless somebody forces it to"]),
+        text: "This payment service is a StatefulSet, because its ledger must never have two writers. A partition isolates node 1, where \
+               it runs. Does Kubernetes eventually start it on node 2?",
+        choices: Choices::Answers(&["Yes, after a few minutes", "Not unless an operator intervenes"]),
         judge: |now, _, _| match now.ghost.doubled {
-            Some(_) => Judgement::answer(0, "It ran twice before anybody had used force."),
-            None => Judgement::answer(1, "Without proof that the old one had stopped, its name wasn’t free."),
+            Some(_) => Judgement::answer(0, "The replacement started before the pod was force-deleted."),
+            None => Judgement::answer(
+                1,
+                "The name payment-0 stayed in use because node 1 never confirmed that the pod had stopped.",
+            ),
         },
     }],
-    answer: "The same cluster, the same cut, and another choice: a StatefulSet would rather have no payment than two. Force doesn’t stop the \
-             old one. It only says that it has stopped, and whoever says so should have looked.",
-    now_try: "Play it again, and crash node 1. Does Kubernetes see the difference?",
-    options: &[("kind", 1)],
-    requires: &[("kind", 1)],
+    answer: "A StatefulSet prefers an outage to two pods with the same identity. Force deletion frees the name but doesn’t stop the old \
+             pod, so first make sure that its node is really down.",
+    now_try: "Replay, and crash node 1 instead. Can Kubernetes tell the difference?",
+    options: STATEFUL_SET,
+    requires: STATEFUL_SET,
+    opening: has_opened,
     cues: &[
         Cue {
-            when: is_normal,
-            act: |_| vec![cut_off(FIRST)],
+            when: is_steady,
+            act: |_| vec![partition(FIRST)],
             say: |_| {
-                "This pod has a name that it keeps, payment-0. It runs on node 1, which loses its network now.".to_owned()
+                "This pod has a stable identity, payment-0. It runs on node 1, which a partition now isolates.".to_owned()
             },
         },
         wait(
+            |now| is_evicted(now) && now.since_cue() > 0 || now.since_cue() > LONG,
             |now| {
-                let is_decided = health(now) == Health::GivenUp && now.world.flights().is_empty();
-                is_decided && now.since_cue() > 0 || now.since_cue() > LONG
-            },
-            |now| {
-                let so = match running(now.world).len() {
-                    0 | 1 => "Nobody outside can reach it there, so the shop sells nothing",
-                    _ => "Nobody has waited for proof that the old one had stopped",
+                let outcome = match running(now.world).len() {
+                    0 | 1 => {
+                        "The pod stays Terminating and has no replacement, so the Service has no endpoints"
+                    }
+                    _ => {
+                        "It doesn’t wait for confirmation that the pod has stopped, and starts another on node 2"
+                    }
                 };
-                format!("After {} the controller wants payment-0 to stop. {} {so}.", silence(now), told(now))
+                format!("After {} the controller evicts payment-0. {outcome}.", silence(now))
             },
         ),
         Cue {
             when: |_| true,
-            act: |_| vec![ask(FORCE)],
-            say: |_| {
-                "Somebody loses patience, and deletes payment-0 by force. Its name is free now.".to_owned()
-            },
+            act: |_| vec![request(FORCE)],
+            say: |_| "An operator force-deletes payment-0, which frees its name.".to_owned(),
         },
         wait(
             |now| doubled(now.world).is_some() && now.world.flights().is_empty() || now.since_cue() > ROUND,
             |now| match doubled(now.world) {
-                Some(name) => format!("{} Two services called {name} write to the same books.", told(now)),
-                None => told(now),
+                Some(name) => format!(
+                    "Both nodes now run {name}, and each pod assumes that it is the only one. This is split brain."
+                ),
+                None => placement(now),
             },
         ),
     ],
-    ..NEW
+    ..Scenario::new("only-one", "A StatefulSet on a partitioned node")
 };
 
-const UNHEARD: Run = Run {
-    id: "unheard",
-    title: "An order that nobody hears",
+const UNHEARD: ScenarioOf<Kubernetes> = Scenario {
     questions: &[Question {
         id: "will-it-start",
-        text: "The program that starts services is down when somebody wants a second payment service. Nobody tells it later. Will there be a \
-               second one?",
+        text: "You scale the payment service to two pods while the controller is down. The controller restarts, but it never receives that \
+               event. Does a second pod start?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
-            let (wanted, running) = (now.world.node(API).process.objects.wanted, running(now.world).len());
-            if running >= wanted {
+            if running(now.world).len() >= objects(now).wanted {
                 Judgement::answer(
                     0,
-                    "The controller saw one where two were wanted. It needn’t know how that came about.",
+                    "The controller saw one pod where two were desired. It didn’t need the event.",
                 )
             } else {
-                Judgement::answer(
-                    1,
-                    "The controller waited for something to happen, and it had happened already.",
-                )
+                Judgement::answer(1, "The controller waited for an event that it had already missed.")
             }
         },
     }],
-    answer: "Controllers don’t follow orders, they compare: what should be, what is, and what is the next step? Whoever does that can miss any \
-             message and still get there.",
-    now_try: "Switch off the rule “compare”, and play it again.",
+    answer: "A controller compares the desired state with the observed state and acts on the difference. This is called reconciliation, \
+             and it works even if events are lost.",
+    now_try: "Turn off the rule “compare” and replay.",
+    opening: has_opened,
     cues: &[
         Cue {
-            when: is_normal,
-            act: |_| vec![Intervention::Crash(CONTROLLER), ask(MORE)],
+            when: is_steady,
+            act: |_| vec![Intervention::Crash(CONTROLLER), request(MORE)],
             say: |_| {
-                "The controller has crashed. Now somebody wants a second payment service, and only the API server takes note of it."
-                    .to_owned()
+                "The controller crashes. You scale up to two pods, and the API server stores the new desired state.".to_owned()
             },
         },
         Cue {
             when: |now| now.since_cue() > 0 && now.world.flights().is_empty(),
             act: |_| vec![Intervention::Restart(CONTROLLER)],
-            say: |_| "The controller is back. It asks what there is, and not what it has missed.".to_owned(),
+            say: |_| {
+                "The controller restarts. It asks for the current state, not for the events that it missed."
+                    .to_owned()
+            },
         },
         wait(
             |now| {
                 running(now.world).len() > 1 && now.world.flights().is_empty() || now.since_cue() > 2 * ROUND
             },
-            |now| format!("Two are wanted. {}", told(now)),
+            |now| format!("Two pods are desired. {}", placement(now)),
         ),
     ],
-    ..NEW
+    ..Scenario::new("unheard", "Scaling while the controller is down")
 };
 
-const TOO_LATE: Run = Run {
-    id: "too-late",
-    title: "Somebody changes their mind",
+const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
     questions: &[Question {
         id: "taken-back",
-        text: "Somebody wants a second payment service, and takes that back at once. Is it started?",
-        choices: Choices::Answers(&["No", "Yes, for a moment", "Yes, and it stays"]),
+        text: "You scale the payment service to two pods and immediately scale it back to one. Does a second pod start?",
+        choices: Choices::Answers(&["No", "Yes, briefly", "Yes, and it keeps running"]),
         judge: |now, _, _| match (now.ghost.shifts.get(1), running(now.world).len()) {
-            (None, _) => Judgement::answer(0, "The controller heard of both in time."),
+            (None, _) => Judgement::answer(0, "The controller saw both changes in time."),
             (Some(shift), 0 | 1) => {
-                let lasted = Tick(shift.to.unwrap_or(shift.from) - shift.from);
+                let duration = Tick(shift.to.unwrap_or(shift.from) - shift.from);
                 Judgement::answer(
                     1,
-                    format!("{} ran it for {lasted}, and then it was one too many.", shift.machine),
+                    format!(
+                        "{} ran it for {duration} before the controller’s correction arrived.",
+                        shift.machine
+                    ),
                 )
             }
-            (Some(_), _) => Judgement::answer(2, "Nobody has stopped it so far."),
+            (Some(_), _) => Judgement::answer(2, "The extra pod has not been stopped."),
         },
     }],
-    answer: "Every controller acts on the past, because news takes time. That does no lasting harm: it looks again after each step, and puts \
-             right what it got wrong.",
-    now_try: "Switch off the rule “version”, and play it with a few seeds. Sometimes the order to stop is written over.",
+    answer: "A controller acts on its cache, which can lag behind the API server. The mistake doesn’t last, because the next round of \
+             reconciliation corrects it.",
+    now_try: "Turn off the rule “version” and replay with a few seeds. Sometimes a status update overwrites the deletion.",
+    opening: has_opened,
     cues: &[
         Cue {
-            when: is_normal,
-            act: |_| vec![ask(MORE), ask(LESS)],
+            when: is_steady,
+            act: |_| vec![request(MORE), request(LESS)],
             say: |_| {
-                "Somebody wanted a second payment service, and has taken it back. The controller knows of neither yet.".to_owned()
+                "You scale up to two pods and back down to one. The controller hasn’t seen either change yet."
+                    .to_owned()
             },
         },
         wait(
             |now| now.ghost.unwanted.is_some() || now.since_cue() > ROUND,
             |now| match now.ghost.unwanted {
                 Some(name) => format!(
-                    "The controller has acted on the first piece of news, when the second was true already. Nobody wants {name}."
+                    "The controller acted on the first change, which was already out of date, and created {name}."
                 ),
-                None => "The controller has done nothing that nobody wants.".to_owned(),
+                None => "The controller didn’t create an extra pod.".to_owned(),
             },
         ),
         wait(
             |now| {
-                let objects = &now.world.node(API).process.objects;
-                let is_done = objects.pods.len() == objects.wanted && now.world.flights().is_empty();
+                let is_done =
+                    objects(now).pods.len() == objects(now).wanted && now.world.flights().is_empty();
                 is_done || now.since_cue() > 2 * ROUND
             },
-            |now| format!("It has seen what there is, and compared again. {}", told(now)),
+            |now| {
+                format!(
+                    "The controller’s cache has caught up, and it has reconciled again. {}",
+                    placement(now)
+                )
+            },
         ),
     ],
-    ..NEW
+    ..Scenario::new("too-late", "Scaling up and straight back down")
 };
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+/// All missions.
+pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
     Mission {
-        start: Run { id: "one-too-many", title: "One too many", ..NEW },
-        task: "The controller acts on what it knew a moment ago. Get it to start a payment service although there are enough.",
+        start: Scenario { opening: has_opened, ..Scenario::new("one-too-many", "One pod too many") },
+        task: "The controller acts on a cache that can be out of date. Make it create a pod when there are already enough.",
         standing: |now, _, _| match now.ghost.unwanted {
             Some(name) => Standing::Done {
                 because: format!(
-                    "When {name} was created, the API server already knew that nobody wanted it."
+                    "When {name} was created, the API server already had all the pods that were desired."
                 ),
                 evidence: vec![CONTROLLER, API],
             },
-            None => Standing::Open(format!("Wanted: {{S3.wanted}}. {}", told(now))),
+            None if now.ghost.shifts.len() > 1 => Standing::Open(format!(
+                "{} Every pod was still needed when it was created. Change the desired state again before the new pod reaches the API server.",
+                counts(now)
+            )),
+            None => Standing::Open(counts(now)),
         },
         solution: Solution::Run("seed=0;do=17.10000.w3-more,w3-less"),
     },
     Mission {
-        start: Run { id: "same-name", title: "Two of the same name", options: &[("kind", 1)], ..NEW },
-        task: "payment-0 must never run twice. Get it to run on both machines at the same time. It takes force.",
+        start: Scenario {
+            options: STATEFUL_SET,
+            opening: has_opened,
+            ..Scenario::new("same-name", "Two pods with one identity")
+        },
+        task: "This StatefulSet must never run payment-0 twice. Use force deletion to make it run on both nodes at once.",
         standing: |now, _, _| match doubled(now.world) {
             Some(name) => Standing::Done {
-                because: format!("Both machines run {name}, and write to the same disk."),
+                because: format!(
+                    "Both nodes run {name}, because the old node never learned of the deletion."
+                ),
                 evidence: MACHINES.to_vec(),
             },
-            None => Standing::Open(told(now)),
+            None if now.ghost.shifts.iter().any(|shift| shift.to.is_some()) => Standing::Open(format!(
+                "The old pod stopped. Its node must stay up without learning of the deletion. {}",
+                placement(now)
+            )),
+            None => Standing::Open(placement(now)),
         },
         solution: Solution::Run("seed=0;do=17.10000.p4,w3-force"),
     },
     Mission {
-        start: Run { id: "lost-order", title: "An order that gets lost", ..NEW },
-        task: "Want one payment service more, and lose the message that tells the controller so. Can you get it started all the same?",
+        start: Scenario { opening: has_opened, ..Scenario::new("lost-order", "A lost watch event") },
+        task: "Scale up, and drop the watch event that notifies the controller. Does the second pod still start?",
         standing: |now, _, _| {
-            let wanted = now.world.node(API).process.objects.wanted;
+            let desired = objects(now).wanted;
             if !now.ghost.is_order_lost {
                 return Standing::Open(format!(
-                    "The controller has heard of every order. Wanted: {wanted}. {}",
-                    told(now)
+                    "No scaling event has been lost on its way to the controller. {}",
+                    counts(now)
                 ));
             }
-            if wanted < 2 || running(now.world).len() < wanted {
-                return Standing::Open(format!("The message is lost. Wanted: {wanted}. {}", told(now)));
+            if desired < 2 || running(now.world).len() < desired {
+                return Standing::Open(format!("The event was lost. {}", counts(now)));
             }
             Standing::Done {
-                because: "Every few seconds the controller asks what there is. It saw one service too few, and needn’t know since when."
+                because: "The controller refreshed its cache, saw that a pod was missing, and created it."
                     .to_owned(),
                 evidence: vec![CONTROLLER],
             }
@@ -375,17 +396,24 @@ pub(super) const MISSIONS: &[Mission] = &[
         solution: Solution::Run("seed=0;do=17.10000.x3-1,w3-more,m3-1"),
     },
     Mission {
-        start: Run { id: "one-too-few", title: "One too few", options: &[("compare", 0)], ..NEW },
-        task: "One rule is off: the controller only moves when it hears that something has changed. Get it to sit still while a payment service \
-               is missing.",
+        start: Scenario {
+            options: &[Options::compare.off()],
+            opening: has_opened,
+            ..Scenario::new("one-too-few", "One pod too few")
+        },
+        task: "The rule “compare” is off, so the controller acts only when it receives an event. Make it sit idle while a pod is missing.",
         standing: |now, _, _| {
-            let is_missing = running(now.world).len() < now.world.node(API).process.objects.wanted;
+            let is_missing = running(now.world).len() < objects(now).wanted;
             match idle(now.world).filter(|_| is_missing) {
-                Some(wrong) => Standing::Done {
-                    because: format!("It waits for ever: {wrong}."),
+                Some(evidence) => Standing::Done {
+                    because: format!("It missed the event, so {evidence}."),
                     evidence: vec![CONTROLLER],
                 },
-                None => Standing::Open(format!("Wanted: {{S3.wanted}}. {}", told(now))),
+                None if !is_missing && now.ghost.shifts.len() > 1 => Standing::Open(format!(
+                    "{} The controller received the event and acted on it. When would it miss one?",
+                    counts(now)
+                )),
+                None => Standing::Open(counts(now)),
             }
         },
         solution: Solution::Run("seed=0;do=17.10000.c1,w3-more,r1"),

@@ -22,7 +22,7 @@ pub fn draw(shifts: &[Shift], now: u64, html: &mut Html) {
     put!(
         html,
         "<svg class=\"demo-timeline\" viewBox=\"0 0 420 {}\" width=\"100%\" role=\"img\" \
-         aria-label=\"Where payment has run, minute by minute\"><g class=\"axis\">",
+         aria-label=\"When each node ran a payment pod\"><g class=\"axis\">",
         foot
     );
     let step = (time / MINUTE / 8 + 1) * MINUTE;

@@ -1,12 +1,13 @@
 //! What Kubernetes promises, and when; what holds for every demo is in `tests/every_demo.rs`.
 
-use super::Kubernetes;
 use super::node::{API, CONTROLLER, MACHINES, Message, Node, Objects, Pod, Rules};
 use super::truth::running;
+use super::{FORCE, Kubernetes, LESS, MORE, STATEFUL_SET};
 use crate::demo_cluster::DemoCluster;
 use crate::demos::find_run;
 use crate::explore::{CounterexampleSearch, Phase, Progress};
 use crate::figure::{Demo, Settings, Value, Values};
+use crate::parts::testing::Harness;
 use crate::sim::{
     Cluster, CommandId, Effect, Event, Generator, Groups, History, Intervention, NodeId, Process,
 };
@@ -89,7 +90,7 @@ fn a_controller_that_hears_of_nobody_suspects_itself_and_goes_on_suspecting_unti
     play_for(&mut run, 1_200);
     assert!(run.intervene(run.now(), Intervention::Heal));
     play_for(&mut run, 60);
-    let moved = run.records().iter().find(|record| record.sentence.contains("gives it up"));
+    let moved = run.records().iter().find(|record| record.sentence.contains("stops waiting"));
     assert_eq!(moved, None);
     assert_eq!(runs(&run), 1);
 }
@@ -230,4 +231,79 @@ fn a_machine_that_restarts_believes_nothing_older_than_what_it_knew() {
     assert!(!machine.has_read && machine.objects.on(MACHINES[0]).is_empty());
     answers(&mut machine, API, Message::News(new));
     assert!(machine.has_read);
+}
+
+/// The ordinal and node of every pod that is not terminating, according to the API server.
+fn placement(run: &Harness<Kubernetes>) -> Vec<(u32, NodeId)> {
+    let pods = run.world().node(API).process.objects.live();
+    pods.into_iter().map(|(name, pod)| (name.0, pod.machine)).collect()
+}
+
+#[test]
+fn a_restarted_controller_schedules_nothing_on_an_unreachable_node() {
+    // Before and after the eviction.
+    for downtime in [70_000, 390_000] {
+        let mut run = Harness::<Kubernetes>::open(&[], 1);
+        run.apply(Intervention::Crash(MACHINES[0]));
+        run.wait(downtime);
+        let before = placement(&run);
+        run.apply(Intervention::Crash(CONTROLLER));
+        run.apply(Intervention::Restart(CONTROLLER));
+        run.wait(6_000);
+        run.request(API, MORE);
+        run.request(API, MORE);
+        run.wait(1_000);
+        let created: Vec<_> = placement(&run).into_iter().filter(|pod| !before.contains(pod)).collect();
+        assert_eq!(created.iter().map(|pod| pod.1).collect::<Vec<_>>(), [MACHINES[1]; 2]);
+        run.wait(310_000);
+        assert_eq!(running(run.world()).len(), 3, "the eviction still happens");
+    }
+}
+
+#[test]
+fn a_deployment_scales_down_by_deleting_a_pod_that_is_not_ready() {
+    let mut run = Harness::<Kubernetes>::open(&[], 0);
+    run.request(API, MORE);
+    run.wait(1_000);
+    run.apply(Intervention::Crash(MACHINES[0]));
+    run.wait(70_000);
+    run.request(API, LESS);
+    run.wait(1_000);
+    assert_eq!(running(run.world()).len(), 1, "the healthy pod stays");
+}
+
+#[test]
+fn a_stateful_set_creates_a_pod_only_when_its_predecessors_are_ready() {
+    let mut run = Harness::<Kubernetes>::open(STATEFUL_SET, 0);
+    run.isolate(MACHINES[0]);
+    run.wait(70_000);
+    run.request(API, MORE);
+    run.wait(400_000);
+    assert_eq!(placement(&run), [], "payment-0 is terminating, so payment-1 must wait");
+    run.request(API, FORCE);
+    run.wait(1_000);
+    assert_eq!(placement(&run), [(0, MACHINES[1]), (1, MACHINES[1])]);
+}
+
+#[test]
+fn a_stateful_set_deletes_a_pod_only_when_its_successors_are_gone() {
+    let mut run = Harness::<Kubernetes>::open(STATEFUL_SET, 0);
+    run.request(API, MORE);
+    run.wait(1_000);
+    run.isolate(MACHINES[1]);
+    run.request(API, LESS);
+    run.request(API, LESS);
+    run.wait(20_000);
+    assert_eq!(placement(&run), [(0, MACHINES[0])], "payment-1 is still terminating");
+    run.apply(Intervention::Heal);
+    run.wait(12_000);
+    assert_eq!(running(run.world()), []);
+}
+
+#[test]
+fn the_narration_says_that_a_partitioned_pod_leaves_the_endpoints() {
+    let mut run = find_run("kubernetes").unwrap().open(&Settings::default()).unwrap();
+    while run.is_guided() && run.forward() {}
+    let last = run.records().iter().rev().find_map(|record| record.note.as_ref()).unwrap();
+    assert!(last.contains("only the new pod is in the Service’s endpoints"), "{last}");
 }

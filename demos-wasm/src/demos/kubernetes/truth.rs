@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::node::{API, CONTROLLER, Command, Health, MACHINES, Message, Node, Pod, PodName, Revision};
+use super::node::{API, CONTROLLER, Command, MACHINES, Message, Node, Pod, PodName, Revision};
 use crate::sim::{Change, NodeId, World};
 
 /// A time in which a machine ran a pod; in milliseconds, by the clocks of those who took steps.
@@ -64,12 +64,24 @@ pub fn idle(world: &World<Node>) -> Option<String> {
     let (api, controller) = (&world.node(API).process, &world.node(CONTROLLER).process);
     let knows_all = controller.has_read && controller.objects.revision == api.objects.revision;
     let is_idle = world.is_up(CONTROLLER) && knows_all && controller.asked.is_empty();
-    // Without a machine, or while a name isn’t free, it can only wait.
-    let has_machine = MACHINES.iter().any(|id| controller.machine(*id).health == Health::Ready);
-    let has_names = !api.rules.is_named || api.objects.pods.values().all(|pod| !pod.is_ending);
+    // It has to wait if no node is schedulable, or if a pod of a StatefulSet is not ready.
+    let has_machine = MACHINES.iter().any(|id| controller.is_schedulable(*id));
+    let has_names = !api.rules.is_named || api.objects.pods.values().all(|pod| api.objects.is_ready(pod));
     let (wanted, live) = (api.objects.wanted, api.objects.live().len());
-    (is_idle && has_machine && has_names && live != wanted)
-        .then(|| format!("the controller knows of {live} where {wanted} shall run, and does nothing"))
+    (is_idle && has_machine && has_names && live != wanted).then(|| {
+        format!(
+            "the controller is idle although the desired number of pods is {wanted} and it observes {live}"
+        )
+    })
+}
+
+/// Describes how the cluster differs from its desired state; `None` once it has converged.
+pub(super) fn divergence(world: &World<Node>) -> Option<String> {
+    let objects = &world.node(API).process.objects;
+    let (desired, running, ready) = (objects.wanted, running(world).len(), objects.endpoints().len());
+    (running != desired || ready != desired || objects.pods.len() != desired).then(|| {
+        format!("desired: {desired}, running: {running}, ready: {ready}, pod objects: {}", objects.pods.len())
+    })
 }
 
 impl Truth {

@@ -1,0 +1,46 @@
+//! A harness for the tests of the coordination demos: a run without cues that a test drives by hand.
+
+use crate::demo_cluster::DemoCluster;
+use crate::figure::{Demo, Values};
+use crate::sim::{CommandId, Groups, History, Intervention, NodeId, World};
+
+/// A run of the demo `D`.
+pub(crate) struct Harness<D: Demo>(pub(crate) History<DemoCluster<D>>);
+
+impl<D: Demo> Harness<D> {
+    /// Opens the demo's first mission, which has no cues, with these options.
+    pub(crate) fn open(options: &[(&'static str, i64)], seed: u64) -> Self {
+        let values = Values::resolve(D::OPTIONS, options, &[]).unwrap();
+        let demo = D::new(&values);
+        let links = demo.links();
+        let cluster = DemoCluster::new(demo, values, &D::missions()[0].start, None);
+        Self(History::new(Box::new(cluster), links, seed))
+    }
+
+    pub(crate) fn world(&self) -> &World<D::Process> {
+        self.0.cluster().world()
+    }
+
+    /// Plays every event of the next `milliseconds`.
+    pub(crate) fn wait(&mut self, milliseconds: u64) {
+        let end = self.0.now().0 + milliseconds;
+        while self.0.next_at().is_some_and(|next| next.0 <= end) && self.0.forward() {}
+    }
+
+    pub(crate) fn apply(&mut self, intervention: Intervention) {
+        assert!(self.0.intervene(self.0.now(), intervention), "{intervention:?}");
+    }
+
+    pub(crate) fn request(&mut self, node: NodeId, command: CommandId) {
+        self.apply(Intervention::Request(node, command));
+    }
+
+    pub(crate) fn isolate(&mut self, node: NodeId) {
+        self.apply(Intervention::Partition(Groups::alone(node.index())));
+    }
+
+    /// Whether the description of any event so far contains `words`.
+    pub(crate) fn has_logged(&self, words: &str) -> bool {
+        self.0.records().iter().any(|record| record.sentence.contains(words))
+    }
+}
