@@ -153,6 +153,12 @@ impl Tree {
         self.store.transact(&[], &[deletion]).map(|_| ()).map_err(|_| Refusal::Expired)
     }
 
+    /// Discards old versions of znodes, which only [`Tree::events_after`] reads. ZooKeeper keeps none either.
+    pub(crate) fn discard_history(&mut self) {
+        // This fails only if nothing has changed since the last call.
+        let _ = self.store.compact(self.revision());
+    }
+
     /// What has happened after a revision, in order.
     pub fn events_after(&self, revision: Revision) -> Vec<(String, EventKind)> {
         let mut events = Vec::new();

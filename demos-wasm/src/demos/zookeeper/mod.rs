@@ -5,10 +5,13 @@
 //! with tills that wait for the lock; [`truth`] is what the invariants remember, `scenarios` has the guided runs. What followers
 //! answer is in [`zookeeper_reads`](crate::demos::zookeeper_reads).
 //!
-//! Here the server knows a request that comes again. The real one doesn’t: its clients put an id into the znode’s name, and look for
-//! that before they ask again.
+//! Simplifications:
 //!
-//! What this leaves out: all servers but one, and what a till does with the lock, which [`lock`](crate::demos::lock) is about.
+//! - There is one server, and the session timeout is 800 ms instead of several seconds.
+//! - The server recognizes a retried `create`. A real client puts a GUID in the znode’s name and looks for it before it retries.
+//! - Messages can be lost one by one, so a waiting client names its watch in every heartbeat. Real clients rely on TCP, and register their
+//!   watches again when they reconnect.
+//! - What a client does with the lock is the subject of [`lock`](crate::demos::lock).
 
 pub mod node;
 mod scenarios;
@@ -17,14 +20,27 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::options;
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
-use node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, Till, number};
+use node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, Till, number, znode};
 use truth::Truth;
 
 const LEAVE: CommandId = CommandId::new("leave");
+
+options! {
+    struct Options {
+        tills: usize = OptionSpec::integer("tills", (2, 8, 5), "number of clients that compete for the lock"),
+        predecessor: bool = OptionSpec::rule("predecessor", "watch only the preceding znode instead of the whole queue"),
+        once: bool = OptionSpec::rule(
+            "once",
+            "a retried request creates only one znode (real clients put a GUID in its name to ensure this)",
+        ),
+        ephemeral: bool = OptionSpec::rule("ephemeral", "delete a client’s znode when its session expires"),
+    }
+}
 
 /// The demo `zookeeper`.
 #[derive(Debug, Clone)]
@@ -35,17 +51,17 @@ pub struct ZooKeeper {
 
 const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     Invariant::new(
-        "Freedom from herds",
-        "when one leaves the queue, one is woken at most",
+        "No thundering herd",
+        "deleting a znode wakes at most one client",
         "Hunt and others 2010, §2.4",
         |_, truth, _| {
             (truth.most > 1)
-                .then(|| format!("{} tills were woken at once, and one can have the lock", truth.most))
+                .then(|| format!("{} clients were woken at once, but only one can get the lock", truth.most))
         },
     ),
     Invariant::new(
-        "Uniqueness of places",
-        "nobody has two places in the queue: what a client asks for is done once",
+        "One znode per session",
+        "no session has two znodes in the queue, even if it retries a request",
         "ZooKeeper 3.8, Recipes: “Recoverable Errors and the GUID”",
         |world, _, _| {
             let queue = world.node(SERVER).process.server()?.tree.children(QUEUE);
@@ -54,12 +70,12 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
                 lease.is_some() && queue[..place].iter().any(|other| other.lease == lease)
             };
             let second = queue[(0..queue.len()).find(|place| is_second(*place))?];
-            Some(format!("{} has number {} besides another one", second.value.as_ref()?, number(&second.key)))
+            Some(format!("{} owns a second znode, {}", second.value.as_ref()?, znode(&second.key)))
         },
     ),
     Invariant::new(
         "Expiry of ephemeral znodes",
-        "a place in the queue goes with the session of its till",
+        "a client’s znode is deleted when its session expires",
         "Hunt and others 2010, §2.1",
         |world, _, _| {
             let server = world.node(SERVER).process.server()?;
@@ -69,9 +85,9 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
                 .into_iter()
                 .find(|place| place.value.as_ref().is_some_and(|owner| !owners.contains(owner)))?;
             Some(format!(
-                "{} is gone, and number {} is still in the queue",
+                "the session of {} has expired, but {} is still in the queue",
                 left.value.as_ref()?,
-                number(&left.key)
+                znode(&left.key)
             ))
         },
     ),
@@ -84,35 +100,25 @@ impl Demo for ZooKeeper {
     const INFO: Info = Info {
         id: "zookeeper",
         title: "ZooKeeper: a queue for a lock",
-        summary: "Let tills wait for a lock, crash whoever has it or is in the middle of the queue, and see who wakes up.",
+        summary: "Crash the lock holder or a waiting client, and see which clients wake up. The ensemble is drawn as one server, and the \
+                  session timeout is shortened to 800 ms.",
         source: "Hunt, Konar, Junqueira and Reed, ZooKeeper, USENIX ATC 2010, §2.4",
     };
-    const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::integer("tills", (2, 8, 5), "tills that want the lock"),
-        OptionSpec::rule(
-            "predecessor",
-            "who waits watches the place before its own, and not the whole queue",
-        ),
-        OptionSpec::rule(
-            "once",
-            "who asks twice gets one place (real clients see to that by an id in its name)",
-        ),
-        OptionSpec::rule("ephemeral", "a place in the queue goes with the session of its till"),
-    ];
+    const VERSION: u32 = 3;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (SERVER, "ZooKeeper"),
-        (NodeId(1), "till 1"),
-        (NodeId(2), "till 2"),
-        (NodeId(3), "till 3"),
-        (NodeId(4), "till 4"),
-        (NodeId(5), "till 5"),
-        (NodeId(6), "till 6"),
-        (NodeId(7), "till 7"),
-        (NodeId(8), "till 8"),
+        (NodeId(1), "client 1"),
+        (NodeId(2), "client 2"),
+        (NodeId(3), "client 3"),
+        (NodeId(4), "client 4"),
+        (NodeId(5), "client 5"),
+        (NodeId(6), "client 6"),
+        (NodeId(7), "client 7"),
+        (NodeId(8), "client 8"),
     ];
     const MODEL: Model = Model {
-        options: &[("tills", 3)],
+        options: &[Options::tills.is(3)],
         bounds: Bounds {
             timeouts: [1, 0, 0, 0],
             asks: 0,
@@ -124,19 +130,13 @@ impl Demo for ZooKeeper {
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint { rule: "once", harms: &[Fault::Duplicate], ..Hint::NONE },
-        Hint { rule: "ephemeral", harms: &[Fault::Crash, Fault::Freeze], ..Hint::NONE },
+        Hint { rule: Options::once.name, harms: &[Fault::Duplicate], ..Hint::NONE },
+        Hint { rule: Options::ephemeral.name, harms: &[Fault::Crash, Fault::Freeze], ..Hint::NONE },
     ];
 
     fn new(values: &Values) -> Self {
-        Self {
-            rules: Rules {
-                predecessor: values.is_on("predecessor"),
-                once: values.is_on("once"),
-                ephemeral: values.is_on("ephemeral"),
-            },
-            tills: usize::try_from(values.get("tills")).unwrap_or(5),
-        }
+        let Options { tills, predecessor, once, ephemeral } = Options::read(values);
+        Self { rules: Rules { predecessor, once, ephemeral }, tills }
     }
 
     fn world(&self) -> World<Node> {
@@ -145,7 +145,7 @@ impl Demo for ZooKeeper {
     }
 
     fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
-        if node == SERVER { Vec::new() } else { vec![(LEAVE, "Give the lock back".to_owned())] }
+        if node == SERVER { Vec::new() } else { vec![(LEAVE, "Release the lock".to_owned())] }
     }
 
     fn command(&self, node: NodeId, ask: CommandId, _: u32) -> Option<()> {
@@ -154,6 +154,18 @@ impl Demo for ZooKeeper {
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
         &INVARIANTS
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        // Two turns of at most 1.5 s for each client, after abandoned sessions have expired.
+        let within = 3_000 * (self.tills as u64 + 1);
+        let liveness =
+            Liveness::new("every client acquires the lock", within, |world, truth: &Truth, first| {
+                truth.starved(world, first)
+            });
+        // Without either rule, an abandoned znode blocks the queue on purpose.
+        (self.rules.once && self.rules.ephemeral)
+            .then(|| liveness.since(|world, _| truth::next_number(world)))
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
@@ -173,55 +185,68 @@ impl Demo for ZooKeeper {
             Node::Till(_, till) => till,
             Node::Server(_, server) => {
                 let queue = server.tree.children(QUEUE);
-                let mut view = NodeView::new(Look::Outside, "").stores("in the queue", queue.len());
+                let mut view = NodeView::new(Look::Outside, "").stores("znodes", queue.len());
                 view.log.extend(queue.into_iter().map(|place| {
                     let owner = place.value.clone().unwrap_or_default();
                     Block {
                         state: BlockState::Committed,
                         label: number(&place.key).to_string(),
                         group: owner.trim_start_matches('S').parse().unwrap_or(0),
-                        words: format!("number {}, {owner}", number(&place.key)),
+                        words: format!("{}, owned by {owner}", znode(&place.key)),
                     }
                 }));
                 return view;
             }
         };
-        let (look, caption) = match &till.phase {
-            Phase::Holds | Phase::Leaves => (Look::Leading, "has the lock".to_owned()),
-            Phase::Waits(before) => (Look::Plain, format!("after {}", number(before))),
-            Phase::Looks => (Look::Busy, "looks".to_owned()),
-            Phase::Outside | Phase::Joins => (Look::Plain, String::new()),
+        let look = match till.phase {
+            Phase::Holds => Look::Leading,
+            Phase::Looks | Phase::Leaves => Look::Busy,
+            Phase::Outside | Phase::Joins | Phase::Waits(_) => Look::Plain,
         };
-        let place =
-            if till.place.is_empty() { String::new() } else { format!("no. {}", number(&till.place)) };
-        NodeView::new(look, caption).inside(place)
+        let view = NodeView::new(look, status(till));
+        if till.place.is_empty() { view } else { view.inside(znode(&till.place)) }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Connect => MessageView::asks("hello").meaning("open a session for me"),
-            Message::Connected(_) => MessageView::agrees("session").meaning("your session is open"),
+            Message::Connect => MessageView::asks("connect").meaning("open a session"),
+            Message::Connected(_) => MessageView::agrees("connected").meaning("the session is open"),
             Message::Create(..) => {
-                MessageView::asks("queue up").meaning("create a place for me at the end of the queue")
+                MessageView::asks("create").meaning("create a sequential znode at the end of the queue")
             }
-            Message::Created(.., place) => MessageView::agrees(format!("no. {}", number(place)))
-                .meaning(format!("you have number {}", number(place))),
-            Message::List(_) => MessageView::asks("who?").meaning("who is in the queue?"),
+            Message::Created(.., place) => {
+                MessageView::agrees(znode(place)).meaning(format!("created {}", znode(place)))
+            }
+            Message::List(_) => MessageView::asks("list").meaning("list the znodes in the queue"),
             Message::Queue(queue) => {
                 let numbers: Vec<String> = queue.iter().map(|place| number(place).to_string()).collect();
-                MessageView::new("client-answer", "queue")
-                    .meaning(format!("in the queue are {}", numbers.join(", ")))
+                let names: Vec<String> = queue.iter().map(|place| znode(place)).collect();
+                MessageView::new("client-answer", format!("[{}]", numbers.join(",")))
+                    .meaning(format!("the queue contains [{}]", names.join(", ")))
             }
-            Message::Watch(_, place) => MessageView::new("beat", format!("watch {}", number(place)))
-                .meaning(format!("I am alive; tell me when number {} is gone", number(place))),
-            Message::Event => MessageView::new("sync", "wake up").meaning("what you watch has changed"),
-            Message::Ping(_) => MessageView::new("beat", "here").meaning("I am alive"),
-            Message::Expired(_) => {
-                MessageView::refuses("expired").meaning("your session is over, and your place is gone")
+            Message::Watch(_, place) => MessageView::asks(format!("watch {}", znode(place)))
+                .meaning(format!("set a watch on {}", znode(place))),
+            Message::Event => MessageView::new("sync", "watch fired").meaning("a watch has fired"),
+            Message::Ping(_) | Message::Rewatch(..) => MessageView::new("beat", "").meaning("heartbeat"),
+            Message::Pong(_) => MessageView::new("beat", "").meaning("heartbeat response"),
+            Message::Expired(_) => MessageView::refuses("expired").meaning("the session has expired"),
+            Message::Delete(_, place) => MessageView::carries(format!("delete {}", znode(place))),
+            Message::Deleted(place) => {
+                MessageView::agrees("deleted").meaning(format!("deleted {}", znode(place)))
             }
-            Message::Delete(_, place) => MessageView::carries("leave")
-                .meaning(format!("delete number {}, which is mine", number(place))),
-            Message::Deleted(_) => MessageView::agrees("bye").meaning("your place is gone"),
         }
+    }
+}
+
+/// What a client is doing, in a few words.
+fn status(client: &Till) -> &'static str {
+    match client.phase {
+        _ if client.is_disconnected => "disconnected",
+        Phase::Holds => "holds the lock",
+        Phase::Leaves => "releasing",
+        Phase::Waits(_) => "waiting",
+        Phase::Looks => "checking",
+        Phase::Joins => "joining",
+        Phase::Outside => "idle",
     }
 }

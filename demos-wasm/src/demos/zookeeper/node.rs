@@ -17,6 +17,9 @@ const PLACE: &str = "/lock/n-";
 
 /// How long a session goes on without a sign of life, in milliseconds, as all times here.
 const TIMEOUT: u64 = 800;
+/// How long a client waits for any message from the server before it considers itself disconnected. As in ZooKeeper’s `ClientCnxn`,
+/// this is two thirds of the session timeout.
+const READ_TIMEOUT: u64 = TIMEOUT * 2 / 3;
 /// How often a till gives one, and how long it waits for an answer.
 const BEAT: RangeInclusive<u64> = 220..=260;
 /// How long a till needs the lock.
@@ -39,7 +42,7 @@ pub enum Message {
     List(Session),
     /// These places are, in the order of their numbers.
     Queue(Vec<String>),
-    /// I am alive. Tell me once when this place is gone.
+    /// Notify me once when this znode is deleted.
     Watch(Session, String),
     /// Something has happened that you wanted to be told of.
     Event,
@@ -51,6 +54,11 @@ pub enum Message {
     Delete(Session, String),
     /// This place is gone.
     Deleted(String),
+    /// The heartbeat of a waiting client. It names the znode ahead, so that the server can restore a watch or repeat a notification
+    /// that was lost. Real clients get the same result from TCP and from `SetWatches`.
+    Rewatch(Session, String),
+    /// The response to a heartbeat.
+    Pong(Session),
 }
 
 /// Rules that can be taken away, to see what each is for.
@@ -120,6 +128,11 @@ pub fn number(place: &str) -> u32 {
     place.trim_start_matches(PLACE).parse().unwrap_or(0)
 }
 
+/// The display name of a znode in the queue, such as `lock-3`. ZooKeeper pads the number to ten digits.
+pub(super) fn znode(place: &str) -> String {
+    format!("lock-{}", number(place))
+}
+
 impl Server {
     /// Watches are forgotten: tills name them again with their signs of life.
     fn disk(&self) -> Disk {
@@ -138,7 +151,7 @@ impl Server {
             Event::Timeout(_) => {
                 let late = self.clients.iter().min_by_key(|(_, client)| client.until);
                 if let Some((session, id)) = late.map(|(session, client)| (*session, client.id)) {
-                    explain!(out, "has heard nothing of {id} for too long, and ends its session");
+                    explain!(out, "has had no heartbeat from {id} in time, and expires its session");
                     self.clients.remove(&session);
                     self.watches.remove(session);
                     self.tree.close(session);
@@ -151,6 +164,7 @@ impl Server {
         for client in told.iter().filter_map(|(session, ..)| self.clients.get(session)) {
             out.send(client.id, Message::Event);
         }
+        self.tree.discard_history();
         if let Some(until) = self.clients.values().map(|client| client.until).min() {
             let left = until.saturating_sub(out.clock());
             out.set_timer(Timer::Session, left..=left);
@@ -162,6 +176,7 @@ impl Server {
         let (Message::Create(session, _)
         | Message::List(session)
         | Message::Watch(session, _)
+        | Message::Rewatch(session, _)
         | Message::Ping(session)
         | Message::Delete(session, _)) = message
         else {
@@ -182,7 +197,7 @@ impl Server {
                 if asked > client.created.0 || !rules.once {
                     let owner = rules.ephemeral.then_some(session);
                     let Ok(place) = self.tree.create(PLACE, &from.to_string(), owner, true) else { return };
-                    explain!(out, "gives {from} number {} in the queue", number(&place));
+                    explain!(out, "creates {} for {from}", znode(&place));
                     client.created = (asked, place);
                     out.persist(self.disk());
                 }
@@ -196,18 +211,31 @@ impl Server {
                 let queue = self.tree.children(QUEUE).into_iter().map(|place| place.key.clone()).collect();
                 out.send(from, Message::Queue(queue));
             }
-            Message::Watch(_, place) if self.tree.get(&place).is_some() => {
-                self.watches.add(&place, Interest::Data, session);
+            Message::Watch(_, place) => self.watch(rules, session, &place, out),
+            Message::Rewatch(_, place) => {
+                self.watch(rules, session, &place, out);
+                out.send(from, Message::Pong(session));
             }
-            Message::Watch(..) => out.send(from, Message::Event),
+            Message::Ping(_) => out.send(from, Message::Pong(session)),
             Message::Delete(_, place) => {
                 if self.tree.delete(&place, None).is_ok() {
-                    explain!(out, "deletes number {} of {from}", number(&place));
+                    explain!(out, "deletes {} for {from}", znode(&place));
                     out.persist(self.disk());
                 }
                 out.send(from, Message::Deleted(place));
             }
             _ => {}
+        }
+    }
+
+    /// Sets the watch of a client that waits behind `predecessor`, or notifies the client at once if that znode is gone.
+    fn watch(&mut self, rules: Rules, session: Session, predecessor: &str, out: &mut Effects<Node>) {
+        if self.tree.get(predecessor).is_some() {
+            let (path, interest) =
+                if rules.predecessor { (predecessor, Interest::Data) } else { (QUEUE, Interest::Children) };
+            self.watches.add(path, interest, session);
+        } else if let Some(client) = self.clients.get(&session) {
+            out.send(client.id, Message::Event);
         }
     }
 }
@@ -242,9 +270,35 @@ pub struct Till {
     latest: Option<Session>,
     /// How many places it has asked for in this session.
     asked: u32,
+    /// Whether the server has been silent for [`READ_TIMEOUT`].
+    pub(super) is_disconnected: bool,
 }
 
 impl Till {
+    /// The session may expire at any moment now, so a lock holder must stop. It lists the queue again once it can reach the server.
+    fn disconnect(&mut self, out: &mut Effects<Node>) {
+        self.is_disconnected = true;
+        explain!(
+            out,
+            "has had no response for two thirds of the session timeout, and considers itself disconnected"
+        );
+        if self.phase == Phase::Holds {
+            explain!(out, "stops using the lock, because its session may expire");
+            self.go_on(Phase::Looks, out);
+        }
+    }
+
+    /// Any message from the server shows that the connection works.
+    fn refresh_connection(&mut self, out: &mut Effects<Node>) {
+        if self.session.is_none() {
+            return out.cancel_timer(Timer::Connection);
+        }
+        if std::mem::take(&mut self.is_disconnected) {
+            explain!(out, "is connected again");
+        }
+        out.set_timer(Timer::Connection, READ_TIMEOUT..=READ_TIMEOUT);
+    }
+
     /// Asks for what it needs next, and again if no answer comes.
     fn ask(&self, out: &mut Effects<Node>) {
         let message = match (self.session, &self.phase) {
@@ -270,29 +324,33 @@ impl Till {
                 out.set_timer(Timer::Beat, BEAT);
             }
             Event::Timeout(Timer::Beat) => {
-                explain!(routine, out, "gives a sign of life");
+                explain!(routine, out, "sends a heartbeat");
                 match (self.session, &self.phase) {
-                    (Some(session), Phase::Waits(place)) if rules.predecessor => {
-                        out.send(SERVER, Message::Watch(session, place.clone()));
+                    (Some(session), Phase::Waits(place)) => {
+                        out.send(SERVER, Message::Rewatch(session, place.clone()));
                     }
                     (Some(session), _) => out.send(SERVER, Message::Ping(session)),
                     (None, _) => {}
                 }
                 out.set_timer(Timer::Beat, BEAT);
             }
+            Event::Timeout(Timer::Connection) => self.disconnect(out),
             Event::Command(()) | Event::Timeout(_) if self.phase == Phase::Holds => {
-                explain!(out, "is done, and gives the lock back");
+                explain!(out, "releases the lock");
                 self.go_on(Phase::Leaves, out);
             }
             Event::Timeout(_) if self.phase == Phase::Outside && self.session.is_some() => self.join(out),
             Event::Timeout(_) => self.ask(out),
             Event::Command(()) => {}
-            Event::Receive { message, .. } => self.hear(rules, message, out),
+            Event::Receive { message, .. } => {
+                self.hear(rules, message, out);
+                self.refresh_connection(out);
+            }
         }
     }
 
     fn join(&mut self, out: &mut Effects<Node>) {
-        explain!(routine, out, "wants the lock, and asks for a place in the queue");
+        explain!(routine, out, "requests the lock by creating a sequential znode");
         self.asked += 1;
         self.go_on(Phase::Joins, out);
     }
@@ -315,21 +373,21 @@ impl Till {
                 out.cancel_timer(Timer::Work);
                 match (self.session, queue.into_iter().rfind(|place| *place < self.place)) {
                     (Some(session), Some(before)) => {
-                        explain!(out, "waits for number {}, which is the one before it", number(&before));
+                        explain!(out, "waits behind {}", znode(&before));
                         if rules.predecessor {
                             out.send(SERVER, Message::Watch(session, before.clone()));
                         }
                         self.phase = Phase::Waits(before);
                     }
                     _ => {
-                        explain!(out, "has the lowest number, and with it the lock");
+                        explain!(out, "owns the znode with the lowest number, so it holds the lock");
                         self.phase = Phase::Holds;
                         out.set_timer(Timer::Work, WORK);
                     }
                 }
             }
             Message::Event if matches!(self.phase, Phase::Waits(_)) => {
-                explain!(out, "is woken, and looks who is before it");
+                explain!(out, "is woken by its watch and lists the queue again");
                 self.go_on(Phase::Looks, out);
             }
             Message::Deleted(place) if self.phase == Phase::Leaves && place == self.place => {
@@ -337,7 +395,7 @@ impl Till {
                 out.set_timer(Timer::Work, REST);
             }
             Message::Expired(session) if self.session == Some(session) => {
-                explain!(out, "learns that it was taken for dead, and begins anew");
+                explain!(out, "learns that its session has expired, and opens a new one");
                 *self = Self { latest: self.latest, ..Self::default() };
                 self.ask(out);
             }
@@ -356,6 +414,8 @@ pub enum Timer {
     Beat,
     /// The server gives up the till that it hasn’t heard of for the longest time.
     Session,
+    /// A client has received nothing from the server for two thirds of the session timeout.
+    Connection,
 }
 
 /// What each kind of node has on its disk.
@@ -374,7 +434,7 @@ impl Process for Node {
     type Command = ();
     type Reply = ();
     type Disk = Disk;
-    const TIMERS: &'static [Timer] = &[Timer::Work, Timer::Beat, Timer::Session];
+    const TIMERS: &'static [Timer] = &[Timer::Work, Timer::Beat, Timer::Session, Timer::Connection];
 
     fn disk(&self) -> Disk {
         match self {

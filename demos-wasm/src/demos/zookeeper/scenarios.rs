@@ -1,291 +1,284 @@
-//! The guided runs, and what readers can try to bring about.
+//! The guided runs and missions.
 
-use super::LEAVE;
-use super::node::{Node, Phase, SERVER, number};
-use super::truth::{Truth, holders};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
+use super::node::{Phase, SERVER, Till, number};
+use super::truth::holders;
+use super::{LEAVE, Options, ZooKeeper};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::order::in_order;
 use crate::sim::{Intervention, NodeId};
 
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
-
-/// Milliseconds after which nothing new is to be expected.
+/// Milliseconds after which a cue stops waiting for its condition.
 const LONG: u64 = 2_500;
 
-/// Tills that are in the queue and up, the first one first.
-fn queue(now: &Now<'_>) -> Vec<NodeId> {
-    let place = |id: NodeId| now.world.node(id).process.till().map_or("", |till| &till.place);
-    in_order(now.world.ids().filter(|&id| now.world.is_up(id) && !place(id).is_empty()), |&id| {
-        number(place(id))
-    })
+fn client<'a>(now: &NowOf<'a, ZooKeeper>, id: NodeId) -> Option<&'a Till> {
+    now.world.node(id).process.till().filter(|_| now.world.is_up(id))
 }
 
-fn waits(now: &Now<'_>, id: NodeId) -> bool {
-    now.world.node(id).process.till().is_some_and(|till| matches!(till.phase, Phase::Waits(_)))
+/// The running clients that have a znode, in queue order.
+fn queue(now: &NowOf<'_, ZooKeeper>) -> Vec<NodeId> {
+    let znode = |id: NodeId| client(now, id).map_or("", |client| &client.place);
+    in_order(now.world.ids().filter(|&id| !znode(id).is_empty()), |&id| number(znode(id)))
 }
 
-/// Whether one has the lock, and all others wait for it.
-fn all_wait(now: &Now<'_>) -> bool {
-    let tills = now.world.ids().filter(|&id| id != SERVER).count();
-    holders(now.world).len() == 1 && now.world.ids().filter(|&id| waits(now, id)).count() + 1 == tills
+fn is_held(now: &NowOf<'_, ZooKeeper>) -> bool {
+    !holders(now.world).is_empty()
 }
 
-/// The first one’s name, for texts; nobody’s where the queue is empty.
-fn first(now: &Now<'_>) -> NodeId {
+/// Whether one client holds the lock and all others wait for it.
+fn all_wait(now: &NowOf<'_, ZooKeeper>) -> bool {
+    let waits = |&id: &NodeId| client(now, id).is_some_and(|client| matches!(client.phase, Phase::Waits(_)));
+    holders(now.world).len() == 1 && now.world.ids().filter(waits).count() + 2 == now.world.nodes().len()
+}
+
+/// The first running client in the queue; the server if there is none.
+fn first(now: &NowOf<'_, ZooKeeper>) -> NodeId {
     queue(now).first().copied().unwrap_or(SERVER)
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: |now| !holders(now.world).is_empty(),
-    cues: &[],
-};
-
-const NORMAL: Cue = Cue {
+const QUEUED: CueOf<ZooKeeper> = Cue {
     when: |now| all_wait(now) || now.since_cue() > LONG,
     act: |_| Vec::new(),
     say: |now| {
         format!(
-            "{} has the lowest number in the queue, and with it the lock. The others wait, and ask for nothing.",
+            "Each client has created a numbered znode. {} owns the lowest one, so it holds the lock. The others wait for a watch to fire.",
             first(now)
         )
     },
 };
 
-const LEAVES: Cue = Cue {
+const RELEASED: CueOf<ZooKeeper> = Cue {
     when: |now| all_wait(now) || now.since_cue() > LONG,
     act: |now| vec![Intervention::Request(first(now), LEAVE)],
-    say: |now| format!("{} gives the lock back: its number is deleted.", first(now)),
+    say: |now| format!("{} releases the lock by deleting its znode.", first(now)),
 };
 
-const NEXT: Cue = Cue {
-    when: |now| now.ghost.woken > 0 && !holders(now.world).is_empty() || now.since_cue() > LONG,
+const HANDED_OVER: CueOf<ZooKeeper> = Cue {
+    when: |now| now.ghost.woken > 0 && is_held(now) || now.since_cue() > LONG,
     act: |_| Vec::new(),
     say: |now| {
-        let holder = first(now);
+        let holder = holders(now.world).first().copied().unwrap_or_else(|| first(now));
         match now.ghost.woken {
-            0 => "Nobody was woken.".to_owned(),
-            1 => format!("Only {holder} was woken, and it has the lock. The others sleep on."),
-            all => format!(
-                "{all} tills were woken, and each asked who is first. {holder} has the lock; the others woke up for nothing."
-            ),
+            0 => "No client was woken.".to_owned(),
+            1 => format!("Only {holder} was woken, and it now holds the lock."),
+            all => format!("All {all} waiting clients were woken, but only {holder} got the lock."),
         }
     },
 };
 
-/// Asked where the answers are: one, all, none.
-const fn how_many(id: &'static str, text: &'static str) -> Question {
+const fn how_many_wake(id: &'static str, text: &'static str) -> QuestionOf<ZooKeeper> {
     Question {
         id,
         text,
-        choices: Choices::Answers(&["One", "All of them", "None: they ask now and then"]),
+        choices: Choices::Answers(&["One", "All of them", "None, because they poll"]),
         judge: |now, _, _| match now.ghost.woken {
-            0 => Judgement::answer(2, "Nobody was woken in this run."),
+            0 => Judgement::answer(2, "No client was woken in this run."),
             1 => Judgement::answer(
                 0,
-                "Each watches only the number before its own, so only the next one was told.",
+                "Only the next client in the queue had a watch that the deletion triggered.",
             ),
-            all => {
-                Judgement::answer(1, format!("All watch the same thing, so {all} were told of its change."))
-            }
+            all => Judgement::answer(
+                1,
+                format!("All {all} waiting clients watched the whole queue, so all were notified."),
+            ),
         },
     }
 }
 
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[
-    Run {
-        id: "next",
-        title: "The next one, please",
-        questions: &[how_many(
-            "who-wakes",
-            "Several tills wait for a lock, and the one that has it gives it back. How many wake up?",
-        )],
-        answer: "Everybody draws a number, and watches the number before its own. So one is woken, and it is the right one.",
-        now_try: "Switch off the rule “predecessor”, and count again.",
-        cues: &[NORMAL, LEAVES, NEXT],
-        ..NEW
-    },
-    Run {
-        id: "herd",
-        title: "A herd",
-        questions: &[how_many(
-            "how-many-now",
-            "Now every till watches the queue as a whole. Again the one that has the lock gives it back. How many wake up?",
-        )],
-        answer: "If all watch the queue, all are woken, and all but one for nothing. With a thousand in the queue that is a thousand messages for each change of the lock, \
-                 and as many questions. It is called a herd.",
-        now_try: "Let more tills wait, with the option “tills”.",
-        options: &[("predecessor", 0)],
-        cues: &[NORMAL, LEAVES, NEXT],
-        ..NEW
-    },
-    Run {
-        id: "dies",
-        title: "Dead, with the lock",
-        questions: &[Question {
-            id: "what-becomes",
-            text: "The till that has the lock crashes, and can’t give it back. What becomes of the lock?",
-            choices: Choices::Answers(&["The next one gets it after a while", "Nobody ever gets it again"]),
-            judge: |now, _, _| match holders(now.world)[..] {
-                [] => Judgement::answer(
-                    1,
-                    "The number of the dead till is still there, and everybody waits behind it.",
-                ),
-                [next, ..] => Judgement::answer(
-                    0,
-                    format!(
-                        "ZooKeeper had heard nothing of the till for 800 ms, and deleted its number. That woke {next}."
-                    ),
-                ),
-            },
-        }],
-        answer: "A number goes with the session of its till, and a session ends when nothing is heard for a while. Such znodes are called ephemeral.",
-        now_try: "Freeze the till that has the lock, in place of crashing it. Who has the lock then?",
-        cues: &[
-            NORMAL,
-            Cue {
-                when: |now| all_wait(now) || now.since_cue() > LONG,
-                act: |now| vec![Intervention::Crash(first(now))],
-                say: |now| {
-                    format!(
-                        "The till that had the lock has crashed. {} waits for its number to go, and can’t know why it doesn’t.",
-                        first(now)
-                    )
-                },
-            },
-            Cue {
-                when: |now| !holders(now.world).is_empty() || now.since_cue() > LONG,
-                act: |_| Vec::new(),
-                say: |now| match holders(now.world)[..] {
-                    [] => "The number of the dead till stays, and nobody gets the lock.".to_owned(),
-                    [next, ..] => format!(
-                        "The session of the dead till is over, its number is gone, and {next} has the lock."
-                    ),
-                },
-            },
-        ],
-        ..NEW
-    },
-    Run {
-        id: "middle",
-        title: "A gap in the queue",
-        questions: &[Question {
-            id: "who-notices",
-            text: "The second of those who wait crashes. Who wakes up?",
-            choices: Choices::Answers(&["Nobody: it didn’t have the lock", "The one behind it"]),
-            judge: |now, _, _| match now.ghost.in_vain {
-                Some(id) => {
-                    Judgement::answer(1, format!("{id} watched it, and has to know whom to watch now."))
-                }
-                None => Judgement::answer(0, "Nobody watched it."),
-            },
-        }],
-        answer: "To be woken doesn’t mean to have the lock. Whoever wakes up has to look again who is before it; programs that take the lock \
-                 right away are wrong.",
-        now_try: "Restart the till that crashed. Which number does it get?",
-        options: &[("tills", 5)],
-        cues: &[
-            NORMAL,
-            Cue {
-                when: |now| all_wait(now) || now.since_cue() > LONG,
-                act: |now| queue(now).get(2).map(|&id| Intervention::Crash(id)).into_iter().collect(),
-                say: |now| {
-                    let behind = queue(now).get(2).copied().unwrap_or(SERVER);
-                    format!(
-                        "A till in the middle of the queue has crashed. {behind} is right behind it, and watches its number."
-                    )
-                },
-            },
-            Cue {
-                when: |now| now.ghost.in_vain.is_some() || now.since_cue() > LONG,
-                act: |_| Vec::new(),
-                say: |now| match now.ghost.in_vain {
-                    Some(id) => format!(
-                        "{id} was woken, saw that it isn’t its turn, and watches the next lower number now."
-                    ),
-                    None => "Nobody was woken.".to_owned(),
-                },
-            },
-        ],
-        ..NEW
-    },
-];
+/// All guided runs; the first is the default.
+pub(super) const ALL: &[ScenarioOf<ZooKeeper>] = &[NEXT, HERD, HOLDER_CRASHES, WAITER_CRASHES];
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
-    Mission {
-        start: Run { id: "wake-in-vain", title: "Woken for nothing", ..NEW },
-        task: "Get a till woken that doesn’t get the lock.",
-        standing: |now, _, _| match now.ghost.in_vain {
-            Some(id) => Standing::Done {
-                because: format!(
-                    "{id} was told that the number before its own is gone, and there is another one before that."
+const NEXT: ScenarioOf<ZooKeeper> = Scenario {
+    questions: &[how_many_wake(
+        "who-wakes",
+        "Several clients are waiting for a lock, and the holder releases it. How many of them wake up?",
+    )],
+    answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the one just before it. A release \
+             therefore wakes exactly one client, the next in line.",
+    now_try: "Turn off the rule “predecessor” and count again.",
+    opening: is_held,
+    cues: &[QUEUED, RELEASED, HANDED_OVER],
+    ..Scenario::new("next", "Releasing the lock")
+};
+
+const HERD: ScenarioOf<ZooKeeper> = Scenario {
+    questions: &[how_many_wake(
+        "how-many-now",
+        "This time, every waiting client watches the whole queue. The holder releases the lock. How many of them wake up?",
+    )],
+    answer: "If every client watches the whole queue, every change wakes them all, although only one can get the lock. With a thousand \
+             clients, that means a thousand notifications and a thousand reads. This is called a thundering herd.",
+    now_try: "Add more clients with the option “tills”.",
+    options: &[Options::predecessor.off()],
+    opening: is_held,
+    cues: &[QUEUED, RELEASED, HANDED_OVER],
+    ..Scenario::new("herd", "Watching the whole queue")
+};
+
+const HOLDER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
+    questions: &[Question {
+        id: "what-becomes",
+        text: "The client that holds the lock crashes before it can release it. What happens to the lock?",
+        choices: Choices::Answers(&["The next client gets it after a delay", "It stays locked forever"]),
+        judge: |now, _, _| match holders(now.world)[..] {
+            [] => Judgement::answer(
+                1,
+                "The crashed client’s znode still exists, and all other clients wait behind it.",
+            ),
+            [next, ..] => Judgement::answer(
+                0,
+                format!(
+                    "After 800 ms without a heartbeat, ZooKeeper expired the session and deleted its znode, which woke {next}."
                 ),
+            ),
+        },
+    }],
+    answer: "An ephemeral znode is deleted when its client’s session expires, so a crashed client can’t hold a lock forever. The session \
+             timeout is 800 ms here; real ones last several seconds.",
+    now_try: "Pause the lock holder instead of crashing it. Which clients then believe that they hold the lock?",
+    opening: is_held,
+    cues: &[
+        QUEUED,
+        Cue {
+            when: |now| all_wait(now) || now.since_cue() > LONG,
+            act: |now| vec![Intervention::Crash(first(now))],
+            say: |now| {
+                format!("The lock holder crashes. Its znode still exists, so {} keeps waiting.", first(now))
+            },
+        },
+        Cue {
+            when: |now| is_held(now) || now.since_cue() > LONG,
+            act: |_| Vec::new(),
+            say: |now| match holders(now.world)[..] {
+                [] => "The crashed client’s znode is never deleted, so no other client gets the lock."
+                    .to_owned(),
+                [next, ..] => format!(
+                    "The crashed client’s session has expired and its znode is deleted. {next} now holds the lock."
+                ),
+            },
+        },
+    ],
+    ..Scenario::new("dies", "The lock holder crashes")
+};
+
+const WAITER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
+    questions: &[Question {
+        id: "who-notices",
+        text: "A client in the middle of the queue crashes while it waits. Does that wake any other client?",
+        choices: Choices::Answers(&["No, because it didn’t hold the lock", "Yes, the client behind it"]),
+        judge: |now, _, _| match now.ghost.in_vain {
+            Some(id) => Judgement::answer(
+                1,
+                format!("The crashed client’s znode was deleted, which fired the watch of {id}."),
+            ),
+            None => Judgement::answer(0, "No watch fired for the crashed client’s znode."),
+        },
+    }],
+    answer: "A notification doesn’t mean that the lock is free. A client that wakes up must list the queue again, and may take the lock \
+             only if its own znode is now the lowest.",
+    now_try: "Restart the crashed client. Where in the queue does it end up?",
+    options: &[Options::tills.is(5)],
+    opening: is_held,
+    cues: &[
+        QUEUED,
+        Cue {
+            when: |now| all_wait(now) || now.since_cue() > LONG,
+            act: |now| queue(now).get(2).map(|&id| Intervention::Crash(id)).into_iter().collect(),
+            say: |now| {
+                match queue(now).get(2) {
+                Some(behind) => format!("A client in the middle of the queue crashes. {behind} is waiting directly behind it."),
+                None => "This queue is too short to have a client behind the third one. Add more clients and replay.".to_owned(),
+            }
+            },
+        },
+        Cue {
+            when: |now| now.ghost.in_vain.is_some() || now.since_cue() > LONG,
+            act: |_| Vec::new(),
+            say: |now| match now.ghost.in_vain {
+                Some(id) => {
+                    format!("{id} was woken, found that its znode is not the lowest, and is waiting again.")
+                }
+                None => "No client was woken without getting the lock.".to_owned(),
+            },
+        },
+    ],
+    ..Scenario::new("middle", "A waiting client crashes")
+};
+
+/// All missions.
+pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
+    Mission {
+        start: Scenario { opening: is_held, ..Scenario::new("wake-in-vain", "A wake-up without the lock") },
+        task: "Make a client wake up without getting the lock.",
+        standing: |now, _, _| {
+            match now.ghost.in_vain {
+            Some(id) => Standing::Done {
+                because: format!("{id} was woken by its watch, but another znode is still ahead of its own."),
                 evidence: vec![id],
             },
-            None => Standing::Open("Whoever was woken so far had the lock then.".to_owned()),
+            None if now.ghost.most == 0 => Standing::Open("No client has been woken yet.".to_owned()),
+            None => Standing::Open(
+                "Every client woken so far was next in line. A znode must disappear from the middle of the queue.".to_owned(),
+            ),
+        }
         },
         solution: Solution::Run("seed=0;do=40.170.c3"),
     },
     Mission {
-        start: Run { id: "two-holders", title: "Two with the lock", ..NEW },
-        task: "Get two tills to believe at the same time that they have the lock.",
+        start: Scenario { opening: is_held, ..Scenario::new("two-holders", "Two lock holders") },
+        task: "Make two clients believe at the same time that they hold the lock.",
         standing: |now, _, _| {
             let holders = holders(now.world);
-            if holders.len() > 1 {
-                let because = format!("{} and {} both go on as if they had it.", holders[0], holders[1]);
-                return Standing::Done { because, evidence: holders };
+            let is_disconnected = |id: &NodeId| client(now, *id).is_some_and(|client| client.is_disconnected);
+            match (&holders[..], now.world.ids().find(is_disconnected)) {
+                ([one, other, ..], _) => {
+                    let because = format!(
+                        "{one} and {other} both believe that they hold the lock, but one of their sessions has expired."
+                    );
+                    Standing::Done { because, evidence: holders }
+                }
+                (_, Some(id)) => Standing::Open(format!(
+                    "{id} noticed that it was disconnected, so it doesn’t claim the lock. What would keep a client from noticing?"
+                )),
+                ([holder], None) => Standing::Open(format!("Only {holder} believes that it holds the lock.")),
+                ([], None) => Standing::Open("No client holds the lock.".to_owned()),
             }
-            let holder = holders.first().map_or("Nobody".to_owned(), NodeId::to_string);
-            Standing::Open(format!("{holder} has the lock."))
         },
         solution: Solution::Run("seed=0;do=40.170.z4"),
     },
     Mission {
-        start: Run {
-            id: "wake-one",
-            title: "Wake only one",
-            options: &[("predecessor", 0)],
+        start: Scenario {
+            options: &[Options::predecessor.off()],
             opening: all_wait,
-            ..NEW
+            ..Scenario::new("wake-one", "Stop the thundering herd")
         },
-        task: "Everybody watches the whole queue. Pass the lock on so that only one till wakes up.",
+        task: "Every client watches the whole queue. Hand over the lock so that only one client wakes up.",
         standing: |now, _, _| match (now.ghost.woken, now.ghost.most) {
-            (1, 1) if holders(now.world).is_empty() => Standing::Open("One till is being woken.".to_owned()),
+            (1, 1) if !is_held(now) => Standing::Open("One client is waking up.".to_owned()),
             (1, 1) => Standing::Done {
-                because: "Only the till right behind the holder had to be told.".to_owned(),
+                because: "Only the client directly behind the holder was notified.".to_owned(),
                 evidence: vec![SERVER],
             },
-            (_, 0) => Standing::Open("Nobody was woken yet.".to_owned()),
-            (_, most) => Standing::Open(format!("{most} were woken at once. What else could they watch?")),
+            (_, 0) => Standing::Open("No client has been woken yet.".to_owned()),
+            (_, 1) => Standing::Open("The last deletion didn’t hand over the lock.".to_owned()),
+            (_, most) => {
+                Standing::Open(format!("{most} clients were woken at once. What else could they watch?"))
+            }
         },
         solution: Solution::Run("seed=0;predecessor=true"),
     },
     Mission {
-        start: Run { id: "wake-two", title: "Wake two at once", ..NEW },
-        task: "Get two tills woken by one change.",
+        start: Scenario { opening: is_held, ..Scenario::new("wake-two", "Wake two clients at once") },
+        task: "Find out whether one deletion can wake two clients.",
         standing: |now, _, _| {
             if now.ghost.most > 1 {
-                let because = format!("{} were woken at once.", now.ghost.most);
+                let because = format!("{} clients were woken at once.", now.ghost.most);
                 return Standing::Done { because, evidence: vec![SERVER] };
             }
-            Standing::Open("Never more than one was woken at once.".to_owned())
+            Standing::Open("No deletion has woken more than one client.".to_owned())
         },
         solution: Solution::Nobody(
-            "Numbers are never given twice, so there is one till at most that has a certain number right before its own, and only that one \
-             watches it.",
+            "Sequence numbers are unique, so each znode has at most one direct successor, and only that successor’s client watches it.",
         ),
     },
 ];

@@ -3,10 +3,12 @@
 
 use super::node::{Message, Node, Rules, SERVER, Server, Till};
 use super::truth::holders;
+use super::{LEAVE, Options, ZooKeeper};
 use crate::demos::find_run;
-use crate::figure::{Settings, Value};
+use crate::figure::{Demo, Settings, Value};
 use crate::lesson::Choice;
-use crate::sim::{Action, NodeId, World};
+use crate::parts::testing::Harness;
+use crate::sim::{Action, Intervention, NodeId, World};
 
 #[test]
 fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
@@ -62,4 +64,51 @@ fn while_nobody_is_late_one_has_the_lock_and_it_goes_round_in_the_order_of_the_q
         world.apply(Action::Fire(holder, crate::sim::TimerId(0)));
     }
     assert!(turns.iter().zip(&turns[4..]).all(|(turn, again)| turn == again), "{turns:?}");
+}
+
+/// A run in which every client has joined the queue, and the client that holds the lock.
+fn queued(options: &[(&'static str, i64)], seed: u64) -> (Harness<ZooKeeper>, NodeId) {
+    let mut run = Harness::<ZooKeeper>::open(options, seed);
+    run.wait(150);
+    let holder = holders(run.world())[0];
+    (run, holder)
+}
+
+#[test]
+fn a_partitioned_holder_gives_up_the_lock_after_two_thirds_of_the_session_timeout() {
+    for seed in 0..20 {
+        let (mut run, holder) = queued(&[Options::tills.is(3)], seed);
+        run.isolate(holder);
+        run.wait(534);
+        assert!(!holders(run.world()).contains(&holder), "seed {seed}");
+        for _ in 0..20 {
+            run.wait(300);
+            assert_ne!(ZooKeeper::view(run.world().node(holder)).lane().class, "leader", "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_client_that_reconnects_before_its_session_expires_keeps_the_lock() {
+    let (mut run, holder) = queued(&[Options::tills.is(3)], 1);
+    // Its heartbeats still arrive, so the session stays open.
+    run.apply(Intervention::Cut(SERVER, holder));
+    run.wait(600);
+    assert_eq!(holders(run.world()), []);
+    run.apply(Intervention::Heal);
+    run.wait(400);
+    assert_eq!(holders(run.world()), [holder]);
+}
+
+#[test]
+fn a_watch_on_the_whole_queue_fires_even_if_the_notification_was_lost() {
+    let (mut run, holder) = queued(&[Options::tills.is(2), Options::predecessor.off()], 0);
+    let waiter = if holder == NodeId(1) { NodeId(2) } else { NodeId(1) };
+    run.wait(300);
+    run.request(holder, LEAVE);
+    run.apply(Intervention::Cut(SERVER, waiter));
+    run.wait(50);
+    run.apply(Intervention::Heal);
+    run.wait(600);
+    assert_eq!(holders(run.world()), [waiter]);
 }

@@ -1,12 +1,13 @@
 //! What the invariants remember, and no node can see: who was woken, and what for.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
 
-use super::node::{Message, Node, Phase, QUEUE};
+use super::node::{Message, Node, Phase, QUEUE, SERVER, number};
 use crate::sim::{Change, NodeId, World};
 
 /// Who was woken, by one change each time.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Truth {
     /// How many when somebody left the queue last.
     pub woken: usize,
@@ -16,6 +17,33 @@ pub struct Truth {
     awake: BTreeSet<NodeId>,
     /// The first that was woken, looked, and had to go on waiting.
     pub in_vain: Option<NodeId>,
+    /// For each client, the number of the znode with which it last held the lock.
+    grants: BTreeMap<NodeId, u32>,
+    /// The most recent deletion from the queue.
+    pub(super) deletion: Option<Deletion>,
+}
+
+/// A znode that has left the queue.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Deletion {
+    pub(super) znode: String,
+    pub(super) owner: Option<NodeId>,
+    /// Whether its session expired; otherwise its owner released it.
+    pub(super) is_expired: bool,
+    /// The clients whose watches fired.
+    pub(super) woken: Vec<NodeId>,
+}
+
+/// Leaves out the history that no invariant reads, so that it doesn’t multiply the states of a search.
+impl Hash for Truth {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.woken, self.most, &self.awake, self.in_vain).hash(hasher);
+    }
+}
+
+/// The number of the next znode in the queue.
+pub(super) fn next_number(world: &World<Node>) -> u64 {
+    world.node(SERVER).process.server().map_or(0, |server| server.tree.births(QUEUE).into())
 }
 
 /// Who has the lock, as far as they know.
@@ -25,6 +53,16 @@ pub fn holders(world: &World<Node>) -> Vec<NodeId> {
 }
 
 impl Truth {
+    /// Names a client that has not held the lock with a znode numbered `first` or higher.
+    pub(super) fn starved(&self, world: &World<Node>, first: u64) -> Option<String> {
+        let is_starved = |id: &NodeId| self.grants.get(id).is_none_or(|number| u64::from(*number) < first);
+        world
+            .ids()
+            .filter(|id| *id != SERVER)
+            .find(is_starved)
+            .map(|id| format!("{id} has not held the lock"))
+    }
+
     /// Takes note of a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
@@ -34,16 +72,27 @@ impl Truth {
                     change.sent.iter().any(|sent| sent.to == *id && sent.message == Message::Event)
                 };
                 let woken: Vec<NodeId> = world.ids().filter(is_woken).collect();
-                if after.tree.children(QUEUE).len() < before.tree.children(QUEUE).len() {
+                let mut queue = before.tree.children(QUEUE).into_iter();
+                if let Some(deleted) = queue.find(|znode| after.tree.get(&znode.key).is_none()) {
                     self.woken = woken.len();
+                    self.deletion = Some(Deletion {
+                        znode: deleted.key.clone(),
+                        owner: deleted.value.as_deref().and_then(NodeId::read),
+                        is_expired: change.envelope.is_none(),
+                        woken: woken.clone(),
+                    });
                 }
                 self.most = self.most.max(woken.len());
                 self.awake.extend(woken);
             }
-            (Node::Till(..), Node::Till(_, till)) => match till.phase {
-                Phase::Waits(_) if self.awake.remove(&id) => self.in_vain = self.in_vain.or(Some(id)),
+            (Node::Till(_, before), Node::Till(_, till)) => match till.phase {
+                // A notification that is still in flight has not woken the client.
+                Phase::Waits(_) if before.phase == Phase::Looks && self.awake.remove(&id) => {
+                    self.in_vain = self.in_vain.or(Some(id))
+                }
                 Phase::Holds => {
                     self.awake.remove(&id);
+                    self.grants.insert(id, number(&till.place));
                 }
                 _ => {}
             },
