@@ -4,8 +4,11 @@
 //! [`node`] is the protocol, with watches as ZooKeeper has them; [`truth`] is what the invariants remember, `scenarios` has the
 //! guided runs. The lock is in [`zookeeper`](crate::demos::zookeeper).
 //!
-//! What this leaves out: Zab, by which a majority keeps every change before it is carried out, and elects another leader; and clients
-//! that change something by way of a follower.
+//! Simplifications:
+//!
+//! - Zab is left out. The leader commits at once, as if a second follower that isn’t drawn had completed the quorum, and there are no
+//!   elections. A real follower stops serving clients once it has lost the leader for `syncLimit` ticks; this one keeps serving.
+//! - Sessions don’t expire. The follower detects a broken connection when a notification goes unacknowledged; real clients use heartbeats.
 
 pub mod node;
 mod scenarios;
@@ -14,16 +17,37 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
+use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::{choices, options};
 use node::{Command, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, Rules, SHOP, Server, Shop};
 use truth::Truth;
 
 const RAISE: CommandId = CommandId::new("raise");
 const READ: CommandId = CommandId::new("read");
 const SYNC: CommandId = CommandId::new("sync");
+
+choices! {
+    /// The kind of watch that the shop sets.
+    enum Watch {
+        OneShot = "one-shot",
+        Persistent = "persistent",
+    }
+}
+
+options! {
+    struct Options {
+        order: bool = OptionSpec::rule("order", "apply transactions in zxid order, without gaps"),
+        sync: bool = OptionSpec::rule("sync", "complete a sync only after the follower has caught up with the leader"),
+        watch: Watch = OptionSpec::choice(
+            "watch",
+            Watch::NAMES,
+            "whether a watch fires once or on every change (available since ZooKeeper 3.6)",
+        ),
+    }
+}
 
 /// The demo `zookeeper-reads`.
 #[derive(Debug, Clone)]
@@ -33,15 +57,15 @@ pub struct ZooKeeperReads {
 
 const INVARIANTS: [Invariant<Node, Truth>; 2] = [
     Invariant::new(
-        "Order of changes",
-        "every server carries out the same changes in the order of their numbers",
+        "Transaction order",
+        "every server applies the same transactions in zxid order",
         "Hunt and others 2010, §2.3",
         |world, _, _| {
             let [leader, follower] = [LEADER, FOLLOWER].map(|id| world.node(id).process.server());
             let (leader, follower) = (&leader?.log, &follower?.log);
             let place = (0..follower.len()).find(|&place| leader.get(place) != follower.get(place))?;
             Some(format!(
-                "the follower has {} as change {}, and the leader hasn’t",
+                "the follower has €{} at zxid {}, but the leader doesn’t",
                 follower[place],
                 place + 1
             ))
@@ -49,12 +73,12 @@ const INVARIANTS: [Invariant<Node, Truth>; 2] = [
     ),
     Invariant::new(
         "Freshness after a sync",
-        "who reads after a sync gets nothing older than what there was when it asked for the sync",
+        "a read after a sync reflects every write that was committed before the sync",
         "Hunt and others 2010, §2.3",
         |_, truth, _| {
             let (read, there) = truth.after_sync.filter(|(read, there)| read < there)?;
             Some(format!(
-                "the shop read the price after change {read}, though there had been a change {there}"
+                "the shop read the price at zxid {read}, although zxid {there} was committed before its sync"
             ))
         },
     ),
@@ -66,25 +90,15 @@ impl Demo for ZooKeeperReads {
 
     const INFO: Info = Info {
         id: "zookeeper-reads",
-        title: "ZooKeeper: what a follower answers",
-        summary: "Let a follower fall behind, read from it, and find out how to get the latest price all the same.",
+        title: "ZooKeeper: reading from a follower",
+        summary: "Let a follower fall behind, read from it, and use sync to get the latest price. The second follower, which completes \
+                  the leader’s quorum, is not drawn.",
         source: "Hunt, Konar, Junqueira and Reed, ZooKeeper, USENIX ATC 2010, §2.3 and §4.4",
     };
-    const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::rule(
-            "order",
-            "a server carries out changes in the order of their numbers, and leaves none out",
-        ),
-        OptionSpec::rule("sync", "a follower answers a sync when it has all that the leader had"),
-        OptionSpec::choice(
-            "watch",
-            &["one-shot", "persistent"],
-            "whether a watch tells of one change, or of all of them (since ZooKeeper 3.6)",
-        ),
-    ];
+    const VERSION: u32 = 3;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
-        &[(LEADER, "leader"), (FOLLOWER, "follower"), (OFFICE, "office"), (SHOP, "shop")];
+        &[(LEADER, "leader"), (FOLLOWER, "follower"), (OFFICE, "admin"), (SHOP, "shop")];
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
@@ -99,22 +113,21 @@ impl Demo for ZooKeeperReads {
     };
     const HINTS: &'static [Hint] = &[
         Hint {
-            rule: "order",
+            rule: Options::order.name,
             harms: &[Fault::Request, Fault::Duplicate, Fault::Lose],
             asks: &[RAISE],
             ..Hint::NONE
         },
-        Hint { rule: "sync", harms: &[Fault::Request, Fault::Isolate, Fault::Heal], ..Hint::NONE },
+        Hint {
+            rule: Options::sync.name,
+            harms: &[Fault::Request, Fault::Isolate, Fault::Heal],
+            ..Hint::NONE
+        },
     ];
 
     fn new(values: &Values) -> Self {
-        Self {
-            rules: Rules {
-                order: values.is_on("order"),
-                sync: values.is_on("sync"),
-                once: values.get("watch") == 0,
-            },
-        }
+        let Options { order, sync, watch } = Options::read(values);
+        Self { rules: Rules { order, sync, once: watch == Watch::OneShot } }
     }
 
     fn world(&self) -> World<Node> {
@@ -124,7 +137,7 @@ impl Demo for ZooKeeperReads {
 
     fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         match node {
-            OFFICE => vec![(RAISE, "Raise the price by 1".to_owned())],
+            OFFICE => vec![(RAISE, "Raise the price".to_owned())],
             SHOP => vec![(READ, "Read the price".to_owned()), (SYNC, "Sync, then read".to_owned())],
             _ => Vec::new(),
         }
@@ -143,6 +156,14 @@ impl Demo for ZooKeeperReads {
         &INVARIANTS
     }
 
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        // The write shows that the watch still works.
+        let liveness =
+            Liveness::new("the shop shows the latest price", 30_000, |world, _, _| truth::lag(world))
+                .after(|_| vec![Intervention::Request(OFFICE, RAISE)]);
+        self.rules.order.then_some(liveness)
+    }
+
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
         truth.observe(world, change);
     }
@@ -159,47 +180,63 @@ impl Demo for ZooKeeperReads {
         match &node.process {
             Node::Server(_, server) => {
                 let price = server.price();
-                let mut view = NodeView::new(Look::Plain, format!("price {price}")).stores("price", price);
+                let mut view = NodeView::new(Look::Plain, format!("price €{price}"))
+                    .stores("price", price)
+                    .stores("zxid", server.zxid());
                 view.log.extend((1..).zip(&server.log).map(|(zxid, price)| Block {
                     state: BlockState::Committed,
                     label: format!("{zxid}"),
-                    words: format!("change {zxid}: the price is {price}"),
+                    words: format!("zxid {zxid}: the price is €{price}"),
                     group: 0,
                 }));
                 view
             }
-            Node::Office(raises, done) if done < raises => NodeView::new(Look::Busy, "raises the price"),
+            Node::Office(raises, done) if done < raises => NodeView::new(Look::Busy, "writing"),
             Node::Office(..) => NodeView::new(Look::Plain, ""),
             Node::Shop(shop) => {
                 let price = shop.seen.last().map_or("–".to_owned(), |(_, price)| price.to_string());
                 let look = if shop.phase() == Phase::Idle { Look::Plain } else { Look::Asking };
-                NodeView::new(look, format!("has read {price}"))
+                NodeView::new(look, format!("shows €{price}"))
                     .knows("price", price)
-                    .knows("was told", shop.told)
+                    .knows("notifications", shop.told)
             }
         }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Raise(_) => MessageView::carries("raise").meaning("raise the price by 1"),
-            Message::Done(_) => MessageView::agrees("done").meaning("the price is raised"),
-            Message::Follow(zxid) => MessageView::new("beat", format!("has {zxid}"))
-                .meaning(format!("I have all changes up to {zxid}")),
-            Message::Changes(first, prices) => MessageView::new("sync", format!("change {first}"))
-                .meaning(format!("{} changes from number {first} on", prices.len())),
-            Message::Sync(_) => MessageView::asks("sync").meaning("let me have what is there now"),
-            Message::Synced(_, zxid) => MessageView::agrees(format!("up to {zxid}"))
-                .meaning(format!("that is everything up to change {zxid}")),
+            Message::Raise(_) => MessageView::carries("raise by €1").meaning("raise the price by €1"),
+            Message::Done(zxid) => MessageView::agrees(format!("OK, zxid {zxid}"))
+                .meaning(format!("committed up to zxid {zxid}")),
+            Message::Follow(zxid) => {
+                MessageView::new("beat", "").meaning(format!("heartbeat, at zxid {zxid}"))
+            }
+            Message::Changes(first, prices) => {
+                let prices: Vec<String> = prices.iter().map(|price| format!("€{price}")).collect();
+                let label = match &prices[..] {
+                    [price] => format!("{price}, zxid {first}"),
+                    _ => format!("{} writes", prices.len()),
+                };
+                MessageView::new("sync", label)
+                    .meaning(format!("commit {}, starting at zxid {first}", prices.join(", ")))
+            }
+            Message::Sync(_) => MessageView::asks("sync").meaning("sync with the leader"),
+            Message::Synced(_, zxid) => MessageView::agrees(format!("sync: zxid {zxid}"))
+                .meaning(format!("the sync covers everything up to zxid {zxid}")),
             Message::Get(_) => {
-                MessageView::asks("price?").meaning("what is the price? And tell me when it changes")
+                MessageView::asks("read + watch").meaning("read the price and set a watch on it")
             }
-            Message::Price(_, zxid, price) => MessageView::new("client-answer", format!("{price}"))
-                .meaning(format!("the price is {price}, after change {zxid}")),
+            Message::Price(_, zxid, price) => MessageView::new("client-answer", format!("€{price}"))
+                .meaning(format!("the price is €{price} at zxid {zxid}")),
+            Message::Event => MessageView::new("sync", "watch fired").meaning("the price has changed"),
             Message::Reconnect => {
-                MessageView::new("ack", "reset").meaning("the connection broke, and your watch is gone")
+                MessageView::refuses("connection reset").meaning("the connection was closed")
             }
-            Message::Event => MessageView::new("ack", "changed").meaning("the price has changed"),
+            Message::SetWatches { seen, .. } => MessageView::asks(format!("watch from zxid {seen}"))
+                .meaning(format!("register the watch again, from zxid {seen}")),
+            Message::Reconnected => {
+                MessageView::agrees("reconnected").meaning("the persistent watch is registered again")
+            }
         }
     }
 }

@@ -24,6 +24,9 @@ const FIRST_PRICE: u32 = 10;
 /// After how many milliseconds without an answer somebody asks again.
 const PATIENCE: RangeInclusive<u64> = 400..=500;
 
+/// How often the follower retransmits a notification before it closes the connection: for about two seconds.
+const RETRANSMISSIONS_MAX: u8 = 3;
+
 /// The number of a change, and of the state after it, which ZooKeeper calls zxid. 0 is before the first.
 pub type Zxid = u32;
 
@@ -50,6 +53,15 @@ pub enum Message {
     Event,
     /// The connection broke, and the watch went with it.
     Reconnect,
+    /// Register the watch again after a reconnect.
+    SetWatches {
+        /// The number of the client’s latest request.
+        request: u32,
+        /// The latest transaction that the client has seen.
+        seen: Zxid,
+    },
+    /// A persistent watch is registered again. It doesn’t report changes that happened while the client was disconnected.
+    Reconnected,
 }
 
 /// What is asked of the office and of the shop.
@@ -105,8 +117,13 @@ pub struct Server {
     watches: Watches<NodeId>,
     /// What the shop wants to be synced with, once the leader has said what that is.
     sync: Option<(u32, Zxid)>,
-    /// Whether it has restarted since the shop last set a watch.
-    has_lost_watch: bool,
+    /// Whether the shop’s connection has been closed since the shop last registered its watch.
+    pub(super) has_lost_watch: bool,
+    /// A notification that the shop has not acted on yet, and the number of timeouts since it was sent. Retransmitting it stands for
+    /// TCP, and the shop’s next read for the acknowledgment.
+    pub(super) unacknowledged: Option<(Message, u8)>,
+    /// The number of the shop’s latest request.
+    latest_request: u32,
 }
 
 /// A number as it counts a list.
@@ -127,13 +144,61 @@ impl Server {
 
     fn carry_out(&mut self, price: u32, out: &mut Effects<Node>) {
         self.log.push(price);
-        for (watcher, ..) in self.watches.fire(&[(PRICE.to_owned(), EventKind::DataChanged)]) {
-            out.send(watcher, Message::Event);
+        if !self.watches.fire(&[(PRICE.to_owned(), EventKind::DataChanged)]).is_empty() {
+            self.notify(Message::Event, out);
         }
     }
 
+    fn notify(&mut self, notification: Message, out: &mut Effects<Node>) {
+        out.send(SHOP, notification.clone());
+        self.unacknowledged.get_or_insert((notification, 0));
+    }
+
+    /// Within a connection, delivery is reliable. If it keeps failing, the connection is closed and its watches are dropped.
+    fn maintain_connection(&mut self, out: &mut Effects<Node>) {
+        if let Some((notification, timeouts)) = &mut self.unacknowledged {
+            *timeouts += 1;
+            if *timeouts > RETRANSMISSIONS_MAX + 1 {
+                explain!(out, "can’t reach the shop, so it closes the connection and drops the shop’s watch");
+                self.watches.remove(SHOP);
+                (self.unacknowledged, self.has_lost_watch) = (None, true);
+            } else if *timeouts > 1 {
+                // The first timeout may come right after the notification was sent.
+                explain!(out, "retransmits the notification, as TCP would");
+                out.send(SHOP, notification.clone());
+            }
+        }
+        if self.has_lost_watch {
+            out.send(SHOP, Message::Reconnect);
+        }
+    }
+
+    /// Restores the watch after a reconnect, as ZooKeeper’s `DataTree.setWatches` does.
+    fn set_watches(&mut self, rules: Rules, seen: Zxid, out: &mut Effects<Node>) {
+        self.has_lost_watch = false;
+        if !rules.once {
+            self.watches.add(PRICE, Interest::Everything, SHOP);
+            self.notify(Message::Reconnected, out);
+        } else if self.zxid() > seen {
+            explain!(out, "fires the watch at once, because the price has changed since zxid {seen}");
+            self.notify(Message::Event, out);
+        } else {
+            self.watches.add(PRICE, Interest::Data, SHOP);
+        }
+    }
+
+    /// Answers a read from local state, and sets a watch.
+    fn read(&mut self, rules: Rules, request: u32, out: &mut Effects<Node>) {
+        self.watches.add(PRICE, if rules.once { Interest::Data } else { Interest::Everything }, SHOP);
+        if request > self.latest_request {
+            (self.latest_request, self.unacknowledged) = (request, None);
+        }
+        explain!(routine, out, "answers from its own copy: €{} at zxid {}", self.price(), self.zxid());
+        out.send(SHOP, Message::Price(request, self.zxid(), self.price()));
+    }
+
     fn follow(&self, out: &mut Effects<Node>) {
-        explain!(routine, out, "tells the leader which changes it has");
+        explain!(routine, out, "reports its latest zxid to the leader");
         out.send(LEADER, Message::Follow(self.zxid()));
         out.set_timer((), PATIENCE);
     }
@@ -142,17 +207,19 @@ impl Server {
         let Event::Receive { from, message } = event else {
             if out.id() == FOLLOWER {
                 self.follow(out);
-                if self.has_lost_watch {
-                    out.send(SHOP, Message::Reconnect);
-                }
+                self.maintain_connection(out);
             }
             return;
         };
+        // The shop reads after every sync, so it no longer needs a pending notification.
+        if matches!(message, Message::Sync(request) if request >= self.latest_request) {
+            self.unacknowledged = None;
+        }
         match message {
             Message::Raise(raises) => {
                 if raises == self.zxid() + 1 {
                     let price = self.price() + 1;
-                    explain!(out, "sets the price to {price}, which is change {raises}");
+                    explain!(out, "commits the price €{price} as zxid {raises}");
                     self.carry_out(price, out);
                     out.persist(Disk::Server(self.log.clone()));
                     out.send(FOLLOWER, Message::Changes(raises, vec![price]));
@@ -168,29 +235,21 @@ impl Server {
                 out.send(from, Message::Synced(number, self.zxid()))
             }
             Message::Sync(number) if rules.sync => {
-                explain!(out, "asks the leader how far it is");
+                explain!(out, "asks the leader for its latest zxid");
                 out.send(LEADER, Message::Sync(number));
             }
             Message::Sync(number) => out.send(from, Message::Synced(number, self.zxid())),
             Message::Synced(number, zxid) => {
                 self.sync = Some((number, zxid));
                 if zxid > self.zxid() {
-                    explain!(out, "has only change {}, and waits until it has change {zxid}", self.zxid());
+                    explain!(out, "is at zxid {}, and waits until it reaches zxid {zxid}", self.zxid());
                     self.follow(out);
                 }
             }
-            Message::Get(number) => {
-                let interest = if rules.once { Interest::Data } else { Interest::Everything };
-                self.watches.add(PRICE, interest, from);
-                self.has_lost_watch = false;
-                explain!(
-                    routine,
-                    out,
-                    "answers with what it has: {}, after change {}",
-                    self.price(),
-                    self.zxid()
-                );
-                out.send(from, Message::Price(number, self.zxid(), self.price()));
+            Message::Get(number) => self.read(rules, number, out),
+            Message::SetWatches { request, seen } if self.has_lost_watch => {
+                self.latest_request = self.latest_request.max(request);
+                self.set_watches(rules, seen, out);
             }
             _ => {}
         }
@@ -204,14 +263,14 @@ impl Server {
         if rules.order && first > self.zxid() + 1 {
             explain!(
                 out,
-                "has nothing between change {} and change {first}, and asks for that first",
+                "sees a gap between zxid {} and zxid {first}, and asks for the missing transactions",
                 self.zxid()
             );
             return self.follow(out);
         }
         let known = if rules.order { self.zxid() + 1 - first } else { 0 };
         for price in prices.iter().skip(known as usize) {
-            explain!(routine, out, "sets the price to {price} as well");
+            explain!(routine, out, "applies the price €{price}");
             self.carry_out(*price, out);
         }
         out.persist(Disk::Server(self.log.clone()));
@@ -261,7 +320,7 @@ impl Shop {
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
         match event {
             Event::Command(Command::SyncAndRead) => {
-                explain!(out, "wants a price that isn’t old, and asks for a sync first");
+                explain!(out, "calls sync before it reads");
                 self.ask(Phase::Syncs, out);
             }
             Event::Start | Event::Command(_) => self.ask(Phase::Reads, out),
@@ -272,21 +331,29 @@ impl Shop {
             Event::Receive { message: Message::Price(number, zxid, price), .. }
                 if self.requests.waits_for(number) =>
             {
-                explain!(out, "reads {price}");
+                explain!(out, "reads €{price}");
                 self.requests.end();
                 self.seen.push((zxid, price));
                 out.cancel_timer(());
             }
             Event::Receive { message: Message::Event, .. } => {
-                explain!(out, "is told that the price has changed, but not to what, and reads it");
+                explain!(out, "receives a notification, which doesn’t include the new price");
                 self.told += 1;
                 // After a sync it reads anyway.
                 if self.phase() != Phase::Syncs {
                     self.ask(Phase::Reads, out);
                 }
             }
-            Event::Receive { message: Message::Reconnect, .. } if self.phase() != Phase::Syncs => {
-                explain!(out, "connects again, and reads the price to set its watch anew");
+            Event::Receive { message: Message::Reconnect, .. } if self.phase() == Phase::Idle => {
+                explain!(out, "reconnects and registers its watch again");
+                let seen = self.seen.last().map_or(0, |(zxid, _)| *zxid);
+                out.send(FOLLOWER, Message::SetWatches { request: self.requests.serial(), seen });
+            }
+            Event::Receive { message: Message::Reconnected, .. } if self.phase() != Phase::Syncs => {
+                explain!(
+                    out,
+                    "reads the price, because a persistent watch doesn’t report changes made during a disconnect"
+                );
                 self.ask(Phase::Reads, out);
             }
             // Answers that it no longer waits for.
@@ -345,7 +412,7 @@ impl Process for Node {
                     Event::Command(_) => {
                         *raises += 1;
                         out.persist(Disk::Office(*raises));
-                        explain!(out, "raises the price");
+                        explain!(out, "asks the leader to raise the price");
                         out.send(LEADER, Message::Raise(*raises));
                     }
                     Event::Receive { message: Message::Done(latest), .. } => *done = latest.max(*done),

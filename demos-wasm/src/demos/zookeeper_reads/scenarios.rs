@@ -1,28 +1,22 @@
-//! The guided runs, and what readers can try to bring about.
+//! The guided runs and missions.
 
 use super::node::{FOLLOWER, LEADER, Node, OFFICE, Phase, SHOP};
-use super::truth::{Truth, latest};
-use super::{RAISE, READ, SYNC};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
-use crate::sim::{CommandId, Intervention, Trouble};
+use super::truth::latest;
+use super::{Options, RAISE, READ, SYNC, ZooKeeperReads};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::sim::{Intervention, Trouble};
 
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
-
-/// Milliseconds after which nothing new is to be expected.
+/// Milliseconds after which a cue stops waiting for its condition.
 const LONG: u64 = 1_500;
 
-/// What the shop has read last: after which change, and the price.
-fn read(now: &Now<'_>) -> (u32, u32) {
+/// The zxid and the price of the shop’s latest read.
+fn read(now: &NowOf<'_, ZooKeeperReads>) -> (u32, u32) {
     now.world.node(SHOP).process.shop().and_then(|shop| shop.seen.last().copied()).unwrap_or_default()
 }
 
-/// Whether the shop has read so often, and waits for nothing.
-fn has_read(now: &Now<'_>, times: usize) -> bool {
+/// Whether the shop has completed this many reads and has no request pending.
+fn has_read(now: &NowOf<'_, ZooKeeperReads>, times: usize) -> bool {
     now.world
         .node(SHOP)
         .process
@@ -30,161 +24,145 @@ fn has_read(now: &Now<'_>, times: usize) -> bool {
         .is_some_and(|shop| shop.seen.len() >= times && shop.phase() == Phase::Idle)
 }
 
-fn is_done(now: &Now<'_>) -> bool {
-    matches!(now.world.node(OFFICE).process, Node::Office(raises, done) if done > 0 && done == raises)
+/// Whether the admin’s writes are acknowledged, or have taken too long.
+fn is_acknowledged(now: &NowOf<'_, ZooKeeperReads>) -> bool {
+    matches!(now.world.node(OFFICE).process, Node::Office(writes, done) if done > 0 && done == writes)
+        || now.since_cue() > LONG
 }
 
-/// Whether the shop knows the latest price.
-fn is_latest(now: &Now<'_>) -> bool {
-    read(now).0 == latest(now.world) && has_read(now, 2)
-}
-
-fn is_ready(now: &Now<'_>) -> bool {
+fn is_ready(now: &NowOf<'_, ZooKeeperReads>) -> bool {
     has_read(now, 1)
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: is_ready,
-    cues: &[],
-};
-
-const RAISED: Cue = Cue {
+const RAISED: CueOf<ZooKeeperReads> = Cue {
     when: is_ready,
     act: |_| {
         vec![Intervention::Trouble(LEADER, FOLLOWER, Trouble::Slow), Intervention::Request(OFFICE, RAISE)]
     },
     say: |_| {
-        "The office has the leader raise the price. The leader tells the follower, and their network is slow today.".to_owned()
+        "The admin raises the price through the leader. The link from the leader to the follower is slow."
+            .to_owned()
     },
 };
 
-/// The office knows that its change is done, and then the shop reads.
-const fn then_reads(act: fn(&Now<'_>) -> Vec<Intervention>, say: fn(&Now<'_>) -> String) -> Cue {
-    Cue { when: |now| is_done(now) || now.since_cue() > LONG, act, say }
-}
+/// All guided runs; the first is the default.
+pub(super) const ALL: &[ScenarioOf<ZooKeeperReads>] = &[STALE, SYNCED, TWICE];
 
-const fn request(what: CommandId) -> Intervention {
-    Intervention::Request(SHOP, what)
-}
-
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[OLD, SYNCED, TWICE];
-
-const OLD: Run = Run {
-    id: "old-price",
-    title: "An old price",
+const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
     questions: &[Question {
         id: "which-price",
-        text: "The office has raised the price from 10 to 11, and was told that it is done. After that the shop reads the price. Can it \
-               still get 10?",
-        choices: Choices::Answers(&["No: it is done", "Yes"]),
+        text: "The admin raises the price from €10 to €11, and the leader acknowledges the write. Afterward, the shop reads the price from a \
+               follower. Can it still get €10?",
+        choices: Choices::Answers(&["No, the write is committed", "Yes"]),
         judge: |now, _, _| match now.ghost.old {
             Some((read, _)) => Judgement::answer(
                 1,
-                format!("The follower had heard of {read} changes so far, and answered with that."),
+                format!("The follower was still at zxid {read}, and answered from its own copy."),
             ),
-            None => Judgement::answer(
-                0,
-                "In this run the follower had heard of the change before the shop asked.",
-            ),
+            None => {
+                Judgement::answer(0, "In this run, the follower applied the write before the read arrived.")
+            }
         },
     }],
-    answer: "Every server answers reads by itself, without asking the others. That makes reads quick, and sometimes old.",
-    now_try: "Press “Sync, then read” at the shop while the follower is behind.",
+    answer: "A ZooKeeper server answers reads from its own copy, without contacting the leader. Reads are therefore fast, but replication \
+             lag can make them stale.",
+    now_try: "Select “Sync, then read” on the shop while the follower is behind.",
+    opening: is_ready,
     cues: &[
         RAISED,
-        then_reads(
-            |_| vec![request(READ)],
-            |_| {
+        Cue {
+            when: is_acknowledged,
+            act: |_| vec![Intervention::Request(SHOP, READ)],
+            say: |_| {
                 format!(
-                    "The price is {{{LEADER}.price}}, and the office knows that it is done. Now the shop reads it, from the follower."
+                    "The leader has committed €{{{LEADER}.price}} and acknowledged it. Now the shop reads from the follower."
                 )
             },
-        ),
+        },
         Cue {
             when: |now| has_read(now, 2) || now.since_cue() > LONG,
             act: |_| Vec::new(),
             say: |now| match now.ghost.old {
-                Some(_) => format!("The shop got {}: the follower hadn’t heard of the change.", read(now).1),
-                None => format!("The shop got {}: the follower was quick enough.", read(now).1),
+                Some(_) => format!(
+                    "The shop got €{}, a stale read. The follower had not applied the write when it answered.",
+                    read(now).1
+                ),
+                None => format!("The shop got €{}, because the follower had already caught up.", read(now).1),
             },
         },
     ],
-    ..NEW
+    ..Scenario::new("old-price", "A read after a write")
 };
 
-const SYNCED: Run = Run {
-    id: "synced",
-    title: "Sync, then read",
+const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
     questions: &[Question {
         id: "with-sync",
-        text: "Again the price was raised from 10 to 11, and the follower is behind. This time the shop asks it for a sync before it reads. \
-               What does it get?",
-        choices: Choices::Answers(&["11, after a while", "10, right away"]),
+        text: "The price has been raised from €10 to €11, and the follower is behind. This time, the shop calls sync before it reads. What \
+               does it get?",
+        choices: Choices::Answers(&["€11, after a delay", "€10, immediately"]),
         judge: |now, _, _| match now.ghost.after_sync {
-            Some((read, there)) if read < there => {
-                Judgement::answer(1, "The follower called itself up to date without asking the leader.")
+            Some((read, committed)) if read < committed => {
+                Judgement::answer(1, "The follower completed the sync without contacting the leader.")
             }
             _ => Judgement::answer(
                 0,
-                "The follower asked the leader how far it is, and waited until it was as far itself.",
+                "The follower asked the leader for its latest zxid, and waited until it had caught up.",
             ),
         },
     }],
-    answer: "Sync makes a follower catch up with what the leader had when it was asked. It costs a way to the leader and back, so it is asked for \
-             only where it matters.",
-    now_try: "Switch off the rule “sync”, and play it again.",
+    answer: "A sync makes the follower catch up with the leader, at the cost of a round trip. It is not a quorum operation, so in a real \
+             ensemble a read can still be stale in the rare case that the leader has just been replaced.",
+    now_try: "Turn off the rule “sync” and replay.",
+    opening: is_ready,
     cues: &[
         RAISED,
-        then_reads(
-            |_| vec![request(SYNC)],
-            |_| {
+        Cue {
+            when: is_acknowledged,
+            act: |_| vec![Intervention::Request(SHOP, SYNC)],
+            say: |_| {
                 format!(
-                    "The price is {{{LEADER}.price}}, and the follower may not know. The shop asks it for a sync."
+                    "The leader has committed €{{{LEADER}.price}}, but the follower is behind. The shop calls sync."
                 )
             },
-        ),
+        },
         Cue {
             when: |now| now.ghost.after_sync.is_some() || now.since_cue() > LONG,
             act: |_| Vec::new(),
-            say: |now| format!("The shop has read {}, and the price is {{{LEADER}.price}}.", read(now).1),
+            say: |now| {
+                format!("After the sync, the shop read €{}. The leader has €{{{LEADER}.price}}.", read(now).1)
+            },
         },
     ],
-    ..NEW
+    ..Scenario::new("synced", "Sync, then read")
 };
 
-const TWICE: Run = Run {
-    id: "twice",
-    title: "Told once",
+const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
     questions: &[Question {
         id: "every-price",
-        text: "The shop has asked to be told when the price changes. It changes twice, one right after the other. Does the shop see every price?",
+        text: "The shop has a watch on the price. The price changes twice within a few milliseconds. Does the shop see both new prices?",
         choices: Choices::Answers(&["Yes", "No, it misses one"]),
         judge: |now, _, _| match now.ghost.skipped {
-            Some(change) => Judgement::answer(
+            Some(zxid) => Judgement::answer(
                 1,
-                format!("When the shop came to read the price of change {change}, there was another one."),
+                format!(
+                    "By the time the shop’s read arrived, the price at zxid {zxid} had been overwritten."
+                ),
             ),
-            None => Judgement::answer(0, "In this run it had read the first one before the second came."),
+            None => Judgement::answer(
+                0,
+                "In this run, the shop read the first price just before the second arrived. That is not guaranteed.",
+            ),
         },
     }],
-    answer: "A watch says that something has changed, not what it is now. Whoever needs each change, and not the latest state, needs a log.",
-    now_try: "Set “watch” to “persistent”, and play it again. Is anything better?",
+    answer: "A notification says that a znode has changed, but doesn’t include the new value. A client that needs every change, not just the \
+             latest state, needs a log.",
+    now_try: "Set “watch” to “persistent” and replay. Does the shop now see both prices?",
+    opening: is_ready,
     cues: &[
         Cue {
             when: is_ready,
             act: |_| vec![Intervention::Request(OFFICE, RAISE), Intervention::Request(OFFICE, RAISE)],
-            say: |_| {
-                "The shop has read 10, and will be told when that changes. The office raises the price twice."
-                    .to_owned()
-            },
+            say: |_| "The shop has read €10 and set a watch. The admin raises the price twice.".to_owned(),
         },
         Cue {
             when: |now| {
@@ -193,72 +171,90 @@ const TWICE: Run = Run {
             },
             act: |_| Vec::new(),
             say: |_| {
-                "The shop is told that the price has changed, and not to what. It has to ask.".to_owned()
+                "The watch fires. The notification doesn’t include the new price, so the shop has to read it."
+                    .to_owned()
             },
         },
         Cue {
-            when: |now| is_latest(now) || now.since_cue() > LONG,
+            when: |now| read(now).0 == latest(now.world) && has_read(now, 2) || now.since_cue() > LONG,
             act: |_| Vec::new(),
             say: |now| match now.ghost.skipped {
-                Some(change) => {
-                    format!("The shop has read {}, and never saw the price of change {change}.", read(now).1)
+                Some(zxid) => {
+                    format!("The shop read €{}. It never saw the price at zxid {zxid}.", read(now).1)
                 }
-                None => "The shop was quick enough, and has seen both prices.".to_owned(),
+                None => "The shop happened to read between the two writes, so it saw both prices.".to_owned(),
             },
         },
     ],
-    ..NEW
+    ..Scenario::new("twice", "Two quick changes")
 };
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+/// All missions.
+pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
     Mission {
-        start: Run { id: "read-an-old-price", title: "Read an old price", ..NEW },
-        task: "Let the shop read a price that the office knows to be no longer true.",
+        start: Scenario { opening: is_ready, ..Scenario::new("read-an-old-price", "Read a stale price") },
+        task: "Make the shop read the old price after the leader has acknowledged a new one.",
         standing: |now, _, _| match now.ghost.old {
-            Some((read, there)) => Standing::Done {
+            Some((read, acknowledged)) => Standing::Done {
                 because: format!(
-                    "The shop was answered as of change {read}, when change {there} had long been done."
+                    "The shop read the price at zxid {read} after zxid {acknowledged} had been acknowledged."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
-            None => {
-                Standing::Open(format!("The shop has read {}, and nobody knew better then.", read(now).1))
-            }
+            None => Standing::Open(stale_read_hint(now).to_owned()),
         },
         solution: Solution::Run("seed=0;do=7.50.x1-2,w3-raise,11.95.w4-read"),
     },
     Mission {
-        start: Run { id: "skip-a-price", title: "Skip a price", options: &[("watch", 1)], ..NEW },
-        task: "The shop is told of every change. Let it miss a price all the same.",
+        start: Scenario {
+            options: &[Options::watch.named("persistent")],
+            opening: is_ready,
+            ..Scenario::new("skip-a-price", "Skip a price")
+        },
+        task: "The shop has a persistent watch, which fires on every change. Make it miss a price anyway.",
         standing: |now, _, _| match now.ghost.skipped {
-            Some(change) => Standing::Done {
-                because: format!("When the shop asked, the price of change {change} was already gone."),
+            Some(zxid) => Standing::Done {
+                because: format!("The price at zxid {zxid} was overwritten before the shop could read it."),
                 evidence: vec![SHOP],
             },
-            None => Standing::Open(format!("The shop has seen every price up to {}.", read(now).1)),
+            None => Standing::Open(format!(
+                "The shop has seen every price up to €{}. A second write must reach the follower before the shop’s read does.",
+                read(now).1
+            )),
         },
         solution: Solution::Run("seed=0;do=7.50.w3-raise,w3-raise"),
     },
     Mission {
-        start: Run { id: "old-after-sync", title: "An old price after a sync", ..NEW },
-        task: "Let the shop read a price after a sync that was already old when it asked for the sync.",
+        start: Scenario { opening: is_ready, ..Scenario::new("old-after-sync", "A stale read after a sync") },
+        task: "Find out whether a read after a sync can miss a write that was committed before the sync.",
         standing: |now, _, _| match now.ghost.after_sync {
-            Some((read, there)) if read < there => Standing::Done {
+            Some((read, committed)) if read < committed => Standing::Done {
                 because: format!(
-                    "The shop was answered as of change {read}, and there was a change {there}."
+                    "The shop read the price at zxid {read}, although zxid {committed} was committed before its sync."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
-            Some(_) => Standing::Open(format!(
-                "The shop has read {} after a sync, and that was the latest.",
-                read(now).1
-            )),
-            None => Standing::Open("The shop hasn’t asked for a sync yet.".to_owned()),
+            Some(_) => Standing::Open("The last read after a sync reflected every earlier write.".to_owned()),
+            None => Standing::Open("The shop hasn’t completed a sync and a read yet.".to_owned()),
         },
         solution: Solution::Nobody(
-            "The follower answers only when it has as many changes as the leader had. If the leader can’t be reached, the shop gets no answer \
-             at all.",
+            "The follower completes a sync only after it has caught up with the leader. If it can’t reach the leader, the shop gets no \
+             response. This model has no leader changes, which can make such a read stale in a real ensemble.",
         ),
     },
 ];
+
+/// Why no read has been stale so far.
+fn stale_read_hint(now: &NowOf<'_, ZooKeeperReads>) -> &'static str {
+    let Node::Office(writes, acknowledged) = now.world.node(OFFICE).process else { return "" };
+    let applied = now.world.node(FOLLOWER).process.server().map_or(0, |follower| follower.zxid());
+    if writes == 0 {
+        "The price hasn’t changed yet."
+    } else if applied < acknowledged {
+        "The follower is behind an acknowledged write. Read now."
+    } else if acknowledged < writes {
+        "The write hasn’t been acknowledged yet, so it is too early to read."
+    } else {
+        "The follower has caught up, so it is too late to read. Keep the next write from reaching it."
+    }
+}

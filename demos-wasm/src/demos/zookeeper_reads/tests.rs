@@ -1,8 +1,12 @@
 //! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`.
 
+use super::node::{FOLLOWER, OFFICE, SHOP};
+use super::{Options, RAISE, ZooKeeperReads};
 use crate::demos::find_run;
 use crate::figure::{Settings, Value};
 use crate::lesson::Choice;
+use crate::parts::testing::Harness;
+use crate::sim::Intervention;
 
 #[test]
 fn each_question_has_the_answer_that_its_rules_give() {
@@ -24,5 +28,70 @@ fn each_question_has_the_answer_that_its_rules_give() {
                 usize::from(run.judge(0, Choice::Answer(0)).unwrap().right == Some(Choice::Answer(right)));
         }
         assert!(count >= share, "{scenario} without {off}: {count} of 50");
+    }
+}
+
+const WATCHES: [&[(&str, i64)]; 2] =
+    [&[Options::watch.named("one-shot")], &[Options::watch.named("persistent")]];
+
+fn shown(run: &Harness<ZooKeeperReads>) -> u32 {
+    run.world().node(SHOP).process.shop().unwrap().seen.last().unwrap().1
+}
+
+/// Raises the price during a partition of the shop that lasts `duration` ms, and waits for the shop to recover.
+fn after_partition(options: &[(&'static str, i64)], duration: u64) -> Harness<ZooKeeperReads> {
+    let mut run = Harness::<ZooKeeperReads>::open(options, 1);
+    run.isolate(SHOP);
+    run.request(OFFICE, RAISE);
+    run.wait(duration);
+    run.apply(Intervention::Heal);
+    run.wait(1_500);
+    run
+}
+
+#[test]
+fn a_short_partition_only_delays_a_notification() {
+    for options in WATCHES {
+        let mut run = after_partition(options, 300);
+        assert_eq!(shown(&run), 11);
+        assert!(!run.has_logged("reconnects"));
+        for _ in 0..2 {
+            run.request(OFFICE, RAISE);
+            run.wait(2_000);
+        }
+        assert_eq!(shown(&run), 13);
+    }
+}
+
+#[test]
+fn after_a_disconnect_the_watch_is_registered_again_and_the_change_is_seen() {
+    for options in WATCHES {
+        let run = after_partition(options, 10_000);
+        assert!(run.has_logged("reconnects"));
+        assert_eq!(shown(&run), 11);
+    }
+}
+
+#[test]
+fn a_watch_that_is_registered_again_does_not_fire_without_a_change() {
+    let mut run = Harness::<ZooKeeperReads>::open(WATCHES[0], 1);
+    run.apply(Intervention::Crash(FOLLOWER));
+    run.apply(Intervention::Restart(FOLLOWER));
+    run.wait(2_000);
+    assert_eq!(run.world().node(SHOP).process.shop().unwrap().seen, [(0, 10)]);
+    run.request(OFFICE, RAISE);
+    run.wait(200);
+    assert_eq!(shown(&run), 11);
+}
+
+#[test]
+fn a_watch_survives_a_restart_of_its_server() {
+    for options in WATCHES {
+        let mut run = Harness::<ZooKeeperReads>::open(options, 0);
+        run.apply(Intervention::Crash(FOLLOWER));
+        run.apply(Intervention::Restart(FOLLOWER));
+        run.request(OFFICE, RAISE);
+        run.wait(300);
+        assert_eq!(shown(&run), 11);
     }
 }

@@ -23,6 +23,19 @@ pub fn latest(world: &World<Node>) -> Zxid {
     world.node(LEADER).process.server().map_or(0, super::node::Server::zxid)
 }
 
+/// Describes how the shop lags behind; `None` if every write is committed and the shop shows the latest one.
+pub(super) fn lag(world: &World<Node>) -> Option<String> {
+    let Node::Office(writes, _) = world.node(OFFICE).process else { return None };
+    let read = world.node(SHOP).process.shop()?.seen.last().map(|(zxid, _)| *zxid);
+    (read != Some(writes) || latest(world) != writes).then(|| {
+        format!(
+            "of {writes} writes, the leader has {} and the shop has seen {}",
+            latest(world),
+            read.unwrap_or(0)
+        )
+    })
+}
+
 impl Truth {
     /// Takes note of a step.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
