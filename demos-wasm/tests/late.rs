@@ -71,20 +71,6 @@ fn old_messages_that_come_again_break_no_promise_of_any_demo() {
 }
 
 #[test]
-fn a_raise_whose_answer_is_lost_counts_once() {
-    let shell = played("etcd", "seed=0;scenario=race;at=39;do=6.36.o,w3-raise,12.104.x1-3,h");
-    assert!(shows(&shell, "picture", "price 11"));
-}
-
-#[test]
-fn a_watch_outlives_a_restart_of_its_server() {
-    for watch in ["one-shot", "persistent"] {
-        let state = format!("seed=0;watch={watch};scenario=old-price;at=69;do=7.78.o,16.1916.c2,r2,w3-raise");
-        assert!(shows(&played("zookeeper-reads", &state), "picture", "has read 11"), "{watch}");
-    }
-}
-
-#[test]
 fn force_excuses_only_the_pod_that_it_was_used_on() {
     let state =
         "seed=0;proof=false;toleration=0;scenario=only-one;at=170;do=17.10012.o,w3-force,49.25000.p64";

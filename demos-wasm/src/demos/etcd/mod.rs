@@ -4,8 +4,12 @@
 //! The [store](crate::parts::store) answers as etcd does, which `tests/coordination` compares. [`node`] puts it into a node, with a
 //! shop that watches it and desks that change it; [`truth`] is what the invariants remember, `scenarios` has the guided runs.
 //!
-//! What this leaves out: the members that agree on every change by Raft, which has demos of its own; and the stream that a real
-//! watch is, where the next change comes without being asked for.
+//! Simplifications:
+//!
+//! - The cluster is one node. Raft, which its members run, has demos of its own.
+//! - A watch is a long poll that the client renews after each response or timeout. A real watch is a gRPC stream, which the client
+//!   library resumes from the next revision after a reconnect.
+//! - A lease lasts 500 ms. Real TTLs are whole seconds.
 
 pub mod node;
 mod scenarios;
@@ -14,10 +18,11 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::options;
 use crate::parts::store::{Store, Version};
-use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
+use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use node::{
     Command, DESKS, Desk, Message, Node, PRICE, Raise, Rules, SHOP, STORE, Server, Shop, key_of, price,
@@ -31,6 +36,15 @@ const RAISE: CommandId = CommandId::new("raise");
 const OPEN: CommandId = CommandId::new("open");
 const COMPACT: CommandId = CommandId::new("compact");
 
+options! {
+    struct Options {
+        resume: bool = OptionSpec::rule("resume", "resume a watch from the revision after the last one received"),
+        told: bool = OptionSpec::rule("told", "return an error when a watch asks for a compacted revision"),
+        compare: bool = OptionSpec::rule("compare", "write the price only if it hasn’t changed since it was read (compare-and-swap)"),
+        attach: bool = OptionSpec::rule("attach", "attach each client’s key to its lease"),
+    }
+}
+
 /// The demo `etcd`.
 #[derive(Debug, Clone)]
 pub struct Etcd {
@@ -39,33 +53,37 @@ pub struct Etcd {
 
 const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     Invariant::new(
-        "Continuity of watches",
-        "who watches hears of every change in order, or that something is missing",
+        "Reliable watches",
+        "a watcher receives every event in order, or an error",
         "etcd, API guarantees",
         |_, truth, _| {
-            truth.missed.map(|revision| {
-                format!("the shop has heard nothing of revision {revision}, and goes on after it")
-            })
+            truth.missed.map(|revision| format!("the shop skipped revision {revision} without an error"))
         },
     ),
     Invariant::new(
-        "Freedom from lost updates",
-        "whoever raises the price knows what it was",
+        "No lost updates",
+        "every price increase is based on the latest price",
         "etcd, API guarantees",
         |_, truth, _| {
             let (desk, price) = truth.undone?;
-            Some(format!("{desk} set the price to {price}, which it was already: one raise is gone"))
+            Some(format!("{desk} wrote €{price} based on a stale read, so an increase was lost"))
         },
     ),
-    Invariant::new("Expiry of keys", "a key goes with its lease", "etcd, API guarantees", |world, _, _| {
-        let server = world.node(STORE).process.server()?;
-        let is_left =
-            |desk: &NodeId| !server.leases.contains_key(desk) && server.store.get(&key_of(*desk)).is_some();
-        DESKS
-            .into_iter()
-            .find(is_left)
-            .map(|desk| format!("the lease of {desk} is over, and its key is still there"))
-    }),
+    Invariant::new(
+        "Lease expiry",
+        "a client’s key is deleted when its lease expires",
+        "etcd, API guarantees",
+        |world, _, _| {
+            let server = world.node(STORE).process.server()?;
+            let is_left = |desk: &NodeId| {
+                !server.leases.contains_key(desk) && server.store.get(&key_of(*desk)).is_some()
+            };
+            DESKS
+                .into_iter()
+                .find(is_left)
+                .map(|desk| format!("the lease of {desk} has expired, but its key still exists"))
+        },
+    ),
 ];
 
 impl Demo for Etcd {
@@ -74,19 +92,15 @@ impl Demo for Etcd {
 
     const INFO: Info = Info {
         id: "etcd",
-        title: "etcd: a store that remembers",
-        summary: "Change prices while the shop is cut off, throw the past away, and see what the shop hears of it.",
+        title: "etcd: revisions, watches and leases",
+        summary: "Change a price while the shop is partitioned, compact the history, and see which events the shop receives. The cluster is \
+                  drawn as one node, a watch is modeled as a repeated request, and leases are shortened to 500 ms.",
         source: "etcd documentation, API guarantees and data model",
     };
     const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::rule("resume", "who was away asks for what came after the last revision that it knows"),
-        OptionSpec::rule("told", "who asks for a past that is gone is told so"),
-        OptionSpec::rule("compare", "a price is set only if it is still the one that was read"),
-        OptionSpec::rule("attach", "the key of a desk goes with its lease"),
-    ];
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
-        &[(STORE, "etcd"), (SHOP, "shop"), (DESKS[0], "desk 1"), (DESKS[1], "desk 2")];
+        &[(STORE, "etcd"), (SHOP, "shop"), (DESKS[0], "client 1"), (DESKS[1], "client 2")];
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
@@ -101,29 +115,28 @@ impl Demo for Etcd {
     };
     const HINTS: &'static [Hint] = &[
         Hint {
-            rule: "resume",
+            rule: Options::resume.name,
             harms: &[Fault::Request, Fault::Request, Fault::Isolate, Fault::Heal],
             asks: &[RAISE],
             ..Hint::NONE
         },
         Hint {
-            rule: "told",
+            rule: Options::told.name,
             harms: &[Fault::Request, Fault::Request, Fault::Isolate, Fault::Heal],
             ..Hint::NONE
         },
-        Hint { rule: "compare", harms: &[Fault::Request], asks: &[RAISE], ..Hint::NONE },
-        Hint { rule: "attach", harms: &[Fault::Request, Fault::Freeze], asks: &[OPEN], ..Hint::NONE },
+        Hint { rule: Options::compare.name, harms: &[Fault::Request], asks: &[RAISE], ..Hint::NONE },
+        Hint {
+            rule: Options::attach.name,
+            harms: &[Fault::Request, Fault::Freeze],
+            asks: &[OPEN],
+            ..Hint::NONE
+        },
     ];
 
     fn new(values: &Values) -> Self {
-        Self {
-            rules: Rules {
-                compare: values.is_on("compare"),
-                resume: values.is_on("resume"),
-                told: values.is_on("told"),
-                attach: values.is_on("attach"),
-            },
-        }
+        let Options { resume, told, compare, attach } = Options::read(values);
+        Self { rules: Rules { compare, resume, told, attach } }
     }
 
     fn world(&self) -> World<Node> {
@@ -137,8 +150,8 @@ impl Demo for Etcd {
 
     fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         match &world.node(node).process {
-            Node::Server(..) => vec![(COMPACT, "Forget the past".to_owned())],
-            Node::Desk(_) => vec![(RAISE, "Raise the price by 1".to_owned()), (OPEN, "Open".to_owned())],
+            Node::Server(..) => vec![(COMPACT, "Compact the history".to_owned())],
+            Node::Desk(_) => vec![(RAISE, "Raise the price".to_owned()), (OPEN, "Register".to_owned())],
             Node::Shop(..) => Vec::new(),
         }
     }
@@ -154,6 +167,15 @@ impl Demo for Etcd {
 
     fn invariants() -> &'static [Invariant<Node, Truth>] {
         &INVARIANTS
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, Truth>> {
+        let claim = "writes succeed, the watcher catches up, and exactly the registered clients have a key";
+        let liveness = Liveness::new(claim, 4_000, |world, _, since| truth::unrecovered(world, since))
+            .since(|world, _| truth::revision(world))
+            .after(|_| vec![Intervention::Request(DESKS[0], RAISE)]);
+        // Without `attach`, a key outlives its client on purpose.
+        self.rules.attach.then_some(liveness)
     }
 
     fn observe(truth: &mut Truth, world: &World<Node>, _: Action, change: &Change<Node>) {
@@ -174,57 +196,68 @@ impl Demo for Etcd {
         match &node.process {
             Node::Server(_, Server { store, .. }) => {
                 let (price, revision) = (shown(store.versions()), store.revision());
-                let view = NodeView::new(Look::Leading, format!("price {price}, revision {revision}"));
+                let view = NodeView::new(Look::Leading, format!("price €{price}, revision {revision}"));
                 with_changes(view.stores("price", price).stores("revision", revision), store.versions())
             }
             Node::Shop(_, Shop { heard, .. }) => {
                 let price = shown(heard);
                 with_changes(
-                    NodeView::new(Look::Plain, format!("shows {price}")).knows("price", price),
+                    NodeView::new(Look::Plain, format!("shows €{price}")).knows("price", price),
                     heard,
                 )
             }
             Node::Desk(desk) => {
-                let raises = if desk.raise == Raise::Idle { "" } else { "raises the price" };
+                let raises = if desk.raise == Raise::Idle { "" } else { "raising the price" };
                 let look = if desk.raise == Raise::Idle { Look::Plain } else { Look::Busy };
-                NodeView::new(look, raises).inside(if desk.is_open { "open" } else { "" })
+                NodeView::new(look, raises).inside(if desk.is_open { "online" } else { "" })
             }
         }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Get => MessageView::asks("price?").meaning("what is the price?"),
-            Message::Price(price, revision) => MessageView::new("client-answer", format!("{price}"))
-                .meaning(format!("the price is {price}, since revision {revision}")),
-            Message::Set(price, read) => MessageView::carries(format!("{price}, if still {read}"))
-                .meaning(format!("set the price to {price}, if it hasn’t changed since revision {read}")),
-            Message::Answer(true, _) => MessageView::agrees("done").meaning("the price is set"),
-            Message::Answer(false, _) => {
-                MessageView::refuses("changed").meaning("the price has changed since then")
+            Message::Get => MessageView::asks("get price").meaning("read the price"),
+            Message::Price(price, revision) => {
+                MessageView::new("client-answer", format!("€{price}, rev {revision}"))
+                    .meaning(format!("the price is €{price}, last modified at revision {revision}"))
             }
-            Message::Open => MessageView::carries("open").meaning("I am open, for as long as I say so"),
-            Message::Opened(_) => MessageView::agrees("noted").meaning("your key is there"),
-            Message::Alive(_) => MessageView::new("beat", "here").meaning("I am still here"),
-            Message::Expired(_) => {
-                MessageView::refuses("gone").meaning("your lease is over, and your key is gone")
+            Message::Set(price, read) => MessageView::carries(format!("€{price} if rev {read}"))
+                .meaning(format!("set the price to €{price} if it hasn’t changed since revision {read}")),
+            Message::Answer(true, _) => MessageView::agrees("OK").meaning("the transaction succeeded"),
+            Message::Answer(false, read) => MessageView::refuses("conflict").meaning(format!(
+                "the transaction failed, because the price has changed since revision {read}"
+            )),
+            Message::Open => {
+                MessageView::carries("register").meaning("grant a lease and create this client’s key")
             }
-            Message::List => MessageView::asks("all?").meaning("what is there?"),
-            Message::All(_, revision) => {
-                MessageView::new("sync", "all").meaning(format!("all there is, as of revision {revision}"))
+            Message::Opened(lease) => {
+                MessageView::agrees(format!("lease {lease}")).meaning(format!("lease {lease} is granted"))
             }
+            Message::Alive(lease) => {
+                MessageView::new("beat", "keep-alive").meaning(format!("keep-alive for lease {lease}"))
+            }
+            Message::Expired(lease) => {
+                MessageView::refuses("lease expired").meaning(format!("lease {lease} has expired"))
+            }
+            Message::List => MessageView::asks("list").meaning("list all keys"),
+            Message::All(_, revision) => MessageView::new("sync", format!("keys at rev {revision}"))
+                .meaning(format!("all keys at revision {revision}")),
             Message::Watch(revision) if revision.0 == 0 => {
-                MessageView::asks("from now").meaning("what happens from now on?")
+                MessageView::asks("watch from now").meaning("watch from the current revision")
             }
-            Message::Watch(revision) => MessageView::asks(format!("from {revision}"))
-                .meaning(format!("what happens from revision {revision} on?")),
-            Message::News(_, news, _) => {
-                let revisions: Vec<String> =
-                    news.iter().map(|version| version.revision.to_string()).collect();
-                let all = revisions.join(", ");
-                MessageView::new("sync", all.clone()).meaning(format!("what happened in revision {all}"))
+            Message::Watch(revision) => MessageView::asks(format!("watch from {revision}"))
+                .meaning(format!("watch from revision {revision}")),
+            Message::News(_, events, last) => {
+                match events.first().map(|event| event.revision).filter(|first| first != last) {
+                    Some(first) => MessageView::new("sync", format!("rev {first}–{last}"))
+                        .meaning(format!("watch events for revisions {first} to {last}")),
+                    None => MessageView::new("sync", format!("rev {last}"))
+                        .meaning(format!("watch event for revision {last}")),
+                }
             }
-            Message::Compacted(_) => MessageView::refuses("too old").meaning("that past is gone"),
+            Message::Compacted(_) => {
+                MessageView::refuses("compacted").meaning("the requested revision has been compacted")
+            }
         }
     }
 }

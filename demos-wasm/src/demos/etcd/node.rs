@@ -184,14 +184,22 @@ impl Server {
             }
             Event::Command(_) => {
                 if self.store.compact(before).is_ok() {
-                    explain!(out, "forgets all that was before revision {before}");
+                    explain!(out, "compacts its history up to revision {before}");
                     out.persist(self.disk());
                 }
             }
             Event::Timeout(timer) => {
                 let late = DESKS.into_iter().find(|desk| Timer::lease_of(*desk) == timer);
                 if let Some((desk, lease)) = late.and_then(|desk| self.leases.remove_entry(&desk)) {
-                    explain!(out, "has heard nothing of {desk} for {LEASE} ms, and deletes its key");
+                    let key = if rules.attach {
+                        "deletes the attached key"
+                    } else {
+                        "keeps the key, which is not attached to it"
+                    };
+                    explain!(
+                        out,
+                        "expires the lease of {desk} after {LEASE} ms without a keep-alive, and {key}"
+                    );
                     self.store.revoke(lease);
                     out.persist(self.disk());
                 }
@@ -218,12 +226,15 @@ impl Server {
                 if is_done {
                     explain!(
                         out,
-                        "sets the price to {price} for {from}, which is revision {}",
+                        "sets the price to €{price} for {from} at revision {}",
                         self.store.revision()
                     );
                     out.persist(self.disk());
                 } else {
-                    explain!(out, "does nothing for {from}: the price has changed since revision {read}");
+                    explain!(
+                        out,
+                        "rejects the transaction from {from}: the price has changed since revision {read}"
+                    );
                 }
                 out.send(from, Message::Answer(is_done, read));
             }
@@ -232,7 +243,7 @@ impl Server {
                 if self.leases.insert(from, lease).is_none()
                     && self.store.put(&key_of(from), "yes", rules.attach.then_some(lease)).is_ok()
                 {
-                    explain!(out, "has a key that says that {from} is open, for as long as it hears of it");
+                    explain!(out, "grants {from} a lease and creates the key that marks it as online");
                     out.persist(self.disk());
                     out.set_timer(Timer::lease_of(from), LEASE..=LEASE);
                 }
@@ -264,7 +275,7 @@ impl Server {
         let news = match self.store.since("", from) {
             Ok(news) => news,
             Err(_) if rules.told => {
-                explain!(out, "can’t tell any more what happened since revision {from}, and says so");
+                explain!(out, "cancels the watch with an error, because revision {from} has been compacted");
                 self.watch = None;
                 return out.send(SHOP, Message::Compacted(asked));
             }
@@ -291,26 +302,22 @@ impl Shop {
         match event {
             Event::Start => self.ask(rules, false, out),
             Event::Timeout(_) => {
-                explain!(routine, out, "has heard nothing for a while, and asks again");
+                explain!(routine, out, "renews its watch");
                 self.ask(rules, true, out);
             }
             Event::Receive { message: Message::All(all, revision), .. } if self.next == Revision::NONE => {
-                explain!(
-                    out,
-                    "has read all there is, and wants to know what happens from revision {} on",
-                    revision.next()
-                );
+                explain!(out, "has listed all keys, and watches from revision {}", revision.next());
                 (self.heard, self.next) = (all, revision.next());
                 self.ask(rules, false, out);
             }
             Event::Receive { message: Message::News(asked, news, until), .. } if asked == self.asked => {
-                explain!(out, "hears all that has happened up to revision {until}");
+                explain!(out, "receives watch events up to revision {until}");
                 self.heard.extend(news);
                 self.next = until.next();
                 self.ask(rules, false, out);
             }
             Event::Receive { message: Message::Compacted(asked), .. } if asked == self.asked => {
-                explain!(out, "learns that it has missed something, and reads everything anew");
+                explain!(out, "learns that it has missed events, and lists all keys again");
                 self.next = Revision::NONE;
                 self.ask(rules, false, out);
             }
@@ -328,7 +335,12 @@ impl Desk {
     }
 
     fn report(&self, out: &mut Effects<Node>) {
-        explain!(routine, out, "says that it is open");
+        explain!(
+            routine,
+            out,
+            "{}",
+            if self.lease.is_some() { "sends a keep-alive" } else { "asks for a lease" }
+        );
         out.send(STORE, self.lease.map_or(Message::Open, Message::Alive));
         out.set_timer(Timer::Beat, BEAT);
     }
@@ -336,11 +348,11 @@ impl Desk {
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
         match event {
             Event::Command(Command::Raise) => {
-                explain!(out, "wants to raise the price, and reads it first");
+                explain!(out, "reads the price before raising it");
                 self.read(out);
             }
             Event::Command(Command::Open) => {
-                explain!(out, "opens");
+                explain!(out, "registers as online");
                 self.is_open = true;
                 self.report(out);
             }
@@ -348,7 +360,7 @@ impl Desk {
             Event::Timeout(Timer::Ask) if self.raise != Raise::Idle => {
                 explain!(
                     out,
-                    "has no answer, and stops: if its raise was done, another try would count twice"
+                    "times out and doesn’t retry: if the write succeeded, a retry would raise the price twice"
                 );
                 self.raise = Raise::Idle;
             }
@@ -357,7 +369,7 @@ impl Desk {
                 Message::Price(price, revision) if self.raise == Raise::Reads => {
                     explain!(
                         out,
-                        "asks for {}, if nobody has changed the {price} of revision {revision}",
+                        "has read €{price} at revision {revision}, and tries to write €{}",
                         price + 1
                     );
                     self.raise = Raise::Writes(revision);
@@ -369,12 +381,12 @@ impl Desk {
                     out.cancel_timer(Timer::Ask);
                 }
                 Message::Answer(false, read) if self.raise == Raise::Writes(read) => {
-                    explain!(out, "learns that somebody was quicker, and reads the price again");
+                    explain!(out, "learns that another write came first, and reads the price again");
                     self.read(out);
                 }
                 Message::Opened(lease) => self.lease = Some(lease),
                 Message::Expired(lease) if self.lease == Some(lease) => {
-                    explain!(out, "learns that its key is gone, and opens again");
+                    explain!(out, "learns that its lease has expired, and registers again");
                     self.lease = None;
                     self.report(out);
                 }

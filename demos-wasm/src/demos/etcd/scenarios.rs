@@ -1,375 +1,418 @@
-//! The guided runs, and what readers can try to bring about.
+//! The guided runs and missions.
 
-use super::node::{DESKS, Node, Raise, SHOP, STORE, key_of, price};
-use super::truth::Truth;
-use super::{COMPACT, OPEN, RAISE};
-use crate::figure;
-use crate::lesson::{self, Choice, Choices, Judgement, Solution, Standing};
+use super::node::{DESKS, Raise, SHOP, STORE, key_of, price};
+use super::{COMPACT, Etcd, OPEN, RAISE};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::parts::store::Revision;
-use crate::sim::{CommandId, Groups, Intervention, NodeId};
+use crate::sim::Intervention::{self, Request};
+use crate::sim::{Groups, NodeId};
 
-type Run = figure::Scenario<Node, Truth>;
-type Cue = figure::Cue<Node, Truth>;
-type Now<'a> = figure::Now<'a, Node, Truth>;
-type Question = lesson::Question<Node, Truth>;
-type Mission = lesson::Mission<Node, Truth>;
-
-/// Milliseconds after which nothing new is to be expected.
+/// Milliseconds after which a cue stops waiting for its condition.
 const LONG: u64 = 1_500;
 
-const fn ask(node: NodeId, what: CommandId) -> Intervention {
-    Intervention::Request(node, what)
-}
-
 /// The price in the store.
-fn stored(now: &Now<'_>) -> u32 {
+fn stored(now: &NowOf<'_, Etcd>) -> u32 {
     let server = now.world.node(STORE).process.server();
     server.and_then(|server| price(server.store.versions())).map_or(0, |(price, _)| price)
 }
 
 /// The price in the shop.
-fn shown(now: &Now<'_>) -> u32 {
+fn shown(now: &NowOf<'_, Etcd>) -> u32 {
     let shop = now.world.node(SHOP).process.shop();
     shop.and_then(|shop| price(&shop.heard)).map_or(0, |(price, _)| price)
 }
 
-/// Whether no desk is busy with the price.
-fn all_idle(now: &Now<'_>) -> bool {
+/// Whether no client is updating the price.
+fn all_idle(now: &NowOf<'_, Etcd>) -> bool {
     let is_idle =
-        |id: &NodeId| now.world.node(*id).process.desk().is_some_and(|desk| desk.raise == Raise::Idle);
+        |id: &NodeId| now.world.node(*id).process.desk().is_some_and(|client| client.raise == Raise::Idle);
     DESKS.iter().all(is_idle)
 }
 
-/// Whether the store has a key that says that the first desk is open.
-fn has_key(now: &Now<'_>) -> bool {
+/// Whether the price has reached this value and its writer knows, or the cue has waited too long.
+fn has_reached(now: &NowOf<'_, Etcd>, price: u32) -> bool {
+    stored(now) >= price && all_idle(now) || now.since_cue() > LONG
+}
+
+/// Whether the store has the key that marks the first client as online.
+fn has_key(now: &NowOf<'_, Etcd>) -> bool {
     now.world.node(STORE).process.server().is_some_and(|server| server.store.get(&key_of(DESKS[0])).is_some())
 }
 
-/// Whether the shop has read everything, and watches.
-fn is_ready(now: &Now<'_>) -> bool {
+fn has_lease(now: &NowOf<'_, Etcd>) -> bool {
+    now.world.node(STORE).process.server().is_some_and(|server| server.leases.contains_key(&DESKS[0]))
+}
+
+/// Whether the shop has listed all keys and is watching.
+fn is_ready(now: &NowOf<'_, Etcd>) -> bool {
     now.world.node(SHOP).process.shop().is_some_and(|shop| shop.next > Revision::NONE)
 }
 
-const fn silent(when: fn(&Now<'_>) -> bool, act: fn(&Now<'_>) -> Vec<Intervention>) -> Cue {
+const fn silent(
+    when: fn(&NowOf<'_, Etcd>) -> bool,
+    act: fn(&NowOf<'_, Etcd>) -> Vec<Intervention>,
+) -> CueOf<Etcd> {
     Cue { when, act, say: |_| String::new() }
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: is_ready,
-    cues: &[],
-};
-
-/// One raise that the shop hears of; three more, [`CUT_OFF`], [`SECOND`] and [`THIRD`], that it doesn’t.
-const RAISED: Cue = Cue {
+/// A write that the shop sees. It misses the next three: [`PARTITIONED`], [`SECOND`] and [`THIRD`].
+const RAISED: CueOf<Etcd> = Cue {
     when: is_ready,
-    act: |_| vec![ask(DESKS[0], RAISE)],
+    act: |_| vec![Request(DESKS[0], RAISE)],
     say: |_| {
-        format!("{} raises the price. The shop watches the store, and will hear of it at once.", DESKS[0])
+        format!(
+            "{} raises the price. Each write gets a revision number, and the shop’s watch receives it as an event.",
+            DESKS[0]
+        )
     },
 };
 
-const CUT_OFF: Cue = Cue {
+const PARTITIONED: CueOf<Etcd> = Cue {
     when: |now| shown(now) == 11 && all_idle(now) || now.since_cue() > LONG,
-    act: |_| vec![Intervention::Partition(Groups::alone(SHOP.index())), ask(DESKS[0], RAISE)],
-    say: |_| {
-        format!("The shop shows {{{SHOP}.price}}. Now it has no network, and the price goes on changing.")
+    act: |_| vec![Intervention::Partition(Groups::alone(SHOP.index())), Request(DESKS[0], RAISE)],
+    say: |now| {
+        format!("The shop shows €{}. Now a partition isolates it, and the price keeps changing.", shown(now))
     },
 };
 
-const SECOND: Cue = silent(
-    |now| stored(now) >= 12 && all_idle(now) || now.since_cue() > LONG,
-    |_| vec![ask(DESKS[1], RAISE)],
-);
+const SECOND: CueOf<Etcd> = silent(|now| has_reached(now, 12), |_| vec![Request(DESKS[1], RAISE)]);
+const THIRD: CueOf<Etcd> = silent(|now| has_reached(now, 13), |_| vec![Request(DESKS[0], RAISE)]);
 
-const THIRD: Cue = silent(
-    |now| stored(now) >= 13 && all_idle(now) || now.since_cue() > LONG,
-    |_| vec![ask(DESKS[0], RAISE)],
-);
-
-const BACK: fn(&Now<'_>) -> bool = |now| stored(now) >= 14 && all_idle(now) || now.since_cue() > LONG;
-
-const HEARD: Cue = Cue {
+const RECONNECTED: CueOf<Etcd> = Cue {
     when: |now| shown(now) == stored(now) || now.since_cue() > LONG,
     act: |_| Vec::new(),
     say: |now| {
-        match now.ghost {
-        _ if shown(now) != stored(now) => format!(
-            "The shop has asked for what happens from now on. It shows {}, while the price is {}, and nothing tells it so.",
+        match outcome(now) {
+        Outcome::Complete => "The shop resumed its watch from the next revision and received every change, in order.".to_owned(),
+        Outcome::Relisted => "The watch failed with a compaction error, so the shop listed all keys again. It has the latest price and \
+                              knows that it missed events."
+            .to_owned(),
+        Outcome::Skipped(revision) => format!("The shop shows the latest price, but it doesn’t know that it skipped revision {revision}."),
+        Outcome::Stale => format!(
+            "The shop is watching only for future changes. It still shows €{}, although the price is €{}.",
             shown(now),
             stored(now)
         ),
-        Truth { missed: Some(revision), .. } => {
-            format!("The shop shows the latest price, and will never know that there was a revision {revision}.")
-        }
-        Truth { was_told: true, .. } => {
-            "The shop was told that this past is gone. It has read everything anew, and knows that it has missed something.".to_owned()
-        }
-        _ => "The shop has asked from the revision after the last that it knew, and has heard of every change, in order.".to_owned(),
     }
     },
 };
 
-/// What the shop heard when it was back: all, the latest with a warning, the latest without one, or nothing.
-fn heard(now: &Now<'_>) -> (usize, String) {
-    match now.ghost {
-        _ if shown(now) != stored(now) => {
-            (3, format!("It asked for what comes next, and still shows {}.", shown(now)))
-        }
-        Truth { missed: Some(revision), .. } => {
-            (2, format!("Nobody told it that revision {revision} was missing."))
-        }
-        Truth { was_told: true, .. } => {
-            (1, "The store said that this past is gone, so the shop read what there is now.".to_owned())
-        }
-        _ => (
-            0,
-            "It asked for what came after the last revision that it knew, and the store still had all of it."
-                .to_owned(),
-        ),
+/// What the shop received after the partition healed.
+#[derive(Clone, Copy)]
+enum Outcome {
+    /// Every event.
+    Complete,
+    /// An error, and then the current state.
+    Relisted,
+    /// The latest event, without this revision and without an error.
+    Skipped(Revision),
+    /// Nothing.
+    Stale,
+}
+
+fn outcome(now: &NowOf<'_, Etcd>) -> Outcome {
+    match now.ghost.missed {
+        _ if shown(now) != stored(now) => Outcome::Stale,
+        Some(revision) => Outcome::Skipped(revision),
+        None if now.ghost.was_told => Outcome::Relisted,
+        None => Outcome::Complete,
     }
 }
 
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[AWAY, COMPACTED, RACE, OWNER];
+impl Outcome {
+    fn reason(self) -> String {
+        match self {
+            Self::Complete => {
+                "The shop watched from the revision after its last one, and etcd still had that history."
+                    .to_owned()
+            }
+            Self::Relisted => {
+                "The revisions that the shop asked for had been compacted, so it read the current state."
+                    .to_owned()
+            }
+            Self::Skipped(revision) => {
+                format!("The shop got no error, although revision {revision} was missing.")
+            }
+            Self::Stale => {
+                "The shop watched only for future changes, so it still shows the old price.".to_owned()
+            }
+        }
+    }
+}
 
-const AWAY: Run = Run {
-    id: "away",
-    title: "Away for a moment",
+/// All guided runs; the first is the default.
+pub(super) const ALL: &[ScenarioOf<Etcd>] = &[AWAY, COMPACTED, RACE, OWNER];
+
+const AWAY: ScenarioOf<Etcd> = Scenario {
     questions: &[Question {
         id: "what-does-it-hear",
-        text: "The price changes three times while the shop has no network. What does the shop hear when it is back?",
+        text: "The shop watches a price in etcd. The price changes three times while the shop is partitioned. What does the shop receive \
+               when it reconnects?",
         choices: Choices::Answers(&[
             "All three changes, in order",
             "Only the latest price",
-            "Nothing, until it changes again",
+            "Nothing until the next change",
         ]),
         judge: |now, _, _| {
-            let (place, because) = heard(now);
-            Judgement::answer([0, 1, 1, 2][place], because)
+            let index = match outcome(now) {
+                Outcome::Complete => 0,
+                Outcome::Relisted | Outcome::Skipped(_) => 1,
+                Outcome::Stale => 2,
+            };
+            Judgement::answer(index, outcome(now).reason())
         },
     }],
-    answer: "The store numbers its changes, and keeps them for a while. Whoever was away asks for what came after the last number that it \
-             knows, and not for what comes next.",
-    now_try: "Switch off the rule “resume”, and play it again.",
+    answer: "Every change in etcd has a revision number, and old revisions are kept until compaction. A client that reconnects resumes its \
+             watch from the revision after the last one that it received.",
+    now_try: "Turn off the rule “resume” and replay.",
+    opening: is_ready,
     cues: &[
         RAISED,
-        CUT_OFF,
+        PARTITIONED,
         SECOND,
         THIRD,
         Cue {
-            when: BACK,
+            when: |now| has_reached(now, 14),
             act: |_| vec![Intervention::Heal],
             say: |now| {
                 format!(
-                    "Three changes later the price is {}. The network is mended, and the shop still shows {}.",
+                    "After three changes the price is €{}, but the shop still shows €{}. The partition heals.",
                     stored(now),
                     shown(now)
                 )
             },
         },
-        HEARD,
+        RECONNECTED,
     ],
-    ..NEW
+    ..Scenario::new("away", "A watcher reconnects")
 };
 
-const COMPACTED: Run = Run {
-    id: "compacted",
-    title: "The past is gone",
+const COMPACTED: ScenarioOf<Etcd> = Scenario {
     questions: &[Question {
         id: "what-is-left",
-        text: "Again the shop misses three changes. Before it is back, the store throws away its old versions, to save room. What does the \
-               shop hear?",
+        text: "The shop misses three changes during a partition. Before it reconnects, etcd compacts its history, discarding old revisions. \
+               What does the shop get?",
         choices: Choices::Answers(&[
             "All three changes, in order",
-            "The latest price, and that it has missed something",
-            "The latest price, as if nothing had happened",
+            "An error, so it has to read the latest price",
+            "The latest price, with no sign of a gap",
         ]),
         judge: |now, _, _| {
-            let (place, because) = heard(now);
-            Judgement { right: (place < 3).then_some(Choice::Answer(place)), because }
+            let index = match outcome(now) {
+                Outcome::Complete => Some(0),
+                Outcome::Relisted => Some(1),
+                Outcome::Skipped(_) => Some(2),
+                Outcome::Stale => None,
+            };
+            Judgement { right: index.map(Choice::Answer), because: outcome(now).reason() }
         },
     }],
-    answer: "A watch is never quietly incomplete. Either it has every change, or it ends with an error, and whoever watches has to read all of \
-             it anew. Kubernetes does that all the time.",
-    now_try: "Switch off the rule “told”, and play it again.",
+    answer: "A watch never skips events silently. It either delivers every change or fails with an error, and the client must then list \
+             the keys again. Kubernetes controllers recover in the same way.",
+    now_try: "Turn off the rule “told” and replay.",
+    opening: is_ready,
     cues: &[
         RAISED,
-        CUT_OFF,
+        PARTITIONED,
         SECOND,
         THIRD,
         Cue {
-            when: BACK,
-            act: |_| vec![ask(STORE, COMPACT), Intervention::Heal],
+            when: |now| has_reached(now, 14),
+            act: |_| vec![Request(STORE, COMPACT), Intervention::Heal],
             say: |now| {
                 format!(
-                    "The price is {}, and the store has forgotten how it came to that. Now the network is mended.",
+                    "The price is €{}, and compaction has discarded the earlier revisions. The partition heals.",
                     stored(now)
                 )
             },
         },
-        HEARD,
+        RECONNECTED,
     ],
-    ..NEW
+    ..Scenario::new("compacted", "A watcher reconnects after compaction")
 };
 
-const RACE: Run = Run {
-    id: "race",
-    title: "Two at the same time",
+const RACE: ScenarioOf<Etcd> = Scenario {
     questions: &[Question {
         id: "what-price",
-        text: "The price is 10. Two desks raise it by 1 at the same time. What is it in the end?",
-        choices: Choices::Answers(&["12", "11"]),
+        text: "The price is €10. Two clients read it at the same time, and each uses an etcd transaction to raise it by €1. What is the \
+               final price?",
+        choices: Choices::Answers(&["€12", "€11"]),
         judge: |now, _, _| {
             let because = match (now.ghost.undone, now.ghost.beaten) {
-                (Some((desk, price)), _) => format!(
-                    "{desk} had read the price before the other raised it, and made it {price} again."
-                ),
-                (None, Some(desk)) => format!("{desk} was too late, was told so, and read the price again."),
-                (None, None) => "One was done before the other had read the price.".to_owned(),
+                (Some((client, price)), _) => {
+                    format!("{client} read the price before the other write, and set it to €{price} again.")
+                }
+                (None, Some(client)) => {
+                    format!("The transaction from {client} failed, so it read the price again and retried.")
+                }
+                (None, None) => "One client finished before the other read the price.".to_owned(),
             };
             Judgement::answer(usize::from(stored(now) < 12), because)
         },
     }],
-    answer: "Both read 10. Whoever comes second would make it 11 once more; but it says which revision it has read, and the store does nothing \
-             if there is a later one. That is called compare-and-swap.",
-    now_try: "Switch off the rule “compare”, and play it again.",
+    answer: "If both clients read €10 and write €11, one update is lost. To prevent that, each transaction names the revision that it \
+             read, and fails if the key has changed since. This is compare-and-swap, a form of optimistic concurrency.",
+    now_try: "Turn off the rule “compare” and replay.",
+    opening: is_ready,
     cues: &[
         Cue {
             when: is_ready,
-            act: |_| DESKS.map(|desk| ask(desk, RAISE)).to_vec(),
-            say: |_| "Both desks want to raise the price, and read it first.".to_owned(),
+            act: |_| DESKS.map(|client| Request(client, RAISE)).to_vec(),
+            say: |_| "Both clients read the price before raising it.".to_owned(),
         },
         Cue {
             when: |now| now.ghost.beaten.is_some() || now.ghost.undone.is_some() || now.since_cue() > LONG,
             act: |_| Vec::new(),
             say: |now| match (now.ghost.undone, now.ghost.beaten) {
-                (Some((desk, price)), _) => {
-                    format!("{desk} has set the price to {price}, which it was already.")
-                }
-                (None, Some(desk)) => {
-                    format!("{desk} is refused: the price isn’t the one any more that it had read.")
-                }
-                (None, None) => "They didn’t get in each other’s way.".to_owned(),
+                (Some((client, price)), _) => format!(
+                    "{client} also writes €{price}, overwriting the other increase. This is a lost update."
+                ),
+                (None, Some(client)) => format!(
+                    "The transaction from {client} fails, because the price has changed since it was read."
+                ),
+                (None, None) => "The two updates didn’t overlap.".to_owned(),
             },
         },
         Cue {
-            when: |now| all_idle(now) || now.since_cue() > LONG,
+            when: |now| all_idle(now) && shown(now) == stored(now) || now.since_cue() > LONG,
             act: |_| Vec::new(),
-            say: |now| format!("Both are done, and the price is {}.", stored(now)),
+            say: |now| format!("Both clients have finished, and the price is €{}.", stored(now)),
         },
     ],
-    ..NEW
+    ..Scenario::new("race", "Two concurrent updates")
 };
 
-const OWNER: Run = Run {
-    id: "owner",
-    title: "Taken for dead",
+const OWNER: ScenarioOf<Etcd> = Scenario {
     questions: &[Question {
         id: "is-it-there",
-        text: "A key says that desk 1 is open, for as long as the desk reports to the store. Now the desk freezes for a second. What becomes of \
-               the key?",
-        choices: Choices::Answers(&["It stays: the desk is alive", "It is deleted"]),
+        text: "A key marks client 1 as online. The client has a 500 ms lease for it, which it renews with keep-alives. Then it hits a long \
+               garbage-collection pause. What happens to the key?",
+        choices: Choices::Answers(&["It stays, because the client is alive", "It is deleted"]),
         judge: |now, _, _| match now.ghost.mistaken {
-            Some(desk) => Judgement::answer(
+            Some(client) => Judgement::answer(
                 1,
                 format!(
-                    "The store heard nothing of {desk} for half a second, which is all that it can know."
+                    "No keep-alive arrived from {client} for 500 ms, and to etcd a pause looks like a crash."
                 ),
             ),
-            None => Judgement::answer(0, "The desk was back before its time was over."),
+            None => Judgement::answer(0, "The key was not attached to the lease, so it outlived the lease."),
         },
     }],
-    answer: "A lease deletes the keys of the dead, and now and then those of the living. Whoever reads such a key learns who has reported lately, \
-             not who is there.",
-    now_try: "Crash the desk in place of freezing it. Can the shop tell the difference?",
+    answer: "A lease removes the keys of crashed clients, and sometimes those of clients that are merely slow. An attached key shows that \
+             its owner sent a keep-alive recently, not that the owner is alive now.",
+    now_try: "Crash the client instead of pausing it. Can the shop tell the difference?",
+    opening: is_ready,
     cues: &[
         Cue {
             when: is_ready,
-            act: |_| vec![ask(DESKS[0], OPEN)],
-            say: |_| format!("{} opens. Its key in the store stays for as long as it reports.", DESKS[0]),
+            act: |_| vec![Request(DESKS[0], OPEN)],
+            say: |_| {
+                format!(
+                    "{} registers: it asks for a lease and creates a key that marks it as online.",
+                    DESKS[0]
+                )
+            },
         },
         Cue {
             when: |now| has_key(now) && now.since_cue() > 250 || now.since_cue() > LONG,
             act: |_| vec![Intervention::Pause(DESKS[0])],
-            say: |_| format!("The key is there, and the shop has heard of it. Now {} freezes.", DESKS[0]),
-        },
-        Cue {
-            when: |now| !has_key(now) || now.since_cue() > LONG,
-            act: |_| vec![Intervention::Resume(DESKS[0])],
-            say: |now| match now.ghost.mistaken {
-                Some(desk) => format!(
-                    "The lease is over, and the key of {desk} is deleted. {desk} wakes up, and believes that it is open."
-                ),
-                None => format!("{} wakes up.", DESKS[0]),
+            say: |_| {
+                format!(
+                    "The key exists, and the shop has seen it. Now {} pauses and stops sending keep-alives.",
+                    DESKS[0]
+                )
             },
         },
         Cue {
-            when: |now| has_key(now) && now.since_cue() > 100 || now.since_cue() > LONG,
+            when: |now| !has_lease(now) || now.since_cue() > LONG,
+            act: |_| vec![Intervention::Resume(DESKS[0])],
+            say: |now| {
+                let key = if has_key(now) {
+                    "but the key is not attached to it and stays"
+                } else {
+                    "and etcd has deleted the key"
+                };
+                format!(
+                    "The lease has expired, {key}. {} resumes, unaware that it has lost its lease.",
+                    DESKS[0]
+                )
+            },
+        },
+        Cue {
+            when: |now| has_lease(now) && now.since_cue() > 100 || now.since_cue() > LONG,
             act: |_| Vec::new(),
-            say: |_| format!("{} has learnt that its key was gone, and has opened again.", DESKS[0]),
+            say: |_| {
+                format!(
+                    "{} learned from its next keep-alive that the lease had expired, and registered again.",
+                    DESKS[0]
+                )
+            },
         },
     ],
-    ..NEW
+    ..Scenario::new("owner", "A lease holder pauses")
 };
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+/// All missions.
+pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
     Mission {
-        start: Run { id: "lose-a-race", title: "Lose a race", ..NEW },
-        task: "Let a desk be refused because somebody else was quicker.",
+        start: Scenario { opening: is_ready, ..Scenario::new("lose-a-race", "Cause a conflict") },
+        task: "Make a client’s transaction fail because another write came first.",
         standing: |now, _, _| match now.ghost.beaten {
-            Some(desk) => Standing::Done {
-                because: format!("{desk} had read a price that was no longer the latest."),
-                evidence: vec![desk],
+            Some(client) => Standing::Done {
+                because: format!("The price changed after {client} had read it, so its transaction failed."),
+                evidence: vec![client],
             },
-            None => Standing::Open(format!("The price is {}, and nobody was refused.", stored(now))),
+            None if stored(now) > super::FIRST_PRICE => Standing::Open(format!(
+                "The price is €{}, and no transaction has failed. Both clients must read before either one writes.",
+                stored(now)
+            )),
+            None => Standing::Open("No client has written yet.".to_owned()),
         },
         solution: Solution::Run("seed=0;do=6.30.w3-raise,w4-raise"),
     },
     Mission {
-        start: Run {
-            id: "lose-a-key",
-            title: "Lose a key whose owner lives",
+        start: Scenario {
             opening: has_key,
-            cues: &[silent(is_ready, |_| vec![ask(DESKS[0], OPEN)])],
-            ..NEW
+            cues: &[silent(is_ready, |_| vec![Request(DESKS[0], OPEN)])],
+            ..Scenario::new("lose-a-key", "Expire a live client’s lease")
         },
-        task: "Desk 1 is open. Get its key deleted without crashing it.",
+        task: "Client 1 is online. Make etcd delete its key without crashing the client.",
         standing: |now, _, _| match now.ghost.mistaken {
-            Some(desk) => Standing::Done {
+            Some(client) => Standing::Done {
                 because: format!(
-                    "The store heard nothing of {desk} for too long, and {desk} was there all the time."
+                    "No keep-alive arrived in time, so etcd deleted the key of {client}, which was still alive."
                 ),
-                evidence: vec![STORE, desk],
+                evidence: vec![STORE, client],
             },
-            None if has_key(now) => Standing::Open("The key is there.".to_owned()),
-            None => Standing::Open("The key isn’t there, but its owner wasn’t open either.".to_owned()),
+            None if has_key(now) => Standing::Open(
+                "The key exists. Its lease expires after 500 ms without a keep-alive.".to_owned(),
+            ),
+            None => Standing::Open(
+                "The key is gone, but that doesn’t count, because its client had crashed.".to_owned(),
+            ),
         },
         solution: Solution::Run("seed=0;do=11.80.z3"),
     },
     Mission {
-        start: Run { id: "miss-a-change", title: "Miss a change", ..NEW },
-        task: "Let the shop miss a change, and go on as if nothing had happened.",
-        standing: |now, _, _| match now.ghost.missed {
+        start: Scenario { opening: is_ready, ..Scenario::new("miss-a-change", "Miss a change") },
+        task: "Find out whether the shop can miss a change without getting an error.",
+        standing: |now, _, _| {
+            match now.ghost.missed {
             Some(revision) => Standing::Done {
-                because: format!("The shop will never know that there was a revision {revision}."),
+                because: format!("The shop skipped revision {revision} without an error."),
                 evidence: vec![SHOP],
             },
             None if now.ghost.was_told => Standing::Open(
-                "The shop has missed something, but it was told so, and has read everything anew.".to_owned(),
+                "The shop missed events, but it got a compaction error and listed all keys again. With all rules on, a gap is always reported."
+                    .to_owned(),
             ),
-            None => Standing::Open(format!("The shop knows every change up to the price of {}.", shown(now))),
+            None => Standing::Open(format!("The shop has received every change up to €{}, with no gap.", shown(now))),
+        }
         },
         solution: Solution::Nobody(
-            "The shop always asks from the revision after the last that it knows. The store either has everything since then, or says that it \
-             hasn’t.",
+            "The shop always watches from the revision after the last one that it received. The store either has every event since then, or \
+             returns a compaction error.",
         ),
     },
 ];

@@ -1,10 +1,14 @@
 //! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`, and what etcd itself answers in
 //! `tests/coordination`.
 
+use super::node::{DESKS, STORE, price};
+use super::{Etcd, RAISE};
 use crate::demos::find_run;
 use crate::figure::{Settings, Value};
 use crate::lesson::Choice;
+use crate::parts::testing::Harness;
 use crate::run::DemoRun;
+use crate::sim::Intervention;
 
 /// A guided run at its end.
 fn played(scenario: &str, seed: u64, off: &str) -> DemoRun {
@@ -25,6 +29,7 @@ fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
         ("race", "", 0),
         ("race", "compare", 1),
         ("owner", "", 1),
+        ("owner", "attach", 0),
     ] {
         for seed in 0..50 {
             let run = played(scenario, seed, off);
@@ -37,4 +42,19 @@ fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
             );
         }
     }
+}
+
+#[test]
+fn a_write_whose_response_is_lost_is_not_retried() {
+    let mut run = Harness::<Etcd>::open(&[], 0);
+    let stored = |run: &Harness<Etcd>| {
+        price(run.world().node(STORE).process.server().unwrap().store.versions()).unwrap().0
+    };
+    run.request(DESKS[0], RAISE);
+    while stored(&run) == 10 && run.0.forward() {}
+    run.apply(Intervention::Cut(STORE, DESKS[0]));
+    run.apply(Intervention::Heal);
+    run.wait(2_000);
+    assert!(run.has_logged("doesn’t retry"));
+    assert_eq!(stored(&run), 11);
 }

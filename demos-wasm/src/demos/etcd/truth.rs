@@ -1,13 +1,13 @@
 //! What the invariants remember, and no node can see: every change that there ever was, and what went wrong first.
 
-use super::node::{Message, Node, PRICE, Server, Shop, price};
+use super::node::{DESKS, Message, Node, PRICE, SHOP, STORE, Server, Shop, key_of, price};
 use crate::parts::store::{Revision, Version};
 use crate::sim::{Change, NodeId, World};
 
 /// All changes, and the first of everything that is worth telling.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
-    changes: Vec<Version>,
+    pub(super) changes: Vec<Version>,
     /// A change that the shop should have heard of, and hasn’t, although it knows of later ones.
     pub missed: Option<Revision>,
     /// Whether the shop was told that it has missed something.
@@ -18,6 +18,35 @@ pub struct Truth {
     pub beaten: Option<NodeId>,
     /// Whose key was deleted although it was there all the time.
     pub mistaken: Option<NodeId>,
+}
+
+/// The store’s current revision.
+pub(super) fn revision(world: &World<Node>) -> u64 {
+    world.node(STORE).process.server().map_or(0, |server| server.store.revision().0.into())
+}
+
+/// Describes what has not recovered: the price must have been written after revision `since`, the watcher must have caught up, and
+/// exactly the registered clients must have a key.
+pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
+    let (store, shop) = (&world.node(STORE).process.server()?.store, world.node(SHOP).process.shop()?);
+    if price(store.versions()).is_none_or(|(_, written)| u64::from(written.0) <= since) {
+        return Some("the price was not written".to_owned());
+    }
+    if shop.next != store.revision().next() || price(&shop.heard) != price(store.versions()) {
+        return Some(format!(
+            "the shop waits for revision {}, and etcd is at revision {}",
+            shop.next,
+            store.revision()
+        ));
+    }
+    let is_wrong = |id: &NodeId| {
+        world
+            .node(*id)
+            .process
+            .desk()
+            .is_some_and(|client| client.is_open != store.get(&key_of(*id)).is_some())
+    };
+    DESKS.into_iter().find(is_wrong).map(|id| format!("the key of {id} doesn’t show whether it is online"))
 }
 
 impl Truth {
@@ -31,8 +60,10 @@ impl Truth {
                 let is_open = |id: NodeId| {
                     world.is_up(id) && world.node(id).process.desk().is_some_and(|desk| desk.is_open)
                 };
-                let deleted =
-                    before.leases.keys().find(|&&desk| !after.leases.contains_key(&desk) && is_open(desk));
+                let deleted = before
+                    .leases
+                    .keys()
+                    .find(|&&desk| after.store.get(&key_of(desk)).is_none() && is_open(desk));
                 self.mistaken = self.mistaken.or(deleted.copied());
                 let is_refusal =
                     change.sent.iter().any(|sent| matches!(sent.message, Message::Answer(false, _)));
