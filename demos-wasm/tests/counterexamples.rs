@@ -34,6 +34,11 @@ fn golden(figure: &dyn Figure, rule: &str) -> PathBuf {
     kept().join(figure.info().id).join(format!("{rule}.txt"))
 }
 
+/// A fingerprint changes with every refactoring of the protocol's types, so the golden files leave it out.
+fn without_fingerprint(report: &str) -> String {
+    report.split(';').filter(|field| !field.starts_with("fp=")).collect::<Vec<_>>().join(";")
+}
+
 fn is_broken(shell: &Shell) -> bool {
     let lamps = shell.region("lamps").into_string();
     lamps.contains("broken")
@@ -46,7 +51,7 @@ fn without_any_one_rule_an_invariant_breaks_and_the_shrunk_run_is_the_one_that_i
         let id = figure.info().id;
         let output =
             Command::new(env!("CARGO_BIN_EXE_demo")).args(["hunt", id, "--off", rule]).output().unwrap();
-        let found = String::from_utf8(output.stdout).unwrap();
+        let found = without_fingerprint(&String::from_utf8(output.stdout).unwrap());
         assert_eq!(output.status.code(), Some(1), "{id} without {rule}: {found}");
         let file = golden(figure, rule);
         if std::env::var_os("UPDATE_GOLDEN").is_some() {

@@ -3,7 +3,7 @@
 use demos::editor::DemoEntry;
 use demos::figure::{Figure, OptionKind, REGISTRY, Settings, Value};
 use demos::run::DemoRun;
-use demos::shell::{LinkError, REGIONS, Shell, renewed_link, run_of_link, sound_settings, still, trace};
+use demos::shell::{REGIONS, Shell, sound_settings, still, trace};
 use demos::sim::{EventKind, Generator, Intervention, MessageId};
 
 use crate::selected;
@@ -269,7 +269,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
         assert_eq!(seen(&shell), before, "{link}");
     }
     let readable = format!("demo:here:seed=1;v={};at=banana;do=1.2.q9,x,90.1.c99", figure.version());
-    assert!(shell.restore(&readable) && notice(&shell).is_empty(), "what can be read of it is taken");
+    assert!(shell.restore(&readable) && notice(&shell).contains("damaged"), "the readable part plays");
 }
 
 #[test]
@@ -324,32 +324,6 @@ fn the_frame_for_another_page_may_use_the_clipboard() {
 }
 
 #[test]
-fn a_link_from_another_version_says_so_and_starts_the_same_guided_run() {
-    for (figure, settings) in runs() {
-        let mut fresh = Shell::new(figure, "f", settings.clone(), None).unwrap();
-        fresh.handle("seed", "9");
-        let mut shell = Shell::new(figure, "f", Settings { seed: 9, ..settings }, None).unwrap();
-        play_at_random(&mut shell, 5, 60);
-        let link = shell.fragment();
-        let version = format!(";v={}", figure.version());
-        for other in [String::new(), format!(";v={}", figure.version() + 1), ";v=0".to_owned()] {
-            let old = link.replace(&version, &other);
-            assert_ne!(old, link);
-            let mut page = Shell::new(figure, "f", Settings::default(), None).unwrap();
-            assert!(page.restore(&old), "{old}");
-            assert!(notice(&page).contains("from another version"), "{old}: {}", notice(&page));
-            assert_eq!(page.fragment(), fresh.fragment(), "{old}");
-            page.handle("deselect", "");
-            assert_same(&state(&page), &state(&fresh), &old);
-            page.handle("import", &format!("https://example.org/#{old}"));
-            assert!(notice(&page).contains("from another version"), "{old}: {}", notice(&page));
-            assert!(page.restore(&link), "{link}");
-            assert_eq!((notice(&page).as_str(), page.fragment()), ("", link.clone()));
-        }
-    }
-}
-
-#[test]
 fn a_link_that_names_only_settings_needs_no_version() {
     for (figure, settings) in runs() {
         let opened = Shell::new(figure, "f", settings.clone(), None).unwrap();
@@ -358,29 +332,6 @@ fn a_link_that_names_only_settings_needs_no_version() {
         assert_eq!(notice(&shell), "");
         assert_eq!(shell.position(), opened.position());
     }
-}
-
-#[test]
-fn the_run_of_an_outdated_link_is_found_anew() {
-    let figure = demos::demos::find_run("raft-election").unwrap();
-    let version = format!(";v={}", figure.version());
-    let state = format!(
-        "seed=2;one-vote=false;nodes=3;scenario=election{version};at=9;t=269000;do=7.264.g4,8.269.g5"
-    );
-    let text = |state: &str| format!("https://example.org/page/#demo:raft-2:{state}");
-    let outdated = text(&state.replace(&version, ";v=0"));
-    assert!(run_of_link(figure, &text(&state)).is_ok());
-    assert_eq!(run_of_link(figure, &outdated), Err(LinkError::Outdated));
-    // Without a rule: what breaks without it today.
-    let found = renewed_link(figure, &outdated).unwrap();
-    let mut shell = in_lab(Shell::new(figure, "raft-election", Settings::default(), None).unwrap());
-    assert!(shell.restore(&found) && notice(&shell).is_empty(), "{found}");
-    assert!(shell.region("lamps").as_str().contains("broken") && found.contains("one-vote=false"), "{found}");
-    // With all rules: the same is done again.
-    let mine = outdated.replace("one-vote=false;", "");
-    let again = renewed_link(figure, &mine).unwrap();
-    assert!(run_of_link(figure, &format!("#{again}")).unwrap().ends_with(";do=7.264.g4,8.269.g5"), "{again}");
-    assert_eq!(renewed_link(figure, &mine.replace("g5", "g500")), None, "that can't be done any more");
 }
 
 #[test]

@@ -232,6 +232,12 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         fingerprint.finish()
     }
 
+    fn digest(&self) -> u64 {
+        let mut fingerprint = crate::sim::Fingerprint::default();
+        self.world.digest(&mut fingerprint);
+        std::hash::Hasher::finish(&fingerprint)
+    }
+
     fn violations(&self) -> &[Violation] {
         &self.violations
     }

@@ -2,6 +2,8 @@
 //!
 //! Shell and search know a demo by this alone, so they are compiled once for all of them.
 
+use std::hash::{Hash, Hasher};
+
 use crate::invariant::InvariantInfo;
 use crate::lesson::{Choice, Judgement, MissionInfo, QuestionInfo, ScenarioText, Standing};
 use crate::liveness::LivenessStatus;
@@ -10,7 +12,7 @@ use crate::scene::{EventLog, Layout, Scene, Stage};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
-use crate::sim::{CommandId, History, Links, MessageId, NodeId};
+use crate::sim::{CommandId, Fingerprint, History, Links, MessageId, NodeId};
 use crate::view::geometry::Point;
 use crate::view::ring::{self, Cut, Overlay};
 use crate::view::{Html, RenderContext};
@@ -116,7 +118,32 @@ pub struct Verdict {
     pub undecided: Option<String>,
 }
 
+/// Identifies the behavior of a run. Wording, display names and pictures don't affect it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RunFingerprint {
+    /// A hash of what happened when, and of who sent a message to whom.
+    pub events: u64,
+    /// A hash of the nodes' states and the messages in flight after each step.
+    ///
+    /// It is the same natively and in WASM, provided that the protocol's types hold no slice of `usize`, which `Hash` reads as raw memory.
+    pub states: u64,
+}
+
 impl DemoRun {
+    /// The fingerprint of the first `steps` recorded steps.
+    pub fn fingerprint(&self, steps: usize) -> RunFingerprint {
+        let (mut events, mut states) = (Fingerprint::default(), Fingerprint::default());
+        for (record, digest) in self.records().iter().zip(self.digests()).take(steps) {
+            (record.at.0, record.node, record.action).hash(&mut events);
+            states.write_u64(*digest);
+        }
+        for flight in self.flights().iter().take_while(|flight| flight.sent_by < steps) {
+            (flight.sent_by, flight.from, flight.to).hash(&mut events);
+        }
+        RunFingerprint { events: events.finish(), states: states.finish() }
+    }
+
     /// Options and their values.
     pub fn values(&self) -> &Values {
         &self.cluster().text().values

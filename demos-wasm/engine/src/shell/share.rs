@@ -1,15 +1,22 @@
 //! A run as text: in a link, and as a trace.
 
+mod legacy;
+mod replay;
+mod saved;
+
+pub use replay::Replay;
+pub use saved::{LinkError, SavedRun, renewed_link, run_of_link, saved_run};
+
 use super::challenge::Tally;
 use super::compare::Compare;
 use super::transport::button;
 use super::{Left, Shell};
-use crate::explore::CounterexampleSearch;
 use crate::figure::{Figure, Info, Settings, SettingsError, Value};
 use crate::put;
 use crate::sim::Tick;
 use crate::sim::history::TimedIntervention;
 use crate::view::{Flag, Html};
+use replay::{Refusal, Replayed};
 
 /// How far the time shown may be ahead of the last step when nothing is to come, in microseconds.
 const IDLE_MAX: u64 = 60_000_000;
@@ -22,10 +29,6 @@ const DEED: usize = 20;
 /// Said where a run or a drawing has no link.
 pub(super) const TOO_LARGE: &str = "This is too large for a link.";
 
-/// Said when a link leads into a run that another version of the demo has played.
-const OUTDATED: &str = "This link is from another version of this demo, in which the run went differently. Here is the same \
-                        guided run from its beginning, with the link’s settings.";
-
 /// Reads `seed=7;nodes=5;scenario=split-vote`: what an element's `data-settings` and a shared link hold. Parts that don't
 /// read are left to [`Figure::validate`] or skipped.
 pub fn parse_settings(text: &str) -> Settings {
@@ -34,7 +37,7 @@ pub fn parse_settings(text: &str) -> Settings {
         match key {
             "seed" => settings.seed = value.parse().unwrap_or(0),
             "scenario" => settings.scenario = Some(value.to_owned()),
-            "v" | "at" | "t" | "do" | "beat" | "beside" => {}
+            "v" | "fp" | "at" | "t" | "do" | "beat" | "beside" => {}
             _ => settings.options.push((key.to_owned(), parse_value(value))),
         }
     }
@@ -65,13 +68,6 @@ pub(super) fn field<'state>(state: &'state str, name: &str) -> Option<&'state st
     state.split(';').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// Whether the state leads into a run that another version of the demo has played, and so perhaps differently. Seed, scenario
-/// and options alone mean the same in every version.
-fn is_outdated(figure: &dyn Figure, state: &str) -> bool {
-    ["at", "t", "do"].into_iter().any(|name| field(state, name).is_some())
-        && field(state, "v").and_then(|it| it.parse().ok()) != Some(figure.version())
-}
-
 /// What was done to the run of a link’s state.
 pub(super) fn deeds_in(state: &str) -> Vec<TimedIntervention> {
     field(state, "do").map(parse_deeds).unwrap_or_default()
@@ -97,6 +93,21 @@ fn parse_deed(text: &str, last: Option<&TimedIntervention>) -> Option<TimedInter
     Some(TimedIntervention { step, at, what: what.parse().ok()? })
 }
 
+/// Writes actions as [`parse_deeds`] reads them.
+fn actions_text(actions: &[TimedIntervention]) -> String {
+    let mut text = String::new();
+    let mut last: Option<&TimedIntervention> = None;
+    for action in actions {
+        text.push_str(if last.is_none() { "" } else { "," });
+        if last.is_none_or(|last| (last.step + 1, last.at) != (action.step, action.at)) {
+            text.push_str(&format!("{}.{}.", action.step, action.at.0));
+        }
+        text.push_str(&format!("{}", action.what));
+        last = Some(action);
+    }
+    text
+}
+
 /// Whether a run is too long for a link, up to this position and with what was done to it.
 fn is_too_long(position: usize, deeds: &[TimedIntervention]) -> bool {
     let end = deeds.iter().map(|deed| deed.step).fold(position, usize::max);
@@ -118,15 +129,12 @@ impl Shell {
         let mut text = settings_text(&self.settings);
         text.push_str(&self.beside_in_link());
         text.push_str(&format!(";scenario={};v={}", self.run.scenario(), self.figure.version()));
-        text.push_str(&format!(";at={};t={}", self.run.position(), self.cursor));
-        let mut last: Option<&TimedIntervention> = None;
-        for deed in self.run.deeds() {
-            text.push_str(if last.is_none() { ";do=" } else { "," });
-            if last.is_none_or(|last| (last.step + 1, last.at) != (deed.step, deed.at)) {
-                text.push_str(&format!("{}.{}.", deed.step, deed.at.0));
-            }
-            text.push_str(&format!("{}", deed.what));
-            last = Some(deed);
+        // The fingerprint comes before the actions, so that it reveals a link whose end was cut off.
+        let fingerprint = replay::fingerprint(&self.run);
+        text.push_str(&format!(";fp={fingerprint};at={};t={}", self.run.position(), self.cursor));
+        if !self.run.deeds().is_empty() {
+            text.push_str(";do=");
+            text.push_str(&actions_text(self.run.deeds()));
         }
         if let Some(rival) = self.rival {
             text.push_str(&format!(";beat={}", rival.code()));
@@ -134,23 +142,20 @@ impl Shell {
         Some(text)
     }
 
-    /// Goes to the run of a shared link. False, and nothing changes, when the link is for another element or isn't valid; what
-    /// isn't valid is said. Where another version of the demo has played the run, the same guided run begins anew, and that is said.
+    /// Opens the run in a shared link, with a notice unless it is the [same run](Replay) that was shared.
     ///
-    /// With `run:` in the place of `demo:` it is the run that the author has put into the page.
+    /// Returns `false` and keeps the current run if the link is for another element or is invalid; a notice explains an invalid link.
+    /// The prefix `run:` instead of `demo:` marks the run that the author saved in the page.
     pub fn restore(&mut self, fragment: &str) -> bool {
         let given = fragment.strip_prefix("run:");
-        let state = given.or_else(|| fragment.strip_prefix("demo:")).and_then(|rest| rest.split_once(':'));
+        let link = given.or_else(|| fragment.strip_prefix("demo:")).and_then(|rest| rest.split_once(':'));
         let author = self.given.then(|| self.settings.clone());
-        match state {
-            Some((element, state)) if element == self.element_id && self.take_over(state) => {
-                // A place in the author's run is still in that run.
-                self.given = !is_outdated(self.figure, state)
-                    && (given.is_some() || author.is_some_and(|settings| settings == self.settings));
-                true
-            }
-            Some(_) | None => false,
-        }
+        let link = link.filter(|(element, _)| *element == self.element_id);
+        let Some(replay) = link.and_then(|(_, state)| self.open_link(state)) else { return false };
+        // A position in the author's run is still in that run.
+        self.given = replay != Replay::Guided
+            && (given.is_some() || author.is_some_and(|settings| settings == self.settings));
+        true
     }
 
     /// Goes to the run of a link or a trace that a reader has pasted, from whatever page it is.
@@ -173,44 +178,50 @@ impl Shell {
         text
     }
 
-    /// Goes to the run of a link's state; where that names no position, to where it opens.
+    /// Opens the run in a link's state. Returns `false` if the link is refused.
     pub(super) fn take_over(&mut self, state: &str) -> bool {
-        let settings = parse_settings(state);
-        let beside = field(state, "beside").map(|text| Compare::read(self.figure, &settings, text));
-        let opened = self.figure.open(&settings).and_then(|run| Ok((run, beside.transpose()?)));
-        let (mut run, beside) = match opened {
+        self.open_link(state).is_some()
+    }
+
+    /// Opens the run in a link's state at its position, or at the scenario's opening if it has none.
+    fn open_link(&mut self, state: &str) -> Option<Replay> {
+        let opened = replay::replay(self.figure, state).and_then(|opened| {
+            let beside =
+                field(state, "beside").map(|text| Compare::read(self.figure, &opened.settings, text));
+            match beside.transpose() {
+                Ok(beside) => Ok((opened, beside)),
+                // The notice already says that the demo has changed.
+                Err(_) if matches!(opened.replay, Replay::Changed | Replay::Guided) => Ok((opened, None)),
+                Err(problem) => Err(Refusal::Settings(problem)),
+            }
+        });
+        let (Replayed { run, settings, replay }, beside) = match opened {
             Ok(opened) => opened,
-            Err(problem) => {
-                self.refuse(problem);
-                return false;
+            Err(refusal) => {
+                match refusal {
+                    Refusal::Settings(problem) => self.refuse(problem),
+                    Refusal::TooLong => {
+                        self.say("This link leads further into a run than a page can follow it.")
+                    }
+                }
+                return None;
             }
         };
-        let is_outdated = is_outdated(self.figure, state);
-        if !is_outdated {
-            let deeds = deeds_in(state);
-            let position = field(state, "at").and_then(|it| it.parse().ok()).unwrap_or_else(|| run.opening());
-            if is_too_long(position, &deeds) {
-                self.say("This link leads further into a run than a page can follow it.");
-                return false;
-            }
-            run.replay(deeds);
-            run.seek(position);
-        }
-        // Beside a link's run stands what the link puts there, and nothing that stood beside the run before.
+        // The link's comparison replaces the current one, even if the link has none.
         self.compare = None;
         self.begin(Left { run, settings, given: false });
         self.compare = beside;
-        if is_outdated {
+        if replay == Replay::Guided {
             self.cursor = self.opening_cursor();
         } else {
             self.rival = field(state, "beat").and_then(Tally::read);
             self.show_time(field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0));
         }
         self.keep_up();
-        if is_outdated {
-            self.say(OUTDATED);
+        if replay != Replay::Same {
+            self.say(replay.notice(replay::is_old(self.figure, state)));
         }
-        true
+        Some(replay)
     }
 
     /// Shows this time, in microseconds, or the nearest between the last step and the next.
@@ -233,82 +244,6 @@ impl Shell {
     pub(super) fn share_panel(&self, html: &mut Html) {
         share_panel(html, self.live, &self.home, self.figure.info(), self.state().as_deref());
     }
-}
-
-/// Why a page can't keep the run of a link.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LinkError {
-    /// The text holds no run of this demo, or one that can't be played.
-    Unplayable,
-    /// Another version of the demo has played it; [`renewed_link`] finds it anew.
-    Outdated,
-}
-
-/// What of a link an author may put into a fence: seed, options, scenario, version and what was done, without the position.
-///
-/// # Errors
-/// When `text` holds no link of this demo, one from another version, or one whose deeds can't all be done.
-pub fn run_of_link(figure: &'static dyn Figure, text: &str) -> Result<String, LinkError> {
-    let mut run = Err(LinkError::Unplayable);
-    linked_states(text, &mut |state| {
-        run = if is_outdated(figure, state) {
-            Err(LinkError::Outdated)
-        } else {
-            replayed(figure, state).ok_or(LinkError::Unplayable).map(|shell| {
-                let (settings, scenario) = (settings_text(&shell.settings), shell.run.scenario());
-                let deeds = field(state, "do").unwrap_or_default();
-                format!("{settings};scenario={scenario};v={};do={deeds}", figure.version())
-            })
-        };
-        run != Err(LinkError::Unplayable)
-    });
-    run
-}
-
-/// The run of a link's state; none unless all that it does can be done.
-fn replayed(figure: &'static dyn Figure, state: &str) -> Option<Shell> {
-    let deeds = field(state, "do").unwrap_or_default();
-    let written = deeds.split(',').filter(|deed| !deed.is_empty()).count();
-    let mut shell = Shell::new(figure, figure.info().id, Settings::default(), None).ok()?;
-    let is_whole =
-        shell.take_over(state) && parse_deeds(deeds).len() == written && shell.run.deeds().len() == written;
-    is_whole.then_some(shell)
-}
-
-/// A link, without `#`, in the place of one from another version of the demo. Where that has a safety rule switched off, it leads to
-/// what `demo hunt --off` finds without the rule; otherwise the same is done to today's run, and somebody should look whether it
-/// still shows what it is kept for. None when nothing is found, or not all can be done any more.
-pub fn renewed_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
-    let mut link = None;
-    linked_states(text, &mut |state| {
-        let mut settings = parse_settings(state);
-        let is_rule = |name: &str| figure.options().iter().any(|spec| spec.name == name && spec.is_rule());
-        settings.options.retain(|(name, value)| *value == Value::Flag(false) && is_rule(name));
-        let shell = match settings.options.first() {
-            Some((rule, _)) => {
-                let rule = rule.clone();
-                counterexample(figure, Settings { options: settings.options, ..Settings::default() }, &rule)
-            }
-            // The first field of a name counts.
-            None => replayed(figure, &format!("v={};{state}", figure.version())),
-        };
-        link = shell.map(|shell| shell.fragment());
-        link.is_some()
-    });
-    link
-}
-
-/// So many schedules are tried to find a run anew.
-const SCHEDULES_MAX: u64 = 10_000;
-
-fn counterexample(figure: &'static dyn Figure, settings: Settings, rule: &str) -> Option<Shell> {
-    let mut quest = CounterexampleSearch::hunt(figure, settings, rule, SCHEDULES_MAX).ok()?;
-    while !quest.is_over() {
-        quest.advance(100_000);
-    }
-    let mut shell = Shell::new(figure, figure.info().id, Settings::default(), None).ok()?;
-    shell.show_counterexample(quest.found()?.clone());
-    Some(shell)
 }
 
 /// `seed=7;nodes=5`: the seed, and the options that were set.

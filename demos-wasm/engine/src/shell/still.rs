@@ -43,7 +43,7 @@ pub fn still(
             shell.live = false;
             let summary = shell.run.describe();
             let stage = inert(&closed(&stage(&shell, "").into_string()));
-            let story = if run.is_some() { story_of_run(&shell) } else { story(shell) };
+            let story = if shell.given { story_of_run(&shell) } else { story(shell) };
             Ok(Still { stage, story: story.named(figure.names()).into_string(), summary })
         }
         DemoEntry::Editor(sheet) => {

@@ -89,6 +89,10 @@ pub trait Cluster {
     /// A number for everything that decides what can happen, and be broken, from here on.
     #[cfg(feature = "exhaustive")]
     fn fingerprint(&self) -> u64;
+    /// A hash of the nodes' states and the messages in flight, for the fingerprints in links.
+    fn digest(&self) -> u64 {
+        0
+    }
     /// The first breach of each invariant that was broken so far, in the order in which they were.
     fn violations(&self) -> &[Violation];
 

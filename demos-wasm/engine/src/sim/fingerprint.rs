@@ -50,9 +50,10 @@ impl Hasher for Fingerprint {
         self.write_u64(u64::from(value));
     }
 
-    // The same on targets of 32 and of 64 bits: lengths and discriminants are hashed as `usize` and `isize`.
+    // The same on targets of 32 and of 64 bits: lengths and discriminants are hashed as `usize` and `isize`. Protocols use
+    // `usize::MAX` for "no limit".
     fn write_usize(&mut self, value: usize) {
-        self.write_u64(value as u64);
+        self.write_u64(if value == usize::MAX { u64::MAX } else { value as u64 });
     }
 
     fn write_isize(&mut self, value: isize) {

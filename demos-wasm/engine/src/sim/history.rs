@@ -183,6 +183,8 @@ pub struct History<C: ?Sized> {
     /// When the opening was reached; none where it never was.
     opened_at: Option<Tick>,
     records: Vec<Record>,
+    /// The [`Cluster::digest`] after each recorded step.
+    digests: Vec<u64>,
     flights: Vec<MessageRecord>,
     checkpoints: Vec<RunState<C>>,
     facts: Vec<Fact>,
@@ -220,6 +222,7 @@ where
             opening: 0,
             opened_at: None,
             records: Vec::new(),
+            digests: Vec::new(),
             flights: Vec::new(),
             facts: Vec::new(),
             interventions: Vec::new(),
@@ -301,6 +304,7 @@ where
         if fresh {
             self.log(&step);
             self.record(step, note, broken);
+            self.digests.push(if self.is_hushed { 0 } else { self.moment.cluster.digest() });
         }
         self.position += 1;
         self.effort += 1;
@@ -468,6 +472,7 @@ where
         self.records.truncate(position);
         self.facts.retain(|fact| fact.step < position);
         self.interventions.retain(|event| event.step < position);
+        self.digests.truncate(position);
         self.deeds.retain(|deed| deed.step < position);
         self.checkpoints.truncate(position / self.checkpoint_every + 1);
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);
@@ -613,6 +618,11 @@ where
     /// All steps known, also those after the position.
     pub fn records(&self) -> &[Record] {
         &self.records
+    }
+
+    /// The [`Cluster::digest`] after each of the [records](Self::records); 0 for a step recorded after [`Self::hush`].
+    pub(crate) fn digests(&self) -> &[u64] {
+        &self.digests
     }
 
     /// All messages known, by number, also those sent after the position.

@@ -1,0 +1,80 @@
+//! What is known about links that were made before links had fingerprints.
+//!
+//! Only the built-in demos existed then, so these tables are keyed by their ids. Links with a fingerprint need no entry.
+
+use crate::settings::Values;
+use crate::sim::CommandId;
+
+/// A guided run that plays the same in two versions of a demo.
+struct Equivalence {
+    demo: &'static str,
+    scenario: &'static str,
+    /// The version in the link; `None` for a link from before demos had versions.
+    old: Option<u32>,
+    /// The entry applies only while this is the demo's version.
+    new: u32,
+}
+
+/// `tests/compat/equivalent.rs` checks each entry against runs that the old version recorded.
+const EQUIVALENT: &[Equivalence] = &[];
+
+/// Whether a link from version `old` is known to play the same in version `new`.
+pub(super) fn is_equivalent(demo: &str, scenario: &str, old: Option<u32>, new: u32) -> bool {
+    EQUIVALENT.iter().any(|it| (it.demo, it.scenario, it.old, it.new) == (demo, scenario, old, new))
+}
+
+/// Translates a request in a link without a version, which holds a number where later links hold a word.
+///
+/// Returns `None` if the request no longer exists.
+pub(super) fn command(demo: &str, values: &Values, command: CommandId) -> Option<CommandId> {
+    let number = if command == CommandId::USUAL { Ok(0) } else { command.as_str().parse() };
+    let word = match (demo, number) {
+        ("raft-election" | "raft-log" | "raft-membership", Ok(number)) => raft(number)?,
+        ("version-vectors", Ok(number)) => cart(number)?,
+        ("crdt", Ok(number)) => crdt(values.find("type")?, number)?,
+        _ => return Some(command),
+    };
+    CommandId::read(&word)
+}
+
+/// The low four bits are a server, or the low seven bits a set of voters.
+fn raft(number: u8) -> Option<String> {
+    if number >= 0x80 {
+        let voters =
+            (0..7).filter(|server| number >> server & 1 == 1).map(|server| char::from(b'1' + server));
+        return Some(format!("voters-{}", voters.collect::<String>()));
+    }
+    let low = usize::from(number & 0xf);
+    match usize::from(number >> 4).checked_sub(1) {
+        None => ["", "read", "swap", "write-y", "read-y", "snapshot"].get(low).map(|word| (*word).to_owned()),
+        Some(verb) => {
+            let verb = ["hand-over", "add", "learner", "promote", "remove"].get(verb)?;
+            Some(format!("{verb}-S{}", low + 1))
+        }
+    }
+}
+
+/// From the top: three bits for the operation, two for the server and three for the item.
+fn cart(number: u8) -> Option<String> {
+    let server = (number >> 3 & 3) + 1;
+    let verb = ["add", "remove", "only", "read", "forget", "merge", "prune"].get(usize::from(number >> 5))?;
+    if number >> 5 > 2 {
+        return Some(format!("{verb}-S{server}"));
+    }
+    let item = ["milk", "bread", "eggs"].get(usize::from(number & 7))?;
+    Some(format!("{verb}-{item}-S{server}"))
+}
+
+/// An index into the updates that the data type offered; 33 to 58 add one of the elements `a` to `z`.
+fn crdt(data_type: i64, number: u8) -> Option<String> {
+    let (verb, element) = match (data_type, number) {
+        (0 | 1, 0) => return Some("more".to_owned()),
+        (1, 1) => return Some("less".to_owned()),
+        (2..=5, 0..3) => ("add", number),
+        (3..=5, 3..6) => ("remove", number - 3),
+        (2..=5, 33..=58) => ("add", number - 33),
+        (6 | 7, 0..3) => ("write", number),
+        _ => return None,
+    };
+    Some(format!("{verb}-{}", char::from(b'a' + element)))
+}

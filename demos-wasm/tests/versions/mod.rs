@@ -1,0 +1,109 @@
+//! A demo whose behavior changes must get a new version, so that no link plays a different run as if it were the same.
+//!
+//! `DEMO.txt` has a line for each guided run and mission: its id, the demo's version, and the two halves of a
+//! [fingerprint](demos::run::RunFingerprint) over many runs with random faults. Wording and pictures are not part of it.
+//! `DEMOS=lock UPDATE_GOLDEN=1 cargo test -p demos-wasm versions::` rewrites one demo's file.
+
+#![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
+
+mod command;
+mod links;
+
+use std::hash::Hasher;
+use std::path::Path;
+
+use demos::editor::DemoEntry;
+use demos::figure::{Figure, Settings};
+use demos::run::DemoRun;
+use demos::sim::{Fingerprint, Generator, Groups, Intervention, NodeId};
+
+const SCENARIO_SEEDS: u64 = 40;
+/// A mission starts from fixed settings and shares its protocol with the guided runs.
+const MISSION_SEEDS: u64 = 4;
+const STEPS: usize = 400;
+
+/// Something that a reader could do, drawn at random.
+fn intervention(run: &DemoRun, generator: &mut Generator) -> Option<Intervention> {
+    let roster = run.roster();
+    let mut draw = |count: usize| usize::try_from(generator.within(&(0..=count as u64 - 1))).unwrap();
+    let node: NodeId = roster.ids().nth(draw(roster.len()))?;
+    Some(match draw(10) {
+        0 if run.is_up(node) => Intervention::Crash(node),
+        0 => Intervention::Restart(node),
+        1 => Intervention::Partition(Groups::alone(roster.position(node))),
+        2 => Intervention::Heal,
+        3 => Intervention::Hurry(node, None),
+        4 => Intervention::Pause(node),
+        5 => Intervention::Resume(node),
+        _ => {
+            // The order of the buttons is presentation.
+            let mut commands: Vec<_> = run.asks(node).into_iter().map(|(command, _)| command).collect();
+            commands.sort_unstable();
+            Intervention::Request(node, *commands.get(draw(commands.len().max(1)))?)
+        }
+    })
+}
+
+/// The line for a guided run or a mission.
+fn line(figure: &dyn Figure, scenario: &str, seeds: u64) -> String {
+    let (mut events, mut states) = (Fingerprint::default(), Fingerprint::default());
+    for seed in 0..seeds {
+        let settings = Settings { seed, scenario: Some(scenario.to_owned()), options: Vec::new() };
+        let mut run = figure.open(&settings).unwrap();
+        let mut generator = Generator::new(seed);
+        while run.position() < STEPS {
+            // The first seed is the guided run as it is.
+            let what =
+                (seed > 0 && generator.chance(10)).then(|| intervention(&run, &mut generator)).flatten();
+            if !what.is_some_and(|what| run.intervene(run.now(), what)) && !run.forward() {
+                break;
+            }
+        }
+        let fingerprint = run.fingerprint(run.position());
+        events.write_u64(fingerprint.events);
+        states.write_u64(fingerprint.states);
+    }
+    format!("{scenario} {} {:016x} {:016x}\n", figure.version(), events.finish(), states.finish())
+}
+
+/// The scenarios whose events differ although the version is the same.
+fn needs_new_version<'a>(recorded: &str, current: &'a str) -> Vec<&'a str> {
+    let changed = current.lines().filter_map(|line| {
+        let new: Vec<&str> = line.split(' ').collect();
+        let mut old = recorded.lines().map(|line| line.split(' ').collect::<Vec<_>>());
+        old.any(|old| old[..2] == new[..2] && old[2] != new[2]).then_some(new[0])
+    });
+    changed.collect()
+}
+
+#[test]
+fn a_demo_that_plays_differently_has_a_new_version() {
+    let mut problems = Vec::new();
+    for figure in crate::selected().filter_map(DemoEntry::run) {
+        let id = figure.info().id;
+        let scenarios = figure.scenarios().into_iter().map(|it| line(figure, it.id, SCENARIO_SEEDS));
+        let missions = figure.missions().into_iter().map(|it| line(figure, it.id, MISSION_SEEDS));
+        let current: String = scenarios.chain(missions).collect();
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/versions/{id}.txt"));
+        let recorded = std::fs::read_to_string(&file).unwrap_or_default();
+        let changed = needs_new_version(&recorded, &current);
+        if !changed.is_empty() {
+            problems.push(format!("{id}: the events of {changed:?} have changed; raise `Demo::VERSION`"));
+        } else if std::env::var_os("UPDATE_GOLDEN").is_some() {
+            std::fs::write(&file, current).unwrap();
+        } else if recorded != current {
+            problems.push(format!(
+                "{id}: {} is out of date. Raise `Demo::VERSION` if the protocol computes other values, but not if its types \
+                 were only refactored. Then run this test with UPDATE_GOLDEN=1.",
+                file.display()
+            ));
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn only_changed_events_in_the_same_version_are_refused() {
+    let recorded = "a 1 e s\nb 1 e s\nc 1 e s\n";
+    assert_eq!(needs_new_version(recorded, "a 1 E s\nb 2 E S\nc 1 e S\nd 1 E S\n"), ["a"]);
+}
