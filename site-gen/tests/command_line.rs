@@ -136,21 +136,23 @@ fn the_registry_is_listed_for_people_and_for_programs() {
 }
 
 #[test]
-fn a_kept_run_of_another_version_is_an_error_until_it_is_found_anew() {
+fn a_saved_run_of_another_version_gets_a_note_until_it_is_renewed() {
     let page = "\u{feff}# Home\n\n> ```demo\n> id = \"raft-election\"\n> run = \"#demo:raft:seed=5;one-vote=false;v=0;do=3.5.c1\"\n> ```\n";
     let site = site(page);
+    let built = run(site.path(), &["build", "--strict", "--demos", "none"]);
+    assert_eq!(code(&built), 0);
+    assert!(String::from_utf8_lossy(&built.stderr).contains("site-gen renew"));
     let checked = run(site.path(), &["check", "--format", "json"]);
-    assert_eq!(code(&checked), 1);
     let problem = &lines(&checked)[0];
     assert_eq!((&problem["line"], &problem["column"]), (&Value::from(5), &Value::from(9)));
-    assert!(problem["message"].as_str().unwrap().contains("another version of `raft-election`"), "{problem}");
+    assert!(problem["severity"] == "note" && problem["rule"] == "saved-run", "{problem}");
     assert!(problem["hint"].as_str().unwrap().contains("site-gen renew"), "{problem}");
 
     let renewed = run(site.path(), &["renew"]);
     let told = String::from_utf8_lossy(&renewed.stderr).into_owned();
     assert_eq!(code(&renewed), 0, "{told}");
     assert!(told.contains("content/README.md:5: run of `raft-election`: found anew"), "{told}");
-    assert_eq!(code(&run(site.path(), &["check"])), 0);
+    assert_eq!(lines(&run(site.path(), &["check", "--format", "json"])).len(), 1, "only the summary is left");
     let text = fs::read_to_string(site.path().join("content/README.md")).unwrap();
     let (before, after) = text.split_once("run = \"#demo:raft-election:").unwrap();
     assert!(

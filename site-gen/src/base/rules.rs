@@ -21,6 +21,7 @@ pub const RULES: &[&str] = &[
     "promised-time",
     "raw-html",
     "same-url",
+    "saved-run",
     "skipped-level",
     "style-token",
     "symlink",

@@ -62,6 +62,9 @@ const ADVICE: [&str; 6] = [
     "unknown-language",
 ];
 
+/// Rules whose notes are caused by a change in the generator, not in the site. They never become warnings by default.
+const UPGRADE_NOTES: [&str; 2] = ["promised-time", "saved-run"];
+
 /// Gives rules the severity the author asked for, and drops what is switched off: without `wants_advice`, also matters of taste that
 /// nobody has asked for by their rule.
 #[must_use]
@@ -75,6 +78,7 @@ pub fn with_levels(
             None if !wants_advice && (diagnostic.is_advice || ADVICE.contains(&diagnostic.rule)) => {
                 return None;
             }
+            None if UPGRADE_NOTES.contains(&diagnostic.rule) => diagnostic.severity,
             None if wants_advice && diagnostic.place.is_some() => diagnostic.severity.min(Severity::Warning),
             None => diagnostic.severity,
             Some(Level::Error) => Severity::Error,

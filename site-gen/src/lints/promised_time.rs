@@ -93,7 +93,9 @@ fn broken(
     };
     let message =
         format!("this module promises {}, and {what} takes {}: {time}", said(promised), time.minutes());
-    Some(document.warning("promised-time", field.span.clone(), message).hint(hint))
+    let finding = document.warning("promised-time", field.span.clone(), message).hint(hint);
+    let (shortest, longest) = extremes(time);
+    Some(if shortest.minutes() > most || longest.minutes() < least { finding } else { finding.note() })
 }
 
 /// A fold is short, so what it says is true within a minute.
@@ -106,7 +108,18 @@ fn untrue(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic>
     let minutes = time.minutes();
     let message = format!("this fold says {}, and takes {minutes}: {time}", said((least, most)));
     let hint = format!("write `({})`", said((minutes, minutes)));
-    Some(document.warning("promised-time", fold.span.clone(), message).hint(hint))
+    let finding = document.warning("promised-time", fold.span.clone(), message).hint(hint);
+    let (shortest, longest) = extremes(time);
+    let is_certain = shortest.seconds() > most * 60 + 60 || longest.seconds() + 60 < least * 60;
+    Some(if is_certain { finding } else { finding.note() })
+}
+
+/// The time without its demos, and with demos that take three times as long.
+///
+/// A demo's duration changes between releases, and an upgrade must not fail a site. A finding is therefore only a note
+/// unless it holds for any duration in this range.
+fn extremes(time: Time) -> (Time, Time) {
+    (Time { demos: 0, ..time }, Time { demos: 3 * time.demos, ..time })
 }
 
 /// `25 to 30 minutes`, `1 minute`.

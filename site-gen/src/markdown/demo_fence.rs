@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use demos::editor::DemoEntry;
 use demos::figure::{self, Settings, SettingsError, Value};
-use demos::shell::LinkError;
+use demos::shell::share::{Replay, saved_run};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use crate::base::diagnostic::{alternatives, nearest};
+use crate::base::diagnostic::{Severity, alternatives, nearest};
 
 /// A demo a page asks for, known to be sound.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub struct DemoFence {
     pub ask: Option<String>,
     /// What the reader is asked before it plays, in the author's own words; nobody judges the answer.
     pub predict: Option<String>,
-    /// A run that somebody has made, as [`demos::shell::run_of_link`] gives it; holds the settings, too.
+    /// The state of a [saved run](demos::shell::share::SavedRun), which includes the settings.
     pub run: Option<String>,
     /// The caption; the demo's own summary when none.
     pub caption: Option<String>,
@@ -40,18 +40,20 @@ impl DemoFence {
     }
 }
 
-/// Something wrong with the settings.
+/// A problem with a fence.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Fault {
     /// Byte range in the fence's text; none for the fence as a whole.
     pub(super) place: Option<Range<usize>>,
     pub(super) message: String,
     pub(super) hint: Option<String>,
+    pub(super) rule: &'static str,
+    pub(super) severity: Severity,
 }
 
 const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run"];
 
-/// Reads a fence. A demo comes back only when there are no faults.
+/// Reads a fence. The demo is returned only if no fault is an error.
 pub(super) fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
     let (table, problems) = DeTable::parse_recoverable(code);
     let mut reader = Reader { faults: Vec::new() };
@@ -62,7 +64,8 @@ pub(super) fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
         return (None, reader.faults);
     }
     let demo = reader.demo(table.get_ref());
-    (demo.filter(|_| reader.faults.is_empty()), reader.faults)
+    let is_valid = reader.faults.iter().all(|fault| fault.severity != Severity::Error);
+    (demo.filter(|_| is_valid), reader.faults)
 }
 
 struct Reader {
@@ -143,19 +146,22 @@ impl Reader {
             return None;
         };
         let id = figure.info().id;
-        let (message, hint) = match demos::shell::run_of_link(played, &link) {
-            Ok(run) => return Some(run),
-            Err(LinkError::Unplayable) => (
-                format!("this is no run of `{id}` that can be played today"),
-                "play it in the demo, press \"Copy link\", and put the link here",
-            ),
-            Err(LinkError::Outdated) => (
-                format!("this run is from another version of `{id}`, and may go differently today"),
-                "`site-gen renew` finds such runs anew and writes their links into the pages",
-            ),
+        let Some(saved) = saved_run(played, &link) else {
+            let hint = "play it in the demo, press \"Copy link\", and put the link here";
+            self.fault(place, format!("this is not a playable run of `{id}`"), Some(hint.to_owned()));
+            return None;
         };
-        self.fault(place, message, Some(hint.to_owned()));
-        None
+        let outcome = match saved.replay {
+            Replay::Same => return Some(saved.state),
+            Replay::Guided => "its actions no longer apply and the guided run plays instead",
+            _ => "it is replayed with a notice",
+        };
+        // Notes are printed without their hints, so the message names the command.
+        let message =
+            format!("`{id}` has changed since this run was saved, so {outcome}; run `site-gen renew`");
+        let hint = Some("`site-gen renew` updates the saved runs in your pages".to_owned());
+        self.faults.push(Fault { place, message, hint, rule: "saved-run", severity: Severity::Note });
+        Some(saved.state)
     }
 
     fn options(&mut self, table: &DeTable<'_>, figure: DemoEntry) -> Vec<(String, Value)> {
@@ -235,7 +241,7 @@ impl Reader {
     }
 
     fn fault(&mut self, place: Option<Range<usize>>, message: String, hint: Option<String>) {
-        self.faults.push(Fault { place, message, hint });
+        self.faults.push(Fault { place, message, hint, rule: "demo", severity: Severity::Error });
     }
 }
 
@@ -345,19 +351,27 @@ mod tests {
             "#demo:raft:nodes=90",
         ] {
             let found = fault(&format!("id = \"raft-election\"\nrun = \"{link}\"\n"));
-            assert_eq!(found, ["this is no run of `raft-election` that can be played today"], "{link}");
-        }
-        for old in [String::new(), format!(";v={}", version - 1)] {
-            let link = format!("#demo:raft:seed=2;nodes=3{old};do=8.264.g4");
-            let found = fault(&format!("id = \"raft-election\"\nrun = \"{link}\"\n"));
-            let expected =
-                "this run is from another version of `raft-election`, and may go differently today";
-            assert_eq!(found, [expected], "{link}");
+            assert_eq!(found, ["this is not a playable run of `raft-election`"], "{link}");
         }
         assert_eq!(
             fault("id = \"clocks\"\nrun = \"#demo:c:seed=1\"\n"),
             ["`clocks` is drawn and has no runs"]
         );
+    }
+
+    #[test]
+    fn a_run_from_another_version_is_kept_with_a_note() {
+        for (state, outcome) in [
+            ("seed=2;nodes=3;v=0;do=3.5.c1", "with a notice"),
+            ("seed=2;nodes=3;v=0;do=8.264.g400", "guided run"),
+            ("seed=2;nodes=90;scenario=removed;do=3.5.c1", "guided run"),
+        ] {
+            let (demo, faults) = read(&format!("id = \"raft-election\"\nrun = \"#demo:raft:{state}\"\n"));
+            assert_eq!(demo.unwrap().settings.seed, 2);
+            let [note] = &faults[..] else { panic!("{faults:?}") };
+            assert_eq!((note.rule, note.severity), ("saved-run", Severity::Note));
+            assert!(note.message.contains(outcome) && note.message.contains("site-gen renew"), "{note:?}");
+        }
     }
 
     #[test]

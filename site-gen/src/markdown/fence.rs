@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use super::demo_fence::{self, DemoFence};
 use super::mapped_text::Stretched;
 use super::marked_lines::{self, Marks};
+use crate::Diagnostic;
 use crate::base::diagnostic::Place;
 use crate::base::path::SourcePath;
-use crate::{Diagnostic, Severity};
 
 /// A code block.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -82,9 +82,9 @@ impl Fence {
         let diagnostic = |fault: &demo_fence::Fault| {
             let span = fault.place.as_ref().map_or(self.label_span.clone(), |place| self.text.in_file(place));
             Diagnostic {
-                severity: Severity::Error,
+                severity: fault.severity,
                 hint: fault.hint.clone(),
-                ..Diagnostic::error("demo", path.as_str(), &fault.message).in_place(place(span))
+                ..Diagnostic::error(fault.rule, path.as_str(), &fault.message).in_place(place(span))
             }
         };
         self.demo_faults.iter().map(diagnostic).collect()

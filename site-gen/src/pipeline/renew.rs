@@ -1,4 +1,4 @@
-//! Runs that pages keep from other versions of a demo, found anew and written into the pages.
+//! Updates saved runs after a demo has changed.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,7 @@ use crate::pipeline::{parsed, read};
 use crate::site::cache::Cache;
 use crate::{BuildOptions, Error, Progress};
 
-/// A run from another version of its demo, and what became of it.
+/// An outdated saved run, and whether it was updated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Renewal {
     /// The page.
@@ -22,19 +22,18 @@ pub struct Renewal {
     pub line: usize,
     /// The demo's id.
     pub demo: String,
-    /// Whether the page has a new link now; if not, the run has to be played again by hand.
+    /// Whether the page now has a current link. If not, the author has to record the run again.
     pub is_renewed: bool,
 }
 
-/// Finds all outdated runs in the fences of the content anew and writes their links in the place of the old ones. Nothing else of a
-/// page changes.
+/// Replaces the link of every outdated saved run with a current one. Nothing else in a page changes.
 ///
 /// # Errors
 /// When the content can't be read or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
     let mut inputs = read(options, progress)?;
     let (documents, _) = parsed(&mut inputs.tree, &inputs.config, &Cache::default());
-    progress.stage("finding runs anew");
+    progress.stage("updating saved runs");
     let mut renewals = Vec::new();
     for document in documents {
         let file = options.content_dir().join(document.path.as_str());
@@ -49,7 +48,8 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
         if !links.is_empty() {
             // Not the text of the document, which may lack a byte order mark.
             let mut text = fs::read_to_string(&file).map_err(Error::io("read", &file))?;
-            for (old, new) in &links {
+            // In reverse order a link comes before any other that is a prefix of it.
+            for (old, new) in links.iter().rev() {
                 text = text.replace(old, new);
             }
             fs::write(&file, text).map_err(Error::io("write", &file))?;
@@ -58,7 +58,7 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
     Ok(renewals)
 }
 
-/// The demo and the link of a fence that keeps a run from another version.
+/// The demo and the link of a fence whose saved run is outdated.
 fn outdated(fence: &Fence) -> Option<(&Fence, String, String)> {
     let table: toml::Table = if fence.is_demo() { fence.code().parse().ok()? } else { return None };
     let text = |key: &str| Some(table.get(key)?.as_str()?.to_owned());
