@@ -4,16 +4,20 @@
 //! It re-exports the engine, so `demos::sim` and `demos_engine::sim` are the same module.
 
 pub mod demos;
+mod deprecated;
 pub mod jepsen;
 pub mod parts;
 
 pub use demos_engine::*;
+#[expect(deprecated, reason = "the names of the first release")]
+pub use deprecated::{check, explore, sheet, shell, sim, stage, view};
 
 /// The [`Demo`](figure::Demo) trait and its supporting types, with the registry of the book's demos.
 pub mod figure {
     pub use demos_engine::figure::*;
 
     pub use crate::demos::{REGISTRY, find, find_run};
+    pub use crate::deprecated::figure::*;
 }
 
 /// Simulations spend much of their time in the system's allocator.

@@ -4,6 +4,7 @@ mod adapters;
 mod api;
 mod base;
 pub mod demos;
+mod deprecated;
 mod lints;
 mod markdown;
 mod pipeline;

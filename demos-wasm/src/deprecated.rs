@@ -1,0 +1,107 @@
+//! Names from the first release that have since been renamed.
+//!
+//! A module here that shares its name with one of the engine re-exports that module whole and adds the old names to it.
+
+/// Declares deprecated type aliases.
+macro_rules! renamed {
+    ($($old:ident $(<$parameter:tt>)? => $new:ty, $note:literal;)*) => {$(
+        #[doc = concat!("Renamed to `", $note, "`.")]
+        #[deprecated = concat!("renamed to `", $note, "`")]
+        pub type $old $(<$parameter>)? = $new;
+    )*};
+}
+
+/// The linearizability checkers.
+pub mod check {
+    pub use demos_engine::check::*;
+
+    /// Renamed to [`just_in_time`].
+    #[deprecated = "renamed to `check::just_in_time`"]
+    pub mod forward {
+        pub use demos_engine::check::just_in_time::*;
+    }
+}
+
+/// Random and exhaustive searches for violations.
+pub mod explore {
+    pub use demos_engine::explore::*;
+
+    renamed! {
+        Harm => Fault, "Fault";
+        Quest => CounterexampleSearch, "CounterexampleSearch";
+    }
+    #[cfg(feature = "exhaustive")]
+    renamed! { Spent => UsedBounds, "UsedBounds"; }
+}
+
+/// The old names in `figure`.
+pub(crate) mod figure {
+    renamed! { Lesson => demos_engine::lesson::ScenarioText, "ScenarioText"; }
+}
+
+/// Renamed to [`editor`](crate::editor).
+#[deprecated = "renamed to `editor`"]
+pub mod sheet {
+    pub use demos_engine::editor::{Document as Paper, Editor as Sheet, Key, Layout, Opening, Reply};
+
+    renamed! { Exhibit => demos_engine::editor::DemoEntry, "editor::DemoEntry"; }
+}
+
+/// The player: playback, fault injection, share links and static previews.
+pub mod shell {
+    pub use demos_engine::shell::*;
+    #[doc(hidden)]
+    pub use demos_engine::shell::{Widget as Piece, open_editor as open_sheet};
+
+    renamed! { Errand => PageRequest, "PageRequest"; }
+}
+
+/// The deterministic simulator.
+pub mod sim {
+    pub use demos_engine::sim::*;
+    #[expect(deprecated, reason = "the first release had these names in both modules")]
+    pub use history::{Deed, Flight, Happening, Verdict};
+
+    /// A cluster, whatever its protocol.
+    pub mod cluster {
+        pub use demos_engine::sim::cluster::*;
+
+        renamed! { Looking<'a> => demos_engine::view::RenderContext<'a>, "view::RenderContext"; }
+    }
+
+    /// The recorded steps of a run.
+    pub mod history {
+        pub use demos_engine::sim::history::*;
+
+        renamed! {
+            Deed => TimedIntervention, "TimedIntervention";
+            Flight => MessageRecord, "MessageRecord";
+            Happening => EventKind, "EventKind";
+            Verdict => demos_engine::run::Verdict, "run::Verdict";
+        }
+    }
+}
+
+/// Renamed to [`demo_cluster`](crate::demo_cluster).
+#[deprecated = "renamed to `demo_cluster`"]
+pub mod stage {
+    renamed! { Stage<D> => demos_engine::demo_cluster::DemoCluster<D>, "demo_cluster::DemoCluster"; }
+}
+
+/// HTML and SVG output.
+pub mod view {
+    pub use demos_engine::view::*;
+
+    /// Renamed to [`node_cards`].
+    #[deprecated = "renamed to `view::node_cards`"]
+    pub mod holdings {
+        pub use demos_engine::view::node_cards::*;
+    }
+
+    /// The picture of nodes on a ring.
+    pub mod ring {
+        pub use demos_engine::view::ring::*;
+
+        renamed! { Courier => MovingMessage, "MovingMessage"; }
+    }
+}
