@@ -1,0 +1,150 @@
+//! The commands, flags, exit codes and JSON fields of the released `site-gen`. See `tests/compat/README.md`.
+
+#![allow(clippy::unwrap_used, reason = "a fixture that cannot be set up fails its test")]
+
+use std::fs;
+use std::process::{Command, Output};
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+const CLEAN: &str = "# Home\n";
+const WARNING: &str = "# Home\n\n[Gone](gone.md)\n";
+const ERROR: &str = "# Home\n\n```demo\nid = \"raft-electon\"\n```\n";
+
+fn site(page: &str) -> TempDir {
+    let root = TempDir::new().unwrap();
+    fs::create_dir(root.path().join("content")).unwrap();
+    fs::write(root.path().join("content/README.md"), page).unwrap();
+    root
+}
+
+fn run(root: &TempDir, line: &str) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
+    command.args(line.split_whitespace()).current_dir(root).env("SITE_GEN_CACHE", "").output().unwrap()
+}
+
+fn json(root: &TempDir, line: &str) -> Vec<Value> {
+    let text = String::from_utf8(run(root, line).stdout).unwrap();
+    text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+}
+
+fn assert_fields(object: &Value, strings: &str, numbers: &str) {
+    for name in strings.split_whitespace() {
+        assert!(object[name].is_string(), "`{name}` in {object}");
+    }
+    for name in numbers.split_whitespace() {
+        assert!(object[name].is_number(), "`{name}` in {object}");
+    }
+}
+
+#[test]
+fn exit_codes() {
+    for (page, line, code) in [
+        (CLEAN, "", 0),
+        (CLEAN, "--version", 0),
+        (CLEAN, "-V", 0),
+        (CLEAN, "-h", 0),
+        (CLEAN, "help build", 0),
+        (CLEAN, "build --strict --format human", 0),
+        (CLEAN, "renew --content content --strict", 0),
+        (CLEAN, "demos --format human", 0),
+        (CLEAN, "init first", 0),
+        (WARNING, "build", 0),
+        (WARNING, "check", 0),
+        (WARNING, "build --strict", 1),
+        (WARNING, "check --strict", 1),
+        (ERROR, "build --demos none", 1),
+        (ERROR, "check", 1),
+        (CLEAN, "build --config missing.toml", 2),
+        (CLEAN, "build --out content", 2),
+        (CLEAN, "build --base-url example.org", 2),
+        (CLEAN, "build --no-such-flag", 2),
+        (CLEAN, "no-such-command", 2),
+    ] {
+        assert_eq!(run(&site(page), line).status.code(), Some(code), "site-gen {line} on {page:?}");
+    }
+}
+
+/// Arguments are parsed from left to right, so `--help` succeeds only after flags that exist.
+#[test]
+fn every_command_accepts_its_flags() {
+    let source = "--config a --content b --theme c --strict";
+    let build = format!("{source} --out d --base-url https://example.org/ --drafts");
+    let mut lines = vec![format!("check {source} --format json"), format!("renew {source}")];
+    for mode in ["auto", "wasm-pack", "built-in", "none"] {
+        lines.push(format!("build {build} --demos {mode} --format json"));
+        lines.push(format!("serve {build} --demos {mode} --port 1 --open"));
+    }
+    let root = site(CLEAN);
+    for line in lines {
+        assert_eq!(run(&root, &format!("{line} --help")).status.code(), Some(0), "site-gen {line}");
+    }
+    for line in ["serve --no-such-flag --help", "build --demos no-such-mode --drafts --help"] {
+        assert_eq!(run(&root, line).status.code(), Some(2), "site-gen {line}");
+    }
+}
+
+#[test]
+fn build_flags_take_effect() {
+    let root = site(CLEAN);
+    for (name, text) in [
+        ("other.toml", "title = \"Other title\"\n"),
+        ("pages/README.md", "# Pages\n\n[Draft](draft.md)\n"),
+        ("pages/draft.md", "---\ndraft: true\n---\n# Draft\n"),
+        ("look/templates/head.html", "<meta name=\"from-theme\">"),
+    ] {
+        let file = root.path().join(name);
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(file, text).unwrap();
+    }
+    let flags = "--config other.toml --content pages --theme look --out public --drafts";
+    assert!(run(&root, &format!("build {flags} --base-url https://example.org/a/")).status.success());
+    let page = fs::read_to_string(root.path().join("public/draft/index.html")).unwrap();
+    for expected in ["Other title", "from-theme", "https://example.org/a/draft/"] {
+        assert!(page.contains(expected), "{expected} is missing from {page}");
+    }
+}
+
+#[test]
+fn json_reports() {
+    let root = site(ERROR);
+    fs::write(
+        root.path().join("content/module-1-a.md"),
+        "# A\n\n> **Time to Complete**: 1-2 minutes\n\nText.\n",
+    )
+    .unwrap();
+    let lines = json(&root, "check --format json");
+    let error = lines.iter().find(|line| line["severity"] == "error").unwrap();
+    assert_fields(error, "file rule message hint", "line column");
+    let module = lines.iter().find_map(|line| line.get("module")).unwrap();
+    assert_fields(module, "file", "minutes text demos questions");
+    assert_eq!(module["promised"], serde_json::json!([1, 2]));
+    assert_fields(&lines.last().unwrap()["summary"], "", "pages errors warnings files_written");
+
+    let lines = json(&site(WARNING), "build --format json");
+    assert_eq!(lines[0]["severity"], "warning");
+    assert!(lines[1]["summary"]["files_written"].as_u64().unwrap() > 0);
+}
+
+#[test]
+fn json_list_of_demos() {
+    let demos = json(&site(CLEAN), "demos --format json");
+    assert!(demos.len() >= 21);
+    for demo in demos {
+        assert_fields(&demo, "id title summary source", "");
+        for option in demo["options"].as_array().unwrap() {
+            assert_fields(option, "name unit summary", "");
+            match option["type"].as_str().unwrap() {
+                "integer" => assert_fields(option, "", "min max default"),
+                "flag" => assert!(option["default"].is_boolean(), "{option}"),
+                "choice" => assert!(option["values"].as_array().unwrap().contains(&option["default"])),
+                other => panic!("unknown option type {other}"),
+            }
+        }
+        for scenario in demo["scenarios"].as_array().unwrap() {
+            assert_fields(scenario, "id title", "");
+            scenario["questions"].as_array().unwrap().iter().for_each(|it| assert_fields(it, "id text", ""));
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! Share links made by each release.
+//!
+//! A line of `links.txt` is a link. For a simulated demo it ends with a checksum of the event times that the release
+//! played for that link.
+
+use demos::figure::{self, Settings};
+use demos::shell::{self, Widget};
+use demos::view::Html;
+
+use crate::fixture;
+
+const RELEASES: [&str; 2] = ["620d878", "cc1ada9"];
+
+fn open(link: &str) -> Box<dyn Widget> {
+    let id = link.split(':').nth(1).unwrap();
+    let mut widget = shell::open(figure::find(id).unwrap(), id, Settings::default(), None).unwrap();
+    assert!(widget.restore(link), "{link} is refused");
+    widget
+}
+
+/// Whether any region of the demo shows a notice.
+pub(crate) fn shows_notice(widget: &dyn Widget) -> bool {
+    let mut html = Html::new();
+    for part in (0..).map_while(|index| widget.part(index)) {
+        widget.write(part.name, &mut html);
+    }
+    html.as_str().contains("class=\"notice\"")
+}
+
+fn checksum(widget: &dyn Widget) -> u64 {
+    let trace = widget.export();
+    let times =
+        trace.lines().skip(2).map(|line| line[2..].split('\t').next().unwrap().parse::<u64>().unwrap());
+    times.fold(0, |sum, time| (sum * 1_000_003 + time + 1) % 1_000_000_007)
+}
+
+fn field<'a>(link: &'a str, name: &str) -> Option<&'a str> {
+    link.split([';', ':']).find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
+}
+
+#[test]
+fn a_released_link_plays_the_same_run_or_shows_a_notice() {
+    for release in RELEASES {
+        let lines = fixture(&format!("{release}/links.txt"));
+        for (link, recorded) in lines.lines().filter_map(|line| line.split_once(' ')) {
+            let widget = open(link);
+            let is_current = field(link, "v") == field(&widget.fragment(), "v");
+            if shows_notice(&*widget) {
+                assert!(!is_current, "{link} is from the current version and must just play");
+            } else {
+                assert_eq!(checksum(&*widget).to_string(), recorded, "{link} silently plays another run");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_released_link_opens_the_same_drawing() {
+    for release in RELEASES {
+        for link in fixture(&format!("{release}/links.txt")).lines().filter(|line| !line.contains(' ')) {
+            let current = open(link).fragment();
+            for (name, value) in link.split([';', ':']).filter_map(|part| part.split_once('=')) {
+                assert_eq!(field(&current, name), Some(value), "{link} opens as {current}");
+            }
+        }
+    }
+}

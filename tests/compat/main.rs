@@ -1,0 +1,54 @@
+//! Holds the current version to what has been released. See `README.md` in this directory.
+
+#![allow(clippy::unwrap_used, reason = "a fixture that cannot be set up fails its test")]
+
+mod api;
+mod book;
+mod config;
+mod embedding;
+mod links;
+mod progress;
+mod registry;
+mod saved_runs;
+mod templates;
+mod token;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use site_gen::{BuildOptions, DemoMode, Generated, Silent};
+use tempfile::TempDir;
+
+fn fixture_path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)
+}
+
+fn fixture(name: &str) -> String {
+    fs::read_to_string(fixture_path(name)).unwrap()
+}
+
+/// Writes a site to a temporary directory.
+fn site(files: &[(&str, &str)]) -> TempDir {
+    let root = TempDir::new().unwrap();
+    for (name, text) in files {
+        let file = root.path().join(name);
+        fs::create_dir_all(file.parent().unwrap()).unwrap();
+        fs::write(file, text).unwrap();
+    }
+    root
+}
+
+/// Options for a strict build that compiles no WASM.
+fn options(root: &Path) -> BuildOptions {
+    BuildOptions { demos: DemoMode::None, strict: true, ..BuildOptions::new(root.join("site.toml")) }
+}
+
+fn generate(root: &Path) -> Generated {
+    site_gen::generate(&options(root), &Silent).unwrap()
+}
+
+fn text<'a>(site: &'a Generated, file: &str) -> &'a str {
+    let bytes =
+        site.output.files.get(file).unwrap_or_else(|| panic!("{file} is missing: {:#?}", site.report));
+    std::str::from_utf8(bytes).unwrap()
+}

@@ -1,0 +1,342 @@
+#!/usr/bin/env python3
+"""Generates Rust code that compiles only while a released public API is intact.
+
+Usage: pin_api.py OUTPUT_DIR demos.json site_gen.json
+
+The inputs are rustdoc JSON files (format version 57). See README.md.
+"""
+
+import json
+import re
+import sys
+from collections import Counter, deque
+from pathlib import Path
+
+# Corrections may change the state and message types of a protocol, so these are pinned by path only.
+PROTOCOL = re.compile(r"demos::(parts|demos::(?!clocks|consistency|latency|members)\w+)::")
+PRELUDE = set(
+    "Option Result Vec String Box Clone Copy Default Eq PartialEq Ord PartialOrd Send Sync Sized Iterator "
+    "IntoIterator DoubleEndedIterator ExactSizeIterator From Into AsRef Fn FnMut FnOnce FromIterator Extend".split()
+)
+# Rustdoc names the private module that defines a standard item.
+PRIVATE_STD = re.compile(
+    r"::(range|function|deref|index|arith|bit|traits(::\w+)?|socket_addr|tcp|btree::\w+|error(?=::Error$)(?<=io::error))(?=::)"
+)
+# Dependencies whose types appear in signatures. Their positions are checked, but they are not named.
+UNNAMED = "<dependency>"
+SKIPPED_TRAITS = {"Freeze", "Unpin", "UnsafeUnpin", "UnwindSafe", "RefUnwindSafe", "StructuralPartialEq", "Drop"}
+
+
+def kind_of(item):
+    return next(iter(item["inner"].items()))
+
+
+class Crate:
+    """The public items of one crate and every path that reaches them."""
+
+    def __init__(self, file):
+        self.doc = json.loads(Path(file).read_text())
+        self.paths = {}
+        root = self.item(self.doc["root"])
+        self.name = root["name"]
+        queue = deque([(root, self.name)])
+        while queue:
+            module, prefix = queue.popleft()
+            for item in map(self.item, module["inner"]["module"]["items"]):
+                kind, inner = kind_of(item)
+                name = inner["name"] if kind == "use" else item["name"]
+                target = self.item(inner["id"]) if kind == "use" else item
+                self.paths.setdefault(target["id"], []).append(f"{prefix}::{name}")
+                if kind_of(target)[0] == "module":
+                    queue.append((target, f"{prefix}::{name}"))
+
+    def item(self, id):
+        return self.doc["index"][str(id)]
+
+    def path(self, id):
+        if id in self.paths:
+            return self.paths[id][0]
+        crate, *rest = self.doc["paths"][str(id)]["path"]
+        if crate in ("std", "core", "alloc"):
+            return rest[-1] if rest[-1] in PRELUDE and "fmt" not in rest else PRIVATE_STD.sub("", "::".join(["std", *rest]))
+        if crate == "serde_core":
+            return f"serde::{rest[-1]}"
+        return "::".join([crate, *rest]) if crate == "demos" != self.name else UNNAMED
+
+
+class Printer:
+    """Prints rustdoc's types as Rust."""
+
+    def __init__(self, crate, self_type="Self", elided=None):
+        self.crate, self.self_type, self.elided = crate, self_type, elided
+
+    def lifetime(self, name):
+        return self.elided or name if name in (None, "'_") else name
+
+    def path(self, path):
+        return self.crate.path(path["id"]) + self.args(path["args"])
+
+    def args(self, args):
+        if not args:
+            return ""
+        if "parenthesized" in args:
+            return self.call(args["parenthesized"]["inputs"], args["parenthesized"]["output"])
+        parts = [
+            self.type(arg["type"]) if "type" in arg else self.lifetime(arg["lifetime"]) if "lifetime" in arg else arg["const"]["expr"]
+            for arg in args["angle_bracketed"]["args"]
+        ]
+        for constraint in args["angle_bracketed"]["constraints"]:
+            parts.append(f"{constraint['name']} = {self.type(constraint['binding']['equality']['type'])}")
+        return f"<{', '.join(parts)}>" if parts else ""
+
+    def call(self, inputs, output):
+        inner = Printer(self.crate, self.self_type)
+        return f"({', '.join(map(inner.type, inputs))})" + (f" -> {inner.type(output)}" if output else "")
+
+    def binder(self, params):
+        return f"for<{', '.join(param['name'] for param in params)}> " if params else ""
+
+    def bounds(self, bounds):
+        def bound(it):
+            if "trait_bound" in it:
+                it = it["trait_bound"]
+                return self.binder(it["generic_params"]) + "?" * (it["modifier"] == "maybe") + self.path(it["trait"])
+            if "use" in it:
+                return f"use<{', '.join(self.lifetime(next(iter(arg.values()))) for arg in it['use'])}>"
+            return self.lifetime(it["outlives"])
+
+        return " + ".join(map(bound, bounds))
+
+    def type(self, type):
+        kind, it = next(iter(type.items()))
+        match kind:
+            case "resolved_path":
+                return self.path(it)
+            case "generic":
+                return self.self_type if it == "Self" else it
+            case "primitive":
+                return "!" if it == "never" else it
+            case "tuple":
+                return f"({', '.join(map(self.type, it))}{',' * (len(it) == 1)})"
+            case "slice":
+                return f"[{self.type(it)}]"
+            case "array":
+                return f"[{self.type(it['type'])}; {it['len']}]"
+            case "impl_trait":
+                return f"impl {self.bounds(it)}"
+            case "borrowed_ref":
+                lifetime, target = self.lifetime(it["lifetime"]), self.type(it["type"])
+                target = f"({target})" if re.match(r"(dyn|impl) .* \+ ", target) else target
+                return f"&{lifetime + ' ' if lifetime else ''}{'mut ' * it['is_mutable']}{target}"
+            case "dyn_trait":
+                traits = [self.binder(one["generic_params"]) + self.path(one["trait"]) for one in it["traits"]]
+                return "dyn " + " + ".join(traits + [self.lifetime(it["lifetime"])] * bool(it["lifetime"]))
+            case "function_pointer":
+                inputs = [type for _, type in it["sig"]["inputs"]]
+                return self.binder(it["generic_params"]) + "fn" + self.call(inputs, it["sig"]["output"])
+            case "qualified_path":
+                return f"<{self.type(it['self_type'])} as {self.path(it['trait'])}>::{it['name']}"
+        raise ValueError(f"unsupported type: {kind}")
+
+    def generics(self, *scopes, extra=()):
+        """Returns the parameter list and the `where` clause of nested scopes."""
+        lifetimes, types, clauses = list(extra), [], []
+        for scope in scopes:
+            for param in scope["params"]:
+                kind, it = next(iter(param["kind"].items()))
+                if kind == "lifetime":
+                    lifetimes.append(param["name"])
+                elif kind == "const":
+                    types.append(f"const {param['name']}: {self.type(it['type'])}")
+                elif not it["is_synthetic"]:
+                    types.append(param["name"] + (f": {self.bounds(it['bounds'])}" if it["bounds"] else ""))
+            for clause in scope["where_predicates"]:
+                clause = clause["bound_predicate"]
+                clauses.append(f"{self.type(clause['type'])}: {self.bounds(clause['bounds'])}")
+        params = lifetimes + types
+        return (f"<{', '.join(params)}>" if params else "", f" where {', '.join(clauses)}" if clauses else "")
+
+
+def type_names(generics, lifetimes=True):
+    names = [
+        param["name"]
+        for param in generics["params"]
+        if ("lifetime" in param["kind"] and lifetimes) or "const" in param["kind"] or param["kind"].get("type", {}).get("is_synthetic") is False
+    ]
+    return f"<{', '.join(names)}>" if names else ""
+
+
+def function(crate, name, callee, inner, self_type="Self", outer=()):
+    """A function with the released signature that forwards to the current one."""
+    inputs, output = inner["sig"]["inputs"], inner["sig"]["output"]
+    plain, named = Printer(crate, self_type), Printer(crate, self_type, "'s")
+    borrows = inputs and inputs[0][0] == "self" and "borrowed_ref" in inputs[0][1] and output
+    borrows = borrows and not inputs[0][1]["borrowed_ref"]["lifetime"] and "'s" in named.type(output).replace("'static", "")
+    types = [plain.type(type) for _, type in inputs]
+    if borrows:
+        types[0] = "&'s " + types[0][1:]
+    result = f" -> {(named if borrows else plain).type(output)}" if output else ""
+    params, clauses = plain.generics(*outer, inner["generics"], extra=["'s"] if borrows else [])
+    names = "abcdefghijkl"[: len(types)]
+    arguments = ", ".join(f"{name}: {type}" for name, type in zip(names, types))
+    explicit = type_names(inner["generics"], lifetimes=False)
+    call = f"{callee}{'::' + explicit if explicit else ''}({', '.join(names)})"
+    if UNNAMED in arguments + result + params:
+        return f"fn {name}{plain.generics(*outer)[0]}() {{ let _ = {callee}; }}"
+    return f"{'const ' * inner['header']['is_const']}fn {name}{params}({arguments}){result}{clauses} {{ {call} }}"
+
+
+def fields(crate, printer, ids):
+    items = [crate.item(id) for id in ids if id is not None]
+    types = [printer.type(item["inner"]["struct_field"]) for item in items]
+    return [(item["name"], "_" if UNNAMED in type else type) for item, type in zip(items, types)]
+
+
+def destructure(path, members, is_open=False):
+    """A pattern that names every field, and an expression that checks their types."""
+    names = [f"f{name}" if name.isdigit() else name for name, _ in members]
+    if not members:
+        return path, "()"
+    inside = ", ".join(names + [".."] * is_open)
+    pattern = f"{path}({inside})" if members[0][0].isdigit() else f"{path} {{ {inside} }}"
+    return pattern, "{ " + " ".join(f"is::<{type}>({name});" for name, (_, type) in zip(names, members)) + " }"
+
+
+def shape(crate, path, kind, inner):
+    """An exhaustive pattern compiles only while literals and exhaustive matches do."""
+    own = path + type_names(inner["generics"])
+    printer = Printer(crate, own)
+    params, clauses = printer.generics(inner["generics"])
+    arms = []
+    if kind == "struct" and inner["kind"] != "unit":
+        plain = inner["kind"].get("plain")
+        ids = plain["fields"] if plain else inner["kind"]["tuple"]
+        members = fields(crate, printer, ids)
+        if not members:
+            return []
+        arms.append(destructure(path, members, plain["has_stripped_fields"] if plain else None in ids))
+    elif kind == "struct":
+        arms.append((path, "()"))
+    for variant in map(crate.item, inner.get("variants", [])):
+        it = variant["inner"]["variant"]["kind"]
+        ids = [] if it == "plain" else it.get("tuple") or it["struct"]["fields"]
+        arms.append(destructure(f"{path}::{variant['name']}", fields(crate, printer, ids)))
+    body = " ".join(f"{pattern} => {check}," for pattern, check in arms)
+    return [f"fn _shape{params}(it: &{own}){clauses} {{ match it {{ {body} }} }}"]
+
+
+def members(crate, inner):
+    """Inherent methods and constants."""
+    for block in (crate.item(id)["inner"]["impl"] for id in inner["impls"]):
+        if block["trait"]:
+            continue
+        own = Printer(crate).type(block["for"])
+        printer = Printer(crate, own)
+        for item in map(crate.item, block["items"]):
+            kind, it = kind_of(item)
+            callee = f"{own}::{item['name']}" if "<" not in own else f"<{own}>::{item['name']}"
+            if kind == "function":
+                yield function(crate, item["name"], callee, it, own, [block["generics"]])
+            else:
+                params, clauses = printer.generics(block["generics"])
+                yield f"const fn {item['name']}{params}() -> {Printer(crate, own, chr(39) + 'static').type(it['type'])}{clauses} {{ {callee} }}"
+
+
+def implemented(crate, inner):
+    """Trait implementations, grouped by their conditions."""
+    groups = {}
+    for block in (crate.item(id)["inner"]["impl"] for id in inner["impls"]):
+        if not block["trait"] or block["blanket_impl"] or block["is_negative"]:
+            continue
+        name = block["trait"]["path"].split("::")[-1]
+        if name in SKIPPED_TRAITS or (block["is_synthetic"] and block["generics"]["params"]):
+            continue
+        own = Printer(crate, elided="'static").type(block["for"])
+        printer = Printer(crate, own, "'static")
+        trait, generics = printer.path(block["trait"]), printer.generics(block["generics"])
+        if UNNAMED not in own + trait + "".join(generics) and not trait.startswith("serde"):
+            groups.setdefault((own, generics), []).append(trait)
+    for number, ((own, (params, clauses)), traits) in enumerate(groups.items()):
+        yield f"fn _traits{number}{params}(it: Box<{own}>) -> Box<impl {' + '.join(traits)}>{clauses} {{ it }}"
+
+
+def trait(crate, path, inner):
+    """Implements the trait twice: with the required items only, and with all of them."""
+    printer = Printer(crate)
+    required, provided = [], []
+    for item in map(crate.item, inner["items"]):
+        (kind, it), name = kind_of(item), item["name"]
+        if kind == "function":
+            inputs = [
+                printer.type(type).replace("Self", "self") if name == "self" else f"_: {printer.type(type)}"
+                for name, type in it["sig"]["inputs"]
+            ]
+            params, clauses = printer.generics(it["generics"])
+            result = f" -> {printer.type(it['sig']['output'])}" if it["sig"]["output"] else ""
+            line, has_default = f"fn {name}{params}({', '.join(inputs)}){result}{clauses} {{ unreachable!() }}", it["has_body"]
+        elif kind == "assoc_const":
+            line, has_default = f"const {name}: {printer.type(it['type'])} = unreachable!();", it["value"]
+        else:
+            line, has_default = f"type {name} = T::{name};", False
+        (provided if has_default else required).append("    " + line)
+    yield from [f"impl<T: {path}> {path} for Minimal<T> {{", *required, "}"]
+    yield from [f"impl<T: {path}> {path} for Complete<T> {{", *required, *provided, "}"]
+    if inner["is_dyn_compatible"]:
+        yield f"fn _object(_: &dyn {path}) {{}}"
+
+
+def pins(crate, id):
+    path, (kind, inner) = crate.path(id), kind_of(crate.item(id))
+    printer = Printer(crate, elided="'static")
+    is_protocol = any(PROTOCOL.match(known) for known in crate.paths[id])
+    if kind in ("struct", "enum") and not is_protocol:
+        return [*shape(crate, path, kind, inner), *members(crate, inner), *implemented(crate, inner)]
+    if kind == "function":
+        return [function(crate, "_call", path, inner)]
+    if kind == "constant":
+        return [f"const _: {printer.type(inner['type'])} = {path};"]
+    if kind == "static":
+        return [f"fn _static() {{ is::<{printer.type(inner['type'])}>(&{path}) }}"]
+    if kind == "type_alias" and not is_protocol and UNNAMED not in printer.type(inner["type"]):
+        params, own = printer.generics(inner["generics"])[0], path + type_names(inner["generics"])
+        if "resolved_path" in inner["type"] and not inner["generics"]["params"] or kind_of({"inner": inner["type"]})[0] != "function_pointer":
+            return [f"fn _alias{params}(it: &{own}) {{ is::<{Printer(crate).type(inner['type'])}>(it) }}"]
+    return list(trait(crate, path, inner)) if kind == "trait" else []
+
+
+def shorten(text, known):
+    """Imports each type whose name is unambiguous in the file."""
+    pattern = r"\b(?:demos|site_gen|std)(?:::[a-z_0-9]+)*::([A-Z]\w*[a-z]\w*)"
+    paths = {match[0]: match[1] for match in re.finditer(pattern, text)}
+    counts = Counter(paths.values())
+    unique = {path for path, name in paths.items() if counts[name] == 1 and name not in known}
+    text = re.sub(pattern, lambda match: match[1] if match[0] in unique else match[0], text)
+    return imports(unique, "") + "\n" + text
+
+
+def imports(paths, suffix):
+    modules = {}
+    for path in sorted(paths):
+        module, name = path.rsplit("::", 1)
+        modules.setdefault(module, []).append(name + suffix)
+    return "".join(f"use {module}::{{{', '.join(names)}}};\n" for module, names in modules.items())
+
+
+def generate(crate):
+    blocks = []
+    for id in sorted(crate.paths, key=crate.path):
+        lines = pins(crate, id)
+        if len(lines) == 1:
+            blocks.append(lines[0] if lines[0].startswith("const _:") else f"const _: () = {{ {lines[0]} }};")
+        elif lines:
+            blocks.append("\n    ".join(["const _: () = {", *lines]) + "\n};")
+    every_path = imports([path for paths in crate.paths.values() for path in paths], " as _")
+    return (
+        f"// Generated by pin_api.py from the released `{crate.name}`. Do not edit.\n\n"
+        f"mod paths {{\n{every_path}}}\n\nuse super::{{Complete, Minimal, is}};\n" + shorten("\n".join(blocks), PRELUDE) + "\n"
+    )
+
+
+if __name__ == "__main__":
+    for crate in map(Crate, sys.argv[2:]):
+        Path(sys.argv[1], f"{crate.name}.rs").write_text(generate(crate))

@@ -1,0 +1,56 @@
+//! A progress file in the released format, with every question, task and mission of the released book.
+
+use std::process::Command;
+
+use serde_json::Value;
+use whole_site_tests::{repository, required_in_ci};
+
+use crate::book::book;
+use crate::{fixture, fixture_path, text};
+
+fn released() -> Value {
+    serde_json::from_str(&fixture("progress.json")).unwrap()
+}
+
+#[test]
+fn the_book_still_has_every_key_in_the_file() {
+    let file = released();
+    let mut missing = Vec::new();
+    for (url, progress) in file["pages"].as_object().unwrap() {
+        let keys = |part: &str| progress[part].as_object().unwrap().keys();
+        let attributes = [format!("data-book={}", file["book"]), format!("data-page=\"{url}\"")]
+            .into_iter()
+            .chain(keys("marks").map(|id| format!("data-question=\"{id}\"")))
+            .chain(keys("tasks").map(|id| format!("id=\"{id}\"")));
+        let page = text(book(), url);
+        missing.extend(attributes.filter(|it| !page.contains(it)).map(|it| format!("{url}: {it}")));
+    }
+    for (demo, solved) in file["missions"].as_object().unwrap() {
+        let missions = demos::figure::find(demo).unwrap().missions();
+        let gone = solved.as_str().unwrap().split(' ').filter(|id| missions.iter().all(|it| it.id != *id));
+        missing.extend(gone.map(|id| format!("{demo}: mission {id}")));
+    }
+    assert!(missing.is_empty(), "readers would lose progress on:\n{}", missing.join("\n"));
+}
+
+#[test]
+fn the_file_is_imported_whole_and_stored_progress_reaches_the_demos() {
+    let node = std::env::var("NODE").unwrap_or_else(|_| "node".to_owned());
+    if Command::new(&node).arg("--version").output().is_err() {
+        return required_in_ci(&format!("{node} is not installed"));
+    }
+    let output = Command::new(node)
+        .arg(repository().join("tests/compat/progress.mjs"))
+        .arg(repository().join("static/progress.js"))
+        .arg(fixture_path("progress.json"))
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let result: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let file = released();
+    for part in ["pages", "missions", "last"] {
+        assert_eq!(result["imported"][part], file[part], "{part}");
+    }
+    // A figure is identified by its demo's id alone, so no version, wording or picture can reset a mission.
+    assert_eq!(result["solved"], file["missions"]);
+}

@@ -1,0 +1,47 @@
+//! The names and values that demo fences and links contain.
+
+use demos::figure::{self, OptionKind};
+use serde_json::Value;
+
+use crate::fixture;
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().unwrap()
+}
+
+fn accepts(kind: OptionKind, released: &Value) -> bool {
+    match kind {
+        OptionKind::Flag { .. } => released["type"] == "flag",
+        OptionKind::Integer { min, max, .. } => ["min", "max"]
+            .iter()
+            .all(|end| released[end].as_i64().is_some_and(|it| (min..=max).contains(&it))),
+        OptionKind::Choice { values } => {
+            released["type"] == "choice"
+                && list(&released["values"]).iter().all(|value| values.contains(&value.as_str().unwrap()))
+        }
+    }
+}
+
+#[test]
+fn every_released_demo_keeps_its_options_scenarios_and_questions() {
+    let mut missing = Vec::new();
+    for line in fixture("demos.jsonl").lines() {
+        let released: Value = serde_json::from_str(line).unwrap();
+        let id = released["id"].as_str().unwrap();
+        let demo = figure::find(id).unwrap_or_else(|| panic!("the demo {id} is gone"));
+        for option in list(&released["options"]) {
+            if !demo.options().iter().any(|spec| option["name"] == spec.name && accepts(spec.kind, option)) {
+                missing.push(format!("{id}: option {option}"));
+            }
+        }
+        let scenarios = demo.scenarios();
+        for scenario in list(&released["scenarios"]) {
+            let current = scenarios.iter().find(|current| scenario["id"] == current.id);
+            let is_asked = |id: &Value| current.is_some_and(|it| it.questions.iter().any(|it| id == it.id));
+            if current.is_none() || !list(&scenario["questions"]).iter().all(is_asked) {
+                missing.push(format!("{id}: scenario {scenario}"));
+            }
+        }
+    }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
+}

@@ -1,0 +1,66 @@
+//! The demo fences and saved runs of each release.
+
+use site_gen::{Diagnostic, Severity, Silent};
+use tempfile::TempDir;
+
+use crate::{fixture, generate, options, site};
+
+/// Builds with `--strict`, and returns the notes about saved runs.
+fn notes(root: &TempDir) -> Vec<Diagnostic> {
+    let report = site_gen::build(&options(root.path()), &Silent).unwrap();
+    assert!(!report.failed(true) && report.files_written > 0, "{report:#?}");
+    for note in &report.diagnostics {
+        assert_eq!((note.rule, note.severity), ("saved-run", Severity::Note));
+        assert!(note.message.contains("site-gen renew"), "{note:?}");
+    }
+    report.diagnostics
+}
+
+#[test]
+fn every_fence_of_both_books_builds_under_strict_and_can_be_renewed() {
+    for release in ["620d878", "cc1ada9"] {
+        let page = fixture(&format!("{release}/fences.md"));
+        let root = site(&[("site.toml", "[rules]\ndemo = \"error\"\n"), ("content/README.md", &page)]);
+        let outdated = notes(&root).len();
+        let html = std::fs::read_to_string(root.path().join("dist/index.html")).unwrap();
+        assert_eq!(html.matches("<figure class=\"demo\"").count(), page.matches("```demo").count());
+        assert_eq!(
+            html.matches("class=\"notice\"").count(),
+            outdated,
+            "the static previews show the notices"
+        );
+
+        let renewals = site_gen::renew(&options(root.path()), &Silent).unwrap();
+        assert_eq!(renewals.iter().filter(|renewal| renewal.is_renewed).count(), outdated);
+        assert_eq!(notes(&root), []);
+    }
+}
+
+#[test]
+fn every_released_link_builds_as_a_saved_run_under_strict() {
+    for release in ["620d878", "cc1ada9"] {
+        let links = fixture(&format!("{release}/links.txt"));
+        let fence = |(link, _): (&str, &str)| {
+            format!("```demo\nid = \"{}\"\nrun = \"#{link}\"\n```\n", link.split(':').nth(1).unwrap())
+        };
+        let page: String = links.lines().filter_map(|line| line.split_once(' ')).map(fence).collect();
+        let root = site(&[("site.toml", ""), ("content/README.md", &format!("# Runs\n\n{page}"))]);
+        let notes = notes(&root);
+        assert!(release != "620d878" || !notes.is_empty());
+    }
+}
+
+/// The duration of a demo changes between releases, so it must not decide whether a site builds.
+#[test]
+fn a_stated_time_that_only_demos_exceed_is_a_note() {
+    let severities = |body: &str| {
+        let page = format!("# A\n\n> **Time to Complete**: 1 minute\n\n{body}");
+        let root = site(&[("site.toml", ""), ("content/module-1-a.md", &page)]);
+        let found = generate(root.path()).report.diagnostics;
+        found.iter().filter(|it| it.rule == "promised-time").map(|it| it.severity).collect::<Vec<_>>()
+    };
+    // The questions of two demos take the stated minute.
+    let demo = "```demo\nid = \"raft-log\"\nscenario = \"figure-8\"\n```\n".repeat(2);
+    assert_eq!(severities(&demo), [Severity::Note]);
+    assert_eq!(severities(&format!("{demo}\n{}", "word ".repeat(900))), [Severity::Warning]);
+}

@@ -1,0 +1,44 @@
+//! A site whose own templates print every documented variable.
+
+use crate::{fixture, fixture_path, generate, site, text};
+
+/// `themed-site.txt` lists, under each `# FILE`, text that the released generator wrote to that file.
+#[test]
+fn overridden_templates_get_every_documented_variable() {
+    let site = generate(&fixture_path("themed-site"));
+    assert!(!site.report.failed(true), "{:#?}", site.report);
+    let mut page = "";
+    for line in fixture("themed-site.txt").lines() {
+        match line.strip_prefix("# ") {
+            Some(file) => page = text(&site, file),
+            None => assert!(page.contains(line), "`{line}` is missing from:\n{page}"),
+        }
+    }
+}
+
+#[test]
+fn a_template_can_extend_the_default_base_and_call_its_components() {
+    let template = r#"{% extends "base.html" %}
+        {% block title %}own title{% endblock %}{% block head %}own head{% endblock %}
+        {% block progress %}own progress{% endblock %}
+        {% block main %}
+        {{ <breadcrumbs items={breadcrumbs} /> }}{{ <heading title={page.title} id="own-id" /> }}
+        {{ <facts items={page.metadata} minutes={page.minutes} /> }}{{ <toc items={page.toc} /> }}
+        {{ <neighbours previous={previous} next={next} /> }}{{ <translation page={page} languages={languages} /> }}
+        {{ "own words" | say }}
+        {% endblock %}"#;
+    let root = site(&[
+        ("site.toml", ""),
+        ("templates/page.html", template),
+        ("content/README.md", "# Home\n\n[A](a.md)\n"),
+        ("content/a.md", "# A\n\n## Section\n\nText.\n"),
+    ]);
+    let site = generate(root.path());
+    assert!(!site.report.failed(true), "{:#?}", site.report);
+    let page = text(&site, "a/index.html");
+    for expected in
+        ["own title", "own head", "own progress", "id=\"own-id\"", "href=\"#section\"", "own words"]
+    {
+        assert!(page.contains(expected), "`{expected}` is missing from:\n{page}");
+    }
+}
