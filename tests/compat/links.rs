@@ -65,3 +65,30 @@ fn a_released_link_opens_the_same_drawing() {
         }
     }
 }
+
+/// `equivalent.txt` has runs with random options and faults for each entry in the table of equivalent versions.
+#[test]
+fn links_from_an_equivalent_version_just_play() {
+    for line in fixture("620d878/equivalent.txt").lines() {
+        let (link, recorded) = line.split_once(' ').unwrap();
+        let widget = open(link);
+        let is_listed = field(&widget.fragment(), "v") == Some("3") && !link.contains("check-quorum=true");
+        assert_eq!(shows_notice(&*widget), !is_listed, "{link}");
+        assert!(!is_listed || checksum(&*widget).to_string() == recorded, "{link} plays another run");
+    }
+}
+
+/// The first release wrote requests as numbers.
+#[test]
+fn numbered_requests_are_translated() {
+    for (link, expected) in [
+        ("demo:raft-log:seed=1;scenario=write;at=21;do=20.999.w65-1", "w65-read"),
+        ("demo:raft-membership:seed=1;scenario=learner;at=21;do=20.999.w1-51", "w1-learner-S4"),
+        ("demo:raft-membership:seed=1;scenario=learner;at=21;do=20.999.w1-131", "w1-voters-12"),
+        ("demo:version-vectors:seed=1;at=6;do=5.999.w65-9", "w65-add-bread-S2"),
+        ("demo:crdt:seed=1;type=or-set;scenario=add-and-remove;at=6;do=5.999.w1-4", "w1-remove-b"),
+    ] {
+        let current = open(link).fragment();
+        assert!(current.ends_with(expected), "{link} opens as {current}");
+    }
+}

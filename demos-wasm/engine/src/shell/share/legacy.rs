@@ -2,7 +2,8 @@
 //!
 //! Only the built-in demos existed then, so these tables are keyed by their ids. Links with a fingerprint need no entry.
 
-use crate::settings::Values;
+use crate::run::DemoRun;
+use crate::settings::{Settings, Value, Values};
 use crate::sim::CommandId;
 
 /// A guided run that plays the same in two versions of a demo.
@@ -13,14 +14,37 @@ struct Equivalence {
     old: Option<u32>,
     /// The entry applies only while this is the demo's version.
     new: u32,
+    /// Flags that make the two versions play differently when they are on.
+    unless: &'static [&'static str],
 }
 
-/// `tests/compat/equivalent.rs` checks each entry against runs that the old version recorded.
-const EQUIVALENT: &[Equivalence] = &[];
+/// `tests/compat/links.rs` checks each entry against runs that the old version recorded.
+const EQUIVALENT: &[Equivalence] = &[
+    Equivalence { demo: "raft-election", scenario: "election", old: None, new: 3, unless: &["check-quorum"] },
+    Equivalence {
+        demo: "raft-election",
+        scenario: "split-vote",
+        old: None,
+        new: 3,
+        unless: &["check-quorum"],
+    },
+];
 
-/// Whether a link from version `old` is known to play the same in version `new`.
-pub(super) fn is_equivalent(demo: &str, scenario: &str, old: Option<u32>, new: u32) -> bool {
-    EQUIVALENT.iter().any(|it| (it.demo, it.scenario, it.old, it.new) == (demo, scenario, old, new))
+/// Whether `run`, opened from a link of version `old`, is known to play the same in version `new`.
+pub(super) fn is_equivalent(demo: &str, run: &DemoRun, old: Option<u32>, new: u32) -> bool {
+    EQUIVALENT.iter().any(|it| {
+        (it.demo, it.scenario, it.old, it.new) == (demo, run.scenario(), old, new)
+            && !it.unless.iter().any(|flag| run.values().is_on(flag))
+    })
+}
+
+/// Adds the defaults that a link without a version relied on, where they have changed since.
+pub(super) fn restore_defaults(demo: &str, settings: &mut Settings) {
+    const CHECK_QUORUM: &str = "check-quorum";
+    let was_off = matches!(settings.scenario.as_deref(), Some("learner" | "joint" | "snapshot"));
+    if demo == "raft-membership" && was_off && settings.options.iter().all(|(name, _)| name != CHECK_QUORUM) {
+        settings.options.push((CHECK_QUORUM.to_owned(), Value::Flag(false)));
+    }
 }
 
 /// Translates a request in a link without a version, which holds a number where later links hold a word.

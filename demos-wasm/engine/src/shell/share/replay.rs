@@ -75,7 +75,11 @@ pub(super) fn fingerprint(run: &DemoRun) -> String {
 /// Opens the run in a link's state.
 pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refusal> {
     let is_old = is_old(figure, state);
-    let settings = parse_settings(state);
+    let is_unversioned = is_old && version(state).is_none();
+    let mut settings = parse_settings(state);
+    if is_unversioned {
+        legacy::restore_defaults(figure.info().id, &mut settings);
+    }
     let mut run = match figure.open(&settings) {
         Ok(run) => run,
         Err(_) if is_old => return guided(figure, state),
@@ -87,7 +91,7 @@ pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
     if is_too_long(position, &actions) {
         return Err(Refusal::TooLong);
     }
-    if version(state).is_none() {
+    if is_unversioned {
         actions.retain_mut(|action| translate(figure, &run, action));
     }
     run.replay(actions);
@@ -113,9 +117,7 @@ fn is_same(figure: &dyn Figure, state: &str, run: &DemoRun) -> bool {
         (Some(linked), true) => linked == fingerprint(run),
         // The state half also changes when a protocol's types are refactored, which needs no new version.
         (Some(linked), false) => linked.get(..8) == fingerprint(run).get(..8),
-        (None, true) => {
-            legacy::is_equivalent(figure.info().id, run.scenario(), version(state), figure.version())
-        }
+        (None, true) => legacy::is_equivalent(figure.info().id, run, version(state), figure.version()),
         (None, false) => true,
     }
 }
