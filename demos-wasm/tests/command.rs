@@ -336,3 +336,15 @@ fn registers_can_start_with_another_value() {
     );
     assert_eq!(said(&demo_reading(&["linearizable", "--initial", "0", "-"], history)), "linearizable\n");
 }
+
+#[test]
+fn reads_of_nil_can_be_ignored_as_in_knossos() {
+    let history = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n";
+    let strict = demo_reading(&["linearizable", "-"], history);
+    assert_eq!(strict.status.code(), Some(1));
+    assert!(complained(&strict).contains("--ignore-nil-reads"));
+    let lenient =
+        |history: &str| demo_reading(&["linearizable", "--ignore-nil-reads", "-"], history).status.code();
+    assert_eq!(lenient(history), Some(0));
+    assert_eq!(lenient(&history.replace(":ok :read nil", ":ok :read 2")), Some(1));
+}

@@ -43,6 +43,8 @@ pub struct Options {
     pub independent_keys: Option<bool>,
     /// The value that every key starts with. The default is nil.
     pub initial: Option<Literal>,
+    /// Whether a read that returns nil is valid in any state, as in Knossos. By default, it must have found nil.
+    pub ignore_nil_reads: bool,
 }
 
 /// A single EDN or JSON value.
@@ -162,6 +164,7 @@ fn parse<'a>(input: &'a str, options: &Options) -> Result<Log<'a>, Problem> {
     let independent = options.independent_keys.unwrap_or_else(|| has_independent_keys(&events.list));
     let initial = options.initial.as_ref().map_or(NIL, |literal| &literal.0);
     let mut builder = Builder::new(input, independent, initial.to_owned());
+    builder.ignores_nil_reads = options.ignore_nil_reads;
     for event in &events.list {
         builder.add(event)?;
     }

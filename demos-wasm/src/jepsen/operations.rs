@@ -39,6 +39,7 @@ struct Pending {
 pub(super) struct Builder<'a> {
     pub(super) input: &'a str,
     pub(super) has_independent_keys: bool,
+    pub(super) ignores_nil_reads: bool,
     pub(super) history: History,
     pub(super) processes: Interner,
     pub(super) keys: Interner,
@@ -127,9 +128,12 @@ impl<'a> Builder<'a> {
         }
         if invoked.kind == Kind::Read {
             let message = "a successful read needs the `value` that it returned (nil or null for none)";
-            return Ok(Outcome::Saw(
-                self.value(value.ok_or_else(|| event.stage.problem(message.to_owned()))?),
-            ));
+            let value = value.ok_or_else(|| event.stage.problem(message.to_owned()))?;
+            return Ok(if self.ignores_nil_reads && value.is_nil() {
+                Outcome::Done
+            } else {
+                Outcome::Saw(self.value(value))
+            });
         }
         if let Some(value) = value
             && self.kind(pending.function, Some(value), value)? != invoked.kind

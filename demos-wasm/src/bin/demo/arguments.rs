@@ -101,6 +101,9 @@ enum Command {
         /// The value that every register starts with, in EDN or JSON [default: nil]
         #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
         initial: Option<Literal>,
+        /// Accept a read that returns nil in any state, as Knossos does
+        #[arg(long)]
+        ignore_nil_reads: bool,
     },
 }
 
@@ -171,9 +174,10 @@ impl Arguments {
                 let (figure, settings) = setting.read(off)?;
                 check::check(figure, &settings, *states)
             }
-            Command::Linearizable { file, states, independent_keys, initial } => {
+            Command::Linearizable { file, states, independent_keys, initial, ignore_nil_reads } => {
                 let mut options = jepsen::Options::default();
                 options.initial.clone_from(initial);
+                options.ignore_nil_reads = *ignore_nil_reads;
                 options.independent_keys = match independent_keys {
                     IndependentKeys::Auto => None,
                     IndependentKeys::Yes => Some(true),

@@ -50,7 +50,9 @@ fn verdict(name: &str, log: &Log<'_>, states_max: usize) -> Answer {
         Verdict::Linearizable { .. } => Answer::new("linearizable\n".to_owned()),
         Verdict::Not { smallest_prefix, operation, .. } => {
             let operation = &log.history().operations()[operation];
-            Answer { code: 1, ..Answer::new(violation(name, log, smallest_prefix, operation)) }
+            let is_nil_read = matches!(operation.outcome, Outcome::Saw(value) if log.value(value) == "nil");
+            let remark = is_nil_read.then(|| "note: this read returned nil, which Knossos accepts in any state; pass --ignore-nil-reads to do the same".to_owned());
+            Answer { text: violation(name, log, smallest_prefix, operation), remark, code: 1 }
         }
         Verdict::Undecided { reached } => {
             let text = format!(
