@@ -129,7 +129,7 @@ fn an_answer_is_judged_when_it_is_given_and_one_of_them_is_right() {
             piece.handle(&format!("choose:{place}"), "");
             settle(&mut *piece);
             let told = written(&*piece, "story");
-            let is_right = told.contains("class=\"verdict is-right\"><strong>Right.</strong> ");
+            let is_right = told.contains("class=\"verdict is-right\"><strong>Correct.</strong> ");
             let is_wrong = told.contains("class=\"verdict is-wrong\"><strong>Not quite.</strong> ");
             assert!(is_right != is_wrong, "{told}");
             let sign = if is_right { "class=\"right\"" } else { "class=\"wrong\"" };
@@ -156,14 +156,18 @@ fn show_me_does_what_the_mission_asks_for_and_nothing_else_does() {
         assert!(piece.solved().is_empty(), "{} is done from the first", mission.id);
         piece.handle("show", "");
         for step in 1..=steps.split(';').count() {
-            let is_open = !written(&*piece, "story").contains("<strong>Done.");
+            let is_open = !written(&*piece, "story").contains("<strong>Mission complete.");
             assert!(is_open && piece.is_busy(), "{}: step {step} isn’t needed", mission.id);
             piece.advance(1_000_000);
             assert_eq!(piece.position(), step - 1, "each is seen for a while");
             piece.advance(1_000_000);
         }
         let told = written(&*piece, "story");
-        assert!(!piece.is_busy() && told.contains("<strong>Done.</strong>"), "{}: {told}", mission.id);
+        assert!(
+            !piece.is_busy() && told.contains("<strong>Mission complete.</strong>"),
+            "{}: {told}",
+            mission.id
+        );
         assert!(drawn(&*piece, sheet).contains("class=\"evidence\""), "{} shows what counts", mission.id);
         piece.handle("help", "");
         assert_eq!(piece.solved(), "", "watching isn’t solving");
@@ -280,7 +284,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
             assert!(written(&*piece, "said").contains(why), "{}", written(&*piece, "said"));
         }
         piece.handle("import", "no link at all");
-        assert!(written(&*piece, "said").contains("This is no link"));
+        assert!(written(&*piece, "said").contains("This is not a link"));
     }
 }
 
@@ -353,7 +357,7 @@ fn a_link_asks_anew_and_only_about_the_drawing_that_the_question_is_about() {
         piece.handle("import", &link(&*other));
         assert!(is_asked(&*piece));
         other.handle("random", "");
-        assert!(!is_asked(&*other) && written(&*other, "ask").contains("Your drawing"));
+        assert!(!is_asked(&*other) && written(&*other, "ask").contains("Your version"));
         piece.handle("import", &link(&*other));
         assert!(!is_asked(&*piece));
         assert_eq!(link(&*piece), link(&*other));

@@ -5,9 +5,9 @@ let demoPulled;
 
 // Where a pointer is, in the units of the drawing that an element stands in.
 function demoPlace({ clientX, clientY }, element) {
-  const svg = element.closest("svg");
-  const { left, top } = svg.getBoundingClientRect();
-  return `${Math.round(clientX - left)} ${Math.round(clientY - top)}`;
+  // A drawing that fits its box is scaled to the box's width.
+  const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(element.closest("svg").getScreenCTM().inverse());
+  return `${Math.round(x)} ${Math.round(y)}`;
 }
 
 // Something with `data-pull` follows the pointer: the demo hears `pull:<what>` with each place, at last `drop:<what>`, and

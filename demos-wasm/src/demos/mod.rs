@@ -7,6 +7,7 @@ pub mod crdt;
 pub mod crdt_text;
 pub mod etcd;
 pub mod failure_detector;
+mod frame;
 pub mod kubernetes;
 pub mod latency;
 pub mod leader_election;

@@ -35,7 +35,7 @@ pub(super) struct EditorShell {
     to_show: &'static str,
     /// Steps shown, and since when the last one is seen, in microseconds.
     shown: (usize, u64),
-    /// Whether “Show me” has done the mission.
+    /// Whether “Show solution” has done the mission.
     is_shown: bool,
     lab: bool,
     help: bool,
@@ -104,7 +104,7 @@ impl EditorShell {
                 answers.get(place).map(|answer| (*answer).to_owned())
             }
             Choices::Marks(things) => (place < 1 << things.len()).then(|| marked(things, place)),
-            Choices::Percent => (place <= 100).then(|| format!("{place} in 100")),
+            Choices::Percent => (place <= 100).then(|| format!("{place}%")),
             Choices::Server { .. } => None,
         }
     }
@@ -142,8 +142,8 @@ impl EditorShell {
         let mut word = || words.next().unwrap_or_default();
         let (verb, first, second) = (word(), word(), word());
         match verb {
-            "undo" => self.said = self.paper.undo().unwrap_or_else(|| "Nothing to take back.".to_owned()),
-            "redo" => self.said = self.paper.redo().unwrap_or_else(|| "Nothing to make again.".to_owned()),
+            "undo" => self.said = self.paper.undo().unwrap_or_else(|| "Nothing to undo.".to_owned()),
+            "redo" => self.said = self.paper.redo().unwrap_or_else(|| "Nothing to redo.".to_owned()),
             "scenario" => self.reopen(Settings { scenario: Some(value.to_owned()), ..Settings::default() }),
             "mission" => {
                 self.reopen(Settings { scenario: Some(first.to_owned()), ..Settings::default() });
@@ -169,7 +169,7 @@ impl EditorShell {
             "import" => {
                 self.said.clear();
                 if !linked_states(value, &mut |state| self.take_over(state)) && self.said.is_empty() {
-                    "This is no link of this demo; one holds a piece that begins with #demo:"
+                    "This is not a link to this demo. A demo link contains “#demo:”."
                         .clone_into(&mut self.said);
                 }
             }
@@ -281,7 +281,7 @@ impl EditorShell {
         if !self.paper.is_opening() {
             return put!(
                 html,
-                "<p class=\"kicker\">Your drawing</p><p class=\"question\">{}</p>",
+                "<p class=\"kicker\">Your version</p><p class=\"question\">{}</p>",
                 self.paper.describe()
             );
         }
@@ -289,14 +289,14 @@ impl EditorShell {
         if let Some(mission) = opening.mission {
             return put!(
                 html,
-                "<p class=\"kicker\">Your turn</p><p class=\"question\">{}</p><p class=\"hint\">{}</p>",
+                "<p class=\"kicker\">Mission</p><p class=\"question\">{}</p><p class=\"hint\">{}</p>",
                 mission.title,
                 mission.task
             );
         }
         put!(html, "<p class=\"kicker\">");
         match self.choice.and_then(|(place, _)| self.answer(place)) {
-            Some(answer) => put!(html, "You said: {}", answer),
+            Some(answer) => put!(html, "Your answer: {}", answer),
             None => put!(html, "Predict"),
         }
         let text = self.authors().or(opening.info.questions.first().map(|question| question.text));
@@ -320,7 +320,11 @@ impl EditorShell {
             Some((_, Standing::Open(told))) => put!(html, "<p class=\"note\">{}</p>", told),
             Some((_, Standing::Done { because, .. })) => {
                 is_over = true;
-                put!(html, "<p class=\"verdict is-right\"><strong>Done.</strong> {}</p>", because);
+                put!(
+                    html,
+                    "<p class=\"verdict is-right\"><strong>Mission complete.</strong> {}</p>",
+                    because
+                );
             }
             None => is_over |= self.verdict(html),
         }
@@ -339,9 +343,10 @@ impl EditorShell {
         put!(html, "<div class=\"answers\" role=\"group\" aria-label=\"Answers\">");
         for (place, answer) in answers.iter().enumerate() {
             let chosen = self.choice.filter(|(chosen, _)| *chosen == place);
-            let (class, sign) = match chosen {
-                Some((_, true)) => ("right", "✓ "),
-                Some((_, false)) => ("wrong", "✗ "),
+            // The mark follows the drawing, which the reader may have edited since answering.
+            let (class, sign) = match chosen.and_then(|_| self.paper.judge(place).right) {
+                Some(right) if right == Choice::Answer(place) => ("right", "✓ "),
+                Some(_) => ("wrong", "✗ "),
                 None => ("", ""),
             };
             put!(
@@ -370,25 +375,26 @@ impl EditorShell {
         let Some((place, was_right)) = self.choice else {
             if self.is_skipped || is_marks {
                 put!(html, "<p class=\"answer\">{}</p>", self.opening().answer);
-                put!(html, "<p class=\"try\"><strong>Now try.</strong> {}</p>", now_try);
+                put!(html, "<p class=\"try\"><strong>Try this.</strong> {}</p>", now_try);
             }
             return self.is_skipped || is_marks;
         };
         let judgement = self.paper.judge(place);
         let is_right = judgement.right == Some(Choice::Answer(place));
-        if is_right != was_right && !is_marks {
-            put!(
-                html,
-                "<p class=\"verdict\"><strong>That changes the answer.</strong> {}</p>",
-                judgement.because
-            );
+        if judgement.right.is_none() || (is_right != was_right && !is_marks) {
+            let lead = match judgement.right {
+                None => "No answer is correct after your edit.",
+                Some(_) if is_right => "After your edit, this answer is correct.",
+                Some(_) => "After your edit, this answer is no longer correct.",
+            };
+            put!(html, "<p class=\"verdict\"><strong>{}</strong> {}</p>", lead, judgement.because);
             return true;
         }
         put!(
             html,
-            "<p class=\"verdict {}\"><strong>{}</strong> {}</p><p class=\"try\"><strong>Now try.</strong> {}</p>",
+            "<p class=\"verdict {}\"><strong>{}</strong> {}</p><p class=\"try\"><strong>Try this.</strong> {}</p>",
             if is_right { "is-right" } else { "is-wrong" },
-            if is_right { "Right." } else { "Not quite." },
+            if is_right { "Correct." } else { "Not quite." },
             judgement.because,
             now_try
         );
@@ -400,7 +406,7 @@ impl EditorShell {
         self.paper.write("bar", self.live, html);
         button(html, self.live && self.paper.past().0, &"undo", &"Undo");
         match self.mission() {
-            Some((_, Standing::Open(_))) => button(html, self.live, &"show", &"Show me"),
+            Some((_, Standing::Open(_))) => button(html, self.live, &"show", &"Show solution"),
             Some((_, Standing::Done { .. })) => button(html, self.live, &"share", &"Share"),
             None => {}
         }
@@ -415,7 +421,7 @@ impl EditorShell {
     fn head(&self, html: &mut Html) {
         put!(
             html,
-            "<div class=\"head\"><p class=\"title\">{}</p><label class=\"pick\"><span>Drawing</span>\
+            "<div class=\"head\"><p class=\"title\">{}</p><label class=\"pick\"><span>Example</span>\
              <select data-do=\"scenario\"{}>",
             self.sheet.info().title,
             Flag("disabled", !self.live)
@@ -436,7 +442,7 @@ impl EditorShell {
             "<div class=\"help\"><button type=\"button\" data-do=\"help\"{} aria-expanded=\"{}\">{}</button>",
             Flag("disabled", !self.live),
             self.help,
-            if self.help { "Hide keys" } else { "Keys" }
+            if self.help { "Hide shortcuts" } else { "Keyboard shortcuts" }
         );
         if self.help {
             put!(html, "<dl>");

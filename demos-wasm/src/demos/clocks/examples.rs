@@ -4,7 +4,7 @@
 
 use super::causality::{Relation, knows, relation};
 use super::diagram::{EventId, Message};
-use super::sheet::Drawing;
+use super::sheet::{Drawing, Options};
 use super::words;
 use crate::lesson::{Choice, Judgement, Solution, Standing};
 
@@ -34,6 +34,8 @@ pub(super) enum Task {
         about: &'static str,
         /// Two to four answers.
         answers: &'static [&'static str],
+        /// For each answer, the two events whose causal relation the diagram then highlights.
+        compared: &'static [(EventId, EventId)],
         /// Judges the answer at a place.
         judge: fn(&Drawing, usize) -> Judgement,
         /// What they should have found out.
@@ -52,138 +54,150 @@ pub(super) enum Task {
     },
 }
 
+/// The example in which two people talk outside the system.
+pub(super) const TELEPHONE: &str = "telephone";
+/// Their call, from c to d.
+pub(super) const PHONE_CALL: Message = Message { send: EventId(2), receive: EventId(3) };
+
 /// All of them; the first opens when a fence names none.
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
         id: "order",
-        title: "What happened before what?",
+        title: "The happened-before relation",
         options: &[],
         diagram: "LLLA2sA5kA8cB2sB8cBb4C5kCdwM1-4M5-7",
         cut: &[],
         task: Task::Answer {
-            question: "Time goes to the right, and arrows are messages. Which of these can’t have influenced h?",
+            question: "Time runs from left to right, and arrows are messages. Which of these events can’t have influenced h?",
             about: "7",
             answers: &["a", "c", "g"],
+            compared: &[(EventId(0), EventId(7)), (EventId(2), EventId(7)), (EventId(6), EventId(7))],
             judge: influence,
-            lesson: "Everything from which lines and arrows lead to h can have influenced it: a and b by the message to e, then \
-                     d, e and f by the message to h, and g on its own line. From c nothing leads there, although it came \
-                     earlier.",
-            now_try: "Draw one message, so that c can have influenced h as well.",
+            lesson: "An event can influence h if a path of lines and arrows leads from it to h. Such paths start at a, b, d, e, \
+                     f and g. None starts at c, even though c occurred earlier in real time.",
+            now_try: "Draw one message so that c can influence h too.",
         },
     },
     Example {
         id: "converse",
-        title: "A smaller number proves nothing",
-        options: &[("lamport", 1)],
+        title: "Comparing Lamport timestamps",
+        options: &[Options::lamport.on()],
         diagram: "LLLA1eB2sB5kB8cCdwM3-4",
         cut: &[],
         task: Task::Answer {
-            question: "Lamport’s clock has numbered the events. Look at a and d: did a happen before d?",
+            question: "Event a has a smaller Lamport timestamp than event d. Did a happen before d in the causal sense?",
             about: "3",
             answers: &["Yes", "No"],
+            compared: &[(EventId(0), EventId(3)); 2],
             judge: happened_before,
-            lesson: "No: there is no path from a to d, nor one back. Lamport’s clock puts every cause before its effect, and \
-                     also puts into an order what has nothing to do with each other.",
+            lesson: "No. There is no path from a to d or from d to a, so they are concurrent. A Lamport clock orders every \
+                     cause before its effect, but it also orders unrelated events.",
             now_try: "Draw one message that makes a happen before d, without moving anything.",
         },
     },
     Example {
         id: "skew",
-        title: "A clock that is two seconds slow",
-        options: &[("physical", 1)],
+        title: "Clock skew",
+        options: &[Options::physical.on()],
         diagram: "LL-1jkA1xgB208B230A25sM0-1M2-3",
         cut: &[],
         task: Task::Answer {
-            question: "Each event has the time that its own process’s clock showed. Which one seems to have come before its cause?",
+            question: "Each event is stamped with the local time of its process. Which event appears to precede its cause?",
             about: "3",
             answers: &["b", "d", "Neither"],
+            compared: &[],
             judge: seems_early,
-            lesson: "By physical time b and c come before a, although a caused both. A hybrid clock takes the larger of what \
-                     it hears and what it sees, so no effect gets a smaller time than its cause.",
-            now_try: "Show the hybrid clock: which of its numbers aren’t what a clock showed?",
+            lesson: "By their physical timestamps, b and c precede a, although a caused both. A hybrid logical clock takes the \
+                     maximum of the local and received times, so an effect is never stamped earlier than its cause.",
+            now_try: "Switch to the hybrid clock. Which timestamps differ from the local time?",
         },
     },
     Example {
         id: "cut",
-        title: "A state that never was",
+        title: "Consistent cuts",
         options: &[],
         diagram: "LLLA2sA5kB8cBb4C2sCdwM1-2M3-5",
         cut: &[1, 2, 1],
         task: Task::Answer {
-            question: "The dashed line says how far each process has come. Can all three have been that far at one moment?",
+            question: "The dashed line is a cut: it marks how far each process has run. Could the system have been in this \
+                       state at a single moment?",
             about: "",
             answers: &["Yes", "No"],
+            compared: &[],
             judge: was_possible,
-            lesson: "No: c has received a message by then that b, right of the line, hasn’t sent yet. The message from d is no \
-                     trouble: it is under way.",
-            now_try: "Drag the line on one process only, until it could have been. On which processes can that be done?",
+            lesson: "No. The cut includes c, which receives a message, but not b, which sends it. The message from d is not a \
+                     problem, because it is simply in flight.",
+            now_try: "Make the cut consistent by dragging it on just one process. On which processes does that work?",
         },
     },
     Example {
-        id: "telephone",
-        title: "What the clocks can’t hear",
-        options: &[("vector", 1)],
+        id: TELEPHONE,
+        title: "A phone call",
+        options: &[Options::vector.on()],
         diagram: "LLA2sA5kA8cBb4",
         cut: &[],
         task: Task::Answer {
-            question: "After c, somebody at P1 telephones somebody at P2, who then does d. What do vector clocks say of c and d?",
+            question: "After c, a user at P1 phones a user at P2, who then triggers d. What do the vector clocks say about c \
+                       and d?",
             about: "3",
-            answers: &["c came first", "d came first", "Neither knew of the other"],
+            answers: &["c came first", "d came first", "They are concurrent"],
+            compared: &[(PHONE_CALL.send, PHONE_CALL.receive); 3],
             judge: telephoned,
-            lesson: "That neither knew of the other, and Lamport’s clock even gives d the smaller number. What travels outside \
-                     the system is invisible to logical clocks (Lamport 1978); physical clocks that are close enough \
-                     together would show it.",
+            lesson: "They say that c and d are concurrent, and a Lamport clock even gives d the smaller timestamp. Logical \
+                     clocks can’t see communication outside the system (Lamport 1978). Closely synchronized physical clocks would \
+                     order the events correctly.",
             now_try: "Make the call part of the system: draw it as a message.",
         },
     },
     Example {
         id: "blank",
-        title: "An empty sheet",
-        options: &[("lamport", 1)],
+        title: "An empty diagram",
+        options: &[Options::lamport.on()],
         diagram: "LLL",
         cut: &[],
         task: Task::Answer {
-            question: "Does Lamport’s clock give a later event always a larger number than an earlier one?",
+            question: "Does an event that occurs later in real time always get a larger Lamport timestamp?",
             about: "",
             answers: &["Yes", "No"],
+            compared: &[],
             judge: always_larger,
-            lesson: "No. Put two events on P1, and then one on P2: it is the latest, and has the number 1, because nobody has \
-                     told P2 of the others.",
-            now_try: "Tap a line for an event, and drag from one line to another for a message.",
+            lesson: "No. Add two events to P1 and then a later one to P2. The last event gets timestamp 1, because P2 has \
+                     received no messages.",
+            now_try: "Select a spot on a line to add an event. Drag from one line to another to send a message.",
         },
     },
     Example {
         id: "uncaused-order",
-        title: "An order without a cause",
-        options: &[("lamport", 1)],
+        title: "Order without causality",
+        options: &[Options::lamport.on()],
         diagram: "LLA2sB5kM0-1",
         cut: &[],
         task: Task::Achieve {
-            task: "Let Lamport’s clock number two events one after the other, although neither can have influenced the other.",
+            task: "Create two concurrent events that have different Lamport timestamps.",
             standing: uncaused_order,
             solution: Solution::Run("grow:0;grow:0"),
         },
     },
     Example {
         id: "lying-clock",
-        title: "A clock that lies",
-        options: &[("physical", 1)],
+        title: "A message from the future",
+        options: &[Options::physical.on()],
         diagram: "LLA5kBb4M0-1",
         cut: &[],
         task: Task::Achieve {
-            task: "Set a clock wrong, until a message seems to arrive before it was sent.",
+            task: "Skew a clock until a message appears to arrive before it was sent.",
             standing: lying_clock,
             solution: Solution::Run("pick:1;skew:1:-100;skew:1:-100;skew:1:-100"),
         },
     },
     Example {
         id: "impossible-state",
-        title: "A state that can’t have been",
+        title: "An inconsistent cut",
         options: &[],
         diagram: "LLLA2sB5kB8cCb4M0-1M2-3",
         cut: &[1, 1, 0],
         task: Task::Achieve {
-            task: "Drag the dashed line, until a message has arrived by it that nobody has sent.",
+            task: "Drag the dashed cut until it includes the arrival of a message but not its sending.",
             standing: impossible_state,
             solution: Solution::Run("cut-to:1 2;cut-to:1 1;cut-to:2 1"),
         },
@@ -193,16 +207,17 @@ pub(super) const EXAMPLES: &[Example] = &[
 /// Said where an event that is asked about was deleted.
 fn gone(drawing: &Drawing, events: &[EventId]) -> Option<Judgement> {
     let missing = events.iter().find(|event| drawing.diagram().place(**event).is_none())?;
-    Some(Judgement { right: None, because: format!("{missing} is gone. Undo brings it back.") })
+    Some(Judgement {
+        right: None,
+        because: format!("Event {missing} was deleted. Select Undo to restore it."),
+    })
 }
 
 /// Whether news of one event can have reached another, and how.
 fn reach(drawing: &Drawing, from: EventId, to: EventId) -> (bool, String) {
     match words::way(drawing.diagram(), &drawing.stamps, from, to) {
-        Some(way) => (true, format!("News of {from} can have reached {to}: {way}.")),
-        None => {
-            (false, format!("Follow lines and arrows from {from} to the right: none of them leads to {to}."))
-        }
+        Some(way) => (true, format!("A path leads from {from} to {to}: {way}.")),
+        None => (false, format!("No path of lines and arrows leads from {from} to {to}.")),
     }
 }
 
@@ -226,7 +241,7 @@ fn happened_before(drawing: &Drawing, _: usize) -> Judgement {
     }
     let (is_cause, mut because) = reach(drawing, a, d);
     if !is_cause && drawing.stamps.lamport(a) < drawing.stamps.lamport(d) {
-        because.push_str(" Its smaller number proves nothing.");
+        because.push_str(" A smaller Lamport timestamp doesn’t imply causality.");
     }
     Judgement::answer(usize::from(!is_cause), because)
 }
@@ -239,7 +254,7 @@ fn by_clocks(drawing: &Drawing, Message { send, receive }: Message) -> (i64, i64
     };
     let (sent, arrived) = (clock(send), clock(receive));
     let told = format!(
-        "{}’s clock showed {sent} ms when {send} sent a message, and {}’s {arrived} ms when {receive} received it.",
+        "{}’s clock showed {sent} ms when {send} sent a message, and {}’s clock showed {arrived} ms when {receive} received it.",
         name(send),
         name(receive)
     );
@@ -258,8 +273,8 @@ fn seems_early(drawing: &Drawing, answer: usize) -> Judgement {
     let shown = asked.get(answer).or(early.and_then(|early| asked.get(early)));
     let because = match shown {
         Some(Some((.., told))) => told.clone(),
-        Some(None) => "No message arrives there.".to_owned(),
-        None => "By these clocks, every message arrives after it was sent.".to_owned(),
+        Some(None) => "That event doesn’t receive a message.".to_owned(),
+        None => "Neither b nor d is stamped earlier than the message that it receives.".to_owned(),
     };
     Judgement::answer(right, because)
 }
@@ -268,15 +283,15 @@ fn was_possible(drawing: &Drawing, _: usize) -> Judgement {
     let Some(cut) = &drawing.cut else {
         return Judgement {
             right: None,
-            because: "There is no dashed line any more. C brings one back.".to_owned(),
+            because: "The cut is hidden. Press C or select Cut in the Lab to show it.".to_owned(),
         };
     };
     match cut.offenders(drawing.diagram(), &drawing.stamps).first() {
         Some(Message { send, receive }) => Judgement::answer(
             1,
-            format!("By then {receive} has received what {send}, right of the line, hasn’t sent yet."),
+            format!("The cut includes {receive}, which receives a message, but not {send}, which sends it."),
         ),
-        None => Judgement::answer(0, "Whatever has arrived by then was also sent by then."),
+        None => Judgement::answer(0, "Every message received before the cut was also sent before it."),
     }
 }
 
@@ -291,7 +306,7 @@ fn telephoned(drawing: &Drawing, _: usize) -> Judgement {
         Relation::Same | Relation::Concurrent => Judgement::answer(
             2,
             format!(
-                "They know of messages only, and the call is none: nothing leads from {c} to {d}, or back."
+                "Vector clocks track only messages inside the system, and no path of messages joins {c} and {d}."
             ),
         ),
     }
@@ -303,11 +318,15 @@ fn always_larger(drawing: &Drawing, _: usize) -> Judgement {
         let early = order[..place].iter().find(|early| lamport(**early) >= lamport(late))?;
         let is_later = drawing.diagram().place(late)?.at > drawing.diagram().place(*early)?.at;
         is_later.then(|| {
-            format!("{early} came earlier and has {}, {late} has {}.", lamport(*early), lamport(late))
+            format!(
+                "Event {early} occurred earlier and has timestamp {}, while {late} has {}.",
+                lamport(*early),
+                lamport(late)
+            )
         })
     });
     let because = counterexample.unwrap_or_else(|| {
-        "Try it: two events on P1, then one on P2. The last one has the number 1, because P2 has heard of nothing."
+        "A process that has received no messages starts counting at 1, however many events have occurred elsewhere."
             .to_owned()
     });
     Judgement::answer(1, because)
@@ -332,18 +351,18 @@ fn uncaused_order(drawing: &Drawing) -> (Standing, Vec<EventId>) {
             }
             if numbers.0 != numbers.1 {
                 let because = format!(
-                    "{one} has the number {}, {other} has {}, and no path of lines and arrows joins them.",
+                    "Event {one} has timestamp {} and {other} has {}, yet no path joins them.",
                     numbers.0, numbers.1
                 );
                 return done(because, vec![one, other]);
             }
             near = Some(format!(
-                "Neither {other} nor {one} can have influenced the other, but both have the number {}.",
+                "Events {other} and {one} are concurrent, but both have timestamp {}.",
                 numbers.0
             ));
         }
     }
-    open(near.unwrap_or_else(|| "So far each event can have influenced the next.".to_owned()))
+    open(near.unwrap_or_else(|| "No two events are concurrent yet.".to_owned()))
 }
 
 fn lying_clock(drawing: &Drawing) -> (Standing, Vec<EventId>) {
@@ -352,30 +371,33 @@ fn lying_clock(drawing: &Drawing) -> (Standing, Vec<EventId>) {
         .map(|&message| (by_clocks(drawing, message), message))
         .min_by_key(|((sent, arrived, _), _)| arrived - sent);
     let Some(((sent, arrived, told), Message { send, receive })) = shortest else {
-        return open("There is no message. Drag from one line to another to draw one.".to_owned());
+        return open("There are no messages. Drag from one line to another to draw one.".to_owned());
     };
     match arrived - sent {
         ..0 => done(told, vec![send, receive]),
-        0 => open(format!("By their clocks {receive} receives it in the moment in which {send} sends it.")),
+        0 => open(format!(
+            "By the local clocks, {receive} receives the message at the instant that {send} sends it. Skew the clock further."
+        )),
         takes => open(format!(
-            "By their clocks the message from {send} to {receive} takes {takes} ms. Tap one of the two to set its clock."
+            "By the local clocks, the message from {send} to {receive} takes {takes} ms. Select either event to adjust its clock."
         )),
     }
 }
 
 fn impossible_state(drawing: &Drawing) -> (Standing, Vec<EventId>) {
     let Some(cut) = &drawing.cut else {
-        return open("There is no dashed line. C brings one back.".to_owned());
+        return open("The cut is hidden. Press C or select Cut in the Lab to show it.".to_owned());
     };
     if let Some(&Message { send, receive }) = cut.offenders(drawing.diagram(), &drawing.stamps).first() {
-        let because =
-            format!("{receive} has received what {send} hasn’t sent yet: at no moment can it have been so.");
+        let because = format!(
+            "The cut includes {receive} but not {send}, which sent its message. The system was never in this state."
+        );
         return done(because, vec![send, receive]);
     }
     open(match cut.under_way(drawing.diagram(), &drawing.stamps).first() {
         Some(Message { send, receive }) => format!(
-            "What {send} has sent is under way to {receive}. That is possible; the other way round it isn’t."
+            "The message from {send} to {receive} is sent but not yet received, which is possible. You need the opposite."
         ),
-        None => "Whatever was sent by it has arrived by it.".to_owned(),
+        None => "No message crosses the cut, so it is consistent.".to_owned(),
     })
 }

@@ -202,7 +202,12 @@ fn stamp(captured: Vec<Captured>) -> Result<(Vec<String>, usize, Vec<Stamped>), 
     for capture in captured {
         let Captured { event: text, host, clock_text, line } = capture;
         let flaw = |flaw: Flaw| ImportError::Event(line, flaw);
-        let entries = parse_clock(&clock_text).map_err(|error| flaw(Flaw::Clock(error)))?;
+        // TLA+ prints a clock inside a string, so its quotes are escaped. Like ShiViz, try again without the backslashes.
+        let entries = match parse_clock(&clock_text) {
+            Err(_) if clock_text.contains("\\\"") => parse_clock(&clock_text.replace("\\\"", "\"")),
+            parsed => parsed,
+        };
+        let entries = entries.map_err(|error| flaw(Flaw::Clock(error)))?;
         let mut clock = vec![0; names.len()];
         for (name, count) in entries {
             match names.iter().position(|known| *known == name) {

@@ -36,6 +36,7 @@ pub mod edit;
 mod examples;
 pub mod import;
 pub mod json;
+mod legend;
 mod panels;
 mod picture;
 pub mod quiz;

@@ -78,8 +78,8 @@ impl Drawing {
             }
         }
         buttons.switch(&"cut", &"Cut", self.cut.is_some());
-        buttons.button(&"ask", &"Ask me");
-        buttons.button(&"random", &"Another drawing");
+        buttons.button(&"ask", &"Quiz");
+        buttons.button(&"random", &"Random diagram");
         put!(html, "</div>");
     }
 
@@ -106,16 +106,19 @@ impl Drawing {
                 let told = self.told(first, &[]);
                 put!(
                     html,
-                    "<p><strong>{}.</strong> Before it happened {}, after it {}; {} concurrent with it.</p>",
+                    "<p><strong>Event {}.</strong> {} {} happened before {}, {} after it, and {} {} concurrent.</p>",
                     told.trim_start_matches("event "),
                     before,
+                    if before == 1 { "event" } else { "events" },
+                    first,
                     after,
-                    apart
+                    apart,
+                    if apart == 1 { "is" } else { "are" }
                 );
                 if let Some(line) = self.log.as_ref().and_then(|log| log.lines.get(first.index())) {
                     put!(html, "<p>Line {} of the log.</p>", line);
                 }
-                put!(html, "<p class=\"hint\">Choose a second event to compare.</p>");
+                put!(html, "<p class=\"hint\">Select a second event to compare them.</p>");
             }
             // A mission says by itself how the cut is.
             (None, _) if self.achieved().is_none() && self.tells_of_cut() => {
@@ -138,19 +141,19 @@ impl Drawing {
     /// What can be done to what is chosen: one event, or two.
     pub(super) fn tools(&self, live: bool, html: &mut Html) {
         let Some(first) = self.first else { return };
-        put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Do something with what is chosen\">");
+        put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Edit the selection\">");
         let mut buttons = Buttons { html, live };
         if let Some(second) = self.second {
             if self.joining().is_some() {
-                buttons.button(&"part", &"Delete the message");
+                buttons.button(&"part", &"Delete message");
             } else {
-                buttons.button(&"join", &format!("Message {first} → {second}"));
+                buttons.button(&"join", &format!("Send from {first} to {second}"));
             }
         } else {
             let own = self.diagram().place(first).map(|place| place.process);
             for line in self.reached() {
                 if Some(line) != own {
-                    buttons.button(&format!("send:{}", line.0), &format!("Message to {}", self.name(line)));
+                    buttons.button(&format!("send:{}", line.0), &format!("Send to {}", self.name(line)));
                 }
             }
             // Only these two go by it.
@@ -160,11 +163,11 @@ impl Drawing {
                     buttons.button(&format!("skew:{}:{by}", own.0), &label);
                 }
             }
-            buttons.button(&"earlier", &"Earlier");
-            buttons.button(&"later", &"Later");
+            buttons.button(&"earlier", &"Move earlier");
+            buttons.button(&"later", &"Move later");
             buttons.button(&"delete", &format!("Delete {first}"));
         }
-        buttons.button(&"let-go", &"Let go");
+        buttons.button(&"let-go", &"Deselect");
         put!(html, "</div>");
     }
 
@@ -180,16 +183,16 @@ impl Drawing {
     pub(super) fn draw_panel(&self, live: bool, html: &mut Html) {
         put!(
             html,
-            "<div class=\"actions\" role=\"group\" aria-label=\"Draw\"><p class=\"hint\">Tap a line for an event, an event to \
-             choose it. Drag an event along its line to move it, to another line to send a message.</p>"
+            "<div class=\"actions\" role=\"group\" aria-label=\"Draw\"><p class=\"hint\">Select a spot on a line to add an event. \
+             Drag an event along its line to move it, or to another line to send a message.</p>"
         );
         let lines = self.diagram().lines().len();
         let mut buttons = Buttons { html, live };
         for line in self.reached() {
-            buttons.button(&format!("grow:{}", line.0), &format!("Event on {}", self.name(line)));
+            buttons.button(&format!("grow:{}", line.0), &format!("Add event to {}", self.name(line)));
         }
         if lines < DRAWN_PROCESSES_MAX {
-            buttons.button(&"process", &"Add a process");
+            buttons.button(&"process", &"Add process");
         }
         let last = ProcessId::at(lines - 1);
         let is_empty = self.diagram().line(last).is_some_and(|line| line.events().is_empty());
@@ -210,7 +213,7 @@ impl Drawing {
             }
             let last = match cut.last(self.diagram(), process) {
                 Some(event) => format!("up to {event}"),
-                None => "nothing".to_owned(),
+                None => "no events".to_owned(),
             };
             put!(
                 html,
@@ -239,7 +242,7 @@ impl Drawing {
         let (diagram, stamps) = (self.diagram(), &self.stamps);
         put!(
             html,
-            "<div class=\"card\" aria-live=\"polite\"><p class=\"kicker\">Predict, then see</p>\
+            "<div class=\"card\" aria-live=\"polite\"><p class=\"kicker\">Quiz</p>\
              <p class=\"question\">{}</p><div class=\"actions\">",
             words::question(stamps, &asked.question)
         );
@@ -247,14 +250,14 @@ impl Drawing {
             let (right, all) = self.score;
             put!(
                 html,
-                "</div><p class=\"answer\">{}</p><p>{} of {} right.</p><div class=\"actions\">",
+                "</div><p class=\"answer\">{}</p><p>{} of {} correct.</p><div class=\"actions\">",
                 words::verdict(diagram, stamps, &asked.question, given),
                 right,
                 all
             );
             let mut buttons = Buttons { html, live };
             buttons.button(&"ask", &"Next question");
-            buttons.button(&"let-go", &"Enough");
+            buttons.button(&"let-go", &"End quiz");
         } else {
             let mut buttons = Buttons { html, live };
             match &asked.question {
@@ -279,7 +282,7 @@ impl Drawing {
 
     /// All events with all their clocks, around the one that keys act on.
     pub(super) fn stamps_panel(&self, live: bool, html: &mut Html) {
-        put!(html, "<details class=\"events\"><summary>Events and their clocks</summary>");
+        put!(html, "<details class=\"events\"><summary>Events and timestamps</summary>");
         if self.is_asking() {
             put!(html, "<p class=\"hint\">Hidden until you have answered the question.</p>");
         }
@@ -320,13 +323,13 @@ impl Drawing {
         }
         put!(
             html,
-            "<details class=\"settings\"><summary>Set physical clocks wrong</summary><div class=\"fields\">"
+            "<details class=\"settings\"><summary>Clock skew and drift</summary><div class=\"fields\">"
         );
         for (place, line) in self.diagram().lines().iter().enumerate() {
             let process = ProcessId::at(place);
             for (name, meaning, least, most, value) in [
-                ("offset", "ahead, in ms", -46_655, 46_655, line.clock.offset_ms),
-                ("rate", "speed, in %", 10, 1_000, i32::from(line.clock.rate_percent)),
+                ("offset", "offset (ms)", -46_655, 46_655, line.clock.offset_ms),
+                ("rate", "rate (%)", 10, 1_000, i32::from(line.clock.rate_percent)),
             ] {
                 put!(
                     html,
@@ -351,7 +354,7 @@ impl Drawing {
         if !self.diagram().is_log() {
             return;
         }
-        put!(html, "<details class=\"hosts\" open><summary>Hosts shown</summary><div class=\"presets\">");
+        put!(html, "<details class=\"hosts\" open><summary>Visible hosts</summary><div class=\"presets\">");
         let mut buttons = Buttons { html, live };
         for process in (0..self.diagram().lines().len()).map(ProcessId::at) {
             buttons.switch(&format!("hide:{}", process.0), &self.name(process), self.is_shown(process));
@@ -359,7 +362,7 @@ impl Drawing {
         buttons.button(&"hide", &"Show all");
         put!(html, "</div>");
         if !self.bridges.is_empty() {
-            put!(html, "<p class=\"hint\">A dashed arrow leads through hosts that are hidden.</p>");
+            put!(html, "<p class=\"hint\">A dashed arrow passes through hidden hosts.</p>");
         }
         put!(html, "</details>");
     }
@@ -369,8 +372,8 @@ impl Drawing {
         let (expression, log, flaw) = &self.fields;
         put!(
             html,
-            "<details class=\"share log\"><summary>Draw a log of your own program</summary>\
-             <label>Lines with vector clocks, as ShiViz reads them\
+            "<details class=\"share log\"><summary>Import your own log</summary>\
+             <label>Paste a log with vector clocks in ShiViz format\
              <textarea rows=\"6\" data-do=\"log\" spellcheck=\"false\"{}>{}</textarea></label>\
              <label>Regular expression with the groups event, host and clock\
              <input type=\"text\" data-do=\"expression\" spellcheck=\"false\" autocomplete=\"off\" value=\"{}\"{}></label>",
@@ -383,13 +386,13 @@ impl Drawing {
             put!(html, "<p class=\"violation\" role=\"alert\">{}</p>", flaw);
         }
         if let Some(log) = self.log.as_ref().filter(|log| log.gaps > 0) {
-            put!(html, "<p>The clocks know of {} events that the log doesn’t have.</p>", log.gaps);
+            put!(html, "<p>Events that the clocks count but the log doesn’t contain: {}.</p>", log.gaps);
         }
         if let Some(log) = self.log.as_ref().filter(|log| !log.left_out.is_empty()) {
             put!(html, "<p>{}</p>", words::left_out(&log.left_out));
         }
         let (command, label) =
-            if self.reading.is_some() { ("stop", "Stop reading") } else { ("draw", "Draw it") };
+            if self.reading.is_some() { ("stop", "Cancel") } else { ("draw", "Import log") };
         Buttons { html, live }.button(&command, &label);
         put!(html, "</details>");
     }

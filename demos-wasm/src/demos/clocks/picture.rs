@@ -1,14 +1,16 @@
 //! The drawing as a space-time diagram: a line a process, time to the right, messages across (Lamport 1978, figure 1).
 //!
 //! Three layers lie over each other: the names of the lines, which stay when the rest scrolls; what has happened; and what
-//! the reader is doing with it, a drag or a cut, so that a drag redraws little. Units are the page's pixels.
+//! the reader is doing with it, a drag or a cut, so that a drag redraws little. A diagram is scaled to its box; one with too many
+//! events for that is drawn in pixels and scrolls.
 
-use super::causality::Relation;
+use super::causality::{Hop, Relation, knows, path, relation};
 use super::cut::Cut;
-use super::diagram::{EventId, Message, Millis, Place, ProcessId};
+use super::diagram::{EventId, LocalClock, Message, Millis, Place, ProcessId};
 use super::quiz::Question;
 use super::sheet::{Drawing, Pulled};
 use super::words;
+use crate::demos::frame::{FIT_WIDTH, Frame, arrow};
 use crate::put;
 use crate::view::Html;
 use crate::view::geometry::{Point, letters};
@@ -30,6 +32,12 @@ const ENTRIES_MAX: usize = 6;
 const WHOLE_MAX: usize = 200;
 /// Radius of an event's sign.
 const SIGN: i64 = 7;
+/// Radius of an event's touch target.
+const TOUCH: i64 = 22;
+/// The shortest time that a diagram spans, in milliseconds.
+const SPAN_MIN: i64 = 400;
+/// The smallest distance between neighboring events at which the diagram is still fitted to its box.
+const SPACING_MIN: i64 = 16;
 
 /// Where things are in the drawing.
 pub(super) struct Grid {
@@ -38,9 +46,15 @@ pub(super) struct Grid {
     unit: i64,
     /// Milliseconds from one time that a pointer can mean to the next.
     step: i64,
-    lane: i64,
-    /// For each process, the height of its line; none where it is hidden.
-    rows: Vec<Option<i64>>,
+    /// For each process, the y coordinate of its line and the extent of its lane; `None` if it is hidden.
+    rows: Vec<Option<(i64, std::ops::Range<i64>)>>,
+    /// For each event, the tier below its line that holds its timestamps.
+    tiers: Vec<Option<i64>>,
+    tier_height: i64,
+    /// The width of the column of names.
+    gutter: i64,
+    /// Whether the whole diagram is scaled to its box. Otherwise it scrolls.
+    fits: bool,
     width: i64,
     height: i64,
     /// What is drawn of it, from left to right.
@@ -50,34 +64,77 @@ pub(super) struct Grid {
 impl Grid {
     pub(super) fn of(drawing: &Drawing) -> Self {
         let diagram = drawing.diagram();
-        let shown = drawing.labels().len();
-        let lane = ABOVE + BELOW + ROW * i64::try_from(shown.max(1)).unwrap_or(1);
-        let mut rows = Vec::with_capacity(diagram.lines().len());
-        let mut height = TOP;
-        for place in 0..diagram.lines().len() {
-            let is_shown = drawing.is_shown(ProcessId::at(place));
-            rows.push(is_shown.then_some(height + ABOVE));
-            height += if is_shown { lane } else { 0 };
-        }
-        // Neighbours are a hundred milliseconds apart in what is drawn by hand, and ten in a log.
+        let names =
+            (0..diagram.lines().len()).map(|index| letters(&drawing.name(ProcessId::at(index))) * 8 + 16);
+        let gutter = names.fold(32, i64::max).min(150);
         let widest = drawing.label_width(drawing.stamps.largest());
-        // So near that what is asked about an example fits on a phone, and so far that a finger hits one and not the other.
+        // Neighboring events are 100 ms apart in a drawn diagram, and 10 ms apart in a log.
         let (least, scale) = if diagram.is_log() { (44, 10) } else { (56, 1) };
-        let room = (widest + 10).max(least);
         let last = drawing.stamps.order().last().and_then(|&event| diagram.place(event));
+        let span = last.map_or(0, |place| i64::from(place.at) - i64::from(drawing.from));
+        let after = MARGIN.max(widest / 2 + 4);
+        let fitted = (FIT_WIDTH - gutter - MARGIN - after) * 100 / span.max(SPAN_MIN / scale);
+        let fits = fitted >= SPACING_MIN * scale && diagram.len() <= WHOLE_MAX;
+        let room = (widest + 10).max(least);
         let mut grid = Self {
             from: drawing.from,
-            unit: room * scale,
+            unit: if fits { fitted } else { room * scale },
             step: if diagram.is_log() { 1 } else { 10 },
-            lane,
-            rows,
-            width: 0,
-            height: height + 6,
+            rows: Vec::with_capacity(diagram.lines().len()),
+            tiers: vec![None; diagram.ids()],
+            tier_height: ROW * i64::try_from(drawing.labels().len().max(1)).unwrap_or(1),
+            gutter,
+            fits,
+            width: FIT_WIDTH - gutter,
+            height: if drawing.is_timed() { TOP } else { TOP - 10 },
             drawn: drawing.drawn(),
         };
-        let end = last.map_or(grid.from, |place| place.at);
-        grid.width = grid.x(end) + if diagram.is_log() { MARGIN + 2 * room } else { MARGIN.max(room / 2) };
+        if !fits {
+            grid.width =
+                MARGIN + span * grid.unit / 100 + if diagram.is_log() { MARGIN + 2 * room } else { after };
+        }
+        for (index, line) in diagram.lines().iter().enumerate() {
+            if !drawing.is_shown(ProcessId::at(index)) {
+                grid.rows.push(None);
+                continue;
+            }
+            let skew_note = if line.clock == LocalClock::default() { 0 } else { ROW };
+            let (top, y) = (grid.height, grid.height + ABOVE);
+            grid.height =
+                y + BELOW + grid.stack_labels(drawing, line.events(), widest) * grid.tier_height + skew_note
+                    - 4;
+            grid.rows.push(Some((y, top..grid.height)));
+        }
         grid
+    }
+
+    /// Puts each event's timestamps in the first tier below its line that has room for them. Returns the number of tiers.
+    fn stack_labels(&mut self, drawing: &Drawing, events: &[EventId], widest: i64) -> i64 {
+        let mut free_from: Vec<i64> = Vec::new();
+        for &event in events {
+            let Some(place) = drawing.diagram().place(event) else { continue };
+            let width = if self.fits { drawing.label_width(event) } else { widest };
+            let x = self.x(place.at);
+            let tier = free_from
+                .iter()
+                .position(|free| width == 0 || *free <= x - width / 2)
+                .unwrap_or(free_from.len());
+            free_from.resize(free_from.len().max(tier + 1), 0);
+            free_from[tier] = x + width / 2 + 4;
+            self.tiers[event.index()] = i64::try_from(tier).ok();
+        }
+        i64::try_from(free_from.len().max(1)).unwrap_or(1)
+    }
+
+    /// A diagram that scrolls may be narrower than its box, which its lines still fill.
+    fn line_length(&self) -> String {
+        if self.fits { self.width.to_string() } else { "100%".to_owned() }
+    }
+
+    /// The frame of a layer. A layer that scrolls is `width` wide.
+    fn frame(&self, width: i64) -> Frame {
+        let height = self.height;
+        if self.fits { Frame::Fit { left: -self.gutter, height } } else { Frame::Scroll { width, height } }
     }
 
     /// Where a time is.
@@ -93,14 +150,15 @@ impl Grid {
     }
 
     fn y(&self, process: ProcessId) -> Option<i64> {
-        self.rows.get(process.index()).copied().flatten()
+        Some(self.rows.get(process.index())?.as_ref()?.0)
     }
 
-    /// The line in whose lane a height is.
+    /// The process whose lane contains a y coordinate.
     pub(super) fn row(&self, y: i64) -> Option<ProcessId> {
-        let is_in =
-            |row: &Option<i64>| row.is_some_and(|line| (line - ABOVE..line - ABOVE + self.lane).contains(&y));
-        self.rows.iter().position(is_in).map(ProcessId::at)
+        self.rows
+            .iter()
+            .position(|row| row.as_ref().is_some_and(|(_, lane)| lane.contains(&y)))
+            .map(ProcessId::at)
     }
 
     /// Whether anything between two places is drawn.
@@ -142,7 +200,7 @@ impl Drawing {
     }
 
     /// What a clock says of an event.
-    fn label(&self, clock: usize, event: EventId) -> String {
+    pub(super) fn label(&self, clock: usize, event: EventId) -> String {
         match clock {
             0 => format!("{} ms", self.stamps.physical(event)),
             1 => self.stamps.lamport(event).to_string(),
@@ -184,50 +242,34 @@ impl Drawing {
         text
     }
 
-    /// The names of the lines, in a column that doesn't scroll.
+    /// Whether a clock that shows real time is displayed, so that the diagram needs a time axis.
+    pub(super) fn is_timed(&self) -> bool {
+        self.labels().iter().any(|clock| matches!(clock, 0 | 3))
+    }
+
+    /// The names of the processes. They stay in place when the diagram scrolls.
     pub(super) fn names(&self, html: &mut Html) {
         let grid = Grid::of(self);
-        let mut width = if self.labels().is_empty() { 36 } else { 62 };
-        for place in 0..grid.rows.len() {
-            width = width.max((letters(&self.name(ProcessId::at(place))) * 80 / 10 + 16).min(150));
-        }
-        put!(
-            html,
-            "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\" aria-hidden=\"true\">",
-            width,
-            grid.height
-        );
-        for (place, y) in grid.rows.iter().enumerate() {
-            let Some(y) = y else { continue };
-            put!(
-                html,
-                "<text class=\"name\" x=\"8\" y=\"{}\">{}</text>",
-                y + 5,
-                self.name(ProcessId::at(place))
-            );
-            for (row, clock) in (0..).zip(self.labels()) {
-                put!(
-                    html,
-                    "<text class=\"row\" x=\"8\" y=\"{}\">{}</text>",
-                    y + BELOW + ROW * row,
-                    ["physical", "Lamport", "vector", "hybrid"][clock]
-                );
+        grid.frame(grid.gutter).open_hidden(html);
+        let x = if grid.fits { 8 - grid.gutter } else { 8 };
+        for process in (0..grid.rows.len()).map(ProcessId::at) {
+            if let Some(y) = grid.y(process) {
+                put!(html, "<text class=\"name\" x=\"{}\" y=\"{}\">{}</text>", x, y + 5, self.name(process));
             }
         }
         put!(html, "</svg>");
     }
 
-    /// What has happened.
+    /// The processes, events and messages.
     pub(super) fn picture(&self, live: bool, html: &mut Html) {
         let grid = Grid::of(self);
         let relations = self.relations();
+        grid.frame(grid.width).open(html);
+        let role = if live { "group" } else { "img" };
         put!(
             html,
-            "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\" role=\"{}\" \
-             aria-label=\"Space-time diagram: {}\"",
-            grid.width,
-            grid.height,
-            if live { "group" } else { "img" },
+            " role=\"{}\" aria-label=\"Space-time diagram: {}\"",
+            role,
             words::describe(self.diagram())
         );
         if live && grid.drawn.0 > i64::MIN {
@@ -237,39 +279,24 @@ impl Drawing {
             put!(html, " data-drawn=\"{} {}\"", left - half, right + half);
         }
         put!(html, "><g class=\"axis\">");
-        // What time it was matters only to clocks that show it.
-        let is_timed = self.labels().iter().any(|clock| matches!(clock, 0 | 3));
-        let last = if is_timed { grid.time(grid.width - MARGIN) + 1 } else { 0 };
-        let mut mark = grid.from;
-        while mark < last {
-            let x = grid.x(mark);
-            mark += 100;
-            if !grid.shows(x, x) {
-                continue;
-            }
-            put!(
-                html,
-                "<line x1=\"{}\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/><text x=\"{}\" y=\"{}\">{} ms</text>",
-                x,
-                x,
-                TOP - 8,
-                grid.height,
-                x,
-                TOP - 12,
-                mark - 100
-            );
-        }
+        self.axis(html, &grid);
         put!(html, "</g><g class=\"lanes\">");
         for (place, line) in self.diagram().lines().iter().enumerate() {
             let process = ProcessId::at(place);
             let Some(y) = grid.y(process) else { continue };
             self.cone(html, &grid, &relations, process, y);
-            put!(html, "<line class=\"lane\" x1=\"0\" x2=\"100%\" y1=\"{}\" y2=\"{}\"/>", y, y);
-            if line.clock != super::LocalClock::default() {
+            put!(
+                html,
+                "<line class=\"lane\" x1=\"0\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/>",
+                grid.line_length(),
+                y,
+                y
+            );
+            if line.clock != LocalClock::default() {
                 put!(
                     html,
-                    "<text class=\"fault\" x=\"4\" y=\"{}\">{}</text>",
-                    y - 18,
+                    "<text class=\"fault\" x=\"4\" y=\"{}\">clock {}</text>",
+                    grid.rows[place].as_ref().map_or(y, |(_, lane)| lane.end - 8),
                     words::clock(line.clock)
                 );
             }
@@ -277,24 +304,65 @@ impl Drawing {
                 put!(
                     html,
                     "<rect class=\"band\" data-key=\"b{}\" data-do=\"add:{}\" data-at=\"\" data-pull=\"p{}\" \
-                     x=\"0\" y=\"{}\" width=\"100%\" height=\"44\"/>",
+                     x=\"0\" y=\"{}\" width=\"{}\" height=\"44\"/>",
                     place,
                     place,
                     place,
-                    y - 22
+                    y - 22,
+                    grid.line_length()
                 );
             }
         }
         put!(html, "</g><g class=\"arrows\">");
+        self.trail(html, &grid);
         self.arrows(html, &grid, &relations);
         put!(html, "</g><g class=\"events\">");
         for line in self.diagram().lines() {
-            let mut free_from = i64::MIN;
             for &event in line.events() {
-                self.event(html, &grid, &relations, live, event, &mut free_from);
+                self.event(html, &grid, &relations, live, event);
             }
         }
         put!(html, "</g></svg>");
+    }
+
+    fn axis(&self, html: &mut Html, grid: &Grid) {
+        if !self.is_timed() {
+            return put!(html, "<text x=\"{}\" y=\"14\">time →</text>", grid.width - 30);
+        }
+        let interval = 100 * usize::try_from(54 / grid.unit + 1).unwrap_or(1);
+        for mark in (grid.from..=grid.time(grid.width - MARGIN)).step_by(interval) {
+            let x = grid.x(mark);
+            if grid.shows(x, x) {
+                put!(html, "<line x1=\"{}\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/>", x, x, TOP - 8, grid.height);
+                put!(html, "<text x=\"{}\" y=\"{}\">{} ms</text>", x, TOP - 12, mark);
+            }
+        }
+    }
+
+    /// Highlights the causal path between the compared events. If there is none, highlights everything that the first can reach.
+    fn trail(&self, html: &mut Html, grid: &Grid) {
+        let Some((a, b)) = self.compared() else { return };
+        let point = |event| grid.point(self.diagram().place(event)?);
+        let mut segments = Vec::new();
+        if relation(&self.stamps, a, b) == Relation::Concurrent {
+            let reaches = |event: &EventId| knows(&self.stamps, *event, a);
+            for line in self.diagram().lines() {
+                let start = line.events().iter().copied().find(reaches).and_then(point);
+                segments.push(start.map(|start| (start, Point { x: grid.width - 8, ..start })));
+            }
+            let messages = self.diagram().messages().iter().filter(|message| reaches(&message.send));
+            segments.extend(messages.map(|message| self.ends(grid, *message)));
+        } else {
+            let (from, to) = if knows(&self.stamps, b, a) { (a, b) } else { (b, a) };
+            for Hop::Line(from, to) | Hop::Message(from, to) in path(self.diagram(), &self.stamps, from, to) {
+                segments.push(point(from).zip(point(to)));
+            }
+        }
+        put!(html, "<path class=\"trail\" d=\"");
+        for (from, to) in segments.into_iter().flatten().filter(|(from, to)| grid.shows(from.x, to.x)) {
+            put!(html, "M{} {}L{} {}", from.x, from.y, to.x, to.y);
+        }
+        put!(html, "\"/>");
     }
 
     /// Messages, and what came by way of hosts that are hidden.
@@ -309,6 +377,17 @@ impl Drawing {
         }
         for bridge in &self.bridges {
             self.arrow(html, grid, relations, *bridge, " via");
+        }
+        if let Some((from, to)) = self.phone_call().and_then(|call| self.ends(grid, call)) {
+            put!(html, "<g class=\"outside\">");
+            shaft(html, from, to);
+            let Point { x, y } = from.towards(to, 600);
+            put!(
+                html,
+                "<text class=\"row\" text-anchor=\"end\" x=\"{}\" y=\"{}\">phone call</text></g>",
+                x - 8,
+                y + 6
+            );
         }
     }
 
@@ -357,6 +436,7 @@ impl Drawing {
         };
         let of = |event: EventId| relations.get(event.index()).copied();
         let class = match (of(message.send), of(message.receive)) {
+            _ if self.arrives_before_sent(message) => " backward",
             (None, _) | (_, None) => "",
             (Some(Relation::Before), Some(Relation::Before | Relation::Same)) => " before",
             (Some(Relation::Same | Relation::After), Some(Relation::After)) => " after",
@@ -375,15 +455,7 @@ impl Drawing {
         put!(html, "</g>");
     }
 
-    fn event(
-        &self,
-        html: &mut Html,
-        grid: &Grid,
-        relations: &[Relation],
-        live: bool,
-        event: EventId,
-        free_from: &mut i64,
-    ) {
+    fn event(&self, html: &mut Html, grid: &Grid, relations: &[Relation], live: bool, event: EventId) {
         let Some(Point { x, y }) = self.diagram().place(event).and_then(|place| grid.point(place)) else {
             return;
         };
@@ -393,6 +465,7 @@ impl Drawing {
             return;
         }
         let is_chosen = self.first == Some(event) || self.second == Some(event);
+        let is_ringed = is_chosen || self.compared().is_some_and(|(a, b)| event == a || event == b);
         let (class, sign) = match relations.get(event.index()) {
             Some(Relation::Before) => ("before", Some("M5-7V7L-8 0Z")),
             Some(Relation::After) => ("after", Some("M-5-7V7L8 0Z")),
@@ -413,13 +486,14 @@ impl Drawing {
             put!(
                 html,
                 " data-do=\"pick:{}\" data-pull=\"e{}\" role=\"button\" tabindex=\"{}\" aria-pressed=\"{}\" \
-                 aria-label=\"{}\"{}><circle class=\"touch\" r=\"22\"/>",
+                 aria-label=\"{}\"{}><circle class=\"touch\" r=\"{}\"/>",
                 event.0,
                 event.0,
                 if is_focus { 0 } else { -1 },
                 is_chosen,
                 self.told(event, relations),
-                crate::view::Flag("data-focus", is_focus)
+                crate::view::Flag("data-focus", is_focus),
+                self.touch_radius(grid, event).unwrap_or(TOUCH)
             );
         } else {
             put!(html, ">");
@@ -428,35 +502,38 @@ impl Drawing {
             Some(path) => put!(html, "<path d=\"{}\"/>", path),
             None => put!(html, "<circle r=\"{}\"/>", SIGN),
         }
-        if is_chosen {
+        if is_ringed {
             put!(html, "<circle class=\"ring\" r=\"12\"/>");
         }
         put!(html, "<text y=\"-15\">{}</text></g>", event);
-        // Where there is no room for what its clocks say, the list of events has it.
-        let half = self.label_width(event) / 2;
-        if x - half >= *free_from {
-            // Beside the button and not in it: its name says the same in words.
+        self.timestamps(html, grid, event, Point { x, y }, class);
+    }
+
+    /// An event's timestamps. They are outside its button, whose accessible name already includes them.
+    fn timestamps(&self, html: &mut Html, grid: &Grid, event: EventId, Point { x, y }: Point, class: &str) {
+        put!(html, "<g class=\"stamps {}\" transform=\"translate({} {})\"", class, x, y);
+        put!(html, " data-key=\"s{}\" data-do=\"pick:{}\" data-pull=\"e{}\">", event.0, event.0, event.0);
+        let first = BELOW + grid.tiers[event.index()].unwrap_or(0) * grid.tier_height;
+        if first > BELOW {
+            put!(html, "<path class=\"leader-line\" d=\"M0 {}V{}\"/>", SIGN, first - 11);
+        }
+        for (row, clock) in (0..).zip(self.labels()) {
             put!(
                 html,
-                "<g class=\"stamps {}\" transform=\"translate({} {})\" data-key=\"s{}\" data-do=\"pick:{}\" data-pull=\"e{}\">",
-                class,
-                x,
-                y,
-                event.0,
-                event.0,
-                event.0
+                "<text class=\"stamp\" y=\"{}\">{}</text>",
+                first + ROW * row,
+                self.label(clock, event)
             );
-            for (row, clock) in (0..).zip(self.labels()) {
-                put!(
-                    html,
-                    "<text class=\"stamp\" y=\"{}\">{}</text>",
-                    BELOW + ROW * row,
-                    self.label(clock, event)
-                );
-            }
-            put!(html, "</g>");
-            *free_from = x + half + 2;
         }
+        put!(html, "</g>");
+    }
+
+    /// The radius of an event's touch target, reduced so that it doesn't cover the previous event on the line.
+    fn touch_radius(&self, grid: &Grid, event: EventId) -> Option<i64> {
+        let place = self.diagram().place(event)?;
+        let previous =
+            self.diagram().line(place.process)?.events()[..self.diagram().position(event)?].last()?;
+        Some((grid.x(place.at) - grid.x(self.diagram().place(*previous)?.at) - SIGN).clamp(SIGN, TOUCH))
     }
 
     fn is_asked(&self, event: EventId) -> bool {
@@ -472,12 +549,7 @@ impl Drawing {
     /// What the reader is doing: a cut, a drag.
     pub(super) fn over(&self, live: bool, html: &mut Html) {
         let grid = Grid::of(self);
-        put!(
-            html,
-            "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\" aria-hidden=\"true\">",
-            grid.width,
-            grid.height
-        );
+        grid.frame(grid.width).open_hidden(html);
         let asked = self.quiz.as_ref().and_then(|asked| match &asked.question {
             Question::Cut(cut) => Some((cut, asked.given.is_some())),
             _ => None,
@@ -508,7 +580,7 @@ impl Drawing {
         };
         match (x(count.checked_sub(1)), x(Some(count))) {
             (Some(inside), Some(outside)) => (inside + outside) / 2,
-            (Some(inside), None) => inside + 30,
+            (Some(inside), None) => (inside + 30).min(grid.width - 10),
             (None, Some(outside)) => (outside - 30).max(6),
             (None, None) => MARGIN,
         }
@@ -522,7 +594,7 @@ impl Drawing {
                 corners.push((place, Point { x: self.frontier(grid, process, count), y }));
             }
         }
-        let (Some((_, first)), Some((_, last))) = (corners.first(), corners.last()) else { return };
+        let Some((_, first)) = corners.first() else { return };
         for (class, start) in [("within", 0), ("frontier", first.x)] {
             put!(html, "<path class=\"{}\" d=\"M{} {}", class, start, TOP - 8);
             if class == "within" {
@@ -537,7 +609,7 @@ impl Drawing {
             }
             put!(html, "\"/>");
         }
-        let _ = last;
+
         if is_told {
             for (class, messages) in [
                 ("offender", cut.offenders(self.diagram(), &self.stamps)),
@@ -591,21 +663,5 @@ impl Drawing {
 
 /// A line with a head, from the rim of one event's sign to the rim of another's.
 fn shaft(html: &mut Html, from: Point, to: Point) {
-    let (start, tip) = (from.step(to, SIGN + 1), to.step(from, SIGN + 2));
-    let back = tip.step(from, 10);
-    let (left, right) = (back.beside(tip, back, 4), back.beside(tip, back, -4));
-    put!(
-        html,
-        "<path class=\"shaft\" d=\"M{} {}L{} {}\"/><path class=\"tip\" d=\"M{} {}L{} {}L{} {}Z\"/>",
-        start.x,
-        start.y,
-        back.x,
-        back.y,
-        tip.x,
-        tip.y,
-        left.x,
-        left.y,
-        right.x,
-        right.y
-    );
+    arrow(html, from.step(to, SIGN + 1), to.step(from, SIGN + 2));
 }

@@ -12,7 +12,7 @@ use super::causality::{Relation, bridges, cones};
 use super::cut::Cut;
 use super::diagram::{Diagram, EventId, LocalClock, Message, Millis, Place, ProcessId};
 use super::edit::{Document, Edit, End};
-use super::examples::{EXAMPLES, Example, Task};
+use super::examples::{EXAMPLES, Example, PHONE_CALL, TELEPHONE, Task};
 use super::import::EXPRESSION;
 use super::picture::Grid;
 use super::quiz::{Answer, Kind, Question, answer, question};
@@ -33,35 +33,37 @@ const fn flag(name: &'static str, summary: &'static str) -> OptionSpec {
     OptionSpec { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
 }
 
-/// The four clocks, in the order of [`Drawing::shows`].
-const OPTIONS: [OptionSpec; 4] = [
-    flag("physical", "What each process’s own clock shows"),
-    flag("lamport", "Lamport’s clock"),
-    flag("vector", "The vector clock"),
-    flag("hybrid", "The hybrid logical clock"),
-];
+crate::options! {
+    /// The four clocks, in the order of [`Drawing::shows`].
+    pub(super) struct Options {
+        physical: bool = flag("physical", "show each process’s local clock"),
+        lamport: bool = flag("lamport", "show Lamport timestamps"),
+        vector: bool = flag("vector", "show vector timestamps"),
+        hybrid: bool = flag("hybrid", "show hybrid logical timestamps"),
+    }
+}
 
 const fn key(key: &'static str, command: &'static str, shown: &'static str, meaning: &'static str) -> Key {
     Key { key, command, shown, meaning }
 }
 
 const KEYS: &[Key] = &[
-    key("arrowleft", "go:left", "← → ↑ ↓", "from event to event"),
+    key("arrowleft", "go:left", "← → ↑ ↓", "move between events"),
     key("arrowright", "go:right", "", ""),
     key("arrowup", "go:up", "", ""),
     key("arrowdown", "go:down", "", ""),
-    key(" ", "", "Space", "choose the event; a second one is compared with it"),
-    key("a", "after", "A", "a new event after this one"),
-    key("m", "join", "M", "a message between the two chosen"),
-    key(",", "earlier", ", .", "move the event: earlier, later"),
+    key(" ", "", "Space", "select the event; select a second one to compare them"),
+    key("a", "after", "A", "add an event after this one"),
+    key("m", "join", "M", "send a message between the two selected events"),
+    key(",", "earlier", ", .", "move the event earlier or later"),
     key(".", "later", "", ""),
     key("delete", "delete", "Delete", "delete the event"),
     key("backspace", "delete", "", ""),
     key("z", "undo", "Z Y", "undo, redo"),
     key("y", "redo", "", ""),
     key("c", "cut", "C", "show or hide the cut"),
-    key("q", "ask", "Q", "a question"),
-    key("escape", "let-go", "Esc", "let go of what is chosen"),
+    key("q", "ask", "Q", "start a quiz"),
+    key("escape", "let-go", "Esc", "clear the selection"),
     key("?", "help", "?", "show or hide this list"),
 ];
 
@@ -69,15 +71,15 @@ impl Editor for Clocks {
     fn info(&self) -> Info {
         Info {
             id: "clocks",
-            title: "What happened before what",
-            summary: "Draw processes and messages, and see what four kinds of clocks can tell about their order.",
+            title: "Logical clocks",
+            summary: "Draw events and messages, and see what physical, Lamport, vector and hybrid clocks reveal about their order.",
             source: "Lamport, CACM 21(7), 1978; Mattern, Virtual Time and Global States of Distributed Systems, 1989; \
                      Kulkarni and others, Logical Physical Clocks, OPODIS 2014",
         }
     }
 
     fn options(&self) -> &'static [OptionSpec] {
-        &OPTIONS
+        Options::SPECS
     }
 
     fn openings(&self) -> Vec<Opening> {
@@ -86,7 +88,7 @@ impl Editor for Clocks {
 
     fn layout(&self) -> Layout {
         Layout {
-            layers: &["names", "drawing", "over"],
+            layers: &["names", "drawing", "over", "legend"],
             front: &["why", "quiz", "tools"],
             lab: &["shown", "draw", "cut", "stamps", "physical", "hosts", "log"],
             keys: KEYS,
@@ -134,13 +136,15 @@ pub(super) struct Drawing {
     example: &'static Example,
     /// Whether it may show what would answer the example's question.
     is_revealed: bool,
+    /// The index of the reader's answer to that question.
+    answer: Option<usize>,
     document: Document,
     /// What was drawn before logs and random drawings took its place, the latest last.
     before: Vec<(Document, Option<Log>)>,
     /// Whether a link has brought another drawing than the one that the opening asks about.
     is_another: bool,
     pub(super) stamps: Stamps,
-    /// Which of [`OPTIONS`] are shown.
+    /// Which of the [`Options`] are shown.
     pub(super) shows: [bool; 4],
     /// The event chosen first.
     pub(super) first: Option<EventId>,
@@ -182,14 +186,16 @@ impl Drawing {
         // Tests read all of them.
         let diagram = text::parse(example.diagram).unwrap_or_default();
         let cut = (!example.cut.is_empty()).then(|| Cut::new(&diagram, example.cut));
+        let Options { physical, lamport, vector, hybrid } = Options::read(values);
         let mut drawing = Self {
             example,
             is_revealed: false,
+            answer: None,
             stamps: Stamps::of(&diagram),
             document: Document::new(diagram),
             before: Vec::new(),
             is_another: false,
-            shows: OPTIONS.map(|option| values.is_on(option.name)),
+            shows: [physical, lamport, vector, hybrid],
             first: None,
             second: None,
             focus: None,
@@ -253,6 +259,33 @@ impl Drawing {
             Task::Achieve { standing, .. } if self.is_opening() => Some(standing(self)),
             Task::Achieve { .. } | Task::Answer { .. } => None,
         }
+    }
+
+    /// The two events whose causal relation is highlighted: the selected ones, or else the ones that the answer is about.
+    pub(super) fn compared(&self) -> Option<(EventId, EventId)> {
+        let pair = match (self.first, &self.example.task) {
+            _ if self.is_asking() => None,
+            (Some(first), _) => self.second.map(|second| (first, second)),
+            (None, Task::Answer { compared, .. }) if self.is_opening() => compared.get(self.answer?).copied(),
+            (None, _) => None,
+        };
+        pair.filter(|(a, b)| self.diagram().place(*a).is_some() && self.diagram().place(*b).is_some())
+    }
+
+    /// Whether the physical clocks on display make a message seem to travel back in time. False while that is the question.
+    pub(super) fn arrives_before_sent(&self, Message { send, receive }: Message) -> bool {
+        (self.is_revealed || !self.is_opening())
+            && self.shows[0]
+            && self.has_clock(0)
+            && self.stamps.physical(receive) < self.stamps.physical(send)
+    }
+
+    /// The example's communication outside the system, until the reader draws it as a message.
+    pub(super) fn phone_call(&self) -> Option<Message> {
+        (self.example.id == TELEPHONE
+            && self.is_opening()
+            && !self.diagram().messages().contains(&PHONE_CALL))
+        .then_some(PHONE_CALL)
     }
 
     /// The event that Tab leads to.
@@ -331,7 +364,9 @@ impl Drawing {
                 self.renew();
                 Reply::Said(words::edit(self.diagram(), edit, before.saturating_sub(self.messages())))
             }
-            Err(refusal) => Reply::Said(format!("Not done: {}.", words::refusal(self.diagram(), refusal))),
+            Err(refusal) => {
+                Reply::Said(format!("That edit isn’t possible: {}.", words::refusal(self.diagram(), refusal)))
+            }
         }
     }
 
@@ -454,7 +489,7 @@ impl Drawing {
                 return said("");
             }
         }
-        said("There is nothing to ask about this drawing yet: add events.")
+        said("Add more events before starting a quiz.")
     }
 
     fn answer(&mut self, word: &str) -> Reply {
@@ -510,7 +545,7 @@ impl Drawing {
 
     fn of_two(&mut self) -> Reply {
         let (Some(first), Some(second)) = (self.first, self.second) else {
-            return said("Choose two events first: the sender, then the receiver.");
+            return said("Select two events first: the sender, then the receiver.");
         };
         self.edit(Edit::Draw(End::Event(first), End::Event(second)))
     }
@@ -553,7 +588,7 @@ impl Drawing {
             "draw" => return self.draw_log(),
             "stop" => {
                 self.reading = None;
-                return said("The log isn’t drawn.");
+                return said("Import canceled.");
             }
             _ => return Reply::Quiet,
         }
@@ -654,7 +689,7 @@ impl editor::Document for Drawing {
                 self.describe()
             }
         };
-        Some(format!("Taken back: {sentence}"))
+        Some(format!("Undone: {sentence}"))
     }
 
     fn redo(&mut self) -> Option<String> {
@@ -683,6 +718,10 @@ impl editor::Document for Drawing {
         self.is_revealed = true;
     }
 
+    fn play(&mut self, answer: Option<usize>) {
+        self.answer = answer;
+    }
+
     fn standing(&self) -> Option<Standing> {
         self.achieved().map(|(standing, _)| standing)
     }
@@ -692,6 +731,7 @@ impl editor::Document for Drawing {
             "names" => self.names(html),
             "drawing" => self.picture(live, html),
             "over" => self.over(live, html),
+            "legend" => self.legend(html),
             "shown" => self.shown_panel(live, html),
             "why" => self.why(html),
             "tools" => self.tools(live, html),

@@ -14,7 +14,7 @@ use super::stamps::Stamps;
 /// The diagram in one sentence, for those who don't see it.
 pub fn describe(diagram: &Diagram) -> String {
     let count = |count: usize, one: &str, more: &str| match count {
-        0 => format!("no {one}"),
+        0 => format!("0 {more}"),
         1 => format!("1 {one}"),
         _ => format!("{count} {more}"),
     };
@@ -29,13 +29,13 @@ pub fn describe(diagram: &Diagram) -> String {
 
 /// An event with where it is and what it does.
 pub fn event(diagram: &Diagram, id: EventId) -> String {
-    let Some(place) = diagram.place(id) else { return format!("{id} is gone") };
+    let Some(place) = diagram.place(id) else { return format!("{id} (deleted)") };
     let deed = if let Some(message) = diagram.arriving(id).first() {
-        format!("receives what {} sent", message.send)
+        format!("receives a message from {}", message.send)
     } else if let Some(message) = diagram.leaving(id).next() {
-        format!("sends to {}", message.receive)
+        format!("sends a message to {}", message.receive)
     } else {
-        "on its own".to_owned()
+        "local event".to_owned()
     };
     let name = diagram.name(place.process);
     if diagram.is_log() {
@@ -79,36 +79,38 @@ pub fn vector(entries: &[u32]) -> String {
 pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
     let newest = EventId::at(diagram.ids().saturating_sub(1));
     match edit {
-        Edit::AddProcess => format!("{} joins.", ProcessId::at(diagram.lines().len().saturating_sub(1))),
-        Edit::RemoveProcess => format!("{} leaves.", ProcessId::at(diagram.lines().len())),
+        Edit::AddProcess => {
+            format!("Added process {}.", ProcessId::at(diagram.lines().len().saturating_sub(1)))
+        }
+        Edit::RemoveProcess => format!("Removed process {}.", ProcessId::at(diagram.lines().len())),
         Edit::SetClock(process, clock) => format!("The clock of {process} {}.", self::clock(clock)),
         Edit::AddEvent(process, _) if diagram.is_log() => {
-            format!("{newest} happens on {}.", diagram.name(process))
+            format!("Added {newest} to {}.", diagram.name(process))
         }
-        Edit::AddEvent(process, at) => format!("{newest} happens on {process} at {at} ms."),
+        Edit::AddEvent(process, at) => format!("Added {newest} to {process} at {at} ms."),
         Edit::Draw(from, to) => {
             let receive = if let End::Event(event) = to { event } else { newest };
             let send = match from {
                 End::Event(event) => event,
                 End::New(..) => EventId(newest.0.saturating_sub(u16::from(to.is_new()))),
             };
-            format!("{send} sends a message, {receive} receives it: {send} → {receive}.")
+            format!("Added a message from {send} to {receive}.")
         }
         Edit::MoveEvent(event, at) => {
-            let mut text = format!("{event} moves");
+            let mut text = format!("Moved {event}");
             if !diagram.is_log() {
                 text.push_str(&format!(" to {at} ms"));
             }
-            text.push_str(". What happened before what stays as it was.");
+            text.push_str(". The causal order is unchanged.");
             text
         }
         Edit::DeleteEvent(event) => match gone {
-            0 => format!("{event} is gone."),
-            1 => format!("{event} is gone, and its message with it."),
-            more => format!("{event} is gone, and its {more} messages with it."),
+            0 => format!("Deleted {event}."),
+            1 => format!("Deleted {event} and its message."),
+            more => format!("Deleted {event} and its {more} messages."),
         },
         Edit::DeleteMessage(Message { send, receive }) => {
-            format!("The message from {send} to {receive} is gone; both events stay.")
+            format!("Deleted the message from {send} to {receive}.")
         }
     }
 }
@@ -117,13 +119,13 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
 pub fn clock(clock: LocalClock) -> String {
     let LocalClock { offset_ms, rate_percent } = clock;
     let offset = match offset_ms {
-        0 => "starts right".to_owned(),
+        0 => "starts on time".to_owned(),
         fast @ 1.. => format!("starts {fast} ms ahead"),
         slow => format!("starts {} ms behind", slow.unsigned_abs()),
     };
     match rate_percent {
         100 => offset,
-        rate => format!("{offset} and runs at {rate} %"),
+        rate => format!("{offset} and runs at {rate}% speed"),
     }
 }
 
@@ -135,40 +137,42 @@ pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
         Refusal::NoSuchMessage(Message { send, receive }) => {
             format!("there is no message from {send} to {receive}")
         }
-        Refusal::TooManyProcesses => format!("a drawing has at most {DRAWN_PROCESSES_MAX} processes"),
-        Refusal::TooFewProcesses => "with one process nobody could send a message; two must stay".to_owned(),
+        Refusal::TooManyProcesses => format!("a diagram has at most {DRAWN_PROCESSES_MAX} processes"),
+        Refusal::TooFewProcesses => "a diagram needs at least two processes".to_owned(),
         Refusal::LineInUse(process) => {
             format!("{} still has events; delete them first", diagram.name(process))
         }
         Refusal::TooManyEvents => format!("a diagram has at most {EVENTS_MAX} events"),
-        Refusal::TooLate(at) => format!("{at} ms is beyond the right edge, {TIME_MAX} ms"),
-        Refusal::NoSuchClock => "a clock is at most 46,655 ms wrong and runs at 10 to 1,000 %".to_owned(),
+        Refusal::TooLate(at) => format!("{at} ms is past the end of the diagram at {TIME_MAX} ms"),
+        Refusal::NoSuchClock => {
+            "a clock’s offset can be at most 46,655 ms, and its rate must be from 10% to 1,000%".to_owned()
+        }
         Refusal::Occupied(event) => {
-            format!("{event} is there already; events of one process happen one after the other")
+            format!("{event} is already there, and a process has only one event at a time")
         }
         Refusal::SameLine(process) => {
             let name = diagram.name(process);
-            format!("both are on {name}, whose own order says which came first; choose another process")
+            format!("both events are on {name}, and a message must go to another process")
         }
         Refusal::Backwards(Message { send, receive }) => {
             format!(
-                "it would arrive at {receive} before {send} has sent it; choose them the other way round, or move one"
+                "the message would arrive at {receive} before {send} sends it; reverse the direction or move an event"
             )
         }
         Refusal::Sends(event) => {
-            format!("{event} sends a message already; add an event for the next one")
+            format!("{event} already sends a message; add another event first")
         }
         Refusal::Receives(event) => {
-            format!("{event} receives a message already; add an event for the next one")
+            format!("{event} already receives a message; add another event first")
         }
         Refusal::PastNeighbour(event, other) => {
-            format!("{event} can’t change places with {other}: that would be another history")
+            format!("{event} can’t move past {other}, because that would change their order")
         }
         Refusal::BeforeItsSend(Message { send, receive }) => {
-            format!("{receive} can’t come before {send}, which sent what it receives")
+            format!("{receive} can’t come before {send}, which sends its message")
         }
         Refusal::AfterItsReceive(Message { send, receive }) => {
-            format!("{send} can’t come after {receive}, which received what it sends")
+            format!("{send} can’t come after {receive}, which receives its message")
         }
     }
 }
@@ -186,26 +190,28 @@ pub fn sign(relation: Relation) -> &'static str {
 /// How two events stand to each other, and why.
 pub fn reason(diagram: &Diagram, stamps: &Stamps, a: EventId, b: EventId) -> String {
     let Some((relation, reason)) = explain(diagram, stamps, a, b) else {
-        return format!("{a} or {b} is gone.");
+        return format!("Event {a} or {b} was deleted.");
     };
     let mut text = format!("{a} {} {b}", sign(relation));
     match reason {
-        Reason::Same => text.push_str(": it is one event."),
+        Reason::Same => text.push_str(": they are the same event."),
         Reason::Path(hops) => {
             text.push_str(": ");
             for (place, hop) in hops.iter().enumerate() {
                 let lead = if place == 0 { "" } else { ", then " };
                 match hop {
                     Hop::Line(from, to) => {
-                        text.push_str(&format!("{lead}{from} comes before {to} on one process"))
+                        text.push_str(&format!("{lead}{from} comes before {to} on the same process"))
                     }
-                    Hop::Message(from, to) => text.push_str(&format!("{lead}{to} receives what {from} sent")),
+                    Hop::Message(from, to) => {
+                        text.push_str(&format!("{lead}{to} receives a message from {from}"))
+                    }
                 };
             }
             text.push('.')
         }
         Reason::Unaware { first, second } => text.push_str(&format!(
-            ": {}; {}. No path leads from one to the other.",
+            ": {}; {}. They are concurrent.",
             ahead(diagram, a, b, first),
             ahead(diagram, b, a, second)
         )),
@@ -233,7 +239,7 @@ fn ahead(diagram: &Diagram, one: EventId, other: EventId, ahead: Ahead) -> Strin
         0 => "none".to_owned(),
         some => format!("only {some}"),
     };
-    format!("{one} knows {knows} {events} of {}, {other} {less}", diagram.name(process))
+    format!("{one} has seen {knows} {events} on {}, but {other} has seen {less}", diagram.name(process))
 }
 
 /// Whether a cut is consistent, and why not.
@@ -241,19 +247,21 @@ pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
     let mut text = String::new();
     let offenders = cut.offenders(diagram, stamps);
     if let Some(Message { send, receive }) = offenders.first() {
-        text.push_str(&format!("Not consistent: {receive} receives in it what {send} has not sent yet"));
+        text.push_str(&format!(
+            "Inconsistent cut: {receive} receives a message that {send} has not sent yet"
+        ));
         match offenders.len() - 1 {
             0 => text.push('.'),
-            1 => text.push_str(", and so it is with one more message."),
-            more => text.push_str(&format!(", and so it is with {more} more messages.")),
+            1 => text.push_str(". One other message has the same problem."),
+            more => text.push_str(&format!(". Another {more} messages have the same problem.")),
         };
         return text;
     }
-    text.push_str("Consistent: everything received in it was sent in it");
+    text.push_str("Consistent cut: every received message has been sent");
     match cut.under_way(diagram, stamps).len() {
-        0 => text.push_str("; no message is under way."),
-        1 => text.push_str("; one message is under way."),
-        more => text.push_str(&format!("; {more} messages are under way.")),
+        0 => text.push_str("; no messages are in flight."),
+        1 => text.push_str("; one message is in flight."),
+        more => text.push_str(&format!("; {more} messages are in flight.")),
     };
     text
 }
@@ -261,9 +269,9 @@ pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
 /// A question of the quiz.
 pub fn question(stamps: &Stamps, question: &Question) -> String {
     match question {
-        Question::Order(a, b) => format!("Does {a} happen before {b}, after it, or are they concurrent?"),
+        Question::Order(a, b) => format!("Did {a} happen before {b} or after it, or are they concurrent?"),
         Question::Vectors(a, b) => format!(
-            "V({a}) = {} and V({b}) = {}. Does {a} happen before {b}, after it, or are they concurrent?",
+            "V({a}) = {} and V({b}) = {}. Did {a} happen before {b} or after it, or are they concurrent?",
             vector(stamps.vector(*a)),
             vector(stamps.vector(*b))
         ),
@@ -273,7 +281,7 @@ pub fn question(stamps: &Stamps, question: &Question) -> String {
             stamps.lamport(*b)
         ),
         Question::Concurrent(event, offers) => {
-            let mut text = format!("One of these is concurrent with {event}. Which:");
+            let mut text = format!("Which event is concurrent with {event}:");
             for (place, offer) in offers.iter().enumerate() {
                 let lead = match place {
                     0 => " ",
@@ -292,13 +300,13 @@ pub fn question(stamps: &Stamps, question: &Question) -> String {
 /// What is said to an answer: right or wrong, and why.
 pub fn verdict(diagram: &Diagram, stamps: &Stamps, question: &Question, given: Answer) -> String {
     let right = answer(diagram, stamps, question);
-    let mut text = if given == right { "Right. ".to_owned() } else { "No. ".to_owned() };
+    let mut text = if given == right { "Correct. ".to_owned() } else { "Not quite. ".to_owned() };
     match question {
         Question::Order(a, b) | Question::Vectors(a, b) => text.push_str(&reason(diagram, stamps, *a, *b)),
         Question::Lamport(a, b) => {
             text.push_str(&reason(diagram, stamps, *a, *b));
             if relation(stamps, *a, *b) != Relation::Before {
-                text.push_str(" A cause has the smaller number; a smaller number needn’t be a cause.");
+                text.push_str(" A cause always has the smaller timestamp, but a smaller timestamp doesn’t imply causality.");
             }
         }
         Question::Concurrent(event, offers) => {
@@ -328,8 +336,8 @@ pub fn left_out(lines: &[u32]) -> String {
     }
     let mut text = match lines.len() {
         0 => return String::new(),
-        1 => "1 line doesn’t match the expression and is left out: ".to_owned(),
-        count => format!("{count} lines don’t match the expression and are left out: "),
+        1 => "1 line doesn’t match the expression and was skipped: ".to_owned(),
+        count => format!("{count} lines don’t match the expression and were skipped: "),
     };
     for (place, &(first, last)) in stretches.iter().take(STRETCHES_MAX).enumerate() {
         let comma = if place == 0 { "" } else { ", " };
@@ -348,19 +356,18 @@ pub fn import_error(error: &ImportError) -> (String, String) {
     match error {
         ImportError::NoEvents => (
             "the expression matches nothing in this log".to_owned(),
-            "paste the lines with their clocks, or change the expression until it takes one event apart"
-                .to_owned(),
+            "paste lines that include clocks, or change the expression to match one event".to_owned(),
         ),
         ImportError::TooManyEvents => (
-            format!("the log has more than {EVENTS_MAX} events, and no more can be drawn"),
-            "paste a part of it; a part from the middle will do, since clocks remember".to_owned(),
+            format!("the log has more than {EVENTS_MAX} events, which is the limit"),
+            "paste an excerpt, which can start anywhere in the log".to_owned(),
         ),
         ImportError::TooManyHosts(line) => (
             format!(
-                "line {line}: this is the {}th host, and at most {HOSTS_MAX} can be drawn",
+                "line {line}: this is host number {}, and at most {HOSTS_MAX} can be drawn",
                 HOSTS_MAX + 1
             ),
-            "leave out the events of some hosts; what passed through them is still seen".to_owned(),
+            "remove the events of some hosts; causal paths through them are preserved".to_owned(),
         ),
         ImportError::Event(line, flaw) => {
             let (what, hint) = self::flaw(flaw);
@@ -371,10 +378,9 @@ pub fn import_error(error: &ImportError) -> (String, String) {
 
 fn flaw(flaw: &Flaw) -> (String, String) {
     match flaw {
-        Flaw::NoHost => (
-            "the event has no host".to_owned(),
-            "let the group “host” of the expression match a name".to_owned(),
-        ),
+        Flaw::NoHost => {
+            ("the event has no host".to_owned(), "make the expression’s “host” group match a name".to_owned())
+        }
         Flaw::Clock(error) => (
             format!(
                 "the clock can’t be read at character {}: {} was expected",
@@ -384,30 +390,33 @@ fn flaw(flaw: &Flaw) -> (String, String) {
             "a clock looks like {\"alice\": 3, \"bob\": 1}".to_owned(),
         ),
         Flaw::TooManyNames => (
-            format!("up to here, clocks name more than {NAMES_MAX} hosts"),
-            "paste a part of the log in which fewer take part".to_owned(),
+            format!("the clocks name more than {NAMES_MAX} hosts"),
+            "paste an excerpt that involves fewer hosts".to_owned(),
         ),
         Flaw::NoOwnEntry { host } => (
             format!("the clock has no entry for “{host}” itself"),
-            "a host counts its own events, from 1".to_owned(),
+            "each host must count its own events, starting at 1".to_owned(),
         ),
         Flaw::Twice { host, own, other } => (
-            format!("“{host}” has its {own}. event here and on line {other}"),
-            "let the host tick before every event; is this one run, pasted once?".to_owned(),
+            format!("event {own} of “{host}” appears both here and on line {other}"),
+            "increment the clock before every event, and check that the log holds only one run".to_owned(),
         ),
         Flaw::Forgets { entry, now, before, other } => (
-            format!("the entry of “{entry}” is {now}, but was {before} at the event before, on line {other}"),
-            "a clock never goes back: merge by maximum, and don’t mix two runs".to_owned(),
+            format!(
+                "the entry for “{entry}” is {now}, but it was {before} at the previous event, on line {other}"
+            ),
+            "entries must never decrease, so merge clocks by taking the maximum and don’t mix runs"
+                .to_owned(),
         ),
         Flaw::KnowsTooLittle { other, entry, now, needed } => (
             format!(
-                "it knows the event on line {other}, which knew {needed} of “{entry}”, but itself knows {now}"
+                "this event follows the one on line {other}, whose entry for “{entry}” is {needed}, but its own is only {now}"
             ),
-            "who receives a clock merges all of it, by maximum".to_owned(),
+            "a receiver must take the maximum of every entry".to_owned(),
         ),
         Flaw::Cycle { other } => (
-            format!("it knows the event on line {other}, which knows it"),
-            "let the sender tick before it sends, and send the clock as it is then".to_owned(),
+            format!("this event and the one on line {other} each claim to follow the other"),
+            "increment the sender’s clock first, then send that value".to_owned(),
         ),
     }
 }
@@ -420,7 +429,7 @@ fn expected(expected: Expected) -> &'static str {
         Expected::Colon => "“:”",
         Expected::Number => "a whole number up to 4294967295",
         Expected::CommaOrClose => "“,” or “}”",
-        Expected::End => "nothing more",
-        Expected::NewName => "a host that isn’t there yet",
+        Expected::End => "the end of the clock",
+        Expected::NewName => "a host that isn’t already listed",
     }
 }

@@ -11,7 +11,9 @@ pub(super) struct Example {
     pub(super) title: &'static str,
     /// The history, as links write it.
     pub(super) history: &'static str,
-    /// What the reader is asked, or shall do.
+    /// The models that it introduces. The timeline shows the evidence for the first.
+    pub(super) models: &'static [Model],
+    /// The question or mission.
     pub(super) task: Task,
 }
 
@@ -56,56 +58,62 @@ pub(super) enum Task {
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
         id: "one-copy",
-        title: "Booked, and not there",
+        title: "A read after a write",
+        models: &[Model::Linearizable],
         history: "0w0.1.1.8-1r0.n.11.18",
         task: Task::Answer {
-            question: "Payment notes that an order is paid. Then the cart asks, and finds nothing. Can there be just one copy \
-                       of the data?",
+            question: "The payment service writes paid = 1. After that write completes, the cart service reads the key and gets \
+                       nil. Could a store with a single copy of the data do this?",
             answers: &[(Model::Linearizable, true), (Model::Linearizable, false)],
             words: &["Yes", "No"],
-            lesson: "No. One copy would have had it: the note was made before the cart asked. Had both happened at the same time, \
-                     either answer would have been right. Whether a store is consistent is decided by what its clients saw.",
-            now_try: "Drag the cart’s call to the left, until it begins before payment’s has ended.",
+            lesson: "No. The write completed before the read began, so a single copy would have returned 1. If the two had \
+                     overlapped, either result would be valid. Consistency is defined by what clients observe.",
+            now_try: "Drag the read to the left until it overlaps the write.",
         },
     },
     Example {
         id: "which-go-out",
-        title: "The same answer, later",
+        title: "Moving a read",
+        models: &[Model::Linearizable, Model::Sequential, Model::Causal],
         history: "0w0.1.1.12-1r0.1.3.10-2r0.n.5.12",
         task: Task::Drag {
-            question: "Which models break if the stock asks last, and still finds nothing? Mark them, then drag its call to the right.",
-            lesson: "Only linearizability looks at the time of day. The others let the stock lag behind for as long as it likes.",
-            now_try: "Break the other two: let the cart read once more, and find nothing.",
+            question: "Suppose the stock service reads after the other operations finish and still gets nil. Select the \
+                       models that this would violate, then drag its read to the right.",
+            lesson: "Only linearizability depends on real time. The other models allow a client to lag behind indefinitely.",
+            now_try: "Violate the other two models: add a second read by the cart service that returns nil.",
         },
     },
     Example {
         id: "unpaid-order",
-        title: "An effect without its cause",
+        title: "An order and its payment",
+        models: &[Model::Causal, Model::MonotonicReads, Model::ReadYourWrites],
         history: "0w0.1.1.8-1r0.1.4.11-1w1.1.13.20-2r1.1.15.22-2r0.n.24.31",
         task: Task::Answer {
-            question: "The cart sees that it is paid, and orders. The stock sees the order, and no payment. Which promise is broken?",
+            question: "The cart service sees the payment and places an order. The stock service sees the order but not the \
+                       payment. Which guarantee is violated?",
             answers: &[
                 (Model::ReadYourWrites, false),
                 (Model::Causal, false),
                 (Model::MonotonicReads, false),
             ],
             words: &[
-                "Everybody sees their own writes",
-                "Nobody sees an effect without its cause",
-                "Nobody sees older things after newer ones",
+                "A client sees its own writes",
+                "No client sees an effect without its cause",
+                "A client never reads an older value after a newer one",
             ],
-            lesson: "That causes come first. Each client for itself has seen nothing odd: the stock has written nothing, and has \
-                     read each item once. Only together with what the cart had seen does it make no sense.",
-            now_try: "Drag from payment’s write to the stock’s last read: then it has seen it.",
+            lesson: "Causal consistency. The stock service writes nothing and reads each key only once, so the other two \
+                     guarantees hold. But the order depends on the payment, so a client that sees the order must also see the payment.",
+            now_try: "Drag the payment’s write onto the stale read, so that the read returns 1.",
         },
     },
     Example {
         id: "too-late",
-        title: "In order, and yet too late",
+        title: "Sequential but not linearizable",
+        models: &[Model::Linearizable, Model::Sequential],
         history: "0w0.1.1.8-1r0.1.11.18",
         task: Task::Achieve {
-            task: "Make it sequential, but not linearizable: one order explains all answers, and only the time of day speaks \
-                   against it.",
+            task: "Edit the history so that one order explains every read, but that order contradicts real time. Select an \
+                   operation to change it.",
             holds: Model::Sequential,
             fails: Model::Linearizable,
             solution: Solution::Run("pick:1;see:none"),
@@ -113,10 +121,12 @@ pub(super) const EXAMPLES: &[Example] = &[
     },
     Example {
         id: "two-truths",
-        title: "Two truths at once",
+        title: "Causal but not sequential",
+        models: &[Model::Sequential, Model::Causal],
         history: "0w0.1.1.8-0r1.1.11.18-1w1.1.1.8-1r0.1.11.18",
         task: Task::Achieve {
-            task: "Make it causal, but not sequential: each client can explain what it saw, and no one order explains it for both.",
+            task: "Edit the history so that each client’s reads make sense on their own, but no single order explains both. \
+                   Select an operation to change it.",
             holds: Model::Causal,
             fails: Model::Sequential,
             solution: Solution::Run("pick:1;see:none;pick:3;see:none"),
@@ -124,10 +134,12 @@ pub(super) const EXAMPLES: &[Example] = &[
     },
     Example {
         id: "own-write",
-        title: "Forgotten by oneself",
+        title: "Miss your own write",
+        models: &[Model::ReadYourWrites, Model::MonotonicReads],
         history: "0w0.1.1.8-0r0.1.11.18-0r0.1.21.28",
         task: Task::Achieve {
-            task: "Let payment miss its own write, although it never sees something older after something newer.",
+            task: "Make the payment service miss its own write without violating monotonic reads. Select an operation to \
+                   change it.",
             holds: Model::MonotonicReads,
             fails: Model::ReadYourWrites,
             solution: Solution::Run("pick:1;see:none"),

@@ -59,25 +59,17 @@ impl Default for History {
 }
 
 impl History {
-    /// What a call did, as short as it can be said: `paid=1`, `paid? 1`, `paid? –`.
+    /// A short label for an operation, such as `write paid = 1` or `read paid = nil`.
     pub fn label(&self, operation: &Operation) -> String {
-        let item = &self.items[operation.item];
-        match (operation.is_write, operation.value) {
-            (true, value) => format!("{item}={}", value.unwrap_or_default()),
-            (false, Some(value)) => format!("{item}? {value}"),
-            (false, None) => format!("{item}? –"),
-        }
+        let verb = if operation.is_write { "write" } else { "read" };
+        format!("{verb} {} = {}", self.items[operation.item], value_text(operation.value))
     }
 
-    /// A call in words, with who made it.
+    /// A clause that describes an operation, such as `cart reads paid = nil`.
     pub fn told(&self, place: usize) -> String {
-        let operation = &self.operations[place];
-        let (client, item) = (&self.clients[operation.client], &self.items[operation.item]);
-        match (operation.is_write, operation.value) {
-            (true, value) => format!("{client} sets “{item}” to {}", value.unwrap_or_default()),
-            (false, Some(value)) => format!("{client} finds {value} in “{item}”"),
-            (false, None) => format!("{client} finds nothing in “{item}”"),
-        }
+        let Operation { client, item, is_write, value, .. } = self.operations[place];
+        let verb = if is_write { "writes" } else { "reads" };
+        format!("{} {verb} {} = {}", client_text(&self.clients[client]), self.items[item], value_text(value))
     }
 
     /// The write that a read has seen; none where it saw nothing.
@@ -214,4 +206,18 @@ pub(super) fn decode_names(text: &str) -> Option<Vec<String>> {
         String::from_utf8(bytes).ok()
     };
     text.split(',').map(decode).collect()
+}
+
+/// A value as readers see it.
+pub(super) fn value_text(value: Option<u32>) -> String {
+    value.map_or_else(|| "nil".to_owned(), |value| value.to_string())
+}
+
+/// A client as readers see it. Jepsen's processes are bare numbers.
+pub(super) fn client_text(name: &str) -> String {
+    if name.starts_with(|letter: char| letter.is_ascii_digit()) {
+        format!("client {name}")
+    } else {
+        name.to_owned()
+    }
 }

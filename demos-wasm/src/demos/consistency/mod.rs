@@ -1,14 +1,14 @@
-//! What stores promise, and what clients saw: a history that readers change, and which models it still fits.
+//! Consistency models: the reader edits a history of reads and writes, and sees which models it satisfies.
 //!
-//! * [`history`]: calls of clients, in links, and as Jepsen prints them.
-//! * [`model`]: eight models, each as an order that has to exist (Herlihy and Wing 1990; Lamport 1979; Ahamad and others 1995;
-//!   Lipton and Sandberg 1988; Terry and others 1994). `search` looks for it.
-//! * `examples`: histories to begin with, and missions. [`sheet`]: what a reader does with it in a page, and what is shown.
+//! * [`history`]: the operations, and their encoding in links. `import` converts Jepsen histories.
+//! * [`model`]: eight models, each defined by an order that must exist (Herlihy and Wing 1990; Lamport 1979; Ahamad and others
+//!   1995; Lipton and Sandberg 1988; Terry and others 1994). `search` looks for that order.
+//! * `examples`: the questions and missions. [`sheet`]: the editor. `witness` and `picture`: the evidence on the timeline.
 //!
-//! # What this leaves out
+//! # Not modeled
 //!
-//! Transactions, and with them serializability and snapshot isolation. Anything but reading and writing: a compare-and-swap, a
-//! queue. Convergence: that replicas agree in the end can't be seen in a history that has an end.
+//! Transactions, and therefore serializability and snapshot isolation. Operations other than read and write, such as
+//! compare-and-set. Eventual consistency, because no finite history can violate it.
 
 mod examples;
 pub mod history;
@@ -17,6 +17,7 @@ pub mod model;
 mod picture;
 mod search;
 pub mod sheet;
+mod witness;
 
 #[cfg(test)]
 mod tests;

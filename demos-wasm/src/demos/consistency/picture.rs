@@ -1,190 +1,358 @@
-//! The history as bars, a line a client and time to the right; and the map of models under it.
+//! Draws the history as a timeline with one lane per client, the evidence for one model on it, and the list of models below.
 
-use super::history::{Operation, TIME_MAX};
+use super::history::{History, Operation, TIME_MAX, client_text, value_text};
 use super::model::{Model, has};
 use super::sheet::{Drawing, name};
+use crate::demos::frame::{FIT_WIDTH, Frame, arrow};
 use crate::put;
-use crate::view::geometry::letters;
+use crate::view::geometry::{Point, letters};
 use crate::view::{Flag, Html};
 
-/// From the edges to the first and from the last call.
+/// The space to the left of time 0 and to the right of the last operation.
 const MARGIN: i64 = 4;
-/// Pixels for a step of time.
-const STEP: i64 = 9;
-/// The height of a line, where a finger hits one and not the other.
-const LANE: i64 = 56;
-/// The height of a bar.
-const BAR: i64 = 32;
+/// The height of a lane: the client's name, then its operations.
+const LANE: i64 = 76;
+/// The distance from the top of a lane to its line.
+const LINE: i64 = 44;
+/// The height of an operation's bar.
+const BAR: i64 = 42;
+/// The height of one key's row in the single copy.
+const REGISTER: i64 = 26;
+/// The number of time steps that a short history is spread over.
+const STEPS_MIN: i64 = 32;
 
-/// Where a time is.
-fn x(at: u16) -> i64 {
-    MARGIN + i64::from(at) * STEP
+/// Maps time to x coordinates.
+pub(super) struct Scale {
+    /// The width of a time step, in tenths of a unit.
+    step: i64,
+    fits: bool,
 }
 
-/// The time at a place.
-pub(super) fn time(x: i64) -> u16 {
-    u16::try_from((x - MARGIN + STEP / 2).max(0) / STEP).unwrap_or(TIME_MAX).min(TIME_MAX)
+impl Scale {
+    /// Fits the whole history if its labels allow that, and otherwise makes every bar wide enough for its label.
+    pub(super) fn of(history: &History) -> Self {
+        let end = history.operations.iter().map(|one| i64::from(one.to)).fold(0, i64::max);
+        let needed = |one: &Operation| {
+            let lines =
+                [verb(one), &history.items[one.item], &format!("= {}", value_text(one.value))].map(width);
+            10 * (lines.into_iter().fold(0, i64::max) + 4) / i64::from(one.to - one.from)
+        };
+        let (needed, room) =
+            (history.operations.iter().map(needed).fold(0, i64::max), 10 * (FIT_WIDTH - 2 * MARGIN));
+        let has_short_names = history.clients.iter().all(|client| letters(client) <= 20);
+        let fits = needed * end <= room && has_short_names;
+        Self { step: needed.max(if fits { room / end.max(STEPS_MIN) } else { 90 }), fits }
+    }
+
+    fn x(&self, time: u16) -> i64 {
+        self.x_of_instant(i64::from(time) * 100)
+    }
+
+    fn x_of_instant(&self, hundredths: i64) -> i64 {
+        MARGIN + hundredths * self.step / 1_000
+    }
+
+    /// The time at an x coordinate.
+    pub(super) fn time(&self, x: i64) -> u16 {
+        let tenths = x.saturating_sub(MARGIN).saturating_mul(10).saturating_add(self.step / 2);
+        u16::try_from(tenths.max(0) / self.step).unwrap_or(TIME_MAX).min(TIME_MAX)
+    }
 }
 
-/// The line in which a height is.
+/// The lane at a y coordinate.
 pub(super) fn line(y: i64) -> Option<usize> {
     usize::try_from(y.div_euclid(LANE)).ok()
 }
 
+fn top(lane: usize) -> i64 {
+    i64::try_from(lane).unwrap_or(0) * LANE
+}
+
+fn width(text: &str) -> i64 {
+    letters(text) * 68 / 10
+}
+
+fn verb(operation: &Operation) -> &'static str {
+    if operation.is_write { "write" } else { "read" }
+}
+
 impl Drawing {
-    fn height(&self) -> i64 {
-        i64::try_from(self.history().clients.len()).unwrap_or(0) * LANE
+    /// The keys for which the picture shows the value of a single copy.
+    fn registers(&self) -> Vec<usize> {
+        let is_used = |item: &usize| self.history().operations.iter().any(|one| one.item == *item);
+        (0..self.history().items.len())
+            .filter(|item| self.shown_model() == Model::Linearizable && is_used(item))
+            .collect()
     }
 
-    /// The names of the lines, in a column that doesn't scroll.
+    /// The top of a row of the single copy.
+    fn register_top(&self, row: usize) -> i64 {
+        top(self.history().clients.len()) + 24 + REGISTER * i64::try_from(row).unwrap_or(0)
+    }
+
+    fn height(&self) -> i64 {
+        match self.registers().len() {
+            0 => top(self.history().clients.len()) + 4,
+            rows => self.register_top(rows),
+        }
+    }
+
+    fn right_edge(&self) -> i64 {
+        let scale = self.scale();
+        let end = self.history().operations.iter().map(|one| scale.x(one.to) + MARGIN);
+        if scale.fits { FIT_WIDTH } else { end.fold(FIT_WIDTH, i64::max) }
+    }
+
+    fn frame(&self, width: i64) -> Frame {
+        let height = self.height();
+        if self.scale().fits { Frame::Fit { left: 0, height } } else { Frame::Scroll { width, height } }
+    }
+
+    /// The names of the lanes. They stay in place when the diagram scrolls.
     pub(super) fn names(&self, html: &mut Html) {
-        let widest = self.history().clients.iter().map(|client| letters(client)).max().unwrap_or(0);
-        put!(
-            html,
-            "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\" aria-hidden=\"true\">",
-            widest * 8 + 14,
-            self.height()
-        );
-        for (place, client) in (0..).zip(&self.history().clients) {
+        let clients = &self.history().clients;
+        self.frame(clients.iter().map(|client| letters(&client_text(client)) * 8 + 14).fold(80, i64::max))
+            .open_hidden(html);
+        let baseline = if self.scale().fits { 16 } else { LINE + 5 };
+        for (lane, client) in clients.iter().enumerate() {
             put!(
                 html,
                 "<text class=\"name\" x=\"8\" y=\"{}\">{}</text>",
-                place * LANE + LANE / 2 + 5,
-                client
+                top(lane) + baseline,
+                client_text(client)
             );
+        }
+        if !self.registers().is_empty() {
+            put!(html, "<text class=\"row\" x=\"8\" y=\"{}\">a single copy</text>", self.register_top(0) - 6);
         }
         put!(html, "</svg>");
     }
 
     pub(super) fn picture(&self, live: bool, html: &mut Html) {
-        let end = self.history().operations.iter().map(|one| x(one.to)).max().unwrap_or(0);
+        let (scale, right) = (self.scale(), self.right_edge());
+        self.frame(right).open(html);
         put!(
             html,
-            "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\" role=\"{}\" aria-label=\"What clients saw\"><g class=\"lanes\">",
-            end + MARGIN,
-            self.height(),
-            if live { "group" } else { "img" }
+            " role=\"{}\" aria-label=\"Timeline: {}\"><g class=\"lanes\">",
+            if live { "group" } else { "img" },
+            crate::editor::Document::describe(self)
         );
-        for place in 0..self.history().clients.len() {
-            let top = i64::try_from(place).unwrap_or(0) * LANE;
-            put!(
-                html,
-                "<line class=\"lane\" x1=\"0\" x2=\"100%\" y1=\"{}\" y2=\"{}\"/>",
-                top + LANE / 2,
-                top + LANE / 2
-            );
+        put!(html, "<text class=\"row\" text-anchor=\"end\" x=\"{}\" y=\"12\">time →</text>", right - 8);
+        for lane in 0..self.history().clients.len() {
+            let y = top(lane) + LINE;
+            put!(html, "<line class=\"lane\" x1=\"0\" x2=\"100%\" y1=\"{}\" y2=\"{}\"/>", y, y);
             if live {
                 put!(
                     html,
-                    "<rect class=\"band\" data-key=\"b{}\" data-do=\"add:{}\" data-at=\"\" x=\"0\" y=\"{}\" width=\"100%\" height=\"{}\"/>",
-                    place,
-                    place,
-                    top + 6,
-                    LANE - 12
+                    "<rect class=\"band\" data-key=\"b{}\" data-do=\"add:{}\" data-at=\"\" x=\"0\" y=\"{}\" width=\"100%\" height=\"44\"/>",
+                    lane,
+                    lane,
+                    y - 22
                 );
             }
         }
+        put!(html, "</g><g class=\"register\">");
+        // The rows go on top of the lines that lead to them.
+        let mut rows = Html::new();
+        for (row, item) in self.registers().into_iter().enumerate() {
+            self.register(&mut rows, html, &scale, item, self.register_top(row));
+        }
+        html.add(&rows);
+        put!(html, "</g><g class=\"precedes\">");
+        for &(first, second) in self.witness().map_or(&[][..], |witness| &witness.edges) {
+            edge(html, &scale, &self.history().operations[first], &self.history().operations[second]);
+        }
         put!(html, "</g><g class=\"calls\">");
-        for (place, one) in self.history().operations.iter().enumerate() {
-            self.call(html, live, place, one);
+        for (index, one) in self.history().operations.iter().enumerate() {
+            self.call(html, live, &scale, index, one);
         }
         put!(html, "</g></svg>");
     }
 
-    fn call(&self, html: &mut Html, live: bool, place: usize, one: &Operation) {
-        let (left, middle) = (x(one.from), i64::try_from(one.client).unwrap_or(0) * LANE + LANE / 2);
-        let (width, is_chosen) = (x(one.to) - left, self.chosen == Some(place));
+    /// The values that a single copy of one key would hold, with a line from each operation to the instant it takes effect.
+    fn register(&self, html: &mut Html, lines: &mut Html, scale: &Scale, item: usize, y: i64) {
+        let (history, key) = (self.history(), &self.history().items[item]);
+        let segment = |html: &mut Html, from: i64, to: i64, value: &str, class: &str| {
+            put!(
+                html,
+                "<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"22\" rx=\"3\"/>",
+                class,
+                from,
+                y,
+                to - from
+            );
+            let labels = [format!("{key} = {value}"), value.to_owned()];
+            if let Some(label) = labels.iter().find(|label| width(label) <= to - from) {
+                put!(html, "<text x=\"{}\" y=\"{}\">{}</text>", from.midpoint(to), y + 15, label);
+            }
+        };
+        let connect = |html: &mut Html, one: &Operation, x: i64, class: &str| {
+            put!(html, "<path class=\"instant{}\" d=\"M{} {}V{}\"/>", class, x, top(one.client) + LINE, y);
+        };
+        let end = self.right_edge() - MARGIN;
+        let Some(witness) = self.witness() else { return segment(html, MARGIN, end, "?", "") };
+        let (mut from, mut value, mut class) = (MARGIN, None, "");
+        for (&index, &instant) in witness.order.iter().zip(&witness.instants) {
+            let (one, x) = (&history.operations[index], scale.x_of_instant(instant));
+            if one.item == item {
+                connect(lines, one, x, "");
+            }
+            if one.item == item && one.is_write {
+                segment(html, from, x, &value_text(value), class);
+                (from, value, class) = (x, one.value, "written");
+            }
+        }
+        segment(html, from, end.max(from), &value_text(value), class);
+        for (index, one) in history.operations.iter().enumerate() {
+            if one.item == item && witness.is_invalid(index) {
+                connect(lines, one, scale.x(one.from).midpoint(scale.x(one.to)), " invalid");
+            }
+        }
+    }
+
+    fn call(&self, html: &mut Html, live: bool, scale: &Scale, index: usize, one: &Operation) {
+        let left = scale.x(one.from);
+        let (length, is_chosen) = (scale.x(one.to) - left, self.chosen == Some(index));
         put!(
             html,
-            "<g class=\"call {}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
-            if one.is_write { "write" } else { "read" },
+            "<g class=\"call {}{}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
+            verb(one),
+            if self.witness().is_some_and(|witness| witness.is_invalid(index)) { " invalid" } else { "" },
             if is_chosen { " chosen" } else { "" },
             left,
-            middle,
-            place
+            top(one.client) + LINE,
+            index
         );
         if live {
-            let is_focus = self.focus() == Some(place);
+            let is_focus = self.focus() == Some(index);
             put!(
                 html,
                 " data-do=\"pick:{}\" data-pull=\"e{}\" role=\"button\" tabindex=\"{}\" aria-pressed=\"{}\" aria-label=\"{}: {}\"{}>\
                  <rect class=\"touch\" y=\"-22\" width=\"{}\" height=\"44\"/>",
-                place,
-                place,
+                index,
+                index,
                 if is_focus { 0 } else { -1 },
                 is_chosen,
                 self.history().label(one),
-                self.spoken(place),
+                self.spoken(index),
                 Flag("data-focus", is_focus),
-                width
+                length
             );
         } else {
             put!(html, ">");
         }
         put!(
             html,
-            "<rect class=\"bar\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\"/><text x=\"{}\" y=\"4\">{}</text></g>",
+            "<rect class=\"bar\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\"/>",
             -BAR / 2,
-            width,
-            BAR,
-            width / 2,
-            self.history().label(one)
+            length,
+            BAR
         );
+        let (key, value) = (&self.history().items[one.item], format!("= {}", value_text(one.value)));
+        let (whole, x) = (format!("{key} {value}"), length / 2);
+        let lines = if width(&whole) <= length { vec![(9, &whole)] } else { vec![(4, key), (17, &value)] };
+        put!(html, "<text class=\"verb\" x=\"{}\" y=\"{}\">{} </text>", x, lines[0].0 - 14, verb(one));
+        for (y, text) in lines {
+            put!(html, "<text x=\"{}\" y=\"{}\">{}</text>", x, y, text);
+        }
+        put!(html, "</g>");
     }
 
-    /// The calls that count for what is explained.
+    /// The annotations on top of the bars: the order, the invalid reads, and the operations that complete a mission.
     pub(super) fn over(&self, html: &mut Html) {
-        put!(
-            html,
-            "<svg class=\"demo-timeline\" width=\"1\" height=\"{}\" aria-hidden=\"true\">",
-            self.height()
-        );
-        let evidence = self.evidence();
-        for (place, one) in self.history().operations.iter().enumerate() {
-            if has(evidence, place) {
-                let top = i64::try_from(one.client).unwrap_or(0) * LANE + (LANE - BAR) / 2;
+        self.frame(1).open_hidden(html);
+        let (scale, history, evidence) = (self.scale(), self.history(), self.evidence());
+        for (index, one) in history.operations.iter().enumerate() {
+            let (left, right, y) = (scale.x(one.from), scale.x(one.to), top(one.client) + LINE);
+            if has(evidence, index) {
+                put!(html, "<rect class=\"evidence\" x=\"{}\" y=\"{}\"", left - 3, y - BAR / 2 - 3);
+                put!(html, " width=\"{}\" height=\"{}\" rx=\"8\"/>", right - left + 6, BAR + 6);
+            }
+            let Some(witness) = self.witness() else { continue };
+            if witness.is_invalid(index) {
+                let is_premature =
+                    history.seen(one).is_some_and(|write| history.operations[write].from > one.from);
+                let text = if is_premature { "✗ too new" } else { "✗ stale" };
                 put!(
                     html,
-                    "<rect class=\"evidence\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"8\"/>",
-                    x(one.from) - 3,
-                    top - 4,
-                    x(one.to) - x(one.from) + 6,
-                    BAR + 8
+                    "<text class=\"objection\" x=\"{}\" y=\"{}\">{}</text>",
+                    right.max(width(text)),
+                    y - BAR / 2 - 7,
+                    text
                 );
+            }
+            if let Some(position) = witness.order.iter().position(|other| *other == index) {
+                let x = witness
+                    .instants
+                    .get(position)
+                    .map_or(left.midpoint(right), |instant| scale.x_of_instant(*instant));
+                put!(html, "<g class=\"point\" transform=\"translate({} {})\">", x, y + BAR / 2 + 7);
+                put!(html, "<circle r=\"9\"/><text y=\"4\">{}</text></g>", position + 1);
             }
         }
         put!(html, "</svg>");
     }
 
-    /// Which models the history fits, the strongest first.
+    /// Explains the annotations.
+    pub(super) fn legend(&self, html: &mut Html) {
+        let text = match self.witness() {
+            Some(witness) if !witness.edges.is_empty() => {
+                "Each arrow points to an operation that must come later."
+            }
+            Some(witness) if !witness.instants.is_empty() => {
+                "Each dot is the instant at which an operation takes effect."
+            }
+            Some(witness) if !witness.order.is_empty() => {
+                "The numbers give one order that explains every read."
+            }
+            _ => "Each bar lasts from a request to its response.",
+        };
+        put!(html, "<p>{}</p>", text);
+    }
+
+    /// The models that the example is about. The others are in a collapsed section.
     pub(super) fn models(&self, live: bool, html: &mut Html) {
         if !self.is_revealed() {
             return;
         }
-        put!(html, "<div class=\"map\" role=\"group\" aria-label=\"What it fits\">");
-        for (place, model) in Model::ALL.into_iter().enumerate() {
-            let holds = self.holds(model);
-            // Each of the first four gives the next, and the causal one all four that are about one client.
-            match model {
-                Model::Sequential | Model::Causal | Model::Pram => {
-                    put!(html, "<span aria-hidden=\"true\">→</span>")
-                }
-                Model::WritesFollowReads => {
-                    put!(html, "<p class=\"hint\">What one client can count on; causal gives all four:</p>")
-                }
-                _ => {}
+        let buttons = |html: &mut Html, featured: bool| {
+            for (index, model) in
+                Model::ALL.into_iter().enumerate().filter(|(_, model)| self.is_featured(*model) == featured)
+            {
+                let (class, sign) = if self.holds(model) { ("holds", "✓") } else { ("fails", "✗") };
+                put!(
+                    html,
+                    "<button type=\"button\" class=\"{}\" data-do=\"model:{}\" aria-pressed=\"{}\"{}>{} {}</button>",
+                    class,
+                    index,
+                    self.model == Some(model),
+                    Flag("disabled", !live),
+                    sign,
+                    name(model)
+                );
             }
-            put!(
-                html,
-                "<button type=\"button\" class=\"{}\" data-do=\"model:{}\" aria-pressed=\"{}\"{}>{} {}</button>",
-                if holds { "holds" } else { "fails" },
-                place,
-                self.model == Some(model),
-                Flag("disabled", !live),
-                if holds { "✓" } else { "✗" },
-                name(model)
-            );
+        };
+        put!(html, "<div class=\"map\" role=\"group\" aria-label=\"Consistency models\">");
+        buttons(html, true);
+        if !Model::ALL.into_iter().all(|model| self.is_featured(model)) {
+            put!(html, "<details><summary>Other models</summary><div class=\"map\">");
+            buttons(html, false);
+            put!(html, "</div></details>");
         }
         put!(html, "</div>");
     }
+}
+
+/// An arrow from one bar to another.
+fn edge(html: &mut Html, scale: &Scale, first: &Operation, second: &Operation) {
+    let (from, to) = (top(first.client) + LINE, top(second.client) + LINE);
+    let (end, rim) = (scale.x(first.to), (to - from).signum() * (BAR / 2 + 1));
+    let (start, tip) = if from == to {
+        (end, scale.x(second.from))
+    } else if second.to < first.from {
+        (scale.x(first.from) + 16, scale.x(second.to) - 8)
+    } else {
+        (end - 12, (end - 12).max(scale.x(second.from) + 8).min(scale.x(second.to) - 8))
+    };
+    arrow(html, Point { x: start, y: from + rim }, Point { x: tip, y: to - rim });
 }

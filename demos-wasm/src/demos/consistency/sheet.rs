@@ -1,10 +1,11 @@
 //! The history on its sheet: what commands do to it, and what is said of it.
 
 use super::examples::{EXAMPLES, Example, Task};
-use super::history::{History, LENGTH, Operation, decode_names, encode_names, parse};
+use super::history::{History, LENGTH, Operation, client_text, decode_names, encode_names, parse};
 use super::import::import_with_notes;
 use super::model::{Calls, Model, contradiction, explain, has};
-use super::picture::{line, time};
+use super::picture::{Scale, line};
+use super::witness::Witness;
 use crate::editor::{self, Document as _, Editor, Key, Layout, Opening, Reply};
 use crate::figure::{Info, OptionSpec, ScenarioInfo, Values};
 use crate::lesson::{Choice, Choices, Judgement, MissionInfo, QuestionInfo, Standing};
@@ -21,16 +22,16 @@ const fn key(key: &'static str, command: &'static str, shown: &'static str, mean
 }
 
 const KEYS: &[Key] = &[
-    key("arrowleft", "go:left", "← →", "from call to call, by the time at which they began"),
+    key("arrowleft", "go:left", "← →", "move between operations"),
     key("arrowright", "go:right", "", ""),
-    key(" ", "", "Space", "choose the call, or let go of it"),
-    key(",", "earlier", ", .", "move the call: earlier, later"),
+    key(" ", "", "Space", "select or deselect the operation"),
+    key(",", "earlier", ", .", "move the operation earlier or later"),
     key(".", "later", "", ""),
-    key("delete", "delete", "Delete", "delete the call"),
+    key("delete", "delete", "Delete", "delete the operation"),
     key("backspace", "delete", "", ""),
     key("z", "undo", "Z Y", "undo, redo"),
     key("y", "redo", "", ""),
-    key("escape", "let-go", "Esc", "let go of what is chosen"),
+    key("escape", "let-go", "Esc", "clear the selection"),
     key("?", "help", "?", "show or hide this list"),
 ];
 
@@ -41,8 +42,8 @@ impl Editor for Consistency {
     fn info(&self) -> Info {
         Info {
             id: "consistency",
-            title: "What clients saw",
-            summary: "Move calls and change their answers, and see which promises of a store they still fit.",
+            title: "Consistency models",
+            summary: "Edit a history of reads and writes, and see which consistency models it satisfies.",
             source: "Herlihy and Wing, TOPLAS 12(3), 1990; Lamport, IEEE TC C-28(9), 1979; Ahamad and others, 1995; Lipton and \
                      Sandberg, 1988; Terry and others, PDIS 1994",
         }
@@ -58,7 +59,7 @@ impl Editor for Consistency {
 
     fn layout(&self) -> Layout {
         Layout {
-            layers: &["names", "drawing", "over", "models"],
+            layers: &["names", "drawing", "over", "legend", "models"],
             front: &["why", "tools"],
             lab: &["more", "log"],
             keys: KEYS,
@@ -104,36 +105,47 @@ pub(super) const fn name(model: Model) -> &'static str {
     }
 }
 
-/// What it promises, and what an order has to keep for it.
+/// The model's name as the subject of a sentence.
+fn property(model: Model) -> String {
+    match model {
+        Model::Linearizable => "Linearizability".to_owned(),
+        Model::Sequential | Model::Causal | Model::Pram => format!("{} consistency", name(model)),
+        _ => format!("“{}”", name(model)),
+    }
+}
+
+/// The model's guarantee, and the constraint that it puts on an order.
 fn meaning(model: Model) -> (&'static str, &'static str) {
     match model {
         Model::Linearizable => (
-            "as if there were one copy, and each call took effect at one moment between its beginning and its end",
-            "what was over before something else began has to come first",
+            "the store behaves like a single copy, and each operation takes effect at one instant between its request and its response",
+            "an operation that finishes before another starts must come first",
         ),
-        Model::Sequential => {
-            ("one order explains what all have seen", "each client’s calls have to keep their order")
-        }
+        Model::Sequential => (
+            "one order of all operations explains every read, but it may differ from real time",
+            "each client’s operations must stay in order",
+        ),
         Model::Causal => {
-            ("nobody sees an effect without its cause", "causes have to come before their effects")
+            ("no client sees an effect without its cause", "every cause must come before its effects")
         }
         Model::Pram => (
-            "everybody sees what one client wrote in the order in which it was written",
-            "each client’s calls have to keep their order for everybody",
+            "every client sees each writer’s writes in the order in which they were made",
+            "each client’s operations must stay in order",
         ),
         Model::WritesFollowReads => (
-            "who sees what somebody wrote also sees what they had read before",
-            "what somebody had read has to come before what they then wrote",
+            "a client that sees a write also sees what the writer had read before it",
+            "a write must come after the writes that its client had read",
         ),
         Model::MonotonicWrites => (
-            "the writes of one client are seen in its order",
-            "the writes of one client have to keep their order",
+            "a client that sees a write also sees that writer’s earlier writes",
+            "each client’s writes must be observed in order",
         ),
-        Model::MonotonicReads => {
-            ("nobody sees something older after something newer", "a client’s reads have to keep their order")
-        }
+        Model::MonotonicReads => (
+            "a client never reads an older value after a newer one",
+            "each client’s reads must stay in order",
+        ),
         Model::ReadYourWrites => {
-            ("everybody sees their own writes", "one’s own writes have to come before one’s later reads")
+            ("a client always sees its own writes", "a client’s writes must come before its later reads")
         }
     }
 }
@@ -152,6 +164,7 @@ pub(super) struct Drawing {
     dragged: Option<History>,
     /// Which of [`Model::ALL`] the history fits.
     fits: [bool; 8],
+    witness: Witness,
     /// The call that is chosen.
     pub(super) chosen: Option<usize>,
     focus: usize,
@@ -176,6 +189,7 @@ impl Drawing {
             future: Vec::new(),
             dragged: None,
             fits: [true; 8],
+            witness: Witness::default(),
             chosen: None,
             focus: 0,
             model: None,
@@ -204,26 +218,45 @@ impl Drawing {
         self.history().operations.len().checked_sub(1).map(|last| self.focus.min(last))
     }
 
-    /// The calls that show why something doesn't hold: what the mission asks for, or the model that is explained.
+    /// The operations that complete the mission, if it is complete.
     pub(super) fn evidence(&self) -> Calls {
-        let done = match self.example.task {
-            Task::Achieve { fails, .. } if matches!(self.standing(), Some(Standing::Done { .. })) => {
-                Some(fails)
+        match self.example.task {
+            Task::Achieve { holds, fails, .. } if self.is_opening() && self.holds(holds) => {
+                contradiction(self.history(), fails).unwrap_or(0)
             }
-            Task::Achieve { .. } | Task::Answer { .. } | Task::Drag { .. } => None,
-        };
-        self.model.or(done).and_then(|model| contradiction(self.history(), model)).unwrap_or(0)
+            Task::Achieve { .. } | Task::Answer { .. } | Task::Drag { .. } => 0,
+        }
     }
 
-    /// A call in words.
+    /// The model whose evidence the timeline shows: the selected one, or else the one that the example is about.
+    pub(super) fn shown_model(&self) -> Model {
+        self.model.unwrap_or(if self.is_opening() { self.example.models[0] } else { Model::Linearizable })
+    }
+
+    /// Whether a model is listed without expanding “Other models”.
+    pub(super) fn is_featured(&self, model: Model) -> bool {
+        !self.is_opening() || self.example.models.contains(&model)
+    }
+
+    /// The evidence for the shown model, unless it would give away the answer.
+    pub(super) fn witness(&self) -> Option<&Witness> {
+        self.is_revealed().then_some(&self.witness)
+    }
+
+    /// The scale ignores a drag in progress, so that the bar stays under the pointer.
+    pub(super) fn scale(&self) -> Scale {
+        Scale::of(&self.now.0)
+    }
+
+    /// Describes an operation with its times.
     pub(super) fn spoken(&self, place: usize) -> String {
-        let Operation { client, item, is_write, value, from, to } = self.history().operations[place];
-        let (client, item) = (&self.history().clients[client], &self.history().items[item]);
-        let value = value.map_or("nothing".to_owned(), |value| value.to_string());
-        match is_write {
-            true => format!("{client} writes {value} to {item}, from {from} to {to}"),
-            false => format!("{client} reads {item} and gets {value}, from {from} to {to}"),
-        }
+        let Operation { from, to, .. } = self.history().operations[place];
+        format!("{}, from time {from} to {to}", self.history().told(place))
+    }
+
+    fn select_model(&mut self, model: Option<Model>) {
+        self.model = model;
+        self.witness = Witness::of(self.history(), self.shown_model());
     }
 
     fn renew(&mut self) {
@@ -232,6 +265,7 @@ impl Drawing {
         let count = history.operations.len();
         self.fits = Model::ALL.map(|model| explain(history, model, all).is_some());
         self.chosen = self.chosen.filter(|place| *place < count);
+        self.select_model(self.model);
     }
 
     /// Puts another history in the place of this one, unless something is wrong with it.
@@ -254,10 +288,10 @@ impl Drawing {
         match self.change(history, false) {
             Ok(()) if place < self.now.0.operations.len() => {
                 self.focus = place;
-                Reply::Said(format!("{}.", self.spoken(place)))
+                Reply::Said(format!("Updated: {}.", self.spoken(place)))
             }
             Ok(()) => Reply::Said(self.describe()),
-            Err(flaw) => Reply::Said(format!("Not done: {flaw}.")),
+            Err(flaw) => Reply::Said(format!("That edit isn’t possible: {flaw}.")),
         }
     }
 
@@ -324,8 +358,7 @@ impl Drawing {
     fn gone_out(&self) -> Judgement {
         let out = self.fits[..MARKED.len()].iter().filter(|fits| !**fits).count();
         let around = Model::ALL[out.saturating_sub(1)..=out].iter();
-        let told: Vec<String> =
-            around.map(|model| format!("{}: {}", name(*model), self.reason(*model))).collect();
+        let told: Vec<String> = around.map(|model| self.reason(*model)).collect();
         Judgement::answer((1 << out) - 1, told.join(" "))
     }
 
@@ -338,7 +371,7 @@ impl Drawing {
             self.renew();
             return Reply::Quiet;
         };
-        let (mut history, at) = (self.now.0.clone(), time(x));
+        let (mut history, at) = (self.now.0.clone(), self.scale().time(x));
         let pulled = history.operations[place];
         let is_under = |one: &Operation| Some(one.client) == line(y) && (one.from..=one.to).contains(&at);
         let is_others = |one: &Operation| !one.is_write && one.client != pulled.client;
@@ -397,7 +430,7 @@ impl Drawing {
         (self.chosen, self.model) = (None, None);
         match self.change(history, true) {
             Ok(()) => Reply::Said(self.describe()),
-            Err(flaw) => Reply::Said(format!("Not done: {flaw}.")),
+            Err(flaw) => Reply::Said(format!("That edit isn’t possible: {flaw}.")),
         }
     }
 
@@ -423,7 +456,12 @@ impl Drawing {
         if let Some(calls) = contradiction(history, model) {
             let places = (0..history.operations.len()).filter(|place| has(calls, *place));
             let told: Vec<String> = places.map(|place| history.told(place)).collect();
-            return format!("No sequence explains that {}: {}.", told.join(" and "), meaning(model).1);
+            let rule = meaning(model).1;
+            return format!(
+                "{} is violated: {}. No order explains that, because {rule}.",
+                property(model),
+                told.join(", ")
+            );
         }
         let all = (1 << history.operations.len()) - 1;
         let mut told = Vec::new();
@@ -431,14 +469,18 @@ impl Drawing {
             let calls: Vec<String> =
                 order.iter().map(|place| history.label(&history.operations[*place])).collect();
             told.push(match client {
-                Some(client) => format!("{} can have seen: {}", history.clients[client], calls.join(", ")),
-                None => format!("this sequence explains it all: {}", calls.join(", ")),
+                Some(client) => format!(
+                    "This order explains the reads of {}: {}.",
+                    client_text(&history.clients[client]),
+                    calls.join(", ")
+                ),
+                None => format!("This order explains every read: {}.", calls.join(", ")),
             });
         }
-        if told.is_empty() {
-            return "Nobody has read anything.".to_owned();
+        if told.is_empty() || history.operations.is_empty() {
+            return format!("{} holds, because there are no reads.", property(model));
         }
-        format!("It holds; {}.", told.join("; "))
+        format!("{} holds. {}", property(model), told.join(" "))
     }
 
     /// What is explained, or can be done with the call that is chosen.
@@ -448,31 +490,31 @@ impl Drawing {
             put!(html, "<p><strong>{}</strong>: {}.</p>", name(model), meaning(model).0);
             put!(html, "<p>{}</p>", self.reason(model));
         } else if let Some(place) = self.chosen {
-            put!(html, "<p><strong>{}.</strong></p>", self.spoken(place));
+            put!(html, "<p><strong>Selected:</strong> {}.</p>", self.spoken(place));
         }
         put!(html, "</div>");
     }
 
     fn tools(&self, live: bool, html: &mut Html) {
         let Some(one) = self.chosen.and_then(|place| self.history().operations.get(place)) else { return };
-        put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Do something with the call\">");
+        put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Edit the selected operation\">");
         let mut buttons = vec![];
         if !one.is_write {
             let writes =
                 self.history().operations.iter().filter(|other| other.is_write && other.item == one.item);
-            buttons.push(("see:none".to_owned(), "Gets nothing".to_owned()));
+            buttons.push(("see:none".to_owned(), "Return nil".to_owned()));
             for value in writes.filter_map(|other| other.value) {
-                buttons.push((format!("see:{value}"), format!("Gets {value}")));
+                buttons.push((format!("see:{value}"), format!("Return {value}")));
             }
         }
-        let kind = if one.is_write { "Read instead" } else { "Write instead" };
+        let kind = if one.is_write { "Change to read" } else { "Change to write" };
         for (command, label) in [
             ("flip", kind),
-            ("item", "Another item"),
-            ("earlier", "Earlier"),
-            ("later", "Later"),
+            ("item", "Change key"),
+            ("earlier", "Move earlier"),
+            ("later", "Move later"),
             ("delete", "Delete"),
-            ("let-go", "Let go"),
+            ("let-go", "Deselect"),
         ] {
             buttons.push((command.to_owned(), label.to_owned()));
         }
@@ -495,8 +537,8 @@ impl Drawing {
     fn log_panel(&self, live: bool, html: &mut Html) {
         put!(
             html,
-            "<details class=\"share log\"><summary>Judge a history of your own store</summary>\
-             <label>Reads and writes, as Jepsen prints them or as JSON lines\
+            "<details class=\"share log\"><summary>Check your own history</summary>\
+             <label>Paste a Jepsen history (history.edn, history.txt or log lines) or JSON lines, with up to 30 reads and writes\
              <textarea rows=\"6\" data-do=\"log\" spellcheck=\"false\"{}>{}</textarea></label>",
             Flag("disabled", !live),
             self.log.0
@@ -504,7 +546,7 @@ impl Drawing {
         if !self.log.1.is_empty() {
             put!(html, "<p class=\"violation\" role=\"alert\">{}</p>", self.log.1);
         }
-        write_buttons(&[("draw".to_owned(), "Judge it".to_owned())], live, html);
+        write_buttons(&[("draw".to_owned(), "Check history".to_owned())], live, html);
         put!(html, "</details>");
     }
 }
@@ -534,16 +576,17 @@ impl editor::Document for Drawing {
                 let place = first.parse().ok().filter(|place| *place < self.now.0.operations.len());
                 self.focus = place.unwrap_or(self.focus);
                 self.chosen = if self.chosen == place { None } else { place };
-                self.model = None;
+                self.select_model(None);
                 Reply::Said(String::new())
             }
             "let-go" => {
-                (self.chosen, self.model) = (None, None);
+                self.chosen = None;
+                self.select_model(None);
                 Reply::Said(String::new())
             }
             "model" => {
                 let model = first.parse().ok().and_then(|place: usize| Model::ALL.get(place).copied());
-                self.model = if self.model == model { None } else { model };
+                self.select_model(model.filter(|_| self.model != model));
                 Reply::Said(String::new())
             }
             "go" => {
@@ -551,7 +594,7 @@ impl editor::Document for Drawing {
                 Reply::Quiet
             }
             "add" => match pointer(value) {
-                Some((x, _)) => self.add(first, false, Some(time(x).saturating_sub(LENGTH / 2))),
+                Some((x, _)) => self.add(first, false, Some(self.scale().time(x).saturating_sub(LENGTH / 2))),
                 None => Reply::Quiet,
             },
             "grow" | "write" => self.add(first, verb == "write", None),
@@ -580,7 +623,7 @@ impl editor::Document for Drawing {
         let was = self.past.pop()?;
         self.future.push(std::mem::replace(&mut self.now, was));
         self.renew();
-        Some(format!("Taken back. {}", self.describe()))
+        Some(format!("Undone. {}", self.describe()))
     }
 
     fn redo(&mut self) -> Option<String> {
@@ -609,8 +652,7 @@ impl editor::Document for Drawing {
         let right =
             if chosen.is_some_and(is_right) { Some(answer) } else { answers.iter().position(is_right) };
         let shown = right.and_then(|right| answers.get(right)).or(chosen);
-        let because =
-            shown.map(|(model, _)| format!("{}: {}", name(*model), self.reason(*model))).unwrap_or_default();
+        let because = shown.map(|(model, _)| self.reason(*model)).unwrap_or_default();
         Judgement { right: right.map(Choice::Answer), because }
     }
 
@@ -624,11 +666,11 @@ impl editor::Document for Drawing {
 
     fn standing(&self) -> Option<Standing> {
         let Task::Achieve { holds, fails, .. } = self.example.task else { return None };
-        let told = |model: Model| format!("{}: {}", name(model), self.reason(model));
+        let told = |model: Model| self.reason(model);
         self.is_opening().then(|| match (self.holds(holds), self.holds(fails)) {
             (true, false) => Standing::Done { because: told(fails), evidence: Vec::new() },
-            (true, true) => Standing::Open(format!("Both hold. {}", told(fails))),
-            (false, _) => Standing::Open(format!("That is too much. {}", told(holds))),
+            (true, true) => Standing::Open(format!("Both models still hold. {}", told(fails))),
+            (false, _) => Standing::Open(format!("That violates the model that must hold. {}", told(holds))),
         })
     }
 
@@ -637,6 +679,7 @@ impl editor::Document for Drawing {
             "names" => self.names(html),
             "drawing" => self.picture(live, html),
             "over" => self.over(html),
+            "legend" => self.legend(html),
             "models" => self.models(live, html),
             "why" => self.why(html),
             "tools" => self.tools(live, html),
@@ -644,10 +687,10 @@ impl editor::Document for Drawing {
             "more" => {
                 put!(
                     html,
-                    "<div class=\"actions\"><p class=\"hint\">Tap a line for a call, a call to change it. Drag a call along its \
-                     line, or a write onto the read that is to have seen it.</p>"
+                    "<div class=\"actions\"><p class=\"hint\">Select an empty spot on a line to add a read, or select an operation to edit it. \
+                     Drag an operation to move it, or drag a write onto a read to make the read return that value.</p>"
                 );
-                write_buttons(&[("random".to_owned(), "Another history".to_owned())], live, html);
+                write_buttons(&[("random".to_owned(), "Random history".to_owned())], live, html);
                 put!(html, "</div>");
             }
             "log" => self.log_panel(live, html),
@@ -685,7 +728,11 @@ impl editor::Document for Drawing {
     fn describe(&self) -> String {
         let history = &self.now.0;
         let calls: Vec<String> = (0..history.operations.len()).map(|place| history.told(place)).collect();
-        format!("{} clients, {} calls: {}.", history.clients.len(), calls.len(), calls.join(", "))
+        if calls.is_empty() {
+            "The history is empty.".to_owned()
+        } else {
+            format!("In this history, {}.", calls.join(", "))
+        }
     }
 
     fn story(&self) -> Vec<String> {

@@ -1,5 +1,6 @@
 //! Pages to begin with: one with a question, two with something to bring about.
 
+use super::options::Options;
 use super::page::{Page, percentile};
 use super::sheet::{Drawing, told};
 use crate::lesson::{Solution, Standing};
@@ -45,33 +46,35 @@ const GOAL: u64 = 100_000;
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
         id: "one-in-a-hundred",
-        title: "One call in a hundred",
+        title: "Fan-out to 100 servers",
         options: &[],
         task: Task::Answer {
-            question: "1 call in 100 is slow. A page makes 100 calls at once and waits for all of them. How many pages in 100 are slow?",
-            lesson: "63. A page is fast only if all of its calls are, and that has a chance of 0.99¹⁰⁰ = 37% if they are slow independently. What is rare for a server \
-                     is normal for a page that asks a hundred of them.",
-            now_try: "Ask a second server when the first is silent for 30 ms. Then, in the lab, let all servers be slow at the same moments.",
+            question: "A page makes 100 calls in parallel and waits for all of them. Each call has a 1% chance of being slow. \
+                       What percentage of page loads are slow?",
+            lesson: "63%. A page is fast only if all of its calls are. For independent calls, that probability is \
+                     0.99¹⁰⁰ = 37%. A delay that is rare for one server is common for a page that calls a hundred.",
+            now_try: "Hedge after 30 ms: if a server hasn’t responded by then, the page sends the same request to a second \
+                      one. Then open the Lab and make the servers slow down together.",
         },
     },
     Example {
         id: "no-faster-server",
         title: "Under 100 ms",
-        options: &[("calls", 20), ("place", 1), ("in-turn", 1)],
+        options: &[Options::calls.is(20), Options::place.named("frankfurt"), Options::in_turn.on()],
         task: Task::Achieve {
-            task: "This page in London asks servers in Frankfurt 20 times. Get 99 pages in 100 under 100 ms, without making a server \
-                   faster or the way shorter.",
+            task: "This page in London makes 20 calls to servers in Frankfurt. Get its p99 latency under 100 ms without \
+                   speeding up or moving the servers.",
             standing: no_faster_server,
             solution: Solution::Run("set:in-turn false;set:hedge 30"),
         },
     },
     Example {
         id: "harmful-hedging",
-        title: "Help that does harm",
-        options: &[("calls", 20), ("place", 1), ("hedge", 30)],
+        title: "Make hedging backfire",
+        options: &[Options::calls.is(20), Options::place.named("frankfurt"), Options::hedge.is(30)],
         task: Task::Achieve {
-            task: "When a server is silent for 30 ms, this page asks a second one, and is much faster for it. Make it at least twice \
-                   as slow as it would be if it never did that.",
+            task: "This page sends a hedged request after 30 ms, which makes it much faster. Change the settings so that \
+                   hedging at least doubles its p99 latency instead.",
             standing: harmful_hedging,
             solution: Solution::Run("set:hedge 5;set:busy 60"),
         },
@@ -84,13 +87,13 @@ fn no_faster_server(drawing: &Drawing) -> Standing {
     // Only how it asks is up to the reader.
     if (Page { is_in_turn: start.is_in_turn, hedge_after: start.hedge_after, ..page }) != start {
         return Standing::Open(
-            "That is another page, or other servers. Take it back: only how the page asks is up to you."
+            "You changed the workload or the servers. Undo that: you may change only the call order and hedging."
                 .to_owned(),
         );
     }
     if late < GOAL {
         let because = format!(
-            "99 pages in 100 are there within {}. The calls wait at the same time, and where a server is slow, another one answers.",
+            "The p99 latency is {}. The calls run in parallel, and when one server is slow, a second one responds.",
             told(late)
         );
         return Standing::Done { because, evidence: Vec::new() };
@@ -98,31 +101,32 @@ fn no_faster_server(drawing: &Drawing) -> Standing {
     let why = match page.floor() {
         floor if floor >= GOAL => {
             format!(
-                "Light alone needs {} for {} ways in turn, however fast the servers are.",
+                "Even at the speed of light, it takes {} to make {} sequential round trips.",
                 told(floor),
                 page.calls
             )
         }
-        _ => "Nearly all of that is waiting for a slow server.".to_owned(),
+        _ if page.hedge_after.is_some_and(|delay| delay < page.way() + 10_000) => {
+            "Most calls are hedged, which adds load. Try a longer delay.".to_owned()
+        }
+        _ => "Most of that time is spent waiting for a slow server.".to_owned(),
     };
-    Standing::Open(format!("99 pages in 100 are there within {}. {why}", told(late)))
+    Standing::Open(format!("The p99 latency is {}. {why}", told(late)))
 }
 
 fn harmful_hedging(drawing: &Drawing) -> Standing {
     let late = percentile(&drawing.pages, 99);
     let Some(without) = drawing.unhedged else {
-        return Standing::Open("Now it never asks a second server, and that can’t do any harm.".to_owned());
+        return Standing::Open(
+            "Hedging is off, so it can’t make the page slower. Turn it back on.".to_owned(),
+        );
     };
-    let both = format!(
-        "99 pages in 100 are there within {}, and within {} if nobody is asked twice.",
-        told(late),
-        told(without)
-    );
+    let both = format!("The p99 latency is {} with hedging and {} without it.", told(late), told(without));
     if late < 2 * without {
-        return Standing::Open(format!("{both} What does a second request cost, and whom?"));
+        return Standing::Open(format!("{both} Every hedged request adds load to the servers."));
     }
     let because = format!(
-        "{both} Every second request is work. It is more than the servers can do, so they answer later, and are asked twice all the more."
+        "{both} The hedged requests overload the servers, so responses slow down, which triggers even more hedged requests."
     );
     Standing::Done { because, evidence: Vec::new() }
 }

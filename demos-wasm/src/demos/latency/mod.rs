@@ -3,7 +3,7 @@
 //! * [`page`]: pages drawn by chance, thousands at a time. Asking a second server when the first is silent is the hedged request
 //!   of Dean and Barroso, “The Tail at Scale”, CACM, 2013.
 //! * `options`: what can be set of them. `examples`: a question and two missions.
-//! * [`sheet`]: what a reader does with a page; `picture`: what is drawn.
+//! * [`sheet`]: what a reader does with a page; `waterfall`: one page load; `picture`: the histogram of all of them.
 //!
 //! # What always holds
 //!
@@ -23,6 +23,7 @@ mod options;
 pub mod page;
 mod picture;
 pub mod sheet;
+mod waterfall;
 
 #[cfg(test)]
 mod tests;

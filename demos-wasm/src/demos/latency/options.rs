@@ -6,42 +6,31 @@ use crate::put;
 use crate::sim::Generator;
 use crate::view::{Flag, Html};
 
-/// Where servers can be: their names in fences, what readers see, and how far that is from London, in kilometres.
+/// The names of the server locations in fences.
 const PLACES: &[&str] = &["next-door", "frankfurt", "new-york", "singapore"];
+/// Their display names, and their distances from London in kilometers.
 const DISTANCES: [(&str, u64); 4] =
-    [("next door", 0), ("in Frankfurt", 638), ("in New York", 5_570), ("in Singapore", 10_848)];
+    [("London", 0), ("Frankfurt", 638), ("New York", 5_570), ("Singapore", 10_848)];
 
-/// All of it. Links hold the values in this order.
-pub(super) const OPTIONS: &[OptionSpec] = &[
-    OptionSpec::integer("calls", (2, 100, 100), "calls that a page makes, each to another server"),
-    OptionSpec::choice("place", PLACES, "where the servers are; the page is made in London"),
-    option("in-turn", SWITCH, "", "each call waits for the answer to the one before"),
-    option(
-        "hedge",
-        range(0, 200, 0),
-        "ms",
-        "ask a second server, too, after so long without an answer; 0 is never",
-    ),
-    OptionSpec::integer("slow", (0, 10, 1), "requests in a hundred that take about a second"),
-    option("together", SWITCH, "", "all servers are slow at the same moments, and not each by chance"),
-    option("busy", range(10, 90, 30), "%", "how busy servers are if nobody is asked twice"),
-];
-/// Those that are always at hand: how the page asks. The lab has the rest, but for what a mission is about.
-pub(super) const ASKING: [&str; 2] = ["in-turn", "hedge"];
-
-const SWITCH: OptionKind = OptionKind::Flag { default: false };
-
-const fn range(min: i64, max: i64, default: i64) -> OptionKind {
-    OptionKind::Integer { min, max, default }
+crate::options! {
+    /// The options of the demo. Links hold their values in this order.
+    pub(super) struct Options {
+        calls: u64 = OptionSpec::integer("calls", (2, 100, 100), "calls per page, each to a different server"),
+        place: usize = OptionSpec::choice("place", PLACES, "location of the servers; the page is rendered in London"),
+        in_turn: bool = flag("in-turn", "make the calls sequentially instead of in parallel"),
+        hedge: u64 = OptionSpec::integer("hedge", (0, 200, 0), "delay before a hedged request; 0 disables hedging").with_unit("ms"),
+        slow: u64 = OptionSpec::integer("slow", (0, 10, 1), "percentage of requests that take about a second"),
+        together: bool = flag("together", "all servers slow down at the same time instead of independently"),
+        busy: u64 = OptionSpec::integer("busy", (10, 90, 30), "server utilization without hedging").with_unit("%"),
+    }
 }
 
-const fn option(
-    name: &'static str,
-    kind: OptionKind,
-    unit: &'static str,
-    summary: &'static str,
-) -> OptionSpec {
-    OptionSpec { name, kind, unit, summary }
+pub(super) const OPTIONS: &[OptionSpec] = Options::SPECS;
+/// The options that are always shown. The others are in the Lab, unless a mission needs them.
+pub(super) const ASKING: [&str; 2] = [Options::in_turn.name, Options::hedge.name];
+
+const fn flag(name: &'static str, summary: &'static str) -> OptionSpec {
+    OptionSpec { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
 }
 
 /// The values that numbers stand for, one for each option; none when one is missing or out of range.
@@ -65,49 +54,41 @@ pub(super) fn random(seed: u64) -> Option<Values> {
     }))
 }
 
-/// Where the servers are, and how far that is.
-fn place(values: &Values) -> (&'static str, u64) {
-    let place = usize::try_from(values.get("place")).ok();
-    place.and_then(|place| DISTANCES.get(place)).copied().unwrap_or(DISTANCES[0])
-}
-
-/// The page that values describe.
+/// The page that the values describe.
 pub(super) fn page(values: &Values) -> Page {
-    let number = |name| u64::try_from(values.get(name)).unwrap_or(0);
+    let options = Options::read(values);
     Page {
-        calls: number("calls"),
-        distance_km: place(values).1,
-        is_in_turn: values.is_on("in-turn"),
-        slow_percent: number("slow"),
-        is_together: values.is_on("together"),
-        busy_percent: number("busy"),
-        hedge_after: Some(number("hedge") * 1_000).filter(|delay| *delay > 0),
+        calls: options.calls,
+        distance_km: DISTANCES[options.place].1,
+        is_in_turn: options.in_turn,
+        slow_percent: options.slow,
+        is_together: options.together,
+        busy_percent: options.busy,
+        hedge_after: Some(options.hedge * 1_000).filter(|delay| *delay > 0),
     }
 }
 
-/// The same in words.
+/// Describes the page in two sentences.
 pub(super) fn describe(values: &Values) -> String {
-    let Page { calls, is_in_turn, slow_percent, .. } = page(values);
-    let how = if is_in_turn { ", one after the other," } else { " at once" };
-    let slow = match slow_percent {
-        0 => "None is slow".to_owned(),
-        1 => "1 in 100 is slow".to_owned(),
-        many => format!("{many} in 100 are slow"),
-    };
-    format!("A page makes {calls} calls{how} to servers {}. {slow}.", place(values).0)
+    let Options { calls, in_turn, slow, place, .. } = Options::read(values);
+    let how = if in_turn { "sequential" } else { "parallel" };
+    format!(
+        "A page in London makes {calls} {how} calls to servers in {}. Each call has a {slow}% chance of being slow.",
+        DISTANCES[place].0
+    )
 }
 
-/// What a control sets, and to what.
+/// The label of an option's control.
 fn label(option: &str, value: i64) -> String {
     match option {
-        "calls" => format!("Calls of a page: {value}"),
-        "place" => "The servers are".to_owned(),
-        "in-turn" => "One call after the other".to_owned(),
-        "hedge" if value == 0 => "Ask a second server: never".to_owned(),
-        "hedge" => format!("Ask a second server after {value} ms"),
-        "slow" => format!("Slow requests in 100: {value}"),
-        "together" => "All servers are slow at the same moments".to_owned(),
-        _ => format!("Servers are busy: {value}%"),
+        _ if option == Options::calls.name => format!("Calls per page: {value}"),
+        _ if option == Options::place.name => "Server location".to_owned(),
+        _ if option == Options::in_turn.name => "Sequential calls".to_owned(),
+        _ if option == Options::hedge.name && value == 0 => "Hedged requests: off".to_owned(),
+        _ if option == Options::hedge.name => format!("Hedge after {value} ms"),
+        _ if option == Options::slow.name => format!("Slow requests: {value}%"),
+        _ if option == Options::together.name => "Servers slow down together".to_owned(),
+        _ => format!("Server utilization: {value}%"),
     }
 }
 

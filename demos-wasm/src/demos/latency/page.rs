@@ -42,6 +42,19 @@ pub struct Loaded {
     pub is_slow: bool,
 }
 
+/// One call of a page load. Times count from the start of that load.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Call {
+    pub(super) start: u64,
+    /// When the earliest response arrived.
+    pub(super) end: u64,
+    /// When the first server responded. This is later than `end` if the hedged request won.
+    pub(super) first_end: u64,
+    /// When a hedged request was sent.
+    pub(super) hedged_at: Option<u64>,
+    pub(super) is_slow: bool,
+}
+
 impl Page {
     /// The way to a server and back for light in glass fibre: 1 ms for every 100 km.
     pub fn way(&self) -> u64 {
@@ -53,27 +66,44 @@ impl Page {
         if self.is_in_turn { self.calls * self.way() } else { self.way() }
     }
 
-    /// Loads the page so many times.
+    /// Loads the page `count` times.
     pub fn load(&self, seed: u64, count: u64) -> Vec<Loaded> {
+        self.simulate(seed, count, |_, _| {})
+    }
+
+    /// The calls of the page load with this index in [`Page::load`].
+    pub(super) fn trace(&self, seed: u64, index: u64) -> Vec<Call> {
+        let mut calls = Vec::new();
+        self.simulate(seed, index + 1, |number, call| calls.extend((number == index).then_some(call)));
+        calls
+    }
+
+    /// Loads the page `count` times, and passes each call to `observe` with the index of its page load.
+    fn simulate(&self, seed: u64, count: u64, mut observe: impl FnMut(u64, Call)) -> Vec<Loaded> {
         let seeds = Generator::new(seed);
         let interval = WORK_MEAN * 100 / self.busy_percent;
-        // What servers still have to do when the next page comes (Lindley 1952).
+        // The work that servers have left when the next page load arrives (Lindley 1952).
         let mut queue = 0;
         let load = |number| {
-            // Each has numbers of its own, so that the first requests are the same whether second ones follow or not.
+            // Separate generators keep the first requests the same with and without hedging.
             let [mut first, mut second] = [0, 1].map(|which| Generator::new(seeds.apart(2 * number + which)));
             let is_slow_moment = self.is_slow(second.bits());
             let (mut page, mut work) = (Loaded { time: 0, is_slow: false }, 0);
             for _ in 0..self.calls {
                 let (mut time, effort) = self.request(first.bits(), is_slow_moment);
                 (time, work) = (time + queue, work + effort);
-                if let Some(delay) = self.hedge_after.filter(|delay| self.way() + time > *delay) {
+                let first_response = self.way() + time;
+                let hedged_after = self.hedge_after.filter(|delay| first_response > *delay);
+                if let Some(delay) = hedged_after {
                     let (other, effort) = self.request(second.bits(), is_slow_moment);
                     (time, work) = (time.min(delay + queue + other), work + effort);
                 }
-                page.is_slow |= time >= SLOW;
-                time += self.way();
-                page.time = if self.is_in_turn { page.time + time } else { page.time.max(time) };
+                let is_slow = time >= SLOW;
+                let start = if self.is_in_turn { page.time } else { 0 };
+                let end = start + self.way() + time;
+                let hedged_at = hedged_after.map(|delay| start + delay);
+                observe(number, Call { start, end, first_end: start + first_response, hedged_at, is_slow });
+                page = Loaded { time: page.time.max(end), is_slow: page.is_slow || is_slow };
             }
             queue = (queue + work / self.calls).saturating_sub(interval);
             page

@@ -70,12 +70,12 @@ fn drops(pages: &[Loaded]) -> String {
 
 /// Half the width of a text.
 fn half(text: &str) -> i64 {
-    letters(text) * 32 + 20
+    letters(text) * 32 + 40
 }
 
 /// The middle of a text that stays within the drawing, as near as it can to where it belongs.
 fn within(at: Tenths, text: &str) -> Tenths {
-    Tenths(at.0.clamp(half(text), 3_600 - half(text)))
+    Tenths(at.0.clamp(half(text) + 40, 3_560 - half(text)))
 }
 
 impl Drawing {
@@ -83,17 +83,17 @@ impl Drawing {
     /// the text of another one: early ones stand to the left of their lines, late ones to the right.
     fn marks(&self, page: &Page, down: &[Loaded]) -> Vec<(&'static str, u64, String)> {
         let (floor, half) = (page.floor(), percentile(down, 50));
-        let mut marks = vec![("half", half, format!("half: {}", told(half)))];
+        let mut marks = vec![("half", half, format!("median: {}", told(half)))];
         if floor > 0 {
-            marks.push(("light", floor, format!("light: {}", told(floor))));
+            marks.push(("light", floor, format!("speed of light: {}", told(floor))));
         }
         if self.is_revealed() {
             let late = percentile(down, 99);
-            marks.push(("late", late, format!("99 in 100: {}", told(late))));
-            let without = |time| ("without", time, format!("if nobody is asked twice: {}", told(time)));
+            marks.push(("late", late, format!("p99: {}", told(late))));
+            let without = |time| ("without", time, format!("p99 without hedging: {}", told(time)));
             marks.extend(self.unhedged.map(without));
         } else if page.slow_percent > 0 {
-            marks.push(("late", 1_000_000, format!("{} in 100: about 1 s", page.slow_percent)));
+            marks.push(("late", 1_000_000, format!("{}% of calls: about 1 s", page.slow_percent)));
         }
         marks
     }
@@ -103,8 +103,11 @@ impl Drawing {
         let page = self.page();
         let call = Page { calls: 1, is_in_turn: false, hedge_after: None, ..page };
         let calls = if self.is_revealed() { Vec::new() } else { call.load(self.seed(), PAGES) };
-        let (what, page, all) =
-            if self.is_revealed() { ("pages", page, &self.pages) } else { ("calls", call, &calls) };
+        let (what, page, all) = if self.is_revealed() {
+            ("page loads", page, &self.pages)
+        } else {
+            ("single calls", call, &calls)
+        };
         let (down, above) = all.split_at(self.fallen());
         let highest = count(all).iter().map(|[fast, slow]| fast + slow).max().unwrap_or(1);
         let columns = count(down);
@@ -123,7 +126,7 @@ impl Drawing {
         }
         put!(
             html,
-            "<text x=\"180\" y=\"{}\">2,000 {}, by the time they take</text></g>\
+            "<text x=\"180\" y=\"{}\">Latency of 2,000 {} (log scale)</text></g>\
              <path class=\"fast\" d=\"{}\"/><path class=\"slow\" d=\"{}\"/><path class=\"drops\" d=\"{}\"/>",
             BASE + 29,
             what,
@@ -132,18 +135,21 @@ impl Drawing {
             drops(above)
         );
         let is_done = matches!(self.standing(), Some(Standing::Done { .. }));
+        // The labels go on top of all lines.
+        let mut labels = Html::new();
         for (row, (name, time, text)) in (0..).zip(self.marks(&page, down)) {
             let (at, y) = (x(column(time)), 13 + row * 14);
-            put!(html, "<g class=\"mark {}\"><path d=\"M{} {}V{}\"/>", name, at, y + 3, BASE);
+            put!(html, "<g class=\"mark {}\"><path d=\"M{} {}V{}\"/></g>", name, at, y + 3, BASE);
             let aside = if matches!(name, "half" | "light") { -half(&text) } else { half(&text) };
             let middle = within(Tenths(at.0 + aside), &text);
-            put!(html, "<text x=\"{}\" y=\"{}\">{}</text></g>", middle, y, text);
+            put!(labels, "<text class=\"remark\" x=\"{}\" y=\"{}\">{}</text>", middle, y, text);
             if is_done && name == "late" {
                 let (left, height) = (Tenths(at.0 - 60), BASE - y);
                 put!(html, "<rect class=\"evidence\" x=\"{}\" y=\"{}\" width=\"12\"", left, y + 4);
                 put!(html, " height=\"{}\" rx=\"6\"/>", height);
             }
         }
+        html.add(&labels);
         put!(html, "</svg>");
     }
 
@@ -152,10 +158,10 @@ impl Drawing {
         if !self.is_revealed() {
             return put!(
                 html,
-                "<label class=\"guess\"><span>Slow pages in 100: <strong>{}</strong></span>\
-                 <input type=\"range\" aria-label=\"Slow pages in 100\" data-do=\"mark\" min=\"0\" max=\"100\" value=\"{}\"{}>\
-                 <span class=\"ends\"><span>0</span><span>100</span></span></label>",
-                self.mark.map_or("?".to_owned(), |mark| mark.to_string()),
+                "<label class=\"guess\"><span>Your estimate of slow pages: <strong>{}</strong></span>\
+                 <input type=\"range\" aria-label=\"Your estimate of slow pages, in percent\" data-do=\"mark\" min=\"0\" max=\"100\" value=\"{}\"{}>\
+                 <span class=\"ends\"><span>0%</span><span>100%</span></span></label>",
+                self.mark.map_or("?".to_owned(), |mark| format!("{mark}%")),
                 self.mark.unwrap_or(50),
                 Flag("disabled", !live)
             );
@@ -175,7 +181,7 @@ impl Drawing {
         let is_asked = matches!(self.example.task, Task::Answer { .. }) && self.is_opening();
         if let Some(answer) = self.answer().filter(|_| is_asked) {
             let (at, text) =
-                (Tenths(100 + 34 * i64::try_from(answer).unwrap_or(0)), format!("you: {answer}%"));
+                (Tenths(100 + 34 * i64::try_from(answer).unwrap_or(0)), format!("your estimate: {answer}%"));
             put!(html, "<g class=\"mark answer\"><path d=\"M{} 15v16\"/>", at);
             put!(html, "<text x=\"{}\" y=\"42\">{}</text></g>", within(at, &text), text);
         }

@@ -2,7 +2,7 @@
 
 use super::examples::{EXAMPLES, Example, Task};
 use super::options::{self, OPTIONS};
-use super::page::{Loaded, PAGES, Page, percentile, slow};
+use super::page::{Call, Loaded, PAGES, Page, percentile, slow};
 use crate::editor::{self, Document as _, Editor, Key, Layout, Opening, Reply};
 use crate::figure::{Info, OptionSpec, ScenarioInfo, Values};
 use crate::lesson::{Choice, Choices, Judgement, MissionInfo, QuestionInfo, Standing};
@@ -18,7 +18,7 @@ const fn key(key: &'static str, command: &'static str, shown: &'static str, mean
 }
 
 const KEYS: &[Key] = &[
-    key(" ", "again", "Space", "load other pages"),
+    key(" ", "again", "Space", "load the pages again"),
     key("z", "undo", "Z Y", "undo, redo"),
     key("y", "redo", "", ""),
     key("?", "help", "?", "show or hide this list"),
@@ -33,8 +33,8 @@ impl Editor for Latency {
     fn info(&self) -> Info {
         Info {
             id: "latency",
-            title: "The slowest call decides",
-            summary: "Load thousands of pages that wait for many calls, and find out what makes the slow ones fast.",
+            title: "Tail latency",
+            summary: "Load a page that waits for many calls, and see how fan-out and hedged requests change its latency.",
             source: "Dean and Barroso, The Tail at Scale, CACM, 2013",
         }
     }
@@ -48,7 +48,7 @@ impl Editor for Latency {
     }
 
     fn layout(&self) -> Layout {
-        Layout { layers: &["drawing", "slow"], front: &["tools"], lab: &["servers"], keys: KEYS }
+        Layout { layers: &["waterfall", "drawing", "slow"], front: &["tools"], lab: &["servers"], keys: KEYS }
     }
 
     fn open(&self, opening: usize, seed: u64, values: &Values) -> Box<dyn editor::Document> {
@@ -103,6 +103,8 @@ pub(super) struct Drawing {
     moved: Option<&'static str>,
     /// All pages, in the order in which they fall.
     pub(super) pages: Vec<Loaded>,
+    /// The calls of the page load that is shown in detail.
+    sample: Vec<Call>,
     /// Within what time 99 pages in 100 were there if nobody was asked twice; none where nobody is.
     pub(super) unhedged: Option<u64>,
     /// How many slow pages in a hundred the reader’s mark stands for; none until they have moved it.
@@ -139,6 +141,7 @@ impl Drawing {
             future: Vec::new(),
             moved: None,
             pages: Vec::new(),
+            sample: Vec::new(),
             unhedged: None,
             mark: None,
             bet: None,
@@ -176,10 +179,16 @@ impl Drawing {
     fn renew(&mut self) {
         let page = self.page();
         self.pages = page.load(self.now.seed, PAGES);
-        self.unhedged = page.hedge_after.map(|_| {
-            let without = Page { hedge_after: None, ..page };
-            percentile(&without.load(self.now.seed, PAGES), 99)
-        });
+        let without = page.hedge_after.map(|_| Page { hedge_after: None, ..page }.load(self.now.seed, PAGES));
+        self.unhedged = without.as_deref().map(|pages| percentile(pages, 99));
+        // The sample is the first load that meets a slow server, so it stays the same when hedging is turned on. If hedging
+        // makes things worse, it is the load at the 99th percentile, where the overload shows.
+        let p99 = percentile(&self.pages, 99);
+        let sample = match self.unhedged {
+            Some(unhedged) if unhedged < p99 => self.pages.iter().position(|page| page.time == p99),
+            _ => without.as_ref().unwrap_or(&self.pages).iter().position(|page| page.is_slow),
+        };
+        self.sample = page.trace(self.now.seed, sample.unwrap_or(0) as u64);
         self.fall = None;
     }
 
@@ -220,7 +229,7 @@ impl Drawing {
     /// How long these pages took.
     pub(super) fn result(&self, pages: &[Loaded]) -> String {
         let [half, late] = [50, 99].map(|percent| told(percentile(pages, percent)));
-        format!("Half of the pages are there within {half}, 99 in 100 within {late}.")
+        format!("The median load time is {half}, and p99 is {late}.")
     }
 
     /// Whether an option's control stands beside the drawing, and not in the lab.
@@ -235,17 +244,17 @@ impl Drawing {
         let expected = page.expected_slow();
         let why = if page.is_together {
             format!(
-                "All servers are slow at the same moments, and few pages meet one. Each by chance, it would be {}.",
+                "All servers slow down at the same time, so the slow calls hit the same pages. With independent servers, it would be about {}.",
                 percent(expected)
             )
         } else if page.hedge_after.is_some() {
-            format!("If nobody was asked twice, it would be about {}.", percent(expected))
+            format!("Without hedging, it would be about {}.", percent(expected))
         } else {
             let fast = 100 - page.slow_percent;
             let power: String = page.calls.to_string().chars().map(raised).collect();
             let chance = percent(1_000_000 - expected);
             format!(
-                "That all {} calls are fast has a chance of {}.{:02}{power} = {chance}.",
+                "The probability that all {} calls are fast is {}.{:02}{power} = {chance}.",
                 page.calls,
                 fast / 100,
                 fast % 100
@@ -257,9 +266,9 @@ impl Drawing {
     /// The main button: it shows what comes of an answer, and then other pages.
     fn bar(&self, live: bool, html: &mut Html) {
         let (class, command, label) = match self.mark {
-            _ if self.is_revealed() => ("main", "again".to_owned(), "Load other pages"),
-            Some(mark) => ("main primary", format!("choose:{mark}"), "See what happens"),
-            None => ("main", "play".to_owned(), "Just play"),
+            _ if self.is_revealed() => ("main", "again".to_owned(), "Load again"),
+            Some(mark) => ("main primary", format!("choose:{mark}"), "Check answer"),
+            None => ("main", "play".to_owned(), "Skip question"),
         };
         put!(
             html,
@@ -307,7 +316,7 @@ impl editor::Document for Drawing {
         self.future.push(std::mem::replace(&mut self.now, was));
         self.moved = None;
         self.renew();
-        Some(format!("Taken back. {}", self.describe()))
+        Some(format!("Undone. {}", self.describe()))
     }
 
     fn redo(&mut self) -> Option<String> {
@@ -366,6 +375,7 @@ impl editor::Document for Drawing {
 
     fn write(&self, part: &str, live: bool, html: &mut Html) {
         match part {
+            "waterfall" => super::waterfall::draw(&self.sample, html),
             "drawing" => self.picture(html),
             "slow" => self.slow_pages(live, html),
             "tools" if self.is_revealed() => {
@@ -378,7 +388,7 @@ impl editor::Document for Drawing {
                 options::controls(&self.now.values, &|name| !self.is_at_hand(name), live, html);
                 put!(
                     html,
-                    "</div><button type=\"button\" data-do=\"random\"{}>Any other page</button></div>",
+                    "</div><button type=\"button\" data-do=\"random\"{}>Random settings</button></div>",
                     Flag("disabled", !live)
                 );
             }

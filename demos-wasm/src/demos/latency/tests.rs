@@ -163,16 +163,16 @@ fn a_mark_is_right_within_five_of_what_came_of_this_run() {
 #[test]
 fn the_answer_comes_when_all_pages_are_down() {
     let mut demo = widget("one-in-a-hundred");
-    assert!(part(&*demo, "drawing").contains("2,000 calls, by") && part(&*demo, "tools").is_empty());
+    assert!(part(&*demo, "drawing").contains("2,000 single calls") && part(&*demo, "tools").is_empty());
     act(&mut *demo, "mark 12");
-    assert!(part(&*demo, "slow").contains("<strong>12</strong>"));
+    assert!(part(&*demo, "slow").contains("<strong>12%</strong>"));
     assert!(part(&*demo, "bar").contains("data-do=\"choose:12\""));
     act(&mut *demo, "choose:12");
-    assert!(part(&*demo, "ask").contains("You said: 12 in 100"));
+    assert!(part(&*demo, "ask").contains("Your answer: 12%"));
     assert!(demo.is_busy() && !part(&*demo, "story").contains("verdict"));
     let moving: Vec<&str> =
         (0..).map_while(|place| demo.part(place)).filter(|part| part.moves).map(|part| part.name).collect();
-    assert_eq!(moving, ["drawing", "slow"]);
+    assert_eq!(moving, ["waterfall", "drawing", "slow"]);
     let (mut frames, mut before) = (0, drawn(&*demo));
     while demo.is_busy() {
         demo.advance(16_667);
@@ -193,29 +193,31 @@ fn the_answer_comes_when_all_pages_are_down() {
     act(&mut *demo, "choose:63");
     // Who wants nothing to move sees the end.
     demo.stride(16_667);
-    assert!(!demo.is_busy() && part(&*demo, "story").contains("<strong>Right.</strong>"));
+    assert!(!demo.is_busy() && part(&*demo, "story").contains("<strong>Correct.</strong>"));
 }
 
 #[test]
 fn who_has_moved_no_mark_has_said_nothing() {
     let mut demo = widget("one-in-a-hundred");
     let bar = part(&*demo, "bar");
-    assert!(bar.contains("data-do=\"play\">Just play") && !bar.contains("choose:"), "{bar}");
+    assert!(bar.contains("data-do=\"play\">Skip question") && !bar.contains("choose:"), "{bar}");
     assert!(part(&*demo, "slow").contains("<strong>?</strong>"));
     act(&mut *demo, "play");
-    assert!(demo.is_busy() && !part(&*demo, "story").contains("Now try"));
+    assert!(demo.is_busy() && !part(&*demo, "story").contains("Try this"));
     demo.stride(16_667);
     let told = part(&*demo, "story");
     assert!(
-        told.contains("0.99¹⁰⁰ = 37%") && told.contains("Now try") && !told.contains("verdict"),
+        told.contains("0.99¹⁰⁰ = 37%") && told.contains("Try this") && !told.contains("verdict"),
         "{told}"
     );
-    assert!(!part(&*demo, "ask").contains("You said") && !part(&*demo, "slow").contains("you: "));
+    assert!(
+        !part(&*demo, "ask").contains("Your answer") && !part(&*demo, "slow").contains("your estimate: ")
+    );
 }
 
 #[test]
 fn a_verdict_stays_whatever_is_set_afterwards() {
-    for (mark, verdict) in [(63, "Right."), (1, "Not quite.")] {
+    for (mark, verdict) in [(63, "Correct."), (1, "Not quite.")] {
         let mut demo = widget("one-in-a-hundred");
         act(&mut *demo, &format!("mark {mark};choose:{mark}"));
         demo.stride(16_667);
@@ -226,10 +228,13 @@ fn a_verdict_stays_whatever_is_set_afterwards() {
             let told = part(&*demo, "story");
             assert!(told.contains(&format!("<strong>{verdict}</strong> When you answered, 6")), "{told}");
             // Nor does the mark stand among other pages.
-            assert!(!part(&*demo, "slow").contains("you: "), "{setting}");
+            assert!(!part(&*demo, "slow").contains("your estimate: "), "{setting}");
         }
         act(&mut *demo, "undo;undo;undo");
-        assert!(part(&*demo, "story") == first && part(&*demo, "slow").contains(&format!("you: {mark}%")));
+        assert!(
+            part(&*demo, "story") == first
+                && part(&*demo, "slow").contains(&format!("your estimate: {mark}%"))
+        );
     }
 }
 
@@ -273,9 +278,9 @@ fn a_mission_is_not_done_by_making_servers_faster() {
     for setting in ["set:slow 0", "set:place 0", "set:calls 2", "set:busy 10"] {
         let mut demo = widget("no-faster-server");
         act(&mut *demo, &format!("set:in-turn false;set:hedge 30;{setting}"));
-        assert!(part(&*demo, "story").contains("That is another page, or other servers."), "{setting}");
+        assert!(part(&*demo, "story").contains("You changed the workload or the servers."), "{setting}");
         act(&mut *demo, "undo");
-        assert!(part(&*demo, "story").contains("<strong>Done.</strong>"), "{setting}");
+        assert!(part(&*demo, "story").contains("<strong>Mission complete.</strong>"), "{setting}");
     }
 }
 
@@ -285,10 +290,10 @@ fn show_me_shows_what_counts() {
         let mut demo = widget(id);
         act(&mut *demo, "show");
         while demo.is_busy() {
-            assert!(!part(&*demo, "story").contains("<strong>Done."));
+            assert!(!part(&*demo, "story").contains("<strong>Mission complete."));
             demo.advance(100_000);
         }
-        assert!(part(&*demo, "story").contains("<strong>Done."), "{id}");
+        assert!(part(&*demo, "story").contains("<strong>Mission complete."), "{id}");
         assert!(part(&*demo, "drawing").contains("class=\"evidence\""));
         act(&mut *demo, "show;undo");
         assert!(!demo.is_busy(), "whoever does something has seen enough");
@@ -312,7 +317,7 @@ fn a_link_brings_the_page_back_and_a_broken_one_changes_nothing() {
             other.restore(&link) && other.fragment() == link && drawn(&*other) == drawn(&*demo),
             "{link}"
         );
-        assert_eq!(part(&*other, "ask").contains("Your drawing"), seed > 0);
+        assert_eq!(part(&*other, "ask").contains("Your version"), seed > 0);
         for broken in [
             "",
             "LL",
@@ -361,12 +366,17 @@ fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
     }
     let question =
         still(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, None, None).unwrap();
-    assert!(!question.stage.contains("63") && question.story.contains("class=\"answer\">63."));
+    let mut text = question.stage.split('<').filter_map(|tag| tag.split_once('>')).map(|(_, text)| text);
+    assert!(
+        !text.any(|text| text.contains("63"))
+            && !question.stage.contains("63%")
+            && question.story.contains("class=\"answer\">63%.")
+    );
     // Where an author asks, nobody judges, and nothing is held back.
     let predict = Some("How long does it take?");
     let asked =
         still(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, predict, None).unwrap();
-    assert!(asked.stage.contains("2,000 pages, by"));
+    assert!(asked.stage.contains("2,000 page loads"));
 }
 
 #[test]
@@ -384,4 +394,19 @@ fn columns_are_in_the_order_of_time_and_as_wide_as_each_other() {
         assert!((26..=27).contains(&far), "{time}: {far}");
     }
     assert_eq!(PAGES, 2_000, "texts say so");
+}
+
+#[test]
+fn the_waterfall_is_one_of_the_page_loads_in_the_histogram() {
+    for seed in 0..20 {
+        let page = super::options::page(&super::options::random(seed).unwrap());
+        let (loaded, calls) = (page.load(seed, 10)[9], page.trace(seed, 9));
+        assert_eq!(calls.len() as u64, page.calls);
+        assert_eq!(calls.iter().map(|call| call.end).max(), Some(loaded.time));
+        assert_eq!(calls.iter().any(|call| call.is_slow), loaded.is_slow);
+    }
+    let mut demo = widget("one-in-a-hundred");
+    assert!(part(&*demo, "waterfall").contains("slow call"));
+    act(&mut *demo, "play;set:hedge 30");
+    assert!(part(&*demo, "waterfall").contains("A hedged request avoids a slow server"));
 }

@@ -36,9 +36,9 @@ impl Drawing {
                 Ok(reading) => {
                     self.reading = Some(reading);
                     let reply = self.read_on();
-                    return if self.reading.is_some() { said("The log is being read.") } else { reply };
+                    return if self.reading.is_some() { said("Reading the log…") } else { reply };
                 }
-                Err(problem) => format!("The expression can’t be read: {problem}."),
+                Err(problem) => format!("The regular expression is invalid: {problem}."),
             },
         };
         self.refuse(flaw)
@@ -62,7 +62,7 @@ impl Drawing {
             }
             Err(error) => {
                 let (what, hint) = words::import_error(&error);
-                self.refuse(format!("Not drawn: {what}; {hint}."))
+                self.refuse(format!("The log was not imported: {what}; {hint}."))
             }
         }
     }

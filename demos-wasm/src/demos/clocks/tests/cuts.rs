@@ -91,13 +91,13 @@ fn an_inconsistent_cut_names_the_message_from_the_future() {
     let cut = Cut::new(&diagram, &[1, 2, 1]);
     assert_eq!(
         words::cut(&diagram, &stamps, &cut),
-        "Not consistent: c receives in it what b has not sent yet."
+        "Inconsistent cut: c receives a message that b has not sent yet."
     );
     let mended = cut.mended(&diagram, &stamps);
     assert_eq!(mended.events(), [2, 2, 1]);
     assert_eq!(
         words::cut(&diagram, &stamps, &mended),
-        "Consistent: everything received in it was sent in it; one message is under way."
+        "Consistent cut: every received message has been sent; one message is in flight."
     );
     assert_eq!(cut.largest_within(&diagram, &stamps).events(), [1, 0, 1]);
     assert_eq!(mended.last(&diagram, super::super::ProcessId(2)), Some(EventId(4)));

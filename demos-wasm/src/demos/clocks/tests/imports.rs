@@ -97,10 +97,10 @@ fn a_clock_that_is_not_one_is_told_with_its_line_and_place() {
             "line 1: the clock can’t be read at character 8: a host’s name in double quotes was expected",
         ),
         (r#"{"a":1"#, "line 1: the clock can’t be read at character 7: “,” or “}” was expected"),
-        (r#"{"a":1}x"#, "line 1: the clock can’t be read at character 8: nothing more was expected"),
+        (r#"{"a":1}x"#, "line 1: the clock can’t be read at character 8: the end of the clock was expected"),
         (
             r#"{"a":1,"a":2}"#,
-            "line 1: the clock can’t be read at character 8: a host that isn’t there yet was expected",
+            "line 1: the clock can’t be read at character 8: a host that isn’t already listed was expected",
         ),
         (r#"{"a"#, "line 1: the clock can’t be read at character 4: the end of a name, “\"” was expected"),
         (
@@ -132,19 +132,19 @@ fn names_may_be_escaped() {
 fn clocks_that_no_run_could_have_written_are_refused() {
     assert_eq!(
         refused(&[("a", r#"{"a":1}"#), ("a", r#"{"a":1}"#)]),
-        "line 2: “a” has its 1. event here and on line 1"
+        "line 2: event 1 of “a” appears both here and on line 1"
     );
     assert_eq!(
         refused(&[("b", r#"{"b":3}"#), ("a", r#"{"a":1,"b":3}"#), ("a", r#"{"a":2,"b":2}"#)]),
-        "line 3: the entry of “b” is 2, but was 3 at the event before, on line 2"
+        "line 3: the entry for “b” is 2, but it was 3 at the previous event, on line 2"
     );
     assert_eq!(
         refused(&[("c", r#"{"c":1}"#), ("b", r#"{"b":1,"c":1}"#), ("a", r#"{"a":1,"b":1}"#)]),
-        "line 3: it knows the event on line 2, which knew 1 of “c”, but itself knows 0"
+        "line 3: this event follows the one on line 2, whose entry for “c” is 1, but its own is only 0"
     );
     assert_eq!(
         refused(&[("a", r#"{"a":1,"b":1}"#), ("b", r#"{"a":1,"b":1}"#)]),
-        "line 1: it knows the event on line 2, which knows it"
+        "line 1: this event and the one on line 2 each claim to follow the other"
     );
 }
 
@@ -156,7 +156,7 @@ fn limits_are_said() {
         (1..=2_001).map(|own| Captured { clock_text: format!("{{\"a\":{own}}}"), ..one.clone() }).collect();
     assert_eq!(import(many[..2_000].to_vec()).unwrap().diagram.len(), 2_000);
     let (what, _) = words::import_error(&import(many).unwrap_err());
-    assert_eq!(what, "the log has more than 2000 events, and no more can be drawn");
+    assert_eq!(what, "the log has more than 2000 events, which is the limit");
     let hosts: Vec<Captured> = (1..=65)
         .map(|host| Captured {
             host: format!("h{host}"),
@@ -167,7 +167,7 @@ fn limits_are_said() {
         .collect();
     assert_eq!(import(hosts[..64].to_vec()).unwrap().diagram.lines().len(), 64);
     let (what, _) = words::import_error(&import(hosts).unwrap_err());
-    assert_eq!(what, "line 65: this is the 65th host, and at most 64 can be drawn");
+    assert_eq!(what, "line 65: this is host number 65, and at most 64 can be drawn");
     // Hosts that only clocks name: by one clock, and by all of them together.
     let clock = |from: usize, to: usize| {
         let others: String = (from..to).map(|host| format!(",\"x{host}\":1")).collect();
@@ -176,7 +176,7 @@ fn limits_are_said() {
     assert!(import(captured(&[("a", &clock(0, 127))])).is_ok());
     for (log, line) in [([(0, 1_000), (1_000, 1_001)], 1), ([(0, 100), (100, 200)], 2)] {
         let log = log.map(|(from, to)| clock(from, to));
-        let told = format!("line {line}: up to here, clocks name more than 128 hosts");
+        let told = format!("line {line}: the clocks name more than 128 hosts");
         assert_eq!(refused(&[("a", &log[0]), ("a", &log[1])]), told);
     }
 }
@@ -190,4 +190,11 @@ fn a_file_may_bring_its_expression() {
     assert_eq!(header(""), (None, "", 0));
     assert_eq!(missing_group(EXPRESSION), None);
     assert_eq!(missing_group("(?<event>.*) (?<hosts>.*)"), Some("host"));
+}
+
+#[test]
+fn clocks_with_escaped_quotes_are_read_as_tla_writes_them() {
+    let escaped = [("n1", r#"{\"n1\":1,\"n2\":0}"#), ("n2", r#"{\"n1\":1,\"n2\":1}"#)];
+    let plain = [("n1", r#"{"n1":1,"n2":0}"#), ("n2", r#"{"n1":1,"n2":1}"#)];
+    assert_eq!(import(captured(&escaped)).unwrap(), import(captured(&plain)).unwrap());
 }

@@ -20,7 +20,7 @@ fn every_answer_is_what_reachability_says() {
             );
             let given = answer(&diagram, &stamps, &asked);
             assert!(words::question(&stamps, &asked).ends_with('?'));
-            assert!(words::verdict(&diagram, &stamps, &asked, given).starts_with("Right. "));
+            assert!(words::verdict(&diagram, &stamps, &asked, given).starts_with("Correct. "));
             match (&asked, given) {
                 (Question::Order(a, b) | Question::Vectors(a, b), Answer::Relation(relation)) => {
                     assert_eq!(relation, by_reachability(&reached, *a, *b));
@@ -84,6 +84,6 @@ fn a_wrong_answer_is_told_why() {
     assert_eq!(words::question(&stamps, &asked), "L(a) = 1 is less than L(d) = 3. Did a happen before d?");
     assert_eq!(
         words::verdict(&diagram, &stamps, &asked, Answer::YesNo(true)),
-        "No. a ∥ d: a knows 1 event of P1, d none; d knows 3 events of P2, a none. No path leads from one to the other. A cause has the smaller number; a smaller number needn’t be a cause."
+        "Not quite. a ∥ d: a has seen 1 event on P1, but d has seen none; d has seen 3 events on P2, but a has seen none. They are concurrent. A cause always has the smaller timestamp, but a smaller timestamp doesn’t imply causality."
     );
 }

@@ -69,12 +69,18 @@ fn the_past_and_the_future_of_an_event_are_told_by_shape_and_name() {
     let classes: Vec<String> = (0..8).map(class_of).collect();
     assert_eq!(classes, ["apart", "apart", "apart", "", "after", "after", "apart", "after"]);
     assert!(text.contains("<rect class=\"cone future\"") && text.contains("<rect class=\"cone past\""));
-    assert!(text.contains("aria-label=\"event h on P3 at 500 ms, receives what f sent, happened after d\""));
-    says(&*sheet, "why", "Before it happened 0, after it 3; 4 concurrent with it.");
+    assert!(
+        text.contains("aria-label=\"event h on P3 at 500 ms, receives a message from f, happened after d\"")
+    );
+    says(&*sheet, "why", "0 events happened before d, 3 after it, and 4 are concurrent.");
     act(&mut *sheet, &["pick:7"]);
-    says(&*sheet, "why", "d → h: d comes before f on one process, then h receives what f sent.");
+    says(&*sheet, "why", "d → h: d comes before f on the same process, then h receives a message from f.");
     act(&mut *sheet, &["pick:7", "pick:6"]);
-    says(&*sheet, "why", "d ∥ g: d knows 1 event of P2, g none; g knows 1 event of P3, d none.");
+    says(
+        &*sheet,
+        "why",
+        "d ∥ g: d has seen 1 event on P2, but g has seen none; g has seen 1 event on P3, but d has seen none.",
+    );
     act(&mut *sheet, &["pick:3"]);
     assert!(!part(&*sheet, "why").contains("<p"), "let go");
 }
@@ -89,7 +95,7 @@ fn dragging_moves_an_event_within_its_room_and_no_further() {
         sheet.handle("pull:e1", &value);
         says(&*sheet, "over", "<g class=\"pulled\">");
         sheet.handle("drop:e1", &value);
-        says(&*sheet, "said", &format!("b moves to {at} ms."));
+        says(&*sheet, "said", &format!("Moved b to {at} ms."));
         assert!(!part(&*sheet, "over").contains("pulled"));
     }
 }
@@ -100,17 +106,17 @@ fn dragging_to_another_line_sends_a_message_to_what_is_there_or_to_something_new
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
     // To the event c.
     act(&mut *sheet, &[&format!("drop:e0 {} {} {ax} {ay}", cx + 9, cy - 9)]);
-    says(&*sheet, "said", "a sends a message, c receives it: a → c.");
+    says(&*sheet, "said", "Added a message from a to c.");
     act(&mut *sheet, &["undo"]);
     // To where nothing is yet: one gesture, one step of undo.
     let before = drawing(&*sheet);
     act(&mut *sheet, &[&format!("drop:e0 {} {cy} {ax} {ay}", ax + 374)]);
-    says(&*sheet, "said", "a sends a message, f receives it: a → f.");
+    says(&*sheet, "said", "Added a message from a to f.");
     act(&mut *sheet, &["undo"]);
     assert_eq!(drawing(&*sheet), before);
     // From an empty place of a line.
     act(&mut *sheet, &[&format!("drop:p0 600 {cy} 400 {ay}")]);
-    says(&*sheet, "said", "f sends a message, g receives it: f → g.");
+    says(&*sheet, "said", "Added a message from f to g.");
     // To no line at all, and against time.
     let before = drawing(&*sheet);
     act(&mut *sheet, &["drop:e0 200 2 10 10", "drop:e0"]);
@@ -123,7 +129,7 @@ fn a_message_back_in_time_is_refused_with_what_to_do() {
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
     let before = drawing(&*sheet);
     act(&mut *sheet, &[&format!("drop:e2 {ax} {ay} {cx} {cy}")]);
-    says(&*sheet, "said", "Not done: it would arrive at a before c has sent it");
+    says(&*sheet, "said", "the message would arrive at a before c sends it");
     assert_eq!(drawing(&*sheet), before);
 }
 
@@ -131,7 +137,7 @@ fn a_message_back_in_time_is_refused_with_what_to_do() {
 fn everything_is_drawn_by_keyboard_too() {
     let mut sheet = sheet("blank");
     act(&mut *sheet, &["grow:0", "grow:1", "grow:0", "grow:2"]);
-    says(&*sheet, "said", "d happens on P3 at 100 ms.");
+    says(&*sheet, "said", "Added d to P3 at 100 ms.");
     let keys = |sheet: &mut dyn Widget, keys: &[&str]| {
         for key in keys {
             assert_eq!(sheet.key(key), Some(PageRequest::None), "{key}");
@@ -148,29 +154,29 @@ fn everything_is_drawn_by_keyboard_too() {
     keys(&mut *sheet, &["ArrowUp", "ArrowRight", "ArrowRight"]);
     assert_eq!(focus(&*sheet), "c", "from a to c, and no further");
     keys(&mut *sheet, &[".", ".", ","]);
-    says(&*sheet, "said", "c moves to 210 ms.");
+    says(&*sheet, "said", "Moved c to 210 ms.");
     keys(&mut *sheet, &["ArrowLeft", "ArrowDown", ".", "ArrowUp"]);
     act(&mut *sheet, &["pick:0", "pick:1"]);
     keys(&mut *sheet, &["m"]);
-    says(&*sheet, "said", "a sends a message, b receives it: a → b.");
-    says(&*sheet, "why", "a → b: b receives what a sent.");
+    says(&*sheet, "said", "Added a message from a to b.");
+    says(&*sheet, "why", "a → b: b receives a message from a.");
     act(&mut *sheet, &["part"]);
     keys(&mut *sheet, &["z", "y", "Escape", "Delete"]);
-    says(&*sheet, "said", ">b is gone.<");
+    says(&*sheet, "said", ">Deleted b.<");
     keys(&mut *sheet, &["a", "c", "?"]);
     says(&*sheet, "why", "Consistent");
-    says(&*sheet, "help", "the event chosen".split(' ').next().unwrap());
+    says(&*sheet, "help", "select the event");
 }
 
 #[test]
 fn a_deleted_event_takes_along_the_messages_that_it_had_and_no_others() {
     let mut sheet = sheet("order");
     // a stands alone; e receives what b sent.
-    for (event, said) in [(0, "a is gone."), (4, "e is gone, and its message with it.")] {
+    for (event, said) in [(0, "Deleted a."), (4, "Deleted e and its message.")] {
         act(&mut *sheet, &[&format!("pick:{event}"), "delete"]);
         says(&*sheet, "said", &format!(">{said}<"));
         act(&mut *sheet, &["undo"]);
-        says(&*sheet, "said", &format!(">Taken back: {said}<"));
+        says(&*sheet, "said", &format!(">Undone: {said}<"));
         act(&mut *sheet, &["redo"]);
         says(&*sheet, "said", &format!(">{said}<"));
     }
@@ -182,12 +188,12 @@ fn a_cut_is_dragged_and_moved_by_sliders_and_says_what_breaks_it() {
     assert!(part(&*sheet, "over").contains("frontier") && !part(&*sheet, "over").contains("offender"));
     assert!(!part(&*sheet, "why").contains("onsistent") && !part(&*sheet, "cut").contains("onsistent"));
     act(&mut *sheet, &["choose:0"]);
-    says(&*sheet, "why", "✗ Not consistent: c receives in it what b has not sent yet.");
+    says(&*sheet, "why", "✗ Inconsistent cut: c receives a message that b has not sent yet.");
     says(&*sheet, "over", "<g class=\"offender\">");
     says(&*sheet, "over", "<g class=\"underway\">");
     let (bx, by) = place(&*sheet, 1);
     sheet.handle("pull:c0", &format!("{} {by} 0 0", bx + 5));
-    says(&*sheet, "why", "✓ Consistent: everything received in it was sent in it");
+    says(&*sheet, "why", "✓ Consistent cut: every received message has been sent");
     sheet.handle("pull:c0", &format!("{} {by} 0 0", bx - 5));
     sheet.handle("drop:c0", &format!("{} {by} 0 0", bx - 5));
     says(&*sheet, "why", "✗");
@@ -205,25 +211,52 @@ fn a_cut_is_dragged_and_moved_by_sliders_and_says_what_breaks_it() {
 fn a_judgement_is_about_the_drawing_as_it_is_now() {
     let mut sheet = sheet("order");
     act(&mut *sheet, &["choose:0"]);
-    let way = "News of a can have reached h: along the line to b, by message to e, along the line to f, by message to h.";
+    let way = "A path leads from a to h: along the line to b, by message to e, along the line to f, by message to h.";
     says(&*sheet, "story", &format!("<p class=\"verdict is-wrong\"><strong>Not quite.</strong> {way}</p>"));
     act(&mut *sheet, &["choose:1"]);
-    says(
-        &*sheet,
-        "story",
-        "<strong>Right.</strong> Follow lines and arrows from c to the right: none of them leads to h.",
-    );
+    says(&*sheet, "story", "<strong>Correct.</strong> No path of lines and arrows leads from c to h.");
     // What it says to try next.
     act(&mut *sheet, &["pick:2", "send:2"]);
     says(
         &*sheet,
         "story",
-        "<strong>That changes the answer.</strong> News of c can have reached h: by message to i, along the line to h.",
+        "<strong>No answer is correct after your edit.</strong> A path leads from c to h: by message to i, along the line to h.",
     );
     act(&mut *sheet, &["let-go", "pick:7", "delete"]);
-    says(&*sheet, "story", "h is gone. Undo brings it back.");
+    says(&*sheet, "story", "Event h was deleted.");
     act(&mut *sheet, &["undo", "undo"]);
-    says(&*sheet, "story", "<strong>Right.</strong>");
+    says(&*sheet, "story", "<strong>Correct.</strong>");
+}
+
+#[test]
+fn the_answer_button_and_the_highlighted_path_follow_the_diagram() {
+    let mut sheet = sheet("converse");
+    assert!(!part(&*sheet, "drawing").contains("trail"));
+    act(&mut *sheet, &["choose:1"]);
+    says(&*sheet, "story", "✓ No");
+    says(&*sheet, "legend", "No path joins a and d");
+    act(&mut *sheet, &["pick:0", "pick:2", "join", "let-go"]);
+    says(&*sheet, "story", "✗ No");
+    says(&*sheet, "legend", "a happened before d");
+    let [(ax, ay), (cx, cy), (dx, dy)] = [0, 2, 3].map(|event| place(&*sheet, event));
+    says(&*sheet, "drawing", &format!("class=\"trail\" d=\"M{ax} {ay}L{cx} {cy}M{cx} {cy}L{dx} {dy}\""));
+    act(&mut *sheet, &["pick:3", "delete"]);
+    assert!(!part(&*sheet, "story").contains(['✓', '✗']));
+}
+
+#[test]
+fn every_example_fits_and_every_new_event_shows_its_vector() {
+    for scenario in DemoEntry::Editor(&Clocks).scenarios() {
+        let mut sheet = sheet(scenario.id);
+        act(&mut *sheet, &["clock 2", "pick:0", "after", "let-go", "pick:0", "after", "grow:1", "grow:1"]);
+        says(&*sheet, "drawing", "demo-timeline fit");
+        assert_eq!(
+            part(&*sheet, "drawing").matches("class=\"stamp\"").count(),
+            events(&*sheet).len(),
+            "{}",
+            scenario.id
+        );
+    }
 }
 
 #[test]
@@ -248,10 +281,10 @@ fn four_clocks_are_shown_one_by_one_or_side_by_side() {
     says(&*sheet, "drawing", "Lamport 2, vector [1,1]");
     assert!(!part(&*sheet, "drawing").contains("(2500,1)"));
     act(&mut *sheet, &["show:0", "show:3", "offset:1 0"]);
-    says(&*sheet, "said", "The clock of P2 starts right.");
-    assert_eq!(part(&*sheet, "names").matches("class=\"row\"").count(), 8);
+    says(&*sheet, "said", "The clock of P2 starts on time.");
+    says(&*sheet, "legend", "local clock time, Lamport timestamp, vector timestamp, hybrid timestamp");
     act(&mut *sheet, &["rate:1 5"]);
-    says(&*sheet, "said", "Not done: a clock is at most 46,655 ms wrong");
+    says(&*sheet, "said", "offset can be at most 46,655 ms");
 }
 
 #[test]
@@ -280,8 +313,8 @@ fn the_quiz_asks_hides_what_would_tell_counts_and_explains() {
         assert!(!quiz.contains("class=\"answer\""));
         act(&mut *sheet, &[&offers[round % offers.len()]]);
         let told = part(&*sheet, "quiz");
-        assert!(told.contains("Right. ") || told.contains("No. "), "{told}");
-        says(&*sheet, "quiz", &format!(" of {} right.", round + 1));
+        assert!(told.contains("Correct. ") || told.contains("Not quite. "), "{told}");
+        says(&*sheet, "quiz", &format!(" of {} correct.", round + 1));
     }
     assert_eq!(kinds, 7);
     act(&mut *sheet, &["let-go"]);
@@ -308,12 +341,12 @@ fn a_log_is_drawn_with_its_hosts() {
     draw(&mut *sheet, TALK);
     says(&*sheet, "said", "3 processes, 4 events, 2 messages.");
     says(&*sheet, "names", ">stock</text>");
-    says(&*sheet, "ask", "<p class=\"kicker\">Your drawing</p>");
+    says(&*sheet, "ask", "<p class=\"kicker\">Your version</p>");
     assert_eq!(part(&*sheet, "story"), "", "the question was about another drawing");
     act(&mut *sheet, &["pick:1"]);
-    says(&*sheet, "why", "b on stock, receives what a sent: looks up.");
+    says(&*sheet, "why", "b on stock, receives a message from a: looks up.");
     says(&*sheet, "why", "Line 3 of the log.");
-    says(&*sheet, "stamps", "b on stock, receives what a sent: Lamport 2, vector [1,1,0].");
+    says(&*sheet, "stamps", "b on stock, receives a message from a: Lamport 2, vector [1,1,0].");
     let shown = part(&*sheet, "shown");
     assert!(shown.contains("show:1") && shown.contains("show:2"), "{shown}");
     assert!(!shown.contains("show:0") && !shown.contains("show:3"), "nobody has read a clock: {shown}");
@@ -326,11 +359,11 @@ fn a_log_is_drawn_with_its_hosts() {
 fn lines_of_a_log_that_match_nothing_are_named_and_counted() {
     let mut sheet = sheet("order");
     draw(&mut *sheet, TALK);
-    assert!(!part(&*sheet, "log").contains("left out"), "all of it is drawn");
+    assert!(!part(&*sheet, "log").contains("skipped"), "all of it is drawn");
     // With a header of two lines, and a trace between two events.
     let log = format!("{EXPRESSION}\n\n{TALK}\npanic!\n  at shop\n\nretries\n");
     draw(&mut *sheet, &log);
-    let told = "3 lines don’t match the expression and are left out: 12 to 13, 15.";
+    let told = "3 lines don’t match the expression and were skipped: 12 to 13, 15.";
     says(&*sheet, "log", told);
     says(&*sheet, "said", told);
     let many: Vec<u32> = (1..=40).map(|line| 2 * line).collect();
@@ -339,7 +372,7 @@ fn lines_of_a_log_that_match_nothing_are_named_and_counted() {
         told.starts_with("40 lines ") && told.ends_with(": 2, 4, 6, 8, 10, 12, 14, 16, 18, 20 and more."),
         "{told}"
     );
-    assert_eq!(words::left_out(&[7]), "1 line doesn’t match the expression and is left out: 7.");
+    assert_eq!(words::left_out(&[7]), "1 line doesn’t match the expression and was skipped: 7.");
 }
 
 #[test]
@@ -351,7 +384,7 @@ fn what_passed_through_a_hidden_host_is_a_dashed_arrow() {
     act(&mut *sheet, &["hide:1"]);
     assert!(!part(&*sheet, "names").contains(">b<"));
     says(&*sheet, "drawing", "<g class=\"arrow via\" data-key=\"0-2 via\">");
-    says(&*sheet, "hosts", "A dashed arrow leads through hosts that are hidden.");
+    says(&*sheet, "hosts", "A dashed arrow passes through hidden hosts.");
     act(&mut *sheet, &["pick:0"]);
     says(&*sheet, "drawing", "<g class=\"arrow after via\"");
     act(&mut *sheet, &["hide"]);
@@ -365,23 +398,23 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
     let logged = drawing(&*sheet);
     // What if stock had never answered? Events of a log stand ten apart, so a key moves one by one.
     act(&mut *sheet, &["pick:1", "pick:3", "part"]);
-    says(&*sheet, "said", "The message from b to d is gone; both events stay.");
+    says(&*sheet, "said", "Deleted the message from b to d.");
     act(&mut *sheet, &["let-go", "pick:3"]);
-    says(&*sheet, "why", "Before it happened 1, after it 0; 2 concurrent with it.");
+    says(&*sheet, "why", "1 event happened before d, 0 after it, and 2 are concurrent.");
     act(&mut *sheet, &["later"]);
-    says(&*sheet, "said", "d moves. What happened before what stays as it was.");
+    says(&*sheet, "said", "Moved d. The causal order is unchanged.");
     // Between two neighbours there is room for one more.
     act(&mut *sheet, &["let-go", "pick:0", "after"]);
-    says(&*sheet, "said", "e happens on shop.");
+    says(&*sheet, "said", "Added e to shop.");
     let ((a, _), (e, _), (d, _)) = (place(&*sheet, 0), place(&*sheet, 4), place(&*sheet, 3));
     assert!(a + 14 < e && e + 14 < d, "{a} {e} {d}");
     act(&mut *sheet, &["send:2"]);
-    says(&*sheet, "said", "a sends a message already; add an event for the next one");
+    says(&*sheet, "said", "a already sends a message");
     act(&mut *sheet, &["let-go", "pick:4", "send:2"]);
-    says(&*sheet, "said", "e sends a message, f receives it: e → f.");
+    says(&*sheet, "said", "Added a message from e to f.");
     let (x, y) = place(&*sheet, 2);
     act(&mut *sheet, &[&format!("add:2 {} {y}", x + 200)]);
-    says(&*sheet, "said", "g happens on web.");
+    says(&*sheet, "said", "Added g to web.");
     act(&mut *sheet, &["process"]);
     says(&*sheet, "names", ">P4</text>");
     act(&mut *sheet, &["let-go"]);
@@ -403,16 +436,16 @@ fn what_is_wrong_with_a_log_or_an_expression_is_said_with_its_line() {
     act(&mut *sheet, &[&format!("log {broken}"), "expression (?<event>.*) (?<host>.*)", "draw"]);
     says(&*sheet, "log", "The expression has no group (?&lt;clock&gt;…).");
     act(&mut *sheet, &["expression (?<event>.*) (?<host>.*) (?<clock>.*", "draw"]);
-    says(&*sheet, "log", "The expression can’t be read: found open group");
+    says(&*sheet, "log", "The regular expression is invalid: found open group");
     act(&mut *sheet, &[&format!("expression {EXPRESSION}")]);
     draw(&mut *sheet, broken);
-    says(&*sheet, "log", "Not drawn: line 3: “shop” has its 1. event here and on line 1;");
+    says(&*sheet, "log", "not imported: line 3: event 1 of “shop” appears both here and on line 1;");
     draw(&mut *sheet, "asks");
     says(&*sheet, "log", "the expression matches nothing in this log");
     // A file for ShiViz begins with its own expression, and lines are counted from the file's first.
     let own = format!("(?<event>.*)\\n(?<host>\\S*) (?<clock>{{.*}})\n\n{broken}");
     draw(&mut *sheet, &own);
-    says(&*sheet, "log", "line 5: “shop” has its 1. event here and on line 3;");
+    says(&*sheet, "log", "line 5: event 1 of “shop” appears both here and on line 3;");
     assert_eq!(drawing(&*sheet), before, "the drawing stays");
 }
 
@@ -423,7 +456,7 @@ fn a_long_log_is_read_in_slices_and_can_be_left() {
     let log = "no event\n".repeat(200_000) + TALK;
     act(&mut *sheet, &[&format!("log {log}"), "draw"]);
     assert!(sheet.is_busy());
-    says(&*sheet, "said", "The log is being read.");
+    says(&*sheet, "said", "Reading the log…");
     sheet.advance(16_000);
     says(&*sheet, "log", "data-do=\"stop\"");
     act(&mut *sheet, &["stop"]);
@@ -479,7 +512,7 @@ fn a_log_of_2_000_events_is_drawn_where_it_is_seen_and_one_that_is_larger_says_s
     assert!(part(&*sheet, "stamps").matches("<li").count() <= 60, "the list is short");
     log.push_str("works\nhost0 {\"host0\":201}\n");
     draw(&mut *sheet, &log);
-    says(&*sheet, "log", "the log has more than 2000 events, and no more can be drawn");
+    says(&*sheet, "log", "the log has more than 2000 events, which is the limit");
 }
 
 #[test]
@@ -546,10 +579,10 @@ fn a_link_can_not_put_the_left_edge_where_nothing_is_seen() {
 fn processes_come_and_go_from_two_to_six() {
     let mut sheet = sheet("blank");
     act(&mut *sheet, &["process", "process", "process", "process"]);
-    says(&*sheet, "said", "Not done: a drawing has at most 6 processes.");
-    assert!(!part(&*sheet, "draw").contains("Add a process"));
+    says(&*sheet, "said", "a diagram has at most 6 processes.");
+    assert!(!part(&*sheet, "draw").contains("Add process"));
     act(&mut *sheet, &["remove", "remove", "remove", "remove", "remove"]);
-    says(&*sheet, "said", "Not done: with one process nobody could send a message");
+    says(&*sheet, "said", "a diagram needs at least two processes");
     assert!(!part(&*sheet, "draw").contains("Remove P"));
 }
 

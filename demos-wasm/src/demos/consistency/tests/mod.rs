@@ -6,6 +6,7 @@ mod verdicts;
 use super::history::{History, Operation, import, parse};
 use super::model::{Model, contradiction, explain, has};
 use super::sheet::Consistency;
+use super::witness::Witness;
 use crate::check::linearizability::{self, Key, Kind, Outcome, Value, Verdict};
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
@@ -235,7 +236,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     sheet.handle("choose:1", "");
     let told = part(&*sheet, "story");
     assert!(
-        told.contains("<strong>Right.</strong> Linearizable: No sequence explains that payment sets “paid” to 1 and cart finds nothing"),
+        told.contains("<strong>Correct.</strong> Linearizability is violated: payment writes paid = 1, cart reads paid = nil."),
         "{told}"
     );
     assert!(
@@ -243,27 +244,28 @@ fn the_map_follows_a_call_while_it_is_dragged() {
             && part(&*sheet, "models").contains("✓ Sequential")
     );
     // To the left, beside the write, and not yet let go.
-    sheet.handle("pull:e1", "60 80");
+    sheet.handle("pull:e1", "70 120");
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
-    assert!(part(&*sheet, "story").contains("<strong>That changes the answer.</strong>"));
+    assert!(
+        part(&*sheet, "story")
+            .contains("<strong>After your edit, this answer is no longer correct.</strong>")
+    );
     sheet.handle("drop:e1", "");
     assert!(part(&*sheet, "models").contains("✗ Linearizable"), "it was let go nowhere");
     // A write onto a read: that is what it has seen.
-    sheet.handle("drop:e0", "130 80");
-    assert!(part(&*sheet, "drawing").contains(">paid? 1</text>"));
+    sheet.handle("drop:e0", "160 120");
+    assert!(part(&*sheet, "drawing").contains("cart reads paid = 1"));
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
     sheet.handle("model:0", "");
-    assert!(part(&*sheet, "why").contains("this sequence explains it all: paid=1, paid? 1."));
+    assert!(part(&*sheet, "why").contains("This order explains every read: write paid = 1, read paid = 1."));
     sheet.handle("undo", "");
-    assert!(
-        part(&*sheet, "why").contains("No sequence explains") && part(&*sheet, "over").contains("evidence")
-    );
+    assert!(part(&*sheet, "why").contains("is violated") && part(&*sheet, "over").contains("✗ stale"));
 }
 
 #[test]
 fn marked_models_are_judged_once_the_answer_is_moved_by_pointer_keys_or_button() {
     let by_keys = [vec![("go:right", ""); 2], vec![("later", ""); 6]].concat();
-    for moves in [vec![("drop:e2", "200 140")], by_keys, vec![("move-last", "")]] {
+    for moves in [vec![("drop:e2", "250 196")], by_keys, vec![("move-last", "")]] {
         for marks in 0..8 {
             let mut sheet = sheet("which-go-out");
             sheet.handle(&format!("choose:{marks}"), "");
@@ -278,4 +280,30 @@ fn marked_models_are_judged_once_the_answer_is_moved_by_pointer_keys_or_button()
             assert!(!told.contains("choose:"), "the bet is closed");
         }
     }
+}
+
+#[test]
+fn linearization_points_lie_within_their_operations_and_explain_every_valid_read() {
+    for seed in 0..1_000 {
+        let history = small(seed);
+        let witness = Witness::of(&history, Model::Linearizable);
+        assert_eq!(witness.invalid == 0, by_brute_force(&history, Model::Linearizable), "{history}");
+        assert_eq!(witness.order.len() + witness.invalid.count_ones() as usize, history.operations.len());
+        assert!(is_legal(&history, &witness.order) && witness.instants.is_sorted(), "{history}");
+        for (index, instant) in witness.order.iter().zip(witness.instants) {
+            let Operation { from, to, .. } = history.operations[*index];
+            assert!((i64::from(from) * 100..=i64::from(to) * 100).contains(&instant), "{history}");
+        }
+    }
+}
+
+#[test]
+fn the_timeline_shows_the_causal_chain_only_after_the_answer() {
+    let mut sheet = sheet("unpaid-order");
+    assert!(!part(&*sheet, "drawing").contains("shaft") && !part(&*sheet, "over").contains("stale"));
+    sheet.handle("choose:1", "");
+    assert_eq!(part(&*sheet, "drawing").matches("class=\"shaft\"").count(), 4);
+    assert_eq!(part(&*sheet, "over").matches("✗ stale").count(), 1);
+    let models = part(&*sheet, "models");
+    assert_eq!(models.split("<details>").next().unwrap().matches("<button").count(), 3);
 }

@@ -1,0 +1,56 @@
+//! The lines under the diagram: what its highlights show, and what its labels mean.
+
+use super::causality::{Relation, relation};
+use super::diagram::Message;
+use super::sheet::Drawing;
+use crate::put;
+use crate::view::Html;
+
+impl Drawing {
+    pub(super) fn legend(&self, html: &mut Html) {
+        let (class, finding) = self.finding().unwrap_or_default();
+        put!(html, "<p class=\"finding{}\">{}</p>", class, finding);
+        let names = ["local clock time", "Lamport timestamp", "vector timestamp", "hybrid timestamp"];
+        let labels: Vec<&str> = self.labels().into_iter().map(|clock| names[clock]).collect();
+        put!(html, "<p>Dots are events; arrows are messages.");
+        if self.is_timed() {
+            put!(html, " The axis shows real time.");
+        }
+        if !labels.is_empty() {
+            put!(html, " Below each event: its {}.", labels.join(", "));
+        }
+        put!(html, "</p>");
+    }
+
+    /// The conclusion that the highlights support, and its CSS class.
+    fn finding(&self) -> Option<(&'static str, String)> {
+        if let Some((a, b)) = self.compared() {
+            let text = match relation(&self.stamps, a, b) {
+                Relation::Concurrent => format!("No path joins {a} and {b}: they are concurrent."),
+                Relation::After => format!("A path leads from {b} to {a}: {b} happened before {a}."),
+                Relation::Before | Relation::Same => {
+                    format!("A path leads from {a} to {b}: {a} happened before {b}.")
+                }
+            };
+            return Some(("", text));
+        }
+        if let Some(first) = self.first.filter(|_| !self.is_asking()) {
+            return Some(("", format!("◀ before {first}  ·  ▶ after {first}  ·  ○ concurrent")));
+        }
+        let mut messages = self.diagram().messages().iter();
+        if let Some(&Message { send, receive }) = messages.find(|message| self.arrives_before_sent(**message))
+        {
+            return Some((
+                " bad",
+                format!("Sent at {}, but received at {}.", self.label(0, send), self.label(0, receive)),
+            ));
+        }
+        let cut = self.cut.as_ref().filter(|_| self.tells_of_cut() && self.quiz.is_none())?;
+        Some(match cut.offenders(self.diagram(), &self.stamps).first() {
+            Some(Message { send, receive }) => {
+                (" bad", format!("The cut includes {receive} but not its cause, {send}."))
+            }
+            None => ("", "The cut is consistent.".to_owned()),
+        })
+    }
+}
