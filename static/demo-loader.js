@@ -40,7 +40,7 @@
       const message = document.createElement("p");
       message.className = "demo-failed";
       message.setAttribute("role", "status");
-      message.textContent = "This demo could not be started; the picture shows its first moment.";
+      message.textContent = "This demo could not be started; the picture shows its initial state.";
       figure.querySelector(".demo-stage")?.after(message);
     }
   };

@@ -174,11 +174,11 @@ pub trait Demo: Sized + Clone + 'static {
     /// Whether messages under way are laid out as cards that the reader puts in order, holds back, delivers, doubles and loses.
     const CARDS: bool = false;
     /// What the pieces are that its nodes hold: the title of their cards, where there are any.
-    const HOLDINGS: &'static str = "What every node holds";
+    const HOLDINGS: &'static str = "Node contents";
     /// Of how many timers, from the first on, the picture shows what is left.
     const TIMERS_SHOWN: u8 = u8::MAX;
     /// What the table of states shows, and how to read it.
-    const STATE: &'static str = "What every node has stored, and what it knows.";
+    const STATE: &'static str = "The state of each node, on disk and in memory.";
     /// Its small version, of which every state is visited.
     const MODEL: Model = Model { options: &[], bounds: Bounds::FEW };
     /// Where a random search finds what its rules prevent; for rules without a hint, everywhere.

@@ -37,7 +37,7 @@ pub enum Fault {
     Reboot,
     /// A request, and whoever got it is cut off while all others find each other again.
     AskAndIsolate,
-    /// All links are mended.
+    /// The network heals.
     Heal,
 }
 

@@ -10,21 +10,21 @@ pub fn sentence<P: Process>(action: Action, change: &Change<P>, tell: fn(&P::Mes
     match action {
         Action::Duplicate(_) => String::new(),
         Action::Start(id) => explained(id, format!("{id} starts.")),
-        Action::Fire(id, _) => explained(id, format!("A timer of {id} runs out.")),
-        Action::Request(id, _) => explained(id, format!("{id} is asked for something, and does nothing.")),
-        Action::Crash(id) => format!("{id} crashes. What is on its disk stays; the rest is gone."),
+        Action::Fire(id, _) => explained(id, format!("A timer fires on {id}.")),
+        Action::Request(id, _) => explained(id, format!("{id} ignores the request.")),
+        Action::Crash(id) => format!("{id} crashes. It loses its memory but keeps its disk."),
         Action::PowerFailure(id) => {
-            format!("{id} loses its power. What it had not yet forced to disk is gone with its memory.")
+            format!("{id} loses power. It loses its memory and all unsynced writes.")
         }
-        Action::Restart(id) => explained(id, format!("{id} restarts with what is on its disk.")),
-        Action::Flush(id) => format!("What {id} has written is durable now."),
+        Action::Restart(id) => explained(id, format!("{id} restarts and recovers its state from disk.")),
+        Action::Flush(id) => format!("{id} syncs its writes to disk."),
         Action::Wipe(id) => format!("{id} gets an empty disk."),
         Action::Lose(_) => change.envelope.as_ref().map_or_else(String::new, |lost| {
             format!("A message from {} to {} is lost: {}", lost.from, lost.to, gist(&tell(&lost.message)))
         }),
         Action::Deliver(_) => {
             change.envelope.as_ref().map_or_else(String::new, |Envelope { from, to, message, .. }| {
-                explained(*to, format!("{to} hears from {from}: {}", gist(&tell(message))))
+                explained(*to, format!("{to} receives a message from {from}: {}", gist(&tell(message))))
             })
         }
     }

@@ -250,19 +250,19 @@ impl OptionKind {
                 format!("`{name}` can't be \"{text}\"")
             }
             (Self::Integer { .. }, Value::Flag(_) | Value::Text(_)) => {
-                format!("`{name}` isn't a number here")
+                format!("`{name}` must be an integer")
             }
             (Self::Flag { .. }, Value::Integer(_) | Value::Text(_)) => {
-                format!("`{name}` isn't true or false here")
+                format!("`{name}` must be `true` or `false`")
             }
             (Self::Choice { .. }, Value::Integer(_) | Value::Flag(_)) => {
-                format!("`{name}` isn't a name here")
+                format!("`{name}` must be a string")
             }
         };
         let hint = match self {
-            Self::Integer { min, max, .. } => format!("it takes a whole number from {min} to {max}"),
+            Self::Integer { min, max, .. } => format!("use an integer from {min} to {max}"),
             Self::Flag { .. } => format!("write `{name} = true` or `false`"),
-            Self::Choice { values } => format!("it is one of {}", names(values.iter().copied())),
+            Self::Choice { values } => format!("use one of {}", names(values.iter().copied())),
         };
         Err(SettingsError { key: name.to_owned(), message, hint: Some(hint) })
     }
@@ -304,7 +304,9 @@ impl Values {
                         "`{scenario}` can't be played with `{name} = {}`",
                         spec.kind.shown(value)
                     ),
-                    hint: Some(format!("it needs `{name} = {needed}`; other scenarios take other values")),
+                    hint: Some(format!(
+                        "it needs `{name} = {needed}`; use another scenario for other values"
+                    )),
                 });
             }
         }

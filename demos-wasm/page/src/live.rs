@@ -215,7 +215,7 @@ impl Live {
     /// Says that the link is on the clipboard, or shows it where it isn't.
     fn copied(&mut self, link: &str) {
         if !link.is_empty() {
-            let mut said = String::from("The clipboard is closed to this page. Copy the link: ");
+            let mut said = String::from("The browser blocked clipboard access. Copy this link: ");
             said.push_str(link);
             self.shell.say(&said);
             self.show(true);
@@ -223,7 +223,7 @@ impl Live {
                 return;
             }
         }
-        self.shell.say("The link is on the clipboard.");
+        self.shell.say("Link copied.");
         self.show(true);
     }
 }

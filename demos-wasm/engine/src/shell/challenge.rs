@@ -9,7 +9,7 @@ use crate::lesson::Solution;
 use crate::sim::{Intervention, TimedIntervention};
 
 /// What is counted.
-const KINDS: [(&str, &str); 3] = [("crash", "crashes"), ("cut", "cuts"), ("request", "requests")];
+const KINDS: [(&str, &str); 3] = [("crash", "crashes"), ("partition", "partitions"), ("request", "requests")];
 
 /// How often each of [`KINDS`] was done to a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -51,7 +51,7 @@ impl Tally {
     }
 }
 
-/// `one cut and two crashes`; empty where nothing of it was done.
+/// `one partition and two crashes`; empty where nothing of it was done.
 impl fmt::Display for Tally {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let kinds = KINDS.into_iter().zip(self.0).filter(|(_, count)| *count > 0);
@@ -99,7 +99,7 @@ impl Shell {
         let rival = self.rival?;
         Some(match rival.total() {
             0 => "“I did it. Can you?”".to_owned(),
-            1 => format!("“I needed {rival}. Can you do it, too?”"),
+            1 => format!("“I needed {rival}. Can you match that?”"),
             _ => format!("“I needed {rival}. Can you do it with fewer?”"),
         })
     }
@@ -109,9 +109,9 @@ impl Shell {
         let rival = self.rival.map_or(0, Tally::total);
         match self.tally().total().cmp(&rival) {
             _ if rival == 0 => "",
-            Ordering::Less => " That is fewer than it took whoever sent you the link.",
-            Ordering::Equal => " It took whoever sent you the link just as many.",
-            Ordering::Greater => " Whoever sent you the link needed fewer.",
+            Ordering::Less => " You needed fewer actions than the sender of the link.",
+            Ordering::Equal => " You tied with the sender of the link.",
+            Ordering::Greater => " The sender of the link needed fewer actions.",
         }
     }
 }
@@ -125,9 +125,9 @@ mod tests {
         for (counts, words) in [
             ([0, 0, 0], ""),
             ([1, 0, 0], "one crash"),
-            ([0, 2, 0], "two cuts"),
-            ([2, 1, 0], "two crashes and one cut"),
-            ([10, 1, 3], "10 crashes, one cut and three requests"),
+            ([0, 2, 0], "two partitions"),
+            ([2, 1, 0], "two crashes and one partition"),
+            ([10, 1, 3], "10 crashes, one partition and three requests"),
         ] {
             assert_eq!(Tally(counts).to_string(), words);
             assert_eq!(Tally::read(&Tally(counts).code()), Some(Tally(counts)));

@@ -220,7 +220,7 @@ fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option
 fn told(run: &DemoRun, event: Option<&Record>, at: Tick) -> String {
     // What it does only later isn't the difference yet.
     let Some(event) = event.filter(|event| event.at.0 <= at.0 + LEEWAY) else {
-        return "Nothing like it.".to_owned();
+        return "No such event occurs.".to_owned();
     };
     match &event.violation {
         Some(broken) => {
@@ -334,7 +334,7 @@ impl Shell {
     pub(super) fn which(&self, html: &mut Html) {
         if let Some(Compare { option, .. }) = &self.compare {
             let value = said(option, self.run.values().get(option.name));
-            put!(html, "<p class=\"which\">Here: <strong>{} {}</strong></p>", option.name, value);
+            put!(html, "<p class=\"which\">With <strong>{} {}</strong></p>", option.name, value);
         }
     }
 
@@ -345,7 +345,7 @@ impl Shell {
         put!(
             html,
             "<section class=\"other\" role=\"group\" aria-label=\"The same run with {} {}\">\
-             <p class=\"which\">Beside it: <strong>{} {}</strong></p>",
+             <p class=\"which\">With <strong>{} {}</strong></p>",
             name,
             value,
             name,
@@ -365,13 +365,13 @@ impl Shell {
         }
         put!(html, "<p class=\"differs\" role=\"status\">");
         match &compare.difference {
-            None => put!(html, "As far as can be seen, both runs do the same in all that matters."),
+            None => put!(html, "No significant difference was found between the two runs."),
             Some(found) if self.cursor < found.at.0 * 1_000 => {
-                put!(html, "So far both runs do the same in all that matters. At {} they part.", found.at);
+                put!(html, "The two runs match so far. They diverge at {}.", found.at);
             }
             Some(found) => put!(
                 html,
-                "They differ from {} on. Here: <span>{}</span> Beside it: <span>{}</span>",
+                "The runs diverge at {}. First run: <span>{}</span> Second run: <span>{}</span>",
                 found.at,
                 found.here,
                 found.there
@@ -379,7 +379,7 @@ impl Shell {
         }
         put!(html, "</p>");
         if let Some(found) = compare.difference.as_ref().filter(|it| it.position != self.run.position()) {
-            self.button(html, &format!("goto:{}", found.position), &"Go there");
+            self.button(html, &format!("goto:{}", found.position), &"Jump there");
         }
         self.button(html, &"beside", &"Close");
         put!(html, "</section>");
@@ -388,7 +388,11 @@ impl Shell {
     /// The lab's control: which option has another value beside this run, and which one.
     pub(super) fn beside(&self, html: &mut Html) {
         let chosen = self.compare.as_ref();
-        put!(html, "<label class=\"pick\"><span>Beside it</span><select data-do=\"beside\"{}>", self.inert());
+        put!(
+            html,
+            "<label class=\"pick\"><span>Compare with</span><select data-do=\"beside\"{}>",
+            self.inert()
+        );
         choice(html, &"", chosen.is_none(), "nothing");
         for spec in self.figure.options() {
             choice(html, &spec.name, chosen.is_some_and(|it| it.option.name == spec.name), spec.name);
@@ -396,7 +400,7 @@ impl Shell {
         put!(html, "</select></label>");
         // A flag has only one other value.
         if let Some(compare) = chosen.filter(|it| !matches!(it.option.kind, OptionKind::Flag { .. })) {
-            put!(html, "<label class=\"pick seed\"><span>with {}</span>", compare.option.name);
+            put!(html, "<label class=\"pick seed\"><span>Other {}</span>", compare.option.name);
             field(html, self.live, compare.option, compare.value(), "beside");
             put!(html, "</label>");
         }

@@ -23,9 +23,9 @@ type Preset = (&'static str, fn(usize, usize) -> usize);
 /// All of them.
 const PRESETS: [Preset; 4] = [
     ("Majority and minority", |position, servers| usize::from(position > servers / 2)),
-    ("Every second one", |position, _| position % 2),
+    ("Alternating", |position, _| position % 2),
     ("Three groups", |position, servers| position * 3 / servers.max(1)),
-    ("All together", |_, _| 0),
+    ("One group", |_, _| 0),
 ];
 
 impl Shell {
@@ -36,7 +36,7 @@ impl Shell {
             html,
             "<p class=\"hint\"><strong>{}</strong>{}</p>",
             id,
-            if unsynced { " has written what a power failure would take back" } else { "" }
+            if unsynced { " has unsynced writes that a power failure would lose" } else { "" }
         );
         // Each keeps its place however the node stands, so that what is done next isn't under the pointer by accident.
         let (is_up, is_paused) = (self.run.is_up(id), self.run.is_paused(id));
@@ -48,11 +48,11 @@ impl Shell {
         for (verb, label, can) in [
             if is_up { ("crash", "Crash", true) } else { ("restart", "Restart", true) },
             ("power", "Power failure", is_up),
-            if is_paused { ("resume", "Go on", true) } else { ("pause", "Freeze", is_up) },
-            ("hurry", "Time out now", runs),
-            ("isolate", "Cut off", true),
+            if is_paused { ("resume", "Resume node", true) } else { ("pause", "Pause node", is_up) },
+            ("hurry", "Force timeout", runs),
+            ("isolate", "Isolate", true),
             // A client that forgot its serial numbers would get old answers for new requests.
-            ("wipe", "Wipe its disk", !is_up && !id.is_client()),
+            ("wipe", "Wipe disk", !is_up && !id.is_client()),
         ] {
             button(html, self.live && can, &format!("{verb}:{code}"), &label);
         }
@@ -67,7 +67,7 @@ impl Shell {
                 percent
             );
         }
-        put!(html, "</select></label><span class=\"row\" role=\"group\" aria-label=\"Put its clock\">");
+        put!(html, "</select></label><span class=\"row\" role=\"group\" aria-label=\"Adjust the clock\">");
         for (by, label) in SKEWS {
             self.button(html, &format!("skew:{code}:{by}"), &label);
         }
@@ -78,9 +78,9 @@ impl Shell {
         let links = self.run.links();
         put!(html, "<p class=\"hint\"><strong>{} – {}</strong></p>", a, b);
         let both = if links.get(a, b).up || links.get(b, a).up {
-            ("cut-both", "Cut both ways")
+            ("cut-both", "Cut link")
         } else {
-            ("mend-both", "Mend both ways")
+            ("mend-both", "Restore link")
         };
         self.offer(html, &format!("{}:{}", a.code(), b.code()), &[both]);
         for (from, to) in [(a, b), (b, a)] {
@@ -123,7 +123,7 @@ impl Shell {
         let roster = self.run.roster();
         put!(
             html,
-            "<div class=\"split\" role=\"group\" aria-label=\"Split the network\"><div class=\"groups\">"
+            "<div class=\"split\" role=\"group\" aria-label=\"Partition the network\"><div class=\"groups\">"
         );
         for (group, name) in GROUPS.iter().enumerate() {
             put!(
@@ -140,7 +140,7 @@ impl Shell {
                 put!(
                     html,
                     "<button type=\"button\" class=\"chip\" data-key=\"{}\" data-drag data-do=\"group:{}\" \
-                     aria-label=\"{}, group {}; move on\"{}>{}</button>",
+                     aria-label=\"{}, group {}; move to the next group\"{}>{}</button>",
                     id,
                     position,
                     id,
@@ -157,7 +157,7 @@ impl Shell {
         }
         put!(
             html,
-            "<button type=\"button\" class=\"primary\" data-do=\"partition:{}\"{}>Separate the groups</button></div></div>",
+            "<button type=\"button\" class=\"primary\" data-do=\"partition:{}\"{}>Partition the groups</button></div></div>",
             self.groups.0,
             Flag("disabled", !self.live || self.groups == Groups::default())
         );
@@ -215,7 +215,7 @@ impl Shell {
         put!(
             html,
             "<div class=\"scroll\">\
-             <table><caption class=\"visually-hidden\">Which links are up</caption><thead><tr><td></td>"
+             <table><caption class=\"visually-hidden\">Link status</caption><thead><tr><td></td>"
         );
         for to in self.everybody() {
             put!(html, "<th scope=\"col\">to {}</th>", to);
@@ -237,11 +237,11 @@ impl Shell {
         }
         let link = self.run.links().get(from, to);
         let (verb, class, label, words) = if link.up && link.is_troubled() {
-            ("cut", "switch troubled", "bad", "up but troubled, cut it")
+            ("cut", "switch troubled", "bad", "unreliable; select to cut")
         } else if link.up {
-            ("cut", "switch", "up", "up, cut it")
+            ("cut", "switch", "up", "up; select to cut")
         } else {
-            ("mend", "switch off", "cut", "cut, mend it")
+            ("mend", "switch off", "cut", "cut; select to restore")
         };
         put!(
             html,

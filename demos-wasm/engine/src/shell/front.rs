@@ -121,7 +121,7 @@ impl Shell {
                 Some(_) if right == self.choice => "right",
                 Some(_) => "wrong",
             };
-            overlay.pennants.push(Pennant { node, class, text: "you" });
+            overlay.pennants.push(Pennant { node, class, text: "your pick" });
         }
         if let Some(Choice::Server(node)) = right.filter(|_| right != self.choice && !self.is_lost()) {
             overlay.pennants.push(Pennant { node, class: "right", text: flag });
@@ -170,7 +170,7 @@ impl Shell {
             return put!(
                 html,
                 "<p class=\"kicker\">{}</p><p class=\"question\">{}</p><p class=\"hint\">{}</p>",
-                self.dare().unwrap_or("Your turn".to_owned()),
+                self.dare().unwrap_or("Mission".to_owned()),
                 mission.title,
                 mission.task
             );
@@ -178,13 +178,13 @@ impl Shell {
         if phase == Phase::Own {
             return put!(
                 html,
-                "<p class=\"kicker\">Your run</p><p class=\"question\">It goes on without a script.</p>"
+                "<p class=\"kicker\">Your run</p><p class=\"question\">The guided run has ended. What happens next is up to you.</p>"
             );
         }
         if let Some(rule) = self.without() {
             return put!(
                 html,
-                "<p class=\"kicker\">A run that goes wrong</p><p class=\"question\">Without the rule “{}”</p>",
+                "<p class=\"kicker\">Counterexample</p><p class=\"question\">Without the rule “{}”</p>",
                 rule
             );
         }
@@ -194,9 +194,9 @@ impl Shell {
         put!(html, "<p class=\"kicker\">");
         match (choices, self.choice) {
             (Some(choices), Some(choice)) if phase != Phase::Asking || self.is_choosing() => {
-                put!(html, "You said: {}", said(choices, choice));
+                put!(html, "Your prediction: {}", said(choices, choice));
             }
-            _ => put!(html, "{}", if phase == Phase::Asking { "Predict" } else { "The question" }),
+            _ => put!(html, "{}", if phase == Phase::Asking { "Predict" } else { "Question" }),
         }
         put!(html, "</p><p class=\"question\">{}</p>", text);
         if let Some(Choices::Server { hint, .. }) = choices {
@@ -321,7 +321,7 @@ impl Shell {
                 html,
                 "<p class=\"verdict {}\"><strong>{}</strong> {}</p>",
                 if is_right { "is-right" } else { "is-wrong" },
-                if is_right { "Right." } else { "It went differently." },
+                if is_right { "Correct." } else { "Not quite." },
                 judgement.because
             );
         }
@@ -333,10 +333,10 @@ impl Shell {
         match self.run.standing() {
             Some(Standing::Done { because, .. }) => {
                 let tally = self.tally();
-                let with = if tally == Tally::default() { "" } else { ", with " };
+                let with = if tally == Tally::default() { "" } else { " with " };
                 put!(
                     html,
-                    "<p class=\"verdict is-right\"><strong>Done{}{}.</strong> {}{}</p>",
+                    "<p class=\"verdict is-right\"><strong>Solved{}{}.</strong> {}{}</p>",
                     with,
                     tally,
                     because,
@@ -350,7 +350,7 @@ impl Shell {
         if let (true, Some(Solution::Nobody(why))) =
             (self.is_shown || has_failed, self.run.mission().map(|mission| mission.solution))
         {
-            put!(html, "<p class=\"answer\"><strong>Nobody can.</strong> {}</p>", why);
+            put!(html, "<p class=\"answer\"><strong>This is impossible.</strong> {}</p>", why);
         }
     }
 
@@ -359,13 +359,13 @@ impl Shell {
         let missions = self.figure.missions();
         if missions.is_empty() {
             if self.phase() == Phase::Answered {
-                put!(html, "<p class=\"try\"><strong>Your turn.</strong> {}</p>", self.run.lesson().1);
+                put!(html, "<p class=\"try\"><strong>Try it:</strong> {}</p>", self.run.lesson().1);
             }
             return;
         }
         put!(
             html,
-            "<p class=\"hint\"><strong>Your turn:</strong> <span class=\"tap\">tap a server to break it, or </span>take on a mission.</p>"
+            "<p class=\"hint\"><strong>Try it:</strong> <span class=\"tap\">select a node to inject a fault, or </span>choose a mission.</p>"
         );
         mission_buttons(html, missions, &self.solved, self.live);
     }
@@ -383,10 +383,10 @@ impl Shell {
         let (command, label) = match phase {
             _ if self.playing => ("play", "Pause"),
             Phase::Asking if has_answer => ("play", "See what happens"),
-            Phase::Asking => ("play", "Just play"),
+            Phase::Asking => ("play", "Skip and play"),
             Phase::Guided => ("play", "Continue"),
-            Phase::Answered => ("again", "Once more"),
-            Phase::Mission if is_done => ("reset", "Once more"),
+            Phase::Answered => ("again", "Replay"),
+            Phase::Mission if is_done => ("reset", "Replay"),
             _ => ("play", "Play"),
         };
         put!(
@@ -398,7 +398,7 @@ impl Shell {
             label
         );
         if phase == Phase::Mission {
-            let (command, label) = if is_done { ("play", "Play on") } else { ("show", "Show me") };
+            let (command, label) = if is_done { ("play", "Keep playing") } else { ("show", "Show solution") };
             if !(is_done && self.playing) {
                 self.button(html, &command, &label);
             }
@@ -413,7 +413,7 @@ impl Shell {
             let hundredths = self.cursor / 10_000;
             put!(
                 html,
-                "<span class=\"clock\" title=\"Time in the cluster\">{}.{}{} s</span>",
+                "<span class=\"clock\" title=\"Simulated time\">{}.{}{} s</span>",
                 hundredths / 100,
                 hundredths / 10 % 10,
                 hundredths % 10

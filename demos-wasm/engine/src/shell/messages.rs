@@ -9,7 +9,7 @@ use crate::sim::MessageId;
 use crate::view::{Flag, Html};
 
 /// Where a card can be dropped beside a name or a card: what is done then, and what the place is called.
-const PLACES: [(&str, &str); 3] = [("hold", "Hold back"), ("duplicate", "Send twice"), ("drop", "Lose")];
+const PLACES: [(&str, &str); 3] = [("hold", "Delay"), ("duplicate", "Duplicate"), ("drop", "Drop")];
 
 impl Shell {
     /// The cards, for a demo that has them.
@@ -20,9 +20,9 @@ impl Shell {
         let by_hand = self.run.scheduler().is_by_hand();
         put!(
             html,
-            "<section class=\"messages\" role=\"group\" aria-label=\"Messages under way\"><div class=\"post\">\
-             <button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver by hand</button>\
-             <p class=\"hint\">Choose a card to act on it, or drag it: onto another to change places, onto a receiver to deliver it.</p>",
+            "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div class=\"post\">\
+             <button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver manually</button>\
+             <p class=\"hint\">Select a message to act on it. Drag it onto another message to reorder them, or onto its receiver to deliver it.</p>",
             if by_hand { "release" } else { "hold" },
             by_hand,
             self.inert()
@@ -35,7 +35,7 @@ impl Shell {
             put!(
                 html,
                 "<li class=\"inbox\" data-key=\"{}\"><span class=\"to\" data-drop=\"deliver\">to {}</span>\
-                 <ol aria-label=\"Under way to {}\">",
+                 <ol aria-label=\"In flight to {}\">",
                 to,
                 to,
                 to
@@ -77,7 +77,7 @@ impl Shell {
     /// What a card's place in its row allows.
     pub(super) fn order_actions(&self, html: &mut Html, message: MessageId) {
         let held =
-            if self.run.scheduler().is_held(message) { ("release", "Let go") } else { ("hold", "Hold back") };
+            if self.run.scheduler().is_held(message) { ("release", "Release") } else { ("hold", "Delay") };
         self.offer(html, &message.0, &[held]);
         let Some((_, to)) = self.run.cluster().flight(message) else { return };
         let row = self.run.scheduler().arrivals(to);

@@ -545,7 +545,7 @@ impl Shell {
             "mission" => settings = Settings { scenario: Some(name.to_owned()), ..Settings::default() },
             "seed" => match value.parse().ok() {
                 Some(seed) => settings.seed = seed,
-                None => return self.say("A seed is a whole number from 0 to 18446744073709551615."),
+                None => return self.say("The seed must be an integer from 0 to 18446744073709551615."),
             },
             "scenario" => settings.scenario = Some(value.to_owned()),
             "option" => {
@@ -594,7 +594,7 @@ impl Shell {
         let dash = if second.is_empty() { "" } else { "-" };
         let Ok(what) = format!("{letter}{first}{dash}{second}").parse() else { return };
         if !self.act(what) {
-            self.say("That can’t be done now.");
+            self.say("That action isn’t possible right now.");
         }
     }
 

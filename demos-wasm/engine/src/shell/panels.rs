@@ -26,10 +26,10 @@ impl Shell {
 
     pub(super) fn message_actions(&self, html: &mut Html, message: MessageId) {
         let Some(words) = self.run.message(message) else {
-            return put!(html, "<p class=\"hint\">That message is no longer under way.</p>");
+            return put!(html, "<p class=\"hint\">That message is no longer in flight.</p>");
         };
         put!(html, "<p class=\"hint\"><strong>{}</strong></p>", words);
-        let offers = [("drop", "Lose it"), ("deliver", "Deliver now"), ("duplicate", "Send twice")];
+        let offers = [("drop", "Drop"), ("deliver", "Deliver now"), ("duplicate", "Duplicate")];
         self.offer(html, &message.0, &offers);
         self.order_actions(html, message);
     }
@@ -38,12 +38,12 @@ impl Shell {
         put!(html, "<ul class=\"lamps\" aria-label=\"Safety properties, checked after every event\">");
         for verdict in self.run.verdicts() {
             let (class, sign, state) = match (&verdict.broken, &verdict.undecided) {
-                (Some(_), _) => ("lamp broken", "✗", "promise broken"),
-                (None, Some(_)) => ("lamp undecided", "?", "is not decided"),
+                (Some(_), _) => ("lamp broken", "✗", "violated"),
+                (None, Some(_)) => ("lamp undecided", "?", "is undecided"),
                 (None, None) => ("lamp", "✓", "holds"),
             };
             let why = verdict.undecided.filter(|_| verdict.broken.is_none());
-            let why = why.map(|why| format!(": not decided, {why}")).unwrap_or_default();
+            let why = why.map(|why| format!(": undecided, {why}")).unwrap_or_default();
             put!(
                 html,
                 "<li class=\"{}\" title=\"{} ({})\"><span class=\"verdict\" aria-hidden=\"true\">{}</span>\
@@ -62,7 +62,7 @@ impl Shell {
     }
 
     pub(super) fn events(&self, html: &mut Html) {
-        put!(html, "<details class=\"events\"><summary>Events, latest first</summary><ol tabindex=\"-1\">");
+        put!(html, "<details class=\"events\"><summary>Event log</summary><ol tabindex=\"-1\">");
         let position = self.run.position().min(self.run.records().len());
         for step in (position.saturating_sub(EVENTS_SHOWN)..position).rev() {
             let record = &self.run.records()[step];
@@ -86,7 +86,7 @@ impl Shell {
     pub(super) fn settings_panel(&self, html: &mut Html) {
         put!(
             html,
-            "<details class=\"settings\"><summary>Settings; a change starts the run anew</summary>\
+            "<details class=\"settings\"><summary>Settings (a change restarts the run)</summary>\
              <div class=\"fields\">"
         );
         for spec in self.figure.options() {

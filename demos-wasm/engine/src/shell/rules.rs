@@ -29,7 +29,7 @@ impl Shell {
         if !self.figure.options().iter().any(|spec| matches!(spec.kind, OptionKind::Flag { .. })) {
             return;
         }
-        put!(html, "<details class=\"rules\"><summary>Rules: what each one is for</summary><ul>");
+        put!(html, "<details class=\"rules\"><summary>Protocol rules</summary><ul>");
         for spec in self.figure.options() {
             if !matches!(spec.kind, OptionKind::Flag { .. }) {
                 continue;
@@ -62,12 +62,12 @@ impl Shell {
         let schedules = counted(progress.schedules, "schedule");
         match progress.phase {
             Phase::Searching => {
-                put!(html, "{} seen in {} …", states, schedules)
+                put!(html, "checked {} in {}…", states, schedules)
             }
-            Phase::Shrinking => put!(html, "found one; leaving out what it doesn’t need …"),
-            Phase::Found => put!(html, "found after {}.", states),
-            Phase::Nothing => put!(html, "{}, and nothing broke.", schedules),
-            Phase::Stopped => put!(html, "stopped after {}; nothing broke so far.", states),
+            Phase::Shrinking => put!(html, "found a counterexample; minimizing it…"),
+            Phase::Found => put!(html, "found a counterexample after {}.", states),
+            Phase::Nothing => put!(html, "no violation in {}.", schedules),
+            Phase::Stopped => put!(html, "stopped after {} without a violation.", states),
         }
         if !quest.is_over() {
             self.button(html, &"stop", &"Stop");

@@ -189,7 +189,7 @@ impl Shell {
         }
         let left = self.marks.pop().or(all.checked_sub(1));
         let Some((left, deed)) = left.and_then(|left| Some((left, *self.run.deeds().get(left)?))) else {
-            return self.say("There is nothing to take back.");
+            return self.say("There is nothing to undo.");
         };
         self.playing = false;
         self.run.undo(left);

@@ -25,11 +25,11 @@ impl Shell {
         put!(html, "<div class=\"transport\" role=\"group\" aria-label=\"Time\">");
         // Each with a drawn sign, and a name for those who don't see it.
         for (command, class, name, key, path) in [
-            ("start", "sign", "Back to the start", "Home", "M6 5h3v14H6zM20 5v14L10 12z"),
+            ("start", "sign", "First event", "Home", "M6 5h3v14H6zM20 5v14L10 12z"),
             ("previous", "sign", "Previous event", "←", "M17 5v14L7 12z"),
             play,
             ("next", "sign", "Next event", "→", "M7 5l10 7-10 7z"),
-            ("end", "sign", "To the latest event", "End", "M4 5l10 7-10 7zM15 5h3v14h-3z"),
+            ("end", "sign", "Latest event", "End", "M4 5l10 7-10 7zM15 5h3v14h-3z"),
         ] {
             put!(
                 html,

@@ -45,8 +45,8 @@ impl Shell {
             let count = |wanted: Relation| related.iter().filter(|relation| **relation == wanted).count();
             put!(
                 html,
-                "<p class=\"why\">Event {} at {} ms: {} {} events happened before it, {} after it; \
-                 {} are concurrent with it.",
+                "<p class=\"why\">Event {} at {} ms: {} Events that happened before it: {}. After it: {}. \
+                 Concurrent: {}.",
                 step + 1,
                 record.at.0,
                 record.sentence,
@@ -54,8 +54,8 @@ impl Shell {
                 count(Relation::After),
                 count(Relation::Concurrent)
             );
-            self.button(html, &format!("goto:{}", step + 1), &"Go there");
-            self.button(html, &format!("event:{step}"), &"Let go");
+            self.button(html, &format!("goto:{}", step + 1), &"Jump there");
+            self.button(html, &format!("event:{step}"), &"Deselect");
             put!(html, "</p>");
         }
         put!(html, "</div>");
@@ -64,9 +64,9 @@ impl Shell {
     /// Lines of events that the reader has left, and can go back to.
     pub(super) fn branches(&self, html: &mut Html) {
         let branches = self.run.branches().iter().map(|branch| (branch.length, branch.deeds.len()));
-        self.ways_back(html, "Lines of events", "branch", branches.collect());
+        self.ways_back(html, "Earlier branches", "branch", branches.collect());
         let left = self.left.iter().map(|left| (left.run.records().len(), left.run.deeds().len()));
-        self.ways_back(html, "Other runs", "return", left.collect());
+        self.ways_back(html, "Earlier runs", "return", left.collect());
     }
 
     /// A button for each, by its events and those done to it.
@@ -74,9 +74,9 @@ impl Shell {
         if ways.is_empty() {
             return;
         }
-        put!(html, "<p class=\"branches\">{} you left: ", what);
+        put!(html, "<p class=\"branches\">{}: ", what);
         for (place, (events, deeds)) in ways.into_iter().enumerate() {
-            self.button(html, &format!("{verb}:{place}"), &format!("{events} events, {deeds} of them yours"));
+            self.button(html, &format!("{verb}:{place}"), &format!("{events} events ({deeds} yours)"));
         }
         put!(html, "</p>");
     }
@@ -87,27 +87,27 @@ impl Shell {
             "<div class=\"help\"><button type=\"button\" data-do=\"help\"{} aria-expanded=\"{}\">{}</button>",
             self.inert(),
             self.help,
-            if self.help { "Hide keys and signs" } else { "Keys and signs" }
+            if self.help { "Hide shortcuts and symbols" } else { "Shortcuts and symbols" }
         );
         if self.help {
             put!(
                 html,
                 "<dl>\
                  <div><dt><kbd>Space</kbd></dt><dd>play or pause</dd></div>\
-                 <div><dt><kbd>← →</kbd></dt><dd>previous, next event</dd></div>\
-                 <div><dt><kbd>Home End</kbd></dt><dd>first, latest event</dd></div>\
+                 <div><dt><kbd>← →</kbd></dt><dd>previous or next event</dd></div>\
+                 <div><dt><kbd>Home End</kbd></dt><dd>first or latest event</dd></div>\
                  <div><dt><kbd>1 … 9</kbd></dt><dd>select a server</dd></div>\
                  <div><dt><kbd>C</kbd></dt><dd>crash or restart the selected server</dd></div>\
-                 <div><dt><kbd>W</kbd></dt><dd>ask it for what it is usually asked for</dd></div>\
-                 <div><dt><kbd>T</kbd></dt><dd>let its timer run out now</dd></div>\
-                 <div><dt><kbd>I</kbd></dt><dd>cut it off from all others</dd></div>\
+                 <div><dt><kbd>W</kbd></dt><dd>send it the default request</dd></div>\
+                 <div><dt><kbd>T</kbd></dt><dd>fire its timer now</dd></div>\
+                 <div><dt><kbd>I</kbd></dt><dd>isolate it from the other nodes</dd></div>\
                  <div><dt><kbd>H</kbd></dt><dd>heal all links</dd></div>\
-                 <div><dt><kbd>+ −</kbd></dt><dd>faster, slower</dd></div>\
-                 <div><dt><kbd>R N</kbd></dt><dd>reset, new seed</dd></div>\
+                 <div><dt><kbd>+ −</kbd></dt><dd>play faster or slower</dd></div>\
+                 <div><dt><kbd>R N</kbd></dt><dd>reset, or use a new seed</dd></div>\
                  <div><dt><kbd>?</kbd></dt><dd>show or hide this list</dd></div>\
-                 <div><dt>● ■</dt><dd>in the timeline: something arrived; a request</dd></div>\
-                 <div><dt>▲ ✕</dt><dd>a timer ran out; a crash, or a message lost</dd></div>\
-                 <div><dt>Drag</dt><dd>across the cluster: a line that cuts links</dd></div>\
+                 <div><dt>● ■</dt><dd>in the timeline: a message arrives; a request</dd></div>\
+                 <div><dt>▲ ✕</dt><dd>a timer fires; a crash or a lost message</dd></div>\
+                 <div><dt>Drag</dt><dd>draw a line across the scene to cut links</dd></div>\
                  </dl>"
             );
         }

@@ -74,7 +74,7 @@ pub trait Cluster {
     fn enabled(&self) -> Vec<Action>;
     /// Whether a node is up.
     fn is_up(&self, node: NodeId) -> bool;
-    /// Whether a node has written what a power failure would take back.
+    /// Whether a node has unsynced writes that a power failure would lose.
     fn has_unsynced_writes(&self, node: NodeId) -> bool;
     /// A node's armed timers.
     fn timers(&self, node: NodeId) -> Vec<TimerId>;

@@ -727,31 +727,31 @@ fn happening(step: &Step) -> EventKind {
 fn network_sentence(what: Intervention, lost: usize) -> String {
     let mut sentence = match what {
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),
-        Intervention::Mend(from, to) => format!("The link {from} → {to} is mended"),
+        Intervention::Mend(from, to) => format!("The link {from} → {to} is restored"),
         Intervention::Trouble(from, to, trouble) => match trouble {
-            Trouble::Slow => format!("The link {from} → {to} changes its speed"),
-            Trouble::Lossy => format!("The link {from} → {to} changes how much it loses"),
-            Trouble::Duplicating => format!("The link {from} → {to} changes how much it sends twice"),
-            Trouble::Reordering => format!("The link {from} → {to} changes how it keeps the order"),
+            Trouble::Slow => format!("The link {from} → {to} changes its latency"),
+            Trouble::Lossy => format!("The link {from} → {to} changes its loss rate"),
+            Trouble::Duplicating => format!("The link {from} → {to} changes its duplication rate"),
+            Trouble::Reordering => format!("The link {from} → {to} changes its message ordering"),
         },
-        Intervention::Heal => "All links are mended".to_owned(),
-        Intervention::Partition(_) => "The network splits: groups no longer reach each other".to_owned(),
-        Intervention::Pause(node) => format!("{node} freezes: what reaches it waits, its timers too"),
-        Intervention::Resume(node) => format!("{node} goes on and finds everything that has waited"),
-        Intervention::Duplicate(_) => "A message is sent twice".to_owned(),
-        Intervention::Hold(None) => "From now on messages wait until they are delivered by hand".to_owned(),
-        Intervention::Hold(Some(_)) => "A message is held back".to_owned(),
-        Intervention::Release(None) => "Messages arrive by themselves again".to_owned(),
-        Intervention::Release(Some(_)) => "A message that was held back goes on".to_owned(),
-        Intervention::Swap(..) => "Two messages under way change places".to_owned(),
-        Intervention::Rate(node, percent) => format!("The clock of {node} now runs at {percent} %"),
+        Intervention::Heal => "The network heals".to_owned(),
+        Intervention::Partition(_) => "A network partition separates the nodes".to_owned(),
+        Intervention::Pause(node) => format!("{node} pauses, so its messages and timers wait"),
+        Intervention::Resume(node) => format!("{node} resumes and handles the waiting messages and timers"),
+        Intervention::Duplicate(_) => "A message is duplicated".to_owned(),
+        Intervention::Hold(None) => "Messages now wait for manual delivery".to_owned(),
+        Intervention::Hold(Some(_)) => "A message is delayed".to_owned(),
+        Intervention::Release(None) => "Messages are delivered automatically again".to_owned(),
+        Intervention::Release(Some(_)) => "A delayed message is released".to_owned(),
+        Intervention::Swap(..) => "Two messages in flight are reordered".to_owned(),
+        Intervention::Rate(node, percent) => format!("The clock of {node} now runs at {percent}% speed"),
         Intervention::Skew(node, by) => {
             let way = if by < 0 { "back" } else { "forward" };
-            format!("The clock of {node} is put {way} by {} ms", by.unsigned_abs())
+            format!("The clock of {node} jumps {way} by {} ms", by.unsigned_abs())
         }
         Intervention::Wipe(node) => format!("{node} gets an empty disk"),
-        Intervention::Flush(node) => format!("What {node} has written is durable now"),
-        Intervention::TakeOver => "From here on the run is yours".to_owned(),
+        Intervention::Flush(node) => format!("{node} syncs its writes to disk"),
+        Intervention::TakeOver => "You take control of the run".to_owned(),
         Intervention::Crash(_)
         | Intervention::PowerFailure(_)
         | Intervention::Restart(_)
@@ -762,8 +762,8 @@ fn network_sentence(what: Intervention, lost: usize) -> String {
     };
     match lost {
         0 => {}
-        1 => sentence.push_str("; one message under way is lost"),
-        more => sentence.push_str(&format!("; {more} messages under way are lost")),
+        1 => sentence.push_str("; one message in flight is lost"),
+        more => sentence.push_str(&format!("; {more} messages in flight are lost")),
     }
     sentence.push('.');
     sentence

@@ -337,7 +337,7 @@ impl Scheduler {
         changed.then(Step::default)
     }
 
-    /// Two messages under way change places.
+    /// Two messages in flight are reordered.
     fn swap(&mut self, message: MessageId, other: MessageId) -> Option<Step> {
         let (left, right) = (self.arrival_of(message)?, self.arrival_of(other)?);
         if left == right {

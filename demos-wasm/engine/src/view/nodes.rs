@@ -120,9 +120,9 @@ pub fn describe<P: Process>(world: &World<P>, nodes: &[Shown]) -> String {
 /// How many messages are on their way, in a sentence.
 pub fn under_way<P: Process>(world: &World<P>) -> String {
     match world.flights().len() {
-        0 => "No message is under way.".to_owned(),
-        1 => "One message is under way.".to_owned(),
-        more => format!("{more} messages are under way."),
+        0 => "No messages are in flight.".to_owned(),
+        1 => "One message is in flight.".to_owned(),
+        more => format!("{more} messages are in flight."),
     }
 }
 
