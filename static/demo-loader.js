@@ -48,17 +48,20 @@
   const observer = new IntersectionObserver(
     (entries) => {
       for (const { isIntersecting, target } of entries) {
-        if (!isIntersecting) continue;
-        observer.unobserve(target);
-        mount(target);
+        if (isIntersecting) start(target);
       }
     },
     { rootMargin: "50% 0px" },
   );
 
-  const named = location.hash.startsWith("#demo:") ? location.hash.split(":")[1] : null;
-  for (const figure of figures) {
-    if (named !== null && figure.id === named) mount(figure);
-    else observer.observe(figure);
-  }
+  // A figure in a collapsed section never comes near the viewport, so the one that a link names is mounted at once.
+  const waiting = new Set(figures);
+  const start = (figure) => {
+    observer.unobserve(figure);
+    if (waiting.delete(figure)) mount(figure);
+  };
+  const startNamed = () => figures.forEach((figure) => location.hash.startsWith(`#demo:${figure.id}:`) && start(figure));
+  figures.forEach((figure) => observer.observe(figure));
+  startNamed();
+  addEventListener("hashchange", startNamed);
 })();

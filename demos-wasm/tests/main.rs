@@ -16,6 +16,7 @@ mod linearizability;
 mod liveness;
 mod missions;
 mod pace;
+mod player;
 mod previews;
 mod scenes;
 mod shiviz;

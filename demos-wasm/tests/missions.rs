@@ -42,7 +42,7 @@ fn what_show_me_plays_does_what_the_mission_asks_for() {
         assert!(shell.is_playing(), "{named}");
         play(&mut shell, 600);
         let told = shell.region("story").into_string();
-        assert!(!shell.is_playing() && told.contains("<strong>Done"), "{named}: {told}");
+        assert!(!shell.is_playing() && told.contains("<strong>Solved"), "{named}: {told}");
         let picture = shell.region("picture").into_string();
         // A picture of something else than the cluster has nobody in it.
         let is_shown = picture.contains("class=\"evidence\"") || !picture.contains("demo-ring");
@@ -73,7 +73,7 @@ fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
     let mut other = Shell::new(figure, "f", Settings::default(), None).unwrap();
     assert!(other.restore(&link) && asks(&other, dare) && asks(&other, mission.title), "{link}");
     assert_eq!(other.position(), open(figure, mission).position(), "from the beginning: {link}");
-    assert!(!other.region("story").as_str().contains("<strong>Done"));
+    assert!(!other.region("story").as_str().contains("<strong>Solved"));
     let mut later = Shell::new(figure, "f", Settings::default(), None).unwrap();
     assert!(later.restore(&other.fragment()) && asks(&later, dare), "the address keeps it");
     other.handle("reset", "");
@@ -180,7 +180,7 @@ fn three_seconds_of_the_servers_time_pass_with_a_few_taps() {
     for command in ["select:2", "tool:crash", "pass", "pass"] {
         shell.handle(command, "");
     }
-    assert!(shell.region("story").as_str().contains("<strong>Done"), "{}", shell.region("story").as_str());
+    assert!(shell.region("story").as_str().contains("<strong>Solved"), "{}", shell.region("story").as_str());
 }
 
 #[test]
@@ -214,19 +214,19 @@ fn a_request_says_who_can_make_it_and_outlives_a_wrong_tap() {
     for command in ["select:1", "tool:ask:price", "select:2"] {
         shell.handle(command, "");
     }
-    assert!(shell.region("tools").as_str().contains("Tap Ann or Ben."));
+    assert!(shell.region("tools").as_str().contains("Select Ann or Ben."));
     shell.handle("select:65", "");
-    assert_eq!((shell.position(), shell.is_playing()), (before + 1, true));
+    assert_eq!((shell.position(), shell.is_playing()), (before + 1, false));
 }
 
 #[test]
-fn a_mark_on_a_line_is_judged_and_the_next_run_takes_a_new_guess() {
+fn every_answer_on_a_scale_is_judged_and_a_replay_asks_again() {
     let figure = demos::demos::find_run("kubernetes").unwrap();
     let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
-    for (mark, verdict) in [("2", "is-wrong"), ("6", "is-right")] {
-        assert!(shell.region("story").as_str().contains("Drag the mark"));
-        shell.handle("mark", mark);
-        while !shell.region("bar").as_str().contains("Once more") {
+    for (mark, verdict) in [("0", "is-wrong"), ("5", "is-right")] {
+        assert!(shell.region("story").as_str().contains("answers scale"));
+        shell.handle(&format!("choose:{mark}"), "");
+        while !shell.region("bar").as_str().contains("Replay") {
             shell.handle("next", "");
         }
         assert!(shell.region("story").as_str().contains(verdict), "{mark}");
@@ -239,7 +239,7 @@ fn who_has_tried_for_a_while_what_nobody_can_do_is_told_why() {
     for (figure, mission) in missions().filter(|(_, mission)| matches!(mission.solution, Solution::Nobody(_)))
     {
         let mut shell = open(figure, mission);
-        let is_told = |shell: &Shell| shell.region("story").as_str().contains("Nobody can.");
+        let is_told = |shell: &Shell| shell.region("story").as_str().contains("This is impossible.</strong>");
         assert!(!is_told(&shell), "{}", mission.id);
         for _ in 0..6 {
             shell.handle("toggle:1", "");

@@ -41,15 +41,12 @@ pub(super) fn mount(figure: Element) -> Result<(), JsValue> {
         family::DEMOS.iter().find(|demo| demo.info().id == name).ok_or("this module has no such demo")?;
     let given = fact();
     let settings = parse_settings(given);
-    let (id, home, ask, solved, lab) = (fact(), fact(), fact(), fact(), fact());
+    let (id, home, ask, solved) = (fact(), fact(), fact(), fact());
     let predict = Some(rest).filter(|text| !text.is_empty());
     let mut shell = open(*demo, id, settings, predict).map_err(|problem| JsValue::from(problem.message))?;
     shell.set_home(home.into());
     shell.ask(ask);
     shell.set_solved(solved);
-    if lab == "true" && !shell.is_lab() {
-        shell.handle("lab", "");
-    }
     // What an author has played and put into the page.
     if given.split(';').any(|part| part.strip_prefix("do=").is_some()) {
         let mut fragment = String::from("run:");
@@ -102,9 +99,6 @@ impl Live {
             }
             _ => {
                 let errand = self.shell.handle(command, value);
-                if command == "lab" {
-                    page::keep_lab(self.shell.is_lab());
-                }
                 self.run_errand(errand);
             }
         }
@@ -117,7 +111,7 @@ impl Live {
         if element.is_some_and(|(element, _)| self.figure.id() == element) {
             self.shell.restore(fragment);
             self.refresh();
-            self.figure.scroll_into_view();
+            page::reveal(&self.figure);
         }
     }
 

@@ -14,7 +14,7 @@ extern "C" {
     pub(super) fn wish(event: &Event) -> String;
 
     /// What a figure says of itself, a line each: its demo, its settings, its id, the whole address of the page that shows its
-    /// demo alone, the question to ask, missions done, and whether the lab is open; and then, however many lines it has, what the
+    /// demo alone, the question to ask, and missions done; and then, however many lines it has, what the
     /// author asks.
     #[wasm_bindgen(js_name = demoFacts)]
     pub(super) fn facts(figure: &Element) -> String;
@@ -44,9 +44,9 @@ extern "C" {
     #[wasm_bindgen(js_name = demoPick)]
     pub(super) fn pick(root: &Element) -> bool;
 
-    /// Keeps whether the lab is open, for all demos.
-    #[wasm_bindgen(js_name = demoKeepLab)]
-    pub(super) fn keep_lab(is_open: bool);
+    /// Opens the collapsed sections and tabs around a figure, and scrolls to it.
+    #[wasm_bindgen(js_name = demoReveal)]
+    pub(super) fn reveal(figure: &Element);
 
     /// Tells the page which missions are done.
     #[wasm_bindgen(js_name = demoSolved)]

@@ -347,18 +347,29 @@ function demoDownload(name, text) {
 function demoFacts({ id, dataset: { demo, settings, ask, solved, predict } }) {
   const folder = document.querySelector("script[data-embed]").dataset.embed;
   const home = new URL(`${folder}${demo}/index.html`, document.baseURI).href;
-  let lab = "";
-  try {
-    lab = localStorage.getItem("demo:lab");
-  } catch {}
-  return [demo, settings, id, home, ask, solved, lab, predict].join("\n");
+  return [demo, settings, id, home, ask, solved, predict].join("\n");
 }
 
-// Keeps what holds for all demos, where that is allowed: whether the lab is open.
-function demoKeepLab(lab) {
-  try {
-    localStorage.setItem("demo:lab", lab);
-  } catch {}
+// Opens the collapsed sections and tabs around a figure, and scrolls to it.
+function demoReveal(figure) {
+  for (let parent = figure.parentElement; parent; parent = parent.parentElement) if (parent.matches("details")) parent.open = true;
+  figure.scrollIntoView({ behavior: "instant" });
+}
+
+// Lets a demo fill the screen. Where the Fullscreen API is missing or refused, as on an iPhone, it fills the window.
+function demoFullScreen(root) {
+  const [stage, button] = [root.parentElement, root.querySelector(":scope > .fullscreen")];
+  if (!button) return;
+  const show = (isFull) => {
+    stage.classList.toggle("full", isFull);
+    button.setAttribute("aria-pressed", isFull);
+    if (isFull) stage.requestFullscreen?.().catch(() => {});
+    else if (document.fullscreenElement === stage) document.exitFullscreen();
+  };
+  button.disabled = false;
+  button.addEventListener("click", () => show(!stage.matches(".full")));
+  stage.addEventListener("fullscreenchange", () => document.fullscreenElement || show(false));
+  stage.addEventListener("keydown", ({ key }) => key === "Escape" && show(false));
 }
 
 // Tells the page which missions are done; `progress.js` keeps them.
@@ -381,20 +392,22 @@ function demoLeave(event) {
   if (!event.defaultPrevented) demoWatched = null;
 }
 
-// On a phone the strip lies over the end of a demo, and grows with what it says. What a reader has set going stays in sight: the page
-// scrolls as far as the picture needs to stand between the header and the strip, its top first.
+// On a phone the words stand below the picture, and the playback bar stays at the bottom of the window. When the reader acts, the page
+// scrolls until the words are above the bar, but never so far that the top of the picture leaves the window.
 function demoWatch(root) {
   const [picture, strip] = [":is(.picture, .layers)", ".strip"].map((part) => root.querySelector(":scope > " + part));
+  const bar = strip.querySelector(":scope > .bar");
   const follow = () => {
-    if (demoWatched !== root || getComputedStyle(strip).position !== "sticky") return;
-    const { top, bottom } = picture.getBoundingClientRect();
+    if (demoWatched !== root || getComputedStyle(bar).position !== "sticky" || root.closest(".full")) return;
+    const parts = [picture, ...strip.children].filter((part) => part !== bar);
+    const bottom = Math.max(...parts.map((part) => part.getBoundingClientRect().bottom));
     const header = document.querySelector(".site-header")?.getBoundingClientRect().bottom ?? 0;
-    const covered = Math.max(0, bottom - strip.getBoundingClientRect().top);
-    const far = Math.min(covered, top - Math.max(0, header));
-    if (Math.abs(far) >= 1) scrollBy({ top: far, behavior: demoIsCalm() ? "instant" : "smooth" });
+    const covered = Math.max(0, bottom - bar.getBoundingClientRect().top);
+    const far = Math.min(covered, picture.getBoundingClientRect().top - Math.max(0, header));
+    if (far >= 1) scrollBy({ top: far, behavior: demoIsCalm() ? "instant" : "smooth" });
   };
   const sizes = new ResizeObserver(follow);
-  [picture, strip].forEach((part) => sizes.observe(part));
+  [picture, ...strip.children].forEach((part) => sizes.observe(part));
   // Before the demo hears of it, and what was pressed may be gone.
   root.addEventListener("click", ({ target }) => {
     demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
@@ -413,6 +426,7 @@ function demoListen(root, call) {
   root.addEventListener("scroll", call, true);
   addEventListener("hashchange", call);
   demoWatch(root);
+  demoFullScreen(root);
 }
 
 // When the address was changed last, and what will change it.

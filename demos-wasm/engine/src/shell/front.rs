@@ -169,10 +169,15 @@ impl Shell {
         if let Some(mission) = self.run.mission() {
             return put!(
                 html,
-                "<p class=\"kicker\">{}</p><p class=\"question\">{}</p><p class=\"hint\">{}</p>",
+                "<p class=\"kicker\">{}</p><p class=\"question\">{}</p><p class=\"hint\">{}{}</p>",
                 self.dare().unwrap_or("Mission".to_owned()),
                 mission.title,
-                mission.task
+                mission.task,
+                if matches!(mission.solution, Solution::Nobody(_)) {
+                    " This may be impossible: try it, and find out why."
+                } else {
+                    ""
+                }
             );
         }
         if phase == Phase::Own {
@@ -221,20 +226,21 @@ impl Shell {
         if let Some(violation) = self.violation(!is_told).filter(|_| !self.is_done()) {
             put!(html, "<p class=\"violation\" role=\"alert\">{}</p>", violation);
         }
-        if let (Phase::Guided | Phase::Answered, Some(note)) = (phase, self.note()) {
-            let is_over = phase == Phase::Answered && self.judged.is_some();
-            if !is_over {
-                put!(html, "<p class=\"note\">{}</p>", note);
-            }
+        if phase == Phase::Guided {
+            self.step_counter(html);
+        }
+        if phase != Phase::Mission {
+            self.narration(html);
         }
         match phase {
             Phase::Answered => self.verdict(html),
-            Phase::Mission => self.standing(html),
+            Phase::Mission => {
+                self.standing(html);
+                if !self.is_done() {
+                    self.narration(html);
+                }
+            }
             _ => {}
-        }
-        // Where the picture has no place for it, and for those who don't see it. The lab says every event.
-        if let Some(speech) = self.speech().filter(|_| !self.lab) {
-            put!(html, "<p class=\"said\">{}</p>", speech.text);
         }
         put!(html, "</div>");
         match phase {
@@ -267,9 +273,11 @@ impl Shell {
     fn answers(&self, html: &mut Html) {
         match self.question() {
             Some(QuestionInfo { text, choices: Choices::Answers(answers), .. }) => {
-                self.answer_buttons(html, text, answers)
+                self.answer_buttons(html, "answers", text, answers);
             }
-            Some(QuestionInfo { choices: Choices::Line(stops), .. }) => self.answer_line(html, stops),
+            Some(QuestionInfo { text, choices: Choices::Line(answers), .. }) => {
+                self.answer_buttons(html, "answers scale", text, answers);
+            }
             Some(QuestionInfo { text, choices: Choices::Marks(things), .. }) => {
                 let marks = if let Some(Choice::Answer(marks)) = self.choice { Some(marks) } else { None };
                 mark_buttons(html, text, things, marks, self.live);
@@ -278,28 +286,8 @@ impl Shell {
         }
     }
 
-    /// The mark begins before the first stop, so that every answer takes a move.
-    fn answer_line(&self, html: &mut Html, stops: &[&str]) {
-        let (mark, answer) = match self.choice {
-            Some(Choice::Answer(place)) if place < stops.len() => (place + 1, stops[place]),
-            _ => (0, "Drag the mark"),
-        };
-        put!(
-            html,
-            "<label class=\"answers line\"><strong>{}</strong><input type=\"range\" data-do=\"mark\" aria-valuetext=\"{}\" \
-             min=\"0\" max=\"{}\" value=\"{}\"{}><span>{}</span><span>{}</span></label>",
-            answer,
-            answer,
-            stops.len(),
-            mark,
-            self.inert(),
-            stops.first().unwrap_or(&""),
-            stops.last().unwrap_or(&"")
-        );
-    }
-
-    fn answer_buttons(&self, html: &mut Html, text: &str, answers: &[&str]) {
-        put!(html, "<div class=\"answers\" role=\"group\" aria-label=\"{}\">", text);
+    fn answer_buttons(&self, html: &mut Html, class: &str, text: &str, answers: &[&str]) {
+        put!(html, "<div class=\"{}\" role=\"group\" aria-label=\"{}\">", class, text);
         for (place, answer) in answers.iter().enumerate() {
             put!(
                 html,
@@ -371,83 +359,8 @@ impl Shell {
     }
 
     /// Whether what the mission asks for is there now.
-    fn is_done(&self) -> bool {
+    pub(super) fn is_done(&self) -> bool {
         matches!(self.run.standing(), Some(Standing::Done { .. }))
-    }
-
-    /// One main button, always in the same place, and what goes with it.
-    pub(super) fn bar(&self, html: &mut Html) {
-        let phase = self.phase();
-        let is_done = self.is_done();
-        let has_answer = self.choice.is_some() || self.question().is_none();
-        let (command, label) = match phase {
-            _ if self.playing => ("play", "Pause"),
-            Phase::Asking if has_answer => ("play", "See what happens"),
-            Phase::Asking => ("play", "Skip and play"),
-            Phase::Guided => ("play", "Continue"),
-            Phase::Answered => ("again", "Replay"),
-            Phase::Mission if is_done => ("reset", "Replay"),
-            _ => ("play", "Play"),
-        };
-        put!(
-            html,
-            "<button type=\"button\" class=\"main{}\" data-key=\"main\" data-do=\"{}\"{}>{}</button>",
-            if self.playing || phase == Phase::Asking && !has_answer { "" } else { " primary" },
-            command,
-            self.inert(),
-            label
-        );
-        if phase == Phase::Mission {
-            let (command, label) = if is_done { ("play", "Keep playing") } else { ("show", "Show solution") };
-            if !(is_done && self.playing) {
-                self.button(html, &command, &label);
-            }
-        } else {
-            put!(
-                html,
-                "<button type=\"button\" data-do=\"back\"{}>Back</button>",
-                Flag("disabled", !self.live || phase == Phase::Asking)
-            );
-        }
-        if self.is_in_hand() {
-            let hundredths = self.cursor / 10_000;
-            put!(
-                html,
-                "<span class=\"clock\" title=\"Simulated time\">{}.{}{} s</span>",
-                hundredths / 100,
-                hundredths / 10 % 10,
-                hundredths % 10
-            );
-        }
-        self.track(html);
-        match phase {
-            Phase::Mission if is_done => self.button(html, &"challenge", &"Share"),
-            Phase::Answered => self.button(html, &"share", &"Share"),
-            _ => {}
-        }
-        put!(
-            html,
-            "<button type=\"button\" data-do=\"lab\" aria-expanded=\"{}\"{}>Lab</button>",
-            self.lab,
-            self.inert()
-        );
-    }
-
-    /// Where in the run one is, with a mark for each thing that was explained.
-    fn track(&self, html: &mut Html) {
-        let (position, length) = (self.run.position(), self.run.records().len());
-        let opening = self.run.opening();
-        put!(
-            html,
-            "<input type=\"range\" data-do=\"seek\" aria-label=\"Position in the run\" \
-             aria-valuetext=\"event {} of {}\" min=\"{}\" max=\"{}\" value=\"{}\"{}>",
-            position,
-            length,
-            opening,
-            length.max(opening + 1),
-            position,
-            Flag("disabled", !self.live || length <= opening)
-        );
     }
 
     /// Goes back to the last thing that was explained or done, or to the beginning.

@@ -11,6 +11,7 @@ mod editor;
 mod faults;
 mod front;
 mod messages;
+mod outline;
 pub mod pace;
 mod panels;
 mod rules;
@@ -25,6 +26,8 @@ mod words;
 pub use share::{LinkError, parse_settings, renewed_link, run_of_link, sound_settings, trace};
 pub use still::{Still, still};
 pub use widget::{Part, Widget, open, open_editor, open_run};
+
+use std::cell::OnceCell;
 
 use crate::explore::CounterexampleSearch;
 use crate::figure::{Figure, OptionKind, Settings, SettingsError, Typing, Value};
@@ -139,6 +142,8 @@ pub struct Shell {
     typist: Option<NodeId>,
     speed: usize,
     director: Director,
+    /// The positions at which the guided run pauses.
+    pauses: OnceCell<Vec<usize>>,
     /// Virtual time shown, in microseconds; never before the last step, never after the next.
     cursor: u64,
     selection: Selection,
@@ -209,6 +214,7 @@ impl Shell {
             typist: None,
             speed: NORMAL_SPEED,
             director: Director::default(),
+            pauses: OnceCell::new(),
             cursor: 0,
             selection: Selection::None,
             event: None,
@@ -304,6 +310,7 @@ impl Shell {
         let errand = self.carry_out(command, value);
         if self.run.deeds().len() > deeds && self.left.len() == runs {
             self.marks.push(deeds);
+            self.start_clock_after(command);
         }
         self.keep_up();
         errand
@@ -415,9 +422,11 @@ impl Shell {
                 }
             }
             "message" => {
-                let chosen = first.parse().ok();
                 self.playing = false;
-                self.select(chosen.map_or(Selection::None, |id| Selection::Message(MessageId(id))));
+                match first.parse() {
+                    Ok(id) => self.pick_message(MessageId(id)),
+                    Err(_) => self.selection = Selection::None,
+                }
             }
             "event" => {
                 let chosen = first.parse().ok();
@@ -487,6 +496,7 @@ impl Shell {
         self.is_shown = false;
         self.marks.clear();
         self.director.leave();
+        self.pauses.take();
         if self.run.roster() != next.run.roster() {
             self.groups = Groups::default();
         }
@@ -713,14 +723,13 @@ pub const REGIONS: &[Region] = &[
     Region::new("story", Place::Strip, Shell::story),
     Region::new("tools", Place::Strip, Shell::tools),
     Region::moving("bar", Place::Strip, Shell::bar),
-    Region::new("head", Place::Lab, Shell::head),
-    Region::moving("transport", Place::Lab, Shell::transport),
-    Region::new("now", Place::Lab, Shell::now),
     Region::moving("timeline", Place::Lab, Shell::timeline),
-    Region::new("branches", Place::Lab, Shell::branches),
-    Region::new("lamps", Place::Lab, Shell::lamps),
     Region::new("state", Place::Lab, |shell, html| shell.run.state(html)),
+    Region::new("now", Place::Lab, Shell::now),
+    Region::new("lamps", Place::Lab, Shell::lamps),
+    Region::new("branches", Place::Lab, Shell::branches),
     Region::new("messages", Place::Lab, Shell::messages),
+    Region::new("head", Place::Lab, Shell::head),
     Region::new("events", Place::Lab, Shell::events),
     Region::moving("rules", Place::Lab, Shell::rules),
     Region::new("network", Place::Lab, Shell::network),

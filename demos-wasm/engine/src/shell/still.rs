@@ -150,7 +150,12 @@ fn stage(demo: &dyn Widget, kind: &str) -> Html {
         demo.write(part.name, &mut html);
         put!(html, "</div>");
     }
-    put!(html, "</div></div>");
+    put!(
+        html,
+        "</div><button type=\"button\" class=\"fullscreen\" aria-label=\"Full screen\" title=\"Full screen\" aria-pressed=\"false\" disabled>\
+         <svg viewBox=\"0 0 24 24\" aria-hidden=\"true\"><path d=\"M4 4h6v2H6v4H4zm10 0h6v6h-2V6h-4zM4 14h2v4h4v2H4zm14 0h2v6h-6v-2h4z\"/></svg>\
+         </button></div>"
+    );
     html
 }
 

@@ -1,5 +1,6 @@
-//! Time: play, step, scrub, speed; and the head with scenario and seed.
+//! The playback bar, and the Lab's controls for scenario and seed.
 
+use super::front::Phase;
 use super::{SPEEDS, Shell};
 use crate::put;
 use crate::view::{Flag, Html};
@@ -16,64 +17,114 @@ impl Shell {
         button(html, self.live, command, label);
     }
 
-    pub(super) fn transport(&self, html: &mut Html) {
-        let play = if self.playing {
-            ("play", "sign play", "Pause", "Space", "M7 5h4v14H7zM13 5h4v14h-4z")
-        } else {
-            ("play", "sign play", "Play", "Space", "M7 4.5 20 12 7 19.5z")
+    /// The playback controls: one main button, always in the same place, and what goes with it. The Lab adds single steps and the speed.
+    pub(super) fn bar(&self, html: &mut Html) {
+        let (phase, is_done) = (self.phase(), self.is_done());
+        self.main_button(html);
+        if phase == Phase::Mission && !is_done {
+            self.button(html, &"show", &"Show solution");
+        } else if phase == Phase::Mission && !self.playing && !self.lab {
+            self.button(html, &"play", &"Keep playing");
+        } else if phase != Phase::Mission && !self.lab {
+            button(html, self.live && phase != Phase::Asking, &"back", &"Back");
+        }
+        if self.lab {
+            self.step_buttons(html);
+        }
+        if self.lab || self.is_in_hand() {
+            let time = self.cursor / 1_000;
+            let time = format!("{}.{:03} s", time / 1_000, time % 1_000);
+            put!(html, "<span class=\"clock\" title=\"Simulated time\">{}</span>", time);
+        }
+        self.slider(html);
+        match phase {
+            _ if self.lab => self.speed_menu(html),
+            Phase::Mission if is_done => self.button(html, &"challenge", &"Share"),
+            Phase::Answered => self.button(html, &"share", &"Share"),
+            _ => {}
+        }
+        put!(
+            html,
+            "<button type=\"button\" data-do=\"lab\" aria-expanded=\"{}\"{}>Lab</button>",
+            self.lab,
+            self.inert()
+        );
+    }
+
+    fn main_button(&self, html: &mut Html) {
+        let phase = self.phase();
+        let lacks_answer = phase == Phase::Asking && self.choice.is_none() && self.question().is_some();
+        let (command, label) = match phase {
+            _ if self.playing => ("play", "Pause"),
+            _ if self.lab => ("play", "Play"),
+            Phase::Asking if lacks_answer => ("play", "Skip and play"),
+            Phase::Asking => ("play", "See what happens"),
+            Phase::Guided => ("play", "Continue"),
+            Phase::Answered => ("again", "Replay"),
+            Phase::Mission if self.is_done() => ("reset", "Replay"),
+            _ => ("play", "Play"),
         };
-        put!(html, "<div class=\"transport\" role=\"group\" aria-label=\"Time\">");
-        // Each with a drawn sign, and a name for those who don't see it.
-        for (command, class, name, key, path) in [
-            ("start", "sign", "First event", "Home", "M6 5h3v14H6zM20 5v14L10 12z"),
-            ("previous", "sign", "Previous event", "←", "M17 5v14L7 12z"),
-            play,
-            ("next", "sign", "Next event", "→", "M7 5l10 7-10 7z"),
-            ("end", "sign", "Latest event", "End", "M4 5l10 7-10 7zM15 5h3v14h-3z"),
+        put!(
+            html,
+            "<button type=\"button\" class=\"main{}\" data-key=\"main\" data-do=\"{}\"{}>{}</button>",
+            if self.playing || lacks_answer { "" } else { " primary" },
+            command,
+            self.inert(),
+            label
+        );
+    }
+
+    fn step_buttons(&self, html: &mut Html) {
+        for (command, name, key, icon) in [
+            ("start", "First event", "Home", "M6 5h3v14H6zM20 5v14L10 12z"),
+            ("previous", "Previous event", "←", "M17 5v14L7 12z"),
+            ("next", "Next event", "→", "M7 5l10 7-10 7z"),
+            ("end", "Latest event", "End", "M4 5l10 7-10 7zM15 5h3v14h-3z"),
         ] {
             put!(
                 html,
-                "<button type=\"button\" class=\"{}\" data-do=\"{}\" aria-label=\"{}\" title=\"{} ({})\"{}>\
+                "<button type=\"button\" class=\"sign\" data-do=\"{}\" aria-label=\"{}\" title=\"{} ({})\"{}>\
                  <svg viewBox=\"0 0 24 24\" aria-hidden=\"true\"><path d=\"{}\"/></svg></button>",
-                class,
                 command,
                 name,
                 name,
                 key,
                 self.inert(),
-                path
+                icon
             );
         }
-        let position = self.run.position();
-        let length = self.run.records().len();
-        let tenths = self.cursor / 100;
+    }
+
+    /// The position in the run. Only the Lab goes back to before the opening.
+    fn slider(&self, html: &mut Html) {
+        let (position, last) = (self.run.position(), self.last_position());
+        let first = if self.lab { 0 } else { self.run.opening() };
         put!(
             html,
             "<input type=\"range\" data-do=\"seek\" aria-label=\"Position in the run\" \
-             aria-valuetext=\"event {} of {}\" min=\"0\" max=\"{}\" value=\"{}\"{}>\
-             <output class=\"clock\">{}.{} ms</output>\
-             <select class=\"speed\" data-do=\"speed\" aria-label=\"Speed\"{}>",
+             aria-valuetext=\"event {} of {}\" min=\"{}\" max=\"{}\" value=\"{}\"{}>",
             position,
-            length,
-            length,
+            last,
+            first,
+            last.max(first + 1),
             position,
-            self.inert(),
-            tenths / 10,
-            tenths % 10,
-            self.inert()
+            Flag("disabled", !self.live || last <= first)
         );
-        for (place, (_, label)) in SPEEDS.iter().enumerate() {
-            choice(html, &place, place == self.speed, label);
+    }
+
+    fn speed_menu(&self, html: &mut Html) {
+        put!(html, "<select class=\"speed\" data-do=\"speed\" aria-label=\"Speed\"{}>", self.inert());
+        for (index, (_, label)) in SPEEDS.iter().enumerate() {
+            choice(html, &index, index == self.speed, label);
         }
-        put!(html, "</select></div>");
+        put!(html, "</select>");
     }
 
     pub(super) fn head(&self, html: &mut Html) {
         put!(
             html,
-            "<div class=\"head\"><p class=\"title\">{}</p><label class=\"pick\"><span>Scenario</span>\
-             <select data-do=\"scenario\"{}>",
-            self.figure.info().title,
+            "<details class=\"scenario\"><summary>Scenario, seed and comparison</summary><div class=\"head\">\
+             <label class=\"pick\"><span>Scenario</span><select data-do=\"scenario\"{}>",
             self.inert()
         );
         for scenario in self.figure.scenarios() {
@@ -90,7 +141,7 @@ impl Shell {
         for (command, label) in [("new-seed", "New seed"), ("reset", "Reset"), ("share", "Copy link")] {
             self.button(html, &command, &label);
         }
-        put!(html, "</div>");
+        put!(html, "</div></details>");
     }
 }
 

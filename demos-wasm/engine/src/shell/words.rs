@@ -7,16 +7,6 @@ use crate::view::Html;
 use crate::view::diagram::{Relation, relations};
 
 impl Shell {
-    /// The last thing the scenario said before the position.
-    pub(super) fn note(&self) -> Option<&str> {
-        if self.given {
-            return None;
-        }
-        let taken = &self.run.records()[..self.run.position().min(self.run.records().len())];
-        let from = self.run.opening().min(taken.len());
-        taken[from..].iter().rev().find_map(|record| record.note.as_deref())
-    }
-
     /// Everything that was broken at or before the position, in that order; with `how`, also in what way.
     pub(super) fn violation(&self, how: bool) -> Option<String> {
         let violations = self.run.cluster().violations();
