@@ -339,7 +339,7 @@ fn a_link_that_cannot_be_used_says_why() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Shell::new(figure, "here", settings, None).unwrap());
     for (state, why) in [
-        ("seed=7;nodes=999", "nodes = 999 is out of range; it takes a whole number from 3 to 7"),
+        ("seed=7;nodes=999", "nodes = 999 is out of range; use an integer from 3 to 7"),
         ("scenario=none", "has no scenario none"),
         ("mechanism=dotted", "there is no option mechanism"),
     ] {
@@ -425,7 +425,7 @@ fn a_message_of_a_run_is_not_looked_for_in_another() {
     for _ in 0..40 {
         shell.handle("next", "");
     }
-    assert!(shell.region("tools").as_str().contains("no longer under way"));
+    assert!(shell.region("tools").as_str().contains("no longer in flight"));
     shell.handle("reset", "");
     let offered = shell.region("tools").into_string();
     assert!(offered.contains("Choose a server"), "{offered}");
@@ -435,9 +435,9 @@ fn a_message_of_a_run_is_not_looked_for_in_another() {
 fn a_choice_is_for_the_question_that_it_answers() {
     let figure = runs().next().unwrap().0;
     let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
-    let said = |shell: &Shell| shell.region("ask").as_str().contains("You said: S4.");
+    let said = |shell: &Shell| shell.region("ask").as_str().contains("Your prediction: S4.");
     shell.handle("select:4", "");
-    assert!(said(&shell) && shell.region("picture").as_str().contains("pennant mine"));
+    assert!(said(&shell) && shell.region("picture").as_str().contains("your pick"));
     shell.handle("new-seed", "");
     assert!(said(&shell), "the question is the same");
     let other = figure.scenarios()[1].id;
@@ -473,7 +473,7 @@ fn a_seed_that_is_none_is_refused_in_words_and_the_greatest_is_followed_by_the_l
     let before = shell.fragment();
     for seed in ["-5", "1e3", "1.5", "", "12345678901234567890123"] {
         shell.handle("seed", seed);
-        assert!(notice(&shell).contains("A seed is a whole number"), "{seed}");
+        assert!(notice(&shell).contains("The seed must be an integer"), "{seed}");
         assert_eq!(shell.fragment(), before);
     }
     shell.handle("seed", &u64::MAX.to_string());

@@ -80,7 +80,7 @@ fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
     assert!(asks(&other, dare), "and who begins anew");
     other.handle("show", "");
     play(&mut other, 600);
-    assert!(other.region("story").as_str().contains("fewer than it took"));
+    assert!(other.region("story").as_str().contains("You needed fewer actions"));
     other.handle("mission:two-leaders", "");
     assert!(!asks(&other, dare), "another mission is nobody’s");
 }

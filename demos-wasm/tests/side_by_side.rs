@@ -154,15 +154,15 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let Some(at) = at else {
             // The shell looks further than this test.
             let looked_at = here.records().iter().filter(|record| record.at.0 < certain).count();
-            let is_later = pair.told().contains("they part") && pair.shell.position() >= looked_at;
-            let is_same = pair.told().contains("As far as can be seen") && pair.shell.position() == opening;
+            let is_later = pair.told().contains("They diverge") && pair.shell.position() >= looked_at;
+            let is_same = pair.told().contains("No significant difference") && pair.shell.position() == opening;
             assert!(is_later || is_same, "{}: {}", pair.name(), pair.told());
             continue;
         };
         differing.push(pair.figure.info().id);
         let before = here.records().iter().filter(|record| record.at < at).count();
         assert_eq!(pair.shell.position(), before, "{}: {at}, {}", pair.name(), pair.told());
-        assert!(pair.told().contains(&format!("At {at} they part.")), "{}: {}", pair.name(), pair.told());
+        assert!(pair.told().contains(&format!("They diverge at {at}.")), "{}: {}", pair.name(), pair.told());
         // Until it has happened, or nothing more happens here.
         while pair.shell.cursor() < at.0 * 1_000 {
             let position = pair.shell.position();
@@ -176,12 +176,12 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         }
         let told = pair.told();
         let (_, differs) =
-            told.split_once("They differ from").unwrap_or_else(|| panic!("{}: {told}", pair.name()));
+            told.split_once("The runs diverge at").unwrap_or_else(|| panic!("{}: {told}", pair.name()));
         for first in firsts {
             let mut sentence = Html::new();
             match first.filter(|first| first.at.0 <= at.0 + NEAR) {
                 Some(first) => demos::put!(sentence, "<span>{}", first.sentence),
-                None => demos::put!(sentence, "<span>Nothing like it."),
+                None => demos::put!(sentence, "<span>No such event occurs."),
             }
             let sentence = sentence.named(pair.figure.names()).into_string();
             assert!(differs.contains(&sentence), "{}: {sentence} {differs}", pair.name());
@@ -205,7 +205,7 @@ fn an_option_goes_beside_any_value_of_its_own_and_undo_takes_it_away() {
         let field = format!("value=\"{nodes}\" data-do=\"beside:nodes\">");
         assert!(shell.region("head").as_str().contains(&field), "{}", shell.region("head").as_str());
     }
-    for (value, why) in [("99", "out of range"), ("many", "isn't a number"), ("", "isn't a number")] {
+    for (value, why) in [("99", "out of range"), ("many", "must be an integer"), ("", "must be an integer")] {
         shell.handle("beside:nodes", value);
         assert!(notice(&shell).contains(why), "{value}: {}", notice(&shell));
         assert_eq!(beside(&shell).as_deref(), Some("nodes:7"));
@@ -253,9 +253,9 @@ fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing(
         ("beside=:", "there is no option"),
         ("beside=seed:8", "there is no option"),
         ("beside=<b>:1", "there is no option"),
-        ("beside=nodes:", "isn't a number"),
-        ("beside=nodes:3:4", "isn't a number"),
-        ("beside=nodes:99999999999999999999", "isn't a number"),
+        ("beside=nodes:", "must be an integer"),
+        ("beside=nodes:3:4", "must be an integer"),
+        ("beside=nodes:99999999999999999999", "must be an integer"),
         ("beside=nodes:-1", "out of range"),
         ("beside=commit-rule:2", "isn't true or false"),
         ("beside=nodes:3;scenario=figure-8", "can't be played with"),
