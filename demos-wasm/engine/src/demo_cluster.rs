@@ -167,8 +167,10 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         let change = self.change(action, context)?;
         D::observe(&mut self.ghost, &self.world, action, &change);
         self.judge(change.node);
-        self.facts =
-            if speak { self.demo.facts(&self.world, &self.ghost, action, &change) } else { Vec::new() };
+        // Messages that this step loses on cut links follow as silent actions, which must not erase its facts.
+        if speak {
+            self.facts = self.demo.facts(&self.world, &self.ghost, action, &change);
+        }
         let is_hidden = change.node.is_some() && change.node == self.demo.hidden(&self.world);
         let sentence = match (speak, is_hidden) {
             (true, true) => "Something happens behind the curtain.".to_owned(),

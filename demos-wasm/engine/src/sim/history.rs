@@ -359,7 +359,7 @@ where
         let (step, at) = (self.position, self.now());
         self.interventions.extend(taken.by.map(|what| TimedIntervention { step, at, what }));
         // A step that only changes the network or a clock doesn't reach the cluster.
-        if taken.action.is_some() {
+        if taken.action.is_some() && !self.is_hushed {
             self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
                 step,
                 at,
