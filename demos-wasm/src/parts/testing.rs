@@ -1,7 +1,7 @@
 //! A harness for the tests of the coordination demos: a run without cues that a test drives by hand.
 
 use crate::demo_cluster::DemoCluster;
-use crate::figure::{Demo, Values};
+use crate::figure::{Demo, Entry, Figure, Settings, Values};
 use crate::sim::{CommandId, Groups, History, Intervention, NodeId, World};
 
 /// A run of the demo `D`.
@@ -42,5 +42,16 @@ impl<D: Demo> Harness<D> {
     /// Whether the description of any event so far contains `words`.
     pub(crate) fn has_logged(&self, words: &str) -> bool {
         self.0.records().iter().any(|record| record.sentence.contains(words))
+    }
+}
+
+/// Asserts that the last scene of a guided run shows each of `expected`.
+pub(crate) fn assert_final_scene<D: Demo>(scenario: &str, expected: &[&str]) {
+    let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
+    let mut run = Entry::<D>::NEW.open(&settings).unwrap();
+    while run.is_guided() && run.forward() {}
+    let scene = run.describe();
+    for words in expected {
+        assert!(scene.contains(words), "{scenario} lacks “{words}”: {scene}");
     }
 }

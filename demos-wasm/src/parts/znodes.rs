@@ -206,6 +206,11 @@ impl<Watcher: Copy + Ord> Watches<Watcher> {
         self.watches.insert((path.to_owned(), interest, watcher));
     }
 
+    /// The paths that a watcher is watching.
+    pub(crate) fn paths(&self, watcher: Watcher) -> impl Iterator<Item = &str> {
+        self.watches.iter().filter(move |(.., known)| *known == watcher).map(|(path, ..)| path.as_str())
+    }
+
     /// Somebody is gone.
     pub fn remove(&mut self, watcher: Watcher) {
         self.watches.retain(|(.., known)| *known != watcher);

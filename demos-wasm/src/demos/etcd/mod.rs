@@ -13,15 +13,17 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
 use crate::parts::store::{Store, Version};
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use node::{
@@ -190,6 +192,14 @@ impl Demo for Etcd {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(moment)
+    }
+
+    fn facts(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        scene::facts(world, change).into_iter().collect()
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         let shown =
             |versions: &[Version]| price(versions).map_or("–".to_owned(), |(price, _)| price.to_string());
@@ -240,8 +250,9 @@ impl Demo for Etcd {
                 MessageView::refuses("lease expired").meaning(format!("lease {lease} has expired"))
             }
             Message::List => MessageView::asks("list").meaning("list all keys"),
-            Message::All(_, revision) => MessageView::new("sync", format!("keys at rev {revision}"))
-                .meaning(format!("all keys at revision {revision}")),
+            Message::All(_, revision) => {
+                MessageView::new("sync", "all keys").meaning(format!("all keys at revision {revision}"))
+            }
             Message::Watch(revision) if revision.0 == 0 => {
                 MessageView::asks("watch from now").meaning("watch from the current revision")
             }
@@ -249,9 +260,9 @@ impl Demo for Etcd {
                 .meaning(format!("watch from revision {revision}")),
             Message::News(_, events, last) => {
                 match events.first().map(|event| event.revision).filter(|first| first != last) {
-                    Some(first) => MessageView::new("sync", format!("rev {first}–{last}"))
+                    Some(first) => MessageView::new("sync", format!("events {first}–{last}"))
                         .meaning(format!("watch events for revisions {first} to {last}")),
-                    None => MessageView::new("sync", format!("rev {last}"))
+                    None => MessageView::new("sync", format!("event {last}"))
                         .meaning(format!("watch event for revision {last}")),
                 }
             }

@@ -411,7 +411,7 @@ pub enum Timer {
 }
 
 impl Timer {
-    fn lease_of(desk: NodeId) -> Self {
+    pub(super) fn lease_of(desk: NodeId) -> Self {
         if desk == DESKS[0] { Self::First } else { Self::Second }
     }
 }

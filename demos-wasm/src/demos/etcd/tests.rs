@@ -6,7 +6,7 @@ use super::{Etcd, RAISE};
 use crate::demos::find_run;
 use crate::figure::{Settings, Value};
 use crate::lesson::Choice;
-use crate::parts::testing::Harness;
+use crate::parts::testing::{Harness, assert_final_scene};
 use crate::run::DemoRun;
 use crate::sim::Intervention;
 
@@ -57,4 +57,12 @@ fn a_write_whose_response_is_lost_is_not_retried() {
     run.wait(2_000);
     assert!(run.has_logged("doesn’t retry"));
     assert_eq!(stored(&run), 11);
+}
+
+#[test]
+fn the_final_scene_shows_cause_and_outcome() {
+    assert_final_scene::<Etcd>("away", &["caught up on revisions 4–6"]);
+    assert_final_scene::<Etcd>("compacted", &["4: missed; 5: missed", "listed again at rev 6"]);
+    assert_final_scene::<Etcd>("race", &["conflict", "€11→12"]);
+    assert_final_scene::<Etcd>("owner", &["paused for", "4: client 1 expired"]);
 }

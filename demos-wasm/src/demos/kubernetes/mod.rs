@@ -16,20 +16,22 @@
 pub mod node;
 mod plan;
 mod scenarios;
+mod scene;
+#[deprecated(note = "the demo’s scene replaces this chart; use `scene::Timeline` for your own")]
 pub mod strip;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::Html;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Look, MessageView, NodeView};
 use crate::{choices, options};
-use node::{API, CONTROLLER, Command, GRACE, Health, MACHINES, Message, Node, Pod, Rules, WANTED_MAX};
+use node::{API, CONTROLLER, Command, Health, MACHINES, Message, Node, Pod, Rules, WANTED_MAX};
 use truth::Truth;
 
 const MORE: CommandId = CommandId::new("more");
@@ -196,6 +198,14 @@ impl Demo for Kubernetes {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(moment)
+    }
+
+    fn facts(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        scene::facts(world, change).into_iter().collect()
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         let Node { id, objects, .. } = &node.process;
         let pods = listed(objects.pods.iter().map(|(name, pod)| {
@@ -256,14 +266,6 @@ impl Demo for Kubernetes {
                 .meaning(format!("409 Conflict, because {name} has changed since it was read")),
             Message::Taint { machine, .. } => MessageView::refuses(format!("{machine} unreachable"))
                 .meaning(format!("mark {machine} as unreachable")),
-        }
-    }
-
-    /// What happens within seconds is seen in the picture.
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        let now = frame.looking.cursor / 1_000;
-        if now > GRACE {
-            strip::draw(&frame.ghost.shifts, now, html);
         }
     }
 }

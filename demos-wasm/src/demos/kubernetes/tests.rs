@@ -7,7 +7,7 @@ use crate::demo_cluster::DemoCluster;
 use crate::demos::find_run;
 use crate::explore::{CounterexampleSearch, Phase, Progress};
 use crate::figure::{Demo, Settings, Value, Values};
-use crate::parts::testing::Harness;
+use crate::parts::testing::{Harness, assert_final_scene};
 use crate::sim::{
     Cluster, CommandId, Effect, Event, Generator, Groups, History, Intervention, NodeId, Process,
 };
@@ -306,4 +306,18 @@ fn the_narration_says_that_a_partitioned_pod_leaves_the_endpoints() {
     while run.is_guided() && run.forward() {}
     let last = run.records().iter().rev().find_map(|record| record.note.as_ref()).unwrap();
     assert!(last.contains("only the new pod is in the Service’s endpoints"), "{last}");
+}
+
+#[test]
+fn the_final_scene_shows_cause_and_outcome() {
+    assert_final_scene::<Kubernetes>(
+        "cut-off",
+        &["Terminating, node unreachable", "payment-1 still running", "Service traffic goes to payment-3"],
+    );
+    assert_final_scene::<Kubernetes>("only-one", &["force-deleted", "payment-0 duplicate"]);
+    assert_final_scene::<Kubernetes>(
+        "unheard",
+        &["never received the event for revision 2", "actually running: 2"],
+    );
+    assert_final_scene::<Kubernetes>("too-late", &["1 → 2 → 1", "acted on a stale cache", "stopped"]);
 }

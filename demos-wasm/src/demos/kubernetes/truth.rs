@@ -26,7 +26,7 @@ pub struct Truth {
     /// The latest time that anybody’s clock has shown.
     now: u64,
     /// Pods that were removed by force, with their machine and the revision, until that machine has heard of it.
-    forced: Vec<(PodName, NodeId, Revision)>,
+    pub(super) forced: Vec<(PodName, NodeId, Revision)>,
     /// The first pod that has run on two machines at once, without force.
     pub doubled: Option<PodName>,
     /// Who was the first to change a pod without knowing of its last change, and which one.

@@ -15,14 +15,16 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
+use crate::scene::Scene;
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, Till, number, znode};
@@ -178,6 +180,10 @@ impl Demo for ZooKeeper {
 
     fn missions() -> &'static [Mission<Node, Truth>] {
         scenarios::MISSIONS
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(moment)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

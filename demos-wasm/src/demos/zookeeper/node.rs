@@ -134,6 +134,12 @@ pub(super) fn znode(place: &str) -> String {
 }
 
 impl Server {
+    /// The znode that a client is watching.
+    pub(super) fn watched_by(&self, id: NodeId) -> Option<&str> {
+        let mut sessions = self.clients.iter().rev().filter(|(_, client)| client.id == id);
+        sessions.find_map(|(session, _)| self.watches.paths(*session).next())
+    }
+
     /// Watches are forgotten: tills name them again with their signs of life.
     fn disk(&self) -> Disk {
         Disk::Server(Self { watches: Watches::default(), ..self.clone() })

@@ -7,7 +7,7 @@ use super::{LEAVE, Options, ZooKeeper};
 use crate::demos::find_run;
 use crate::figure::{Demo, Settings, Value};
 use crate::lesson::Choice;
-use crate::parts::testing::Harness;
+use crate::parts::testing::{Harness, assert_final_scene};
 use crate::sim::{Action, Intervention, NodeId, World};
 
 #[test]
@@ -111,4 +111,10 @@ fn a_watch_on_the_whole_queue_fires_even_if_the_notification_was_lost() {
     run.apply(Intervention::Heal);
     run.wait(600);
     assert_eq!(holders(run.world()), [waiter]);
+}
+
+#[test]
+fn the_final_scene_shows_cause_and_outcome() {
+    assert_final_scene::<ZooKeeper>("next", &["deleted", "watching lock-1", "by the last deletion: 1"]);
+    assert_final_scene::<ZooKeeper>("herd", &["by the last deletion: 4"]);
 }

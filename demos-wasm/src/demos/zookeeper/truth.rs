@@ -32,6 +32,8 @@ pub(super) struct Deletion {
     pub(super) is_expired: bool,
     /// The clients whose watches fired.
     pub(super) woken: Vec<NodeId>,
+    /// The znode that they were watching: the deleted one, or its parent.
+    pub(super) watched: String,
 }
 
 /// Leaves out the history that no invariant reads, so that it doesn’t multiply the states of a search.
@@ -67,23 +69,31 @@ impl Truth {
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         match (before, &world.node(id).process) {
-            (Node::Server(_, before), Node::Server(_, after)) => {
+            (Node::Server(rules, before), Node::Server(_, after)) => {
+                let mut queue = before.tree.children(QUEUE).into_iter();
+                let deleted = queue.find(|znode| after.tree.get(&znode.key).is_none());
+                let owner = deleted.and_then(|znode| NodeId::read(znode.value.as_ref()?));
+                // A client that watches the whole queue is also notified of its own release, but it isn’t waiting.
                 let is_woken = |id: &NodeId| {
-                    change.sent.iter().any(|sent| sent.to == *id && sent.message == Message::Event)
+                    Some(*id) != owner
+                        && change.sent.iter().any(|sent| sent.to == *id && sent.message == Message::Event)
                 };
                 let woken: Vec<NodeId> = world.ids().filter(is_woken).collect();
-                let mut queue = before.tree.children(QUEUE).into_iter();
-                if let Some(deleted) = queue.find(|znode| after.tree.get(&znode.key).is_none()) {
+                if let Some(deleted) = deleted {
                     self.woken = woken.len();
                     self.deletion = Some(Deletion {
                         znode: deleted.key.clone(),
-                        owner: deleted.value.as_deref().and_then(NodeId::read),
+                        owner,
                         is_expired: change.envelope.is_none(),
                         woken: woken.clone(),
+                        watched: if rules.predecessor { deleted.key.clone() } else { QUEUE.to_owned() },
                     });
                 }
                 self.most = self.most.max(woken.len());
-                self.awake.extend(woken);
+                // The lessons are about deletions, so wake-ups by a client that joins the queue don’t count.
+                if after.tree.births(QUEUE) == before.tree.births(QUEUE) {
+                    self.awake.extend(woken);
+                }
             }
             (Node::Till(_, before), Node::Till(_, till)) => match till.phase {
                 // A notification that is still in flight has not woken the client.

@@ -12,13 +12,15 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use crate::{choices, options};
@@ -174,6 +176,14 @@ impl Demo for ZooKeeperReads {
 
     fn missions() -> &'static [Mission<Node, Truth>] {
         scenarios::MISSIONS
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(moment)
+    }
+
+    fn facts(&self, world: &World<Node>, truth: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        scene::facts(world, truth, change).into_iter().collect()
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -19,7 +19,7 @@ pub const SHOP: NodeId = NodeId(3);
 /// The znode.
 const PRICE: &str = "/price";
 /// The price before the first change.
-const FIRST_PRICE: u32 = 10;
+pub(super) const FIRST_PRICE: u32 = 10;
 
 /// After how many milliseconds without an answer somebody asks again.
 const PATIENCE: RangeInclusive<u64> = 400..=500;
@@ -147,6 +147,11 @@ impl Server {
         if !self.watches.fire(&[(PRICE.to_owned(), EventKind::DataChanged)]).is_empty() {
             self.notify(Message::Event, out);
         }
+    }
+
+    /// Whether the shop has a watch on this server.
+    pub(super) fn is_watched(&self) -> bool {
+        self.watches.paths(SHOP).next().is_some()
     }
 
     fn notify(&mut self, notification: Message, out: &mut Effects<Node>) {

@@ -5,7 +5,7 @@ use super::{Options, RAISE, ZooKeeperReads};
 use crate::demos::find_run;
 use crate::figure::{Settings, Value};
 use crate::lesson::Choice;
-use crate::parts::testing::Harness;
+use crate::parts::testing::{Harness, assert_final_scene};
 use crate::sim::Intervention;
 
 #[test]
@@ -94,4 +94,11 @@ fn a_watch_survives_a_restart_of_its_server() {
         run.wait(300);
         assert_eq!(shown(&run), 11);
     }
+}
+
+#[test]
+fn the_final_scene_shows_cause_and_outcome() {
+    assert_final_scene::<ZooKeeperReads>("old-price", &["read €10 stale", "replication lag 1 write"]);
+    assert_final_scene::<ZooKeeperReads>("synced", &["sync up to zxid 1", "read €11"]);
+    assert_final_scene::<ZooKeeperReads>("twice", &["never seen", "read €12"]);
 }

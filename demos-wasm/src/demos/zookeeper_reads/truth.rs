@@ -7,7 +7,7 @@ use crate::sim::{Change, World};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Truth {
     /// The latest change that the office knew to be done when the shop asked for the price.
-    confirmed: Zxid,
+    pub(super) confirmed: Zxid,
     /// The latest change that there was when the shop asked for a sync; none where its next read comes without one.
     synced: Option<Zxid>,
     /// The first read of a state older than what was confirmed: that one, and what was.
