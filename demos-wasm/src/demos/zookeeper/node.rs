@@ -134,10 +134,15 @@ pub(super) fn znode(place: &str) -> String {
 }
 
 impl Server {
-    /// The znode that a client is watching.
-    pub(super) fn watched_by(&self, id: NodeId) -> Option<&str> {
-        let mut sessions = self.clients.iter().rev().filter(|(_, client)| client.id == id);
-        sessions.find_map(|(session, _)| self.watches.paths(*session).next())
+    /// The path that the owner of a znode is watching.
+    pub(super) fn watched_by(&self, znode: &str) -> Option<&str> {
+        let (session, _) = self.clients.iter().find(|(_, client)| client.created.1 == znode)?;
+        self.watches.paths(*session).next()
+    }
+
+    /// The znode that a client has created most recently.
+    pub(super) fn znode_of(&self, id: NodeId) -> Option<&str> {
+        self.clients.values().filter(|client| client.id == id).map(|client| client.created.1.as_str()).max()
     }
 
     /// Watches are forgotten: tills name them again with their signs of life.

@@ -99,8 +99,9 @@ fn queue(moment: &Moment<'_, ZooKeeper>, server: &Server) -> Diagram {
     let deletion = moment.ghost.deletion.as_ref();
     let (slots, pitch) = slots(server, deletion);
     let is_roomy = pitch >= PITCH.1;
-    let woken =
-        |slot: &Slot<'_>| deletion.zip(slot.owner).is_some_and(|(deletion, id)| deletion.woken.contains(&id));
+    let woken = |slot: &Slot<'_>| {
+        deletion.is_some_and(|deletion| deletion.woken.iter().any(|path| path == slot.path))
+    };
     let mut diagram = Diagram::new(TOP + 50, describe(server, &slots));
     let count = server.tree.children(QUEUE).len();
     diagram.item(
@@ -137,11 +138,12 @@ fn queue(moment: &Moment<'_, ZooKeeper>, server: &Server) -> Diagram {
         diagram.text((slot.x, TOP + 45), Align::Center, note);
     }
     for slot in slots.iter().filter(|slot| !slot.is_deleted) {
-        let watched = slot.owner.and_then(|owner| server.watched_by(owner));
+        let watched = server.watched_by(slot.path);
         let fired = deletion.filter(|_| woken(slot)).map(|deletion| deletion.watched.as_str());
         for (path, has_fired) in [(fired, true), (watched.filter(|path| Some(*path) != fired), false)] {
-            if let Some(path) = path {
-                watch(&mut diagram, slot, slots.iter().find(|target| target.path == path), has_fired, pitch);
+            let target = slots.iter().find(|target| Some(target.path) == path);
+            if target.is_some() || path == Some(QUEUE) {
+                watch(&mut diagram, slot, target, has_fired, pitch);
             }
         }
     }
@@ -156,15 +158,19 @@ fn watch(diagram: &mut Diagram, from: &Slot<'_>, target: Option<&Slot<'_>>, has_
         diagram.arrow((from.x, TOP - 15), (WIDTH / 2 + (from.x - WIDTH / 2) / 3, PARENT + 1), 0, tone, false);
         return diagram.text((from.x, TOP - 8), Align::Center, label);
     };
-    let (inset, rise) = if (from.x - target.x).abs() > pitch { (0, 25) } else { (pitch / 8, 9) };
+    let distance = (from.x - target.x).abs() / pitch;
+    let (inset, rise) = if distance > 1 { (0, 25) } else { (pitch / 8, 9) };
     diagram.arrow((from.x - inset, TOP), (target.x + inset, TOP - 1), -rise, tone, false);
-    diagram.text(((from.x + target.x) / 2, TOP - rise - 7), Align::Center, label);
+    // Longer arrows can share their midpoint with another one.
+    if distance <= 2 {
+        diagram.text(((from.x + target.x) / 2, TOP - rise - 7), Align::Center, label);
+    }
 }
 
 fn describe(server: &Server, slots: &[Slot<'_>]) -> String {
     let entry = |slot: &Slot<'_>| {
         let owner = slot.owner.map(|id| format!(" of {id}")).unwrap_or_default();
-        let state = match slot.owner.and_then(|id| server.watched_by(id)) {
+        let state = match server.watched_by(slot.path) {
             _ if slot.is_deleted => ", deleted".to_owned(),
             Some(QUEUE) => ", watching the whole queue".to_owned(),
             Some(path) => format!(", watching {}", znode(path)),

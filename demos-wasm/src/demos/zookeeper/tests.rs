@@ -1,14 +1,15 @@
 //! What only this demo claims; what holds for every demo is in `tests/every_demo.rs`, and what ZooKeeper itself answers in
 //! `tests/coordination`.
 
-use super::node::{Message, Node, Rules, SERVER, Server, Till};
+use super::node::{Message, Node, Phase, Rules, SERVER, Server, Till};
 use super::truth::holders;
 use super::{LEAVE, Options, ZooKeeper};
 use crate::demos::find_run;
 use crate::figure::{Demo, Settings, Value};
 use crate::lesson::Choice;
+use crate::parts::store::LeaseId;
 use crate::parts::testing::{Harness, assert_final_scene};
-use crate::sim::{Action, Intervention, NodeId, World};
+use crate::sim::{Action, Event, Intervention, NodeId, Process, World};
 
 #[test]
 fn each_question_has_the_answer_that_its_rules_give_with_every_seed() {
@@ -117,4 +118,32 @@ fn a_watch_on_the_whole_queue_fires_even_if_the_notification_was_lost() {
 fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<ZooKeeper>("next", &["deleted", "watching lock-1", "by the last deletion: 1"]);
     assert_final_scene::<ZooKeeper>("herd", &["by the last deletion: 4"]);
+}
+
+#[test]
+fn a_client_ignores_responses_that_belong_to_an_earlier_session_or_turn() {
+    let mut client = Node::Till(Rules { predecessor: true, once: true, ephemeral: true }, Till::default());
+    let mut receive = |message| {
+        client.react(Event::Receive { from: SERVER, message });
+        client.till().unwrap().phase.clone()
+    };
+    let (old, new) = (LeaseId(1), LeaseId(2));
+    let znode = |number: u32| format!("/lock/n-{number:010}");
+    assert_eq!(receive(Message::Connected(old)), Phase::Joins);
+    assert_eq!(receive(Message::Expired(old)), Phase::Outside);
+    assert_eq!(receive(Message::Connected(old)), Phase::Outside);
+    assert_eq!(receive(Message::Connected(new)), Phase::Joins);
+    assert_eq!(receive(Message::Created(old, 1, znode(0))), Phase::Joins);
+    assert_eq!(receive(Message::Created(new, 0, znode(0))), Phase::Joins);
+    assert_eq!(receive(Message::Created(new, 1, znode(5))), Phase::Looks);
+    assert_eq!(receive(Message::Queue(vec![znode(7)])), Phase::Looks);
+    assert_eq!(receive(Message::Queue(vec![znode(5), znode(7)])), Phase::Holds);
+}
+
+#[test]
+fn a_client_that_releases_the_lock_does_not_count_as_woken() {
+    let (mut run, holder) = queued(&[Options::tills.is(3), Options::predecessor.off()], 0);
+    run.request(holder, LEAVE);
+    run.wait(40);
+    assert_eq!(run.0.cluster().ghost().woken, 2);
 }

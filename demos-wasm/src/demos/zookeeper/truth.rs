@@ -30,8 +30,8 @@ pub(super) struct Deletion {
     pub(super) owner: Option<NodeId>,
     /// Whether its session expired; otherwise its owner released it.
     pub(super) is_expired: bool,
-    /// The clients whose watches fired.
-    pub(super) woken: Vec<NodeId>,
+    /// The znodes of the clients whose watches fired.
+    pub(super) woken: Vec<String>,
     /// The znode that they were watching: the deleted one, or its parent.
     pub(super) watched: String,
 }
@@ -85,7 +85,7 @@ impl Truth {
                         znode: deleted.key.clone(),
                         owner,
                         is_expired: change.envelope.is_none(),
-                        woken: woken.clone(),
+                        woken: woken.iter().filter_map(|id| after.znode_of(*id)).map(str::to_owned).collect(),
                         watched: if rules.predecessor { deleted.key.clone() } else { QUEUE.to_owned() },
                     });
                 }
