@@ -42,16 +42,10 @@ fn a_leader_that_was_frozen_knows_that_its_lease_is_over_whatever_is_hurried() {
 
 #[test]
 fn an_old_answer_is_not_taken_for_a_new_one() {
-    for (id, state) in [
-        ("zookeeper", "seed=0;scenario=wake-two;at=294;do=6.0.z6,22.80.b19,a6,121.1694.g19"),
-        ("zookeeper", "seed=0;tills=2;scenario=next;at=137;do=0.0.o,39.1372.b24,105.3695.d65,g24"),
-        (
-            "zookeeper-reads",
-            "seed=0;scenario=old-price;at=33;do=0.0.o,8.42.w4-sync,14.150.b8,c4,w3-raise,22.489.r4,w4-sync,32.596.g8",
-        ),
-    ] {
-        assert!(!shows(&played(id, state), "lamps", "broken"), "{id}: {state}");
-    }
+    let state = "seed=0;scenario=old-price;at=33;do=0.0.o,8.42.w4-sync,14.150.b8,c4,w3-raise,22.489.r4,w4-sync,32.596.g8";
+    let shell = played("zookeeper-reads", state);
+    assert!(shell.fragment().contains("g8"), "the held response is delivered: {}", shell.fragment());
+    assert!(!shows(&shell, "lamps", "broken"));
 }
 
 #[test]

@@ -6,6 +6,7 @@
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
 mod etcd;
+mod links;
 mod zookeeper;
 
 use std::path::{Path, PathBuf};
