@@ -169,13 +169,15 @@ impl<'a> Canvas<'a> {
             Align::End => ("end", x - width),
         };
         let (classes, baseline) = (text.classes(), y + text.baseline());
+        // `textLength` keeps the label inside its box in any font, also before the web font has loaded.
         put!(
             self.layer(layer),
-            "<text class=\"{}{}\" x=\"{}\" y=\"{}\">{}</text>",
+            "<text class=\"{}{}\" x=\"{}\" y=\"{}\" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\">{}</text>",
             anchor,
             classes,
             x,
             baseline,
+            width,
             text.words
         );
         let rect = Rect::new(left, y + 1, width, text.line_height() - 2);

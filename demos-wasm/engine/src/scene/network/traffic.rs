@@ -108,25 +108,21 @@ impl Traffic<'_> {
         }
     }
 
-    /// Draws a short bar across a link that is cut.
+    /// Draws a short bar across a link that is cut. Only the first one gets a label.
     fn draw_barrier(&self, canvas: &mut Canvas<'_>, (a, b): (NodeId, NodeId), route: Route, is_first: bool) {
         let middle = route.at(500);
         let ends = [8, -8].map(|offset| middle.beside(route.to, route.from, offset));
         canvas.line(Layer::Back, "barrier bad", ends[0], ends[1]);
+        if !is_first {
+            return;
+        }
         let links = canvas.stage.log.scheduler.links();
         let words = match (links.get(a, b).up, links.get(b, a).up) {
-            (false, true) => format!("{a} → {b} blocked"),
-            (true, false) => format!("{b} → {a} blocked"),
-            _ if is_first => "partition".to_owned(),
-            _ => return,
+            (false, true) => format!("{a} → {b} cut"),
+            (true, false) => format!("{b} → {a} cut"),
+            _ => "partition".to_owned(),
         };
-        self.label(
-            canvas,
-            "tag solid",
-            &Text::new(words).tone(Tone::Bad).bold(),
-            &mut route.spots(500),
-            None,
-        );
+        self.label(canvas, "tag", &Text::new(words).tone(Tone::Bad).bold(), &mut route.spots(500), None);
     }
 
     /// Draws messages in flight, then the latest loss on each link, then the most recent deliveries.
