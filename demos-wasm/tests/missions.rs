@@ -42,7 +42,7 @@ fn what_show_me_plays_does_what_the_mission_asks_for() {
         assert!(shell.is_playing(), "{named}");
         play(&mut shell, 600);
         let told = shell.region("story").into_string();
-        assert!(!shell.is_playing() && told.contains("<strong>Solved"), "{named}: {told}");
+        assert!(!shell.is_playing() && told.contains("<strong>Mission complete"), "{named}: {told}");
         let picture = shell.region("picture").into_string();
         // A picture of something else than the cluster has nobody in it.
         let is_shown = picture.contains("class=\"evidence\"") || !picture.contains("demo-ring");

@@ -155,7 +155,8 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
             // The shell looks further than this test.
             let looked_at = here.records().iter().filter(|record| record.at.0 < certain).count();
             let is_later = pair.told().contains("They diverge") && pair.shell.position() >= looked_at;
-            let is_same = pair.told().contains("No significant difference") && pair.shell.position() == opening;
+            let is_same =
+                pair.told().contains("No significant difference") && pair.shell.position() == opening;
             assert!(is_later || is_same, "{}: {}", pair.name(), pair.told());
             continue;
         };

@@ -57,6 +57,10 @@ impl MessageMark {
 
 /// The text with a capital where it begins, which is with an ASCII letter: the capitals of all scripts are a table of 4 KB in the page.
 pub fn capital(mut text: String) -> String {
+    // The product's name is lowercase even at the start of a sentence.
+    if text.starts_with("etcd") {
+        return text;
+    }
     if let Some(first) = text.get_mut(..1) {
         first.make_ascii_uppercase();
     }

@@ -324,7 +324,7 @@ impl Shell {
                 let with = if tally == Tally::default() { "" } else { " with " };
                 put!(
                     html,
-                    "<p class=\"verdict is-right\"><strong>Solved{}{}.</strong> {}{}</p>",
+                    "<p class=\"verdict is-right\"><strong>Mission complete{}{}.</strong> {}{}</p>",
                     with,
                     tally,
                     because,

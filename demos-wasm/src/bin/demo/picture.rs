@@ -49,7 +49,7 @@ fn style() -> String {
         let is_nested = depth > 0;
         depth = (depth + rule.matches('{').count()).saturating_sub(rule.matches('}').count());
         !is_nested
-            && (rule.starts_with(".demo-scene ") || rule.starts_with(".demo-ring ") || rule.starts_with(".demo-merkle text") || rule.starts_with(".demo-merkle ."))
+            && (rule.starts_with(".demo-scene ") || rule.starts_with(".demo-ring "))
             // How large it is in the page.
             && !rule.starts_with(".demo-ring {") && !rule.starts_with(".demo-scene {")
             && ![":hover", ":focus", "[data-do]"].iter().any(|live| rule.contains(live))
