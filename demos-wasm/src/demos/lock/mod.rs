@@ -7,16 +7,19 @@
 //!
 //! What this leaves out: renewing a lease, and a lock service of more than one server.
 
+pub(crate) mod intervals;
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::parts::store::{Revision, Store};
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use crate::{choices, options};
@@ -176,6 +179,20 @@ impl Demo for Lock {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(self.rules, moment)
+    }
+
+    fn facts(
+        &self,
+        world: &World<Node>,
+        _: &Self::GhostState,
+        action: Action,
+        change: &Change<Node>,
+    ) -> Vec<Fact> {
+        scene::facts(world, action, change)
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         match &node.process {
             Node::Lock(_, store) => match node::holder(store) {
@@ -222,12 +239,10 @@ impl Demo for Lock {
             Message::Release(_) => {
                 MessageView::new("ack", "release").meaning("a request to release the lock")
             }
-            Message::Read(token) => {
-                MessageView::asks(format!("read · {token}")).meaning(format!("a read with token {token}"))
-            }
+            Message::Read(token) => MessageView::asks("read").meaning(format!("a read with token {token}")),
             Message::Contents(_, orders) => MessageView::new("client-answer", "orders")
                 .meaning(format!("the order file, of length {}", orders.len())),
-            Message::Write(token, _) => MessageView::carries(format!("write · {token}"))
+            Message::Write(token, _) => MessageView::carries(format!("write, token {token}"))
                 .meaning(format!("a write with token {token}")),
             Message::Written(_) => MessageView::agrees("OK").meaning("the write succeeded"),
             Message::Refused(token) => MessageView::refuses("rejected")

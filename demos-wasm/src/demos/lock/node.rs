@@ -15,7 +15,7 @@ pub const FILE: NodeId = NodeId(1);
 const KEY: &str = "lock";
 
 /// How long somebody has the lock, in milliseconds, as all times here.
-const LEASE: u64 = 300;
+pub(super) const LEASE: u64 = 300;
 /// How long a till waits for the next customer.
 const REST: RangeInclusive<u64> = 100..=500;
 /// How long it waits for an answer, and for the lock.

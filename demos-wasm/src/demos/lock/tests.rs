@@ -53,11 +53,22 @@ fn while_nobody_is_late_the_lock_is_enough() {
 }
 
 #[test]
-fn the_picture_says_in_words_that_an_order_is_lost() {
-    for (scenario, is_lost) in [("frozen", true), ("refused", false)] {
-        let (mut run, mut picture) = (open(scenario, 0, &[]), crate::view::Html::new());
+fn the_scene_shows_the_cause_and_the_outcome() {
+    for (scenario, expected, absent) in [
+        (
+            "frozen",
+            &["lease expires", "fencing off", "desk (struck out)", "overwrote the desk order"][..],
+            "rejected",
+        ),
+        ("refused", &["lease expires", "highest token seen 4", "token 2 is lower than 4"], "struck out"),
+        ("read-first", &["writes only", "lamp (struck out)"], "rejected"),
+    ] {
+        let mut run = open(scenario, 0, &[]);
         while run.is_guided() && run.forward() {}
-        run.picture(run.now().0 * 1_000, None, false, &mut picture);
-        assert_eq!(picture.as_str().contains(">order lost!</text>"), is_lost);
+        let scene = run.describe().to_lowercase();
+        assert!(
+            expected.iter().all(|words| scene.contains(words)) && !scene.contains(absent),
+            "{scenario}: {scene}"
+        );
     }
 }
