@@ -8,20 +8,21 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
-use crate::view::Html;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
-use crate::{choices, options, put};
+use crate::{choices, options};
 use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, Rules, SHOP, Shop};
-use truth::{Truth, fate, paid, shop};
+use truth::{Truth, paid, shop};
 
 /// So many can be named one by one.
 const FEW: usize = 5;
@@ -153,6 +154,20 @@ impl Demo for UncertainCall {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(self.rules, moment)
+    }
+
+    fn facts(
+        &self,
+        world: &World<Node>,
+        _: &Self::GhostState,
+        action: Action,
+        change: &Change<Node>,
+    ) -> Vec<Fact> {
+        scene::facts(world, action, change)
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         match &node.process {
             Node::Shop(shop) => view_of_shop(shop),
@@ -182,24 +197,6 @@ impl Demo for UncertainCall {
                 MessageView::refuses("failed").meaning(format!("{buyer}’s payment failed"))
             }
         }
-    }
-
-    /// What one silence can mean, side by side.
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        let silent = shop(frame.world).map_or(&[][..], |shop| &shop.given_up);
-        if !(2..=FEW).contains(&silent.len()) {
-            return;
-        }
-        put!(
-            html,
-            "<table class=\"demo-state\"><thead><tr><th scope=\"col\">buyer</th><th scope=\"col\">shop heard</th>\
-             <th scope=\"col\">what happened</th></tr></thead><tbody>"
-        );
-        for &buyer in silent {
-            let fate = fate(frame.world, frame.ghost, buyer);
-            put!(html, "<tr><th scope=\"row\">{}</th><td>nothing</td><td>{}</td></tr>", buyer, fate);
-        }
-        put!(html, "</tbody></table>");
     }
 }
 

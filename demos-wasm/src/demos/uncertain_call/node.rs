@@ -16,13 +16,13 @@ pub const BUYER: NodeId = NodeId(2);
 /// What a lamp costs, in euros.
 pub const PRICE: usize = 30;
 /// How long the payment service works on a request, in milliseconds.
-const WORK: u64 = 16;
+pub(super) const WORK: u64 = 16;
 /// How long the shop waits for its first answer, in milliseconds.
 const PATIENCE: u64 = 150;
 /// How often the shop asks for the same money before it gives up.
 const TRIES: u8 = 3;
 /// From one buyer to the next, in milliseconds.
-const NEXT_BUYER: u64 = 40;
+pub(super) const NEXT_BUYER: u64 = 40;
 /// How long the payment service remembers a request where it forgets, in milliseconds of its own clock.
 const MEMORY: u64 = 1_000;
 
@@ -248,6 +248,14 @@ pub struct Payment {
 }
 
 impl Payment {
+    /// The stored idempotency keys, oldest first, each with whether it has expired when the service's clock reads `clock`.
+    pub(super) fn keys(&self, clock: u64) -> impl Iterator<Item = (RequestId, bool)> + '_ {
+        self.ledger
+            .done
+            .iter()
+            .map(move |(request, at)| (*request, self.rules.forgets && at + MEMORY <= clock))
+    }
+
     fn step(&mut self, event: Event<Node>, out: &mut Effects<Node>) {
         match event {
             Event::Receive { message: Message::Charge(request), .. } => {

@@ -1,7 +1,7 @@
 //! The guided runs, and what readers can try to bring about.
 
 use super::node::{BUYER, Buyer, Message, PAYMENT, PRICE, Retry, SHOP};
-use super::truth::{paid, queue, shop};
+use super::truth::{backlog, paid, queue, shop};
 use super::{FEW, Options, TOO_MANY, UncertainCall, people};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
@@ -29,11 +29,6 @@ fn under_way(now: &NowOf<'_, UncertainCall>, is_meant: impl Fn(Message) -> bool)
     now.world.flights().iter().filter(|flight| is_meant(flight.message)).map(|flight| flight.id).collect()
 }
 
-/// Requests that payment hasn’t got round to, or not even read.
-fn waiting(now: &NowOf<'_, UncertainCall>) -> usize {
-    queue(now.world).len() + under_way(now, |message| matches!(message, Message::Charge(_))).len()
-}
-
 /// Whether the shop retries after a timeout.
 fn retries(now: &NowOf<'_, UncertainCall>) -> bool {
     shop(now.world).is_some_and(|shop| shop.retry() != Retry::Never)
@@ -42,7 +37,7 @@ fn retries(now: &NowOf<'_, UncertainCall>) -> bool {
 /// Whether the shop waits for nobody, and everybody has heard everything.
 fn is_over(now: &NowOf<'_, UncertainCall>) -> bool {
     let is_waiting = shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0);
-    now.world.messages_sent() > 0 && !is_waiting && waiting(now) == 0 && now.world.flights().is_empty()
+    now.world.messages_sent() > 0 && !is_waiting && backlog(now.world) == 0 && now.world.flights().is_empty()
 }
 
 const fn wait(
@@ -270,7 +265,10 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
             act: |_| vec![Intervention::Resume(PAYMENT)],
             say: |now| {
                 let cause = if retries(now) { ", many of them retries" } else { "" };
-                format!("Payment resumes at full speed, with a backlog of {} requests{cause}.", waiting(now))
+                format!(
+                    "Payment resumes at full speed, with a backlog of {} requests{cause}.",
+                    backlog(now.world)
+                )
             },
         },
         wait(

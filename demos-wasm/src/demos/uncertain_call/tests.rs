@@ -124,3 +124,27 @@ fn a_backlog_without_retries_is_not_a_retry_storm() {
         assert_eq!(run.records().iter().any(|record| record.solves), is_storm, "{retry}");
     }
 }
+
+#[test]
+fn the_scene_shows_the_cause_and_the_outcome() {
+    for (scenario, expected) in [
+        ("twice", &["lost: OK", "timeout: retry", "Ann, again €30", "charged €60"][..]),
+        ("known", &["lost: OK", "retry, key ann-1", "keys seen ann-1", "ledger: €30"]),
+        (
+            "five-silences",
+            &[
+                "Ann: timeout, response lost",
+                "Ben: timeout, request lost",
+                "Dan: timeout, processed too late",
+                "4 of 5",
+            ],
+        ),
+        ("storm", &["50 retries per second", "fail from"]),
+    ] {
+        let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
+        let mut run = find_run("uncertain-call").unwrap().open(&settings).unwrap();
+        while run.is_guided() && run.forward() {}
+        let scene = run.describe();
+        assert!(expected.iter().all(|words| scene.contains(words)), "{scenario}: {scene}");
+    }
+}

@@ -74,20 +74,47 @@ pub fn paid(world: &World<Node>) -> impl Iterator<Item = (Buyer, usize)> + '_ {
     ledger.into_iter().flat_map(|ledger| ledger.paid.iter().map(|(buyer, lamps)| (*buyer, *lamps)))
 }
 
-/// What has become of a payment. The shop hears the same of all of them: nothing.
+/// The number of requests that the payment service has queued or has yet to receive.
+pub(super) fn backlog(world: &World<Node>) -> usize {
+    queue(world).len()
+        + world.flights().iter().filter(|flight| matches!(flight.message, Message::Charge(_))).count()
+}
+
+/// How far a payment has come. The shop can't tell these apart until a response arrives.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fate {
+    RequestInFlight,
+    RequestLost,
+    RequestQueued,
+    ResponseInFlight,
+    ResponseLost,
+    ResponseReceived,
+}
+
+impl Fate {
+    pub(super) fn of(world: &World<Node>, truth: &Truth, buyer: Buyer) -> Self {
+        let mut in_flight = world.flights().iter().map(|flight| flight.message);
+        match paid(world).any(|(other, _)| other == buyer) {
+            true if truth.heard_of.contains(&buyer) => Self::ResponseReceived,
+            true if in_flight.any(|message| message == Message::Paid(buyer)) => Self::ResponseInFlight,
+            true => Self::ResponseLost,
+            false if queue(world).iter().any(|id| id.buyer == buyer) => Self::RequestQueued,
+            false if in_flight.any(|message| matches!(message, Message::Charge(id) if id.buyer == buyer)) => {
+                Self::RequestInFlight
+            }
+            false => Self::RequestLost,
+        }
+    }
+}
+
+/// Describes what became of a payment that timed out.
 pub fn fate(world: &World<Node>, truth: &Truth, buyer: Buyer) -> &'static str {
-    let is_under_way = |is_it: fn(Message) -> Option<Buyer>| {
-        world.flights().iter().any(|flight| is_it(flight.message) == Some(buyer))
-    };
-    let request = |message| if let Message::Charge(id) = message { Some(id.buyer) } else { None };
-    let answer = |message| if let Message::Paid(buyer) = message { Some(buyer) } else { None };
-    let waits = queue(world).iter().any(|id| id.buyer == buyer);
-    match paid(world).any(|(other, _)| other == buyer) {
-        true if truth.heard_of.contains(&buyer) => "paid: response too late",
-        true if is_under_way(answer) => "paid: response in flight",
-        true => "paid: response lost",
-        false if waits => "unpaid: request queued",
-        false if is_under_way(request) => "unpaid: request in flight",
-        false => "unpaid: request lost",
+    match Fate::of(world, truth, buyer) {
+        Fate::ResponseReceived => "paid: response too late",
+        Fate::ResponseInFlight => "paid: response in flight",
+        Fate::ResponseLost => "paid: response lost",
+        Fate::RequestQueued => "unpaid: request queued",
+        Fate::RequestInFlight => "unpaid: request in flight",
+        Fate::RequestLost => "unpaid: request lost",
     }
 }
