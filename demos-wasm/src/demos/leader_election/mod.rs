@@ -8,16 +8,17 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, InvariantInfo, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, InvariantInfo, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::options;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::Html;
 use crate::view::node_view::{Look, MessageView, NodeView};
-use crate::{options, put};
 use node::{Algorithm, Message, Node, Role};
 
 options! {
@@ -141,7 +142,7 @@ impl Demo for LeaderElection {
         summary: "Crash, partition or pause the leader, and count how many servers act as leader.",
         source: "Garcia-Molina, Elections in a Distributed Computing System, 1982, the bully algorithm; Chang and Roberts, 1979",
     };
-    const VERSION: u32 = 2;
+    const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     // The others assume things of the network and of clocks that readers can take away.
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
@@ -199,6 +200,20 @@ impl Demo for LeaderElection {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(self, moment)
+    }
+
+    fn facts(
+        &self,
+        world: &World<Node>,
+        _: &Self::GhostState,
+        action: Action,
+        change: &Change<Node>,
+    ) -> Vec<Fact> {
+        scene::facts(world, action, change)
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         let Node { role, leader, lease, ref store, .. } = node.process;
         let name = |id: Option<NodeId>| id.map_or("–".to_owned(), |id| id.to_string());
@@ -239,9 +254,5 @@ impl Demo for LeaderElection {
             }
             Message::Taken(id) => MessageView::refuses("held").meaning(format!("{id} holds the lease")),
         }
-    }
-
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        put!(html, "<p>{}.</p>", told(&believers(frame.world)));
     }
 }

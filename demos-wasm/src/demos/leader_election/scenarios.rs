@@ -10,6 +10,8 @@ const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 /// Milliseconds after which nothing new is to be expected.
 const LONG: u64 = 1_500;
+/// How long a fault lasts after a second leader is elected, in milliseconds.
+const OVERLAP: u64 = 120;
 /// Failed attempts after which nobody will be elected any more.
 const IN_VAIN: u32 = 6;
 
@@ -81,7 +83,7 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
             },
         ),
         Cue {
-            when: |_| true,
+            when: |now| now.since_cue() >= OVERLAP,
             act: |_| vec![Intervention::Heal],
             say: |_| "The partition heals. Only now can the two sides hear from each other.".to_owned(),
         },
@@ -163,7 +165,7 @@ const PAUSE: ScenarioOf<LeaderElection> = Scenario {
             },
         ),
         Cue {
-            when: |_| true,
+            when: |now| now.since_cue() >= OVERLAP,
             act: |now| now.world.servers().map(Intervention::Resume).collect(),
             say: |_| {
                 "The old leader resumes where it left off, before it has checked its clock or read any message.".to_owned()

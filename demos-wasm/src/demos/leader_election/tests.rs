@@ -171,3 +171,14 @@ fn every_algorithm_settles_on_one_leader_once_faults_stop() {
         }
     }
 }
+
+#[test]
+fn the_scene_shows_the_lease_record_and_the_time_with_two_leaders() {
+    let settings = Settings { scenario: Some("frozen-holder".to_owned()), ..Settings::default() };
+    let mut run = find_run("leader-election").unwrap().open(&settings).unwrap();
+    assert!(run.describe().contains("lease 1: S") && !run.describe().contains("brain"), "{}", run.describe());
+    play_until(&mut run, 800);
+    let scene = run.describe();
+    assert!(scene.contains("lease 2: S") && scene.contains("Split brain from"), "{scene}");
+    assert!(scene.ends_with("acts as leader."), "{scene}");
+}
