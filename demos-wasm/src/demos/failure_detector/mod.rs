@@ -9,20 +9,21 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, Liveness, OptionKind, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionKind, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::options;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, TimerId, World};
-use crate::view::Html;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Look, MessageView, NodeView};
-use crate::{options, put};
 use node::{Detector, Message, Node, Rules};
-use truth::{PATIENCES, Truth, overlooked};
+use truth::{Truth, overlooked};
 
 /// Who watches the others, as far as a guided run is about one.
 const SHOP: NodeId = NodeId(0);
@@ -115,7 +116,7 @@ impl Demo for FailureDetector {
 
     fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let can_look = node == SHOP && self.hidden(world).is_some();
-        if can_look { vec![(CommandId::USUAL, "Look behind the curtain".to_owned())] } else { Vec::new() }
+        if can_look { vec![(CommandId::USUAL, "Check Payment".to_owned())] } else { Vec::new() }
     }
 
     fn command(&self, node: NodeId, ask: CommandId, _: u32) -> Option<()> {
@@ -167,6 +168,20 @@ impl Demo for FailureDetector {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(self, moment)
+    }
+
+    fn facts(
+        &self,
+        world: &World<Node>,
+        _: &Self::GhostState,
+        action: Action,
+        change: &Change<Node>,
+    ) -> Vec<Fact> {
+        scene::facts(world, action, change)
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         let suspects: Vec<String> = node.process.suspects().map(|id| id.to_string()).collect();
         if suspects.is_empty() {
@@ -194,60 +209,5 @@ impl Demo for FailureDetector {
                 MessageView::agrees(format!("{id} is alive")).meaning(format!("{id} is alive"))
             }
         }
-    }
-
-    /// What other timeouts would have done in this run.
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        let is_about_timeouts = self.rules.detector == Detector::Timeout && !self.has_curtain;
-        let scheduler = frame.looking.scheduler;
-        let clock = |id| scheduler.clock(id).read(scheduler.now());
-        let all = PATIENCES.map(|patience| match patience == self.rules.timeout {
-            // What the story counts, too.
-            true => frame.ghost.false_alarms,
-            false => frame.ghost.alarms_with(patience, frame.world, &clock),
-        });
-        if !is_about_timeouts || all.iter().all(|alarms| *alarms == 0) {
-            return;
-        }
-        self.curve(all, html);
-    }
-}
-
-impl FailureDetector {
-    /// False alarms against the time that it takes to notice a crash, with a point for each of [`PATIENCES`].
-    fn curve(&self, alarms: [u16; PATIENCES.len()], html: &mut Html) {
-        let most = u64::from(alarms.into_iter().fold(1, u16::max));
-        let points: Vec<_> = (0..)
-            .zip(alarms)
-            .map(|(place, alarms)| (130 + 62 * place, 62 - 40 * u64::from(alarms) / most))
-            .collect();
-        let line: Vec<_> = points.iter().map(|(x, y)| format!("{x},{y}")).collect();
-        let told: Vec<_> = alarms
-            .iter()
-            .zip(PATIENCES)
-            .map(|(alarms, patience)| format!("{alarms} with {patience} ms"))
-            .collect();
-        put!(
-            html,
-            "<svg class=\"demo-timeline curve\" viewBox=\"0 0 420 90\" role=\"img\" aria-label=\"False alarms by timeout: {}\">\
-             <text x=\"50\" y=\"44\">false alarms</text><text x=\"50\" y=\"84\">crash seen in</text><polyline points=\"{}\"/>",
-            told.join(", "),
-            line.join(" ")
-        );
-        for (((x, y), alarms), patience) in points.into_iter().zip(alarms).zip(PATIENCES) {
-            put!(
-                html,
-                "<g class=\"{}\"><circle cx=\"{}\" cy=\"{}\" r=\"4\"/><text x=\"{}\" y=\"{}\">{}</text><text x=\"{}\" y=\"84\">{} ms</text></g>",
-                if patience == self.rules.timeout { "own" } else { "" },
-                x,
-                y,
-                x,
-                y - 8,
-                alarms,
-                x,
-                patience
-            );
-        }
-        put!(html, "</svg>");
     }
 }

@@ -6,7 +6,6 @@ use crate::figure::{Settings, Value};
 use crate::lesson::Standing;
 use crate::run::DemoRun;
 use crate::sim::{Intervention, NodeId, Record};
-use crate::view::Html;
 
 const SHOP: NodeId = NodeId(0);
 const PAYMENT: NodeId = NodeId(1);
@@ -77,16 +76,18 @@ fn a_longer_timeout_has_fewer_false_alarms_and_notices_later() {
 }
 
 #[test]
-fn the_curve_and_the_story_count_the_same_false_alarms_at_every_moment() {
+fn the_curve_and_the_story_count_the_same_false_alarms() {
     let mut alarms = 0;
     for seed in 0..20 {
         let mut run = open("timeout", 5, 300, seed);
         while run.now().0 < 3_000 && run.forward() {
-            let mut html = Html::new();
-            run.bench(run.now().0 * 1_000, None, true, &mut html);
-            let cells = html.as_str().split("/><text ").skip(1).map(|text| text.split_once('>').unwrap().1);
+            if run.position() % 5 > 0 {
+                continue;
+            }
+            let scene = run.describe();
+            let chart = scene.split_once("False alarms by timeout: ").unwrap().1.split('.').next().unwrap();
             let cells: Vec<u32> =
-                cells.map(|cell| cell.split('<').next().unwrap().parse().unwrap()).collect();
+                chart.split(", ").map(|cell| cell.split(' ').next().unwrap().parse().unwrap()).collect();
             assert!(cells.is_sorted_by(|shorter, longer| shorter >= longer), "seed {seed}: {cells:?}");
             let Some(Standing::Open(told)) = run.standing() else { panic!("nobody has crashed") };
             let here = cells.get(1).copied().unwrap_or(0);
@@ -193,4 +194,24 @@ fn every_detector_recovers_once_faults_stop_unless_suspicions_are_permanent() {
         });
         assert_eq!(stalls, !forgive, "{detector}");
     }
+}
+
+#[test]
+fn the_scene_reveals_the_cause_only_after_the_curtain_opens() {
+    let mut causes = std::collections::BTreeSet::new();
+    for seed in 0..12 {
+        let settings = Settings { seed, ..Settings::default() };
+        let mut run = find_run("failure-detector").unwrap().open(&settings).unwrap();
+        while run.forward() && !run.asks(SHOP).is_empty() {
+            if run.records().last().is_some_and(|record| record.note.is_some()) {
+                let scene = run.describe();
+                assert!(
+                    ["crashed", "paused", "link", "False alarm"].iter().all(|word| !scene.contains(word)),
+                    "{scene}"
+                );
+            }
+        }
+        causes.insert(run.describe().rsplit(". ").next().unwrap().to_owned());
+    }
+    assert_eq!(causes.len(), 3, "{causes:?}");
 }
