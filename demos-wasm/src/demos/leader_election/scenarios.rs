@@ -11,7 +11,7 @@ const S2: NodeId = NodeId(1);
 /// Milliseconds after which nothing new is to be expected.
 const LONG: u64 = 1_500;
 /// How long a fault lasts after a second leader is elected, in milliseconds.
-const OVERLAP: u64 = 120;
+const OVERLAP: u64 = 150;
 /// Failed attempts after which nobody will be elected any more.
 const IN_VAIN: u32 = 6;
 
@@ -178,8 +178,8 @@ const PAUSE: ScenarioOf<LeaderElection> = Scenario {
 const NOBODY: ScenarioOf<LeaderElection> = Scenario {
     questions: &[Question {
         id: "one-link",
-        text: "The servers pass election messages around a ring. All of them are running, but one link is \
-            down. Will they elect a leader?",
+        text: "The servers pass election messages around a ring. The leader is about to restart, and one link \
+            is about to fail. With all servers running, will they elect a leader?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| match &believers(now.world)[..] {
             [] => Judgement::answer(

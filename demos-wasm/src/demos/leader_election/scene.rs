@@ -9,7 +9,7 @@ use crate::scene::{Card, Fact, Network, Scene, Text, Timeline, Tone, Track};
 use crate::sim::{Action, Change, NodeId, TimerId, World};
 
 /// The length of the timeline, in milliseconds.
-const SPAN: u64 = 1_000;
+const SPAN: u64 = 850;
 /// How many servers have a track: those that led most recently.
 const TRACKS: usize = 3;
 /// The vertical radius of the ring.
@@ -31,9 +31,8 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
     let was_leader = before.role == Role::Leads && !matches!(action, Action::Restart(_) | Action::Wipe(_));
     let is_leader = leaders.contains(&id);
     let mut facts = Vec::new();
-    if was_leader != is_leader || is_leader && before.lease != after.lease {
-        let label = after.lease.map_or("leader".to_owned(), |lease| format!("leader, lease {lease}"));
-        facts.push(Fact::new(LEADS, id).with_text(if is_leader { label } else { String::new() }));
+    if was_leader != is_leader {
+        facts.push(Fact::new(LEADS, id).with_text(if is_leader { "leader" } else { "" }));
         facts.push(Fact::new(SPLIT, id).with_text(if leaders.len() > 1 { "split brain" } else { "" }));
     }
     if is_timeout && holder(&before.store).is_some() {
@@ -62,7 +61,7 @@ pub(super) fn scene(demo: &LeaderElection, moment: &Moment<'_, LeaderElection>) 
             let store = NodeId(demo.servers);
             let network =
                 Network::new().tier(cards).tier([store_card(moment, store)]).link_all(&servers, &[store]);
-            ("Lease: the holder leads, and must renew every 300 ms", network.tier_gap(46).keep_messages(0))
+            ("Lease: the holder leads, and must renew within 300 ms", network.tier_gap(46).keep_messages(0))
         }
     };
     Scene::new()
@@ -81,7 +80,12 @@ fn server_card(moment: &Moment<'_, LeaderElection>, id: NodeId) -> Card {
         (_, Some(leader)) => (format!("follows {leader}"), Tone::Neutral),
         (_, None) => ("waiting".to_owned(), Tone::Neutral),
     };
-    Card::node(id).tone(tone).text(Text::new(role).tone(tone))
+    // With more than three servers, the cards are too narrow for a badge.
+    let lease = server.lease.filter(|_| tone == Tone::Good && moment.world.roster().len() <= 4);
+    Card::node(id)
+        .badge(lease.map_or(String::new(), |lease| format!("lease {lease}")))
+        .tone(tone)
+        .text(Text::new(role).tone(tone))
 }
 
 fn store_card(moment: &Moment<'_, LeaderElection>, id: NodeId) -> Card {
