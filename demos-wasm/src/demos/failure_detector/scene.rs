@@ -9,7 +9,7 @@ use crate::scene::{Align, Card, Diagram, Fact, Network, Scene, Text, Timeline, T
 use crate::sim::{Action, Change, CommandId, Intervention, NodeId, Trouble, World};
 
 /// The length of the timeline, in milliseconds.
-const SPAN: u64 = 2_000;
+const SPAN: u64 = 1_900;
 
 /// A server sent its heartbeats.
 const SENT: &str = "sent";
@@ -29,7 +29,7 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
         if before.heard_at(peer) != after.heard_at(peer) {
             let cause = match (&change.envelope, action) {
                 (Some(envelope), _) if envelope.from == peer => String::new(),
-                (Some(envelope), _) => format!("via {}", envelope.from),
+                (Some(envelope), _) => format!("probe reply via {}", envelope.from),
                 (None, Action::Fire(..)) => "local pause".to_owned(),
                 (None, _) => "restart".to_owned(),
             };
@@ -37,10 +37,11 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
         }
         let is_suspected = world.is_up(id) && after.suspects().any(|other| other == peer);
         if is_suspected != before.suspects().any(|other| other == peer) {
+            let label = format!("suspected after {} ms", change.clock.saturating_sub(after.heard_at(peer)));
             facts.push(Fact::new(SUSPECTS, id).with_number(peer.0).with_text(if is_suspected {
-                "suspected"
+                label
             } else {
-                ""
+                String::new()
             }));
         }
     }
@@ -106,10 +107,10 @@ fn timeline(
     let (earlier, visible) = heard.split_at(heard.partition_point(|fact| fact.at.0 < from));
     let node = &moment.world.node(watcher).process;
     let timeout = log.scheduler().clock(watcher).real(node.patience(peer));
-    let name = if node.detector() == Detector::Phi { "adaptive timeout" } else { "timeout" };
+    let name = if node.detector() == Detector::Phi { "adaptive timeout, now" } else { "timeout" };
     let max = (timeout * 8 / 5).max(400);
     let points = sawtooth(earlier.last().map_or(0, |fact| fact.at.0), visible, from, now, max);
-    let label = Text::new(format!("{name}: {timeout} ms")).tone(Tone::Warn);
+    let label = Text::new(format!("{name} {timeout} ms")).tone(Tone::Warn);
     let mut received = Track::node(watcher, "time since received").plot(points, max, timeout, label);
     for fact in visible {
         received = received.mark(fact.at.0, Text::new(&fact.text).tone(Tone::Info));
@@ -160,7 +161,7 @@ fn trade_off(demo: &FailureDetector, moment: &Moment<'_, FailureDetector>) -> Di
         Diagram::new(58, format!("False alarms by timeout: {}", spoken.collect::<Vec<_>>().join(", ")));
     chart.text((8, 12), Align::Start, Text::muted("false alarms"));
     chart.text((8, 27), Align::Start, Text::muted("on all links"));
-    chart.text((8, 50), Align::Start, Text::muted("with a timeout of"));
+    chart.text((8, 50), Align::Start, Text::muted("with timeout"));
     let most = i64::from(alarms.into_iter().fold(1, u16::max));
     let mut previous = None;
     for ((index, alarms), timeout) in (0..).zip(alarms).zip(PATIENCES) {

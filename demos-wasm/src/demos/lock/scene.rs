@@ -10,7 +10,7 @@ use crate::sim::{Action, Change, NodeId, TimerId, World};
 
 const CLIENTS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 /// The length of the timeline, in milliseconds.
-const SPAN: u64 = 1_000;
+const SPAN: u64 = 850;
 
 /// The lock changed hands. The text is the holder, and the number is the token.
 const HOLDER: &str = "holder";
@@ -20,8 +20,6 @@ const EXPIRED: &str = "expired";
 const READ: &str = "read";
 /// A client checked its lease. The number is 1 if the lease was still valid.
 const CHECKED: &str = "checked";
-/// Storage saw a higher token, which is the text.
-const HIGHEST: &str = "highest";
 /// Storage rejected a client's write. The numbers are its token and the highest one.
 const REJECTED: &str = "rejected";
 /// A client's write erased an order. The text is the product.
@@ -53,7 +51,7 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
             let expired = holder(before).filter(|_| is_timeout).and_then(|(client, ..)| NodeId::read(client));
             facts.extend(expired.map(|client| Fact::new(EXPIRED, client)));
         }
-        (Node::File(_, before), Node::File(_, after)) => facts = storage_facts(before, after, change),
+        (_, Node::File(_, after)) => facts = storage_facts(after, change),
         (Node::Till(rules, before), Node::Till(_, after)) => match (&before.phase, &after.phase) {
             (Phase::Reads, Phase::Adds(orders)) => {
                 let read = orders.split_last().map_or(&[][..], |(_, read)| read);
@@ -69,11 +67,8 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
     facts
 }
 
-fn storage_facts(before: &File, after: &File, change: &Change<Node>) -> Vec<Fact> {
+fn storage_facts(after: &File, change: &Change<Node>) -> Vec<Fact> {
     let mut facts = Vec::new();
-    if before.seen != after.seen {
-        facts.push(Fact::new(HIGHEST, FILE).with_text(after.seen.to_string()));
-    }
     for reply in &change.sent {
         match reply.message {
             Message::Refused(token) => {
@@ -91,7 +86,7 @@ fn storage_facts(before: &File, after: &File, change: &Change<Node>) -> Vec<Fact
 pub(super) fn scene(rules: Rules, moment: &Moment<'_, Lock>) -> Scene {
     Scene::new()
         .with(Network::new().tier(CLIENTS.map(|id| client_card(moment, id))).cards_only())
-        .with(timeline(rules, moment))
+        .with(timeline(moment))
         .with(Network::new().tier([lock_card(moment), storage_card(rules, moment)]).cards_only())
         .conclusion(conclusion(moment))
 }
@@ -151,7 +146,7 @@ fn storage_card(rules: Rules, moment: &Moment<'_, Lock>) -> Card {
     }
 }
 
-fn timeline(rules: Rules, moment: &Moment<'_, Lock>) -> Timeline {
+fn timeline(moment: &Moment<'_, Lock>) -> Timeline {
     let log = &moment.log;
     let first_grant = log.facts_of(HOLDER).next().map_or(0, |fact| fact.at.0);
     let from = first_grant.saturating_sub(20).max(log.now().saturating_sub(SPAN * 9 / 10));
@@ -159,7 +154,7 @@ fn timeline(rules: Rules, moment: &Moment<'_, Lock>) -> Timeline {
         .pause_label("GC pause")
         .messages(|mark| mark.label.starts_with("write") || mark.label.starts_with("read"))
         .track(client_track(moment, CLIENTS[0]))
-        .track(storage_track(rules, moment))
+        .track(storage_track(moment))
         .track(client_track(moment, CLIENTS[1]));
     for fact in log.facts_of(EXPIRED) {
         timeline = timeline.span(fact.at.0, fact.at.0, Text::new("lease expires").tone(Tone::Bad));
@@ -191,14 +186,10 @@ fn client_track(moment: &Moment<'_, Lock>, id: NodeId) -> Track {
     track
 }
 
-fn storage_track(rules: Rules, moment: &Moment<'_, Lock>) -> Track {
+fn storage_track(moment: &Moment<'_, Lock>) -> Track {
     let log = &moment.log;
-    let mut track = Track::node(FILE, FILE.to_string());
-    for highest in intervals(log.facts_of(HIGHEST)).iter().filter(|_| rules.fencing) {
-        let label = Text::muted(format!("highest: {}", highest.fact.text));
-        track = track.bar(highest.from, highest.to.unwrap_or(log.now()), label);
-    }
-    let rejected = log.facts_of(REJECTED).map(|fact| (fact, "rejected".to_owned()));
+    let track = Track::node(FILE, FILE.to_string());
+    let rejected = log.facts_of(REJECTED).map(|fact| (fact, format!("token {} rejected", fact.number(0))));
     let erased = log.facts_of(ERASED).map(|fact| (fact, format!("{} lost", fact.text)));
     rejected
         .chain(erased)
@@ -220,6 +211,6 @@ fn conclusion(moment: &Moment<'_, Lock>) -> Text {
     } else if CLIENTS.iter().all(believes) {
         Text::new("Both clients believe that they hold the lock").tone(Tone::Warn)
     } else {
-        Text::muted("A green bar is a lease on the lock")
+        Text::muted("Each bar is a lease on the lock")
     }
 }

@@ -186,7 +186,7 @@ impl Demo for UncertainCall {
         match message {
             Message::Charge(id) => MessageView::asks(format!("charge {} €{PRICE}", id.buyer))
                 .meaning(format!("a request to charge {} €{PRICE}", id.buyer)),
-            Message::Paid(buyer) => MessageView::agrees(format!("OK: {buyer}"))
+            Message::Paid(buyer) => MessageView::agrees(format!("OK ({buyer})"))
                 .meaning(format!("the response that {buyer} has paid")),
             Message::Taken(buyer) => MessageView::carries(format!("−€{PRICE}"))
                 .meaning(format!("a notice that {buyer} was charged €{PRICE}")),

@@ -197,7 +197,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             act: |_| vec![Intervention::Pause(PAYMENT)],
             say: |_| {
                 "Cleo is charged, but the response is delayed. Payment then pauses with Dan’s request \
-                    in its queue, before it can read Eve’s."
+                    in its queue. Eve has yet to order."
                     .to_owned()
             },
         },

@@ -4,12 +4,12 @@ use super::{BACKLOG, CONFIRMED, FAILED, ORDERED, RETRIED, harm, network};
 use crate::demos::lock::intervals::with_network_faults;
 use crate::demos::uncertain_call::UncertainCall;
 use crate::demos::uncertain_call::node::{NEXT_BUYER, PAYMENT, SHOP, WORK};
-use crate::demos::uncertain_call::truth::backlog;
+use crate::demos::uncertain_call::truth::{backlog, queue, shop};
 use crate::figure::Moment;
-use crate::scene::{Card, Scene, Text, Timeline, Tone, Track};
+use crate::scene::{Card, Item, Scene, Text, Timeline, Tone, Track};
 
 /// The length of the timeline, in milliseconds.
-const SPAN: u64 = 3_000;
+const SPAN: u64 = 2_400;
 /// The time over which rates are averaged, in milliseconds.
 const WINDOW: u64 = 12 * NEXT_BUYER;
 /// The backlog at which waiting and the round trip together exceed the shop's first timeout.
@@ -29,10 +29,27 @@ pub(super) fn scene(moment: &Moment<'_, UncertainCall>) -> Scene {
     let summary =
         Text::new(format!("{new} orders + {retries} retries per second = {load}% of capacity")).tone(tone);
     Scene::new()
-        .with(network(moment, shop, payment))
+        .with(network(moment, shop, payment).tier([queue_card(moment)]).cards_only())
         .with(timeline(moment))
         .conclusion(summary)
         .conclusion(harm(moment).unwrap_or_default())
+}
+
+/// The head of Payment's queue. Requests that the shop no longer waits for are struck out.
+fn queue_card(moment: &Moment<'_, UncertainCall>) -> Card {
+    let queue = queue(moment.world);
+    let is_awaited =
+        |buyer| shop(moment.world).is_some_and(|shop| shop.waits_for().any(|other| other == buyer));
+    let (head, rest) = queue.split_at(queue.len().min(5));
+    let requests = head.iter().map(|request| {
+        let item = Item::new(request.buyer.to_string());
+        if is_awaited(request.buyer) { item } else { item.discarded() }
+    });
+    let more = (!rest.is_empty()).then(|| Item::new(Text::muted(format!("+{}", rest.len()))).dashed());
+    let empty = queue.is_empty().then(|| Item::new(Text::muted("empty")).dashed());
+    Card::titled("Payment’s queue")
+        .badge("struck out: the shop has stopped waiting")
+        .chips(requests.chain(more).chain(empty))
 }
 
 /// Recent facts of one kind per second.

@@ -14,7 +14,8 @@ const LISTED: usize = 2;
 
 pub(super) fn scene(rules: Rules, moment: &Moment<'_, UncertainCall>) -> Scene {
     let deduplicated = moment.log.facts_of(DEDUPLICATED).next_back().map(|fact| {
-        Text::new(format!("Key {} arrived again and was not charged again", fact.text)).tone(Tone::Good)
+        Text::new(format!("The retry had the known key {}, so it was not applied", fact.text))
+            .tone(Tone::Good)
     });
     Scene::new()
         .with(sequence(rules, moment))
