@@ -8,6 +8,7 @@ pub mod cache {
 
 /// Checks that run on a whole site.
 pub mod check {
+    pub use crate::base::diagnostic::grouping::once_a_kind;
     pub use crate::base::rules::RULES;
     pub use crate::lints::*;
 }

@@ -19,4 +19,5 @@ pub(crate) mod progress;
 pub(crate) mod rules;
 pub(crate) mod typography;
 pub(crate) mod url;
+pub(crate) mod values;
 pub(crate) mod words;

@@ -1,35 +1,58 @@
 //! The rules that diagnostics belong to.
 
-/// Every rule's name, as `site.toml` and reports know it.
-pub const RULES: &[&str] = &[
-    "config",
-    "crash",
-    "dead-anchor",
-    "dead-link",
-    "demo",
-    "diagram",
-    "duplicate-heading",
-    "duplicate-id",
-    "encoding",
-    "external-image",
-    "front-matter",
-    "image-alternative",
-    "long-line",
-    "math",
-    "orphan-page",
-    "portable-name",
-    "promised-time",
-    "raw-html",
-    "same-url",
-    "saved-run",
-    "skipped-level",
-    "style-token",
-    "symlink",
-    "template",
-    "unbalanced-tag",
-    "unknown-language",
-    "unknown-tag",
-    "unlisted-module",
-    "unreadable",
-    "unsupported",
-];
+/// Defines [`RuleId`] and [`RULES`] from one list.
+macro_rules! rules {
+    ($($variant:ident = $name:literal,)*) => {
+        /// A rule. [`Diagnostic`](crate::Diagnostic) holds its name, which is the stable, public form.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub(crate) enum RuleId {
+            $($variant,)*
+        }
+
+        /// The name of every rule, as used in `site.toml` and in reports.
+        pub const RULES: &[&str] = &[$($name,)*];
+
+        impl RuleId {
+            /// The rule with this name.
+            pub(crate) fn named(name: &str) -> Option<Self> {
+                match name {
+                    $($name => Some(Self::$variant),)*
+                    _ => None,
+                }
+            }
+        }
+    };
+}
+
+rules! {
+    Config = "config",
+    Crash = "crash",
+    DeadAnchor = "dead-anchor",
+    DeadLink = "dead-link",
+    Demo = "demo",
+    Diagram = "diagram",
+    DuplicateHeading = "duplicate-heading",
+    DuplicateId = "duplicate-id",
+    Encoding = "encoding",
+    ExternalImage = "external-image",
+    FrontMatter = "front-matter",
+    ImageAlternative = "image-alternative",
+    LongLine = "long-line",
+    Math = "math",
+    OrphanPage = "orphan-page",
+    PortableName = "portable-name",
+    PromisedTime = "promised-time",
+    RawHtml = "raw-html",
+    SameUrl = "same-url",
+    SavedRun = "saved-run",
+    SkippedLevel = "skipped-level",
+    StyleToken = "style-token",
+    Symlink = "symlink",
+    Template = "template",
+    UnbalancedTag = "unbalanced-tag",
+    UnknownLanguage = "unknown-language",
+    UnknownTag = "unknown-tag",
+    UnlistedModule = "unlisted-module",
+    Unreadable = "unreadable",
+    Unsupported = "unsupported",
+}

@@ -69,10 +69,20 @@ pub struct Module {
 /// # Errors
 /// When there is no `demos-wasm` to compile, a tool for it is missing, or it does not compile.
 pub fn bundle(options: &BuildOptions, progress: &dyn Progress) -> Result<Bundle, Error> {
+    let statics = options.config.exists().then(|| options.beside("static"));
+    bundle_with(options, statics.as_deref(), progress)
+}
+
+/// Like [`bundle`]. `statics` is the site's own folder of static files, which may have a loader.
+pub(crate) fn bundle_with(
+    options: &BuildOptions,
+    statics: Option<&Path>,
+    progress: &dyn Progress,
+) -> Result<Bundle, Error> {
     if options.demos == DemoMode::None {
         return Ok(Bundle::default());
     }
-    let loader = loader(options)?;
+    let loader = loader(statics)?;
     if let Some(modules) = is_alone(options).then(installed::modules).flatten() {
         let made_by = format!("the installed program, with wasm-bindgen {WASM_BINDGEN}");
         let modules = finished(modules, installed::PAGE_SIDE, installed::SHEET_SIDE);
@@ -393,11 +403,11 @@ fn fingerprint(workspace: &Path) -> Result<blake3::Hash, Error> {
 }
 
 /// All that decides what [`bundle`] gives, as a text; none where there is nothing to compile, or no compiler.
-pub(crate) fn state(options: &BuildOptions) -> Option<String> {
+pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<String> {
     if options.demos == DemoMode::None {
         return Some(String::new());
     }
-    let loader = blake3::hash(&loader(options).ok()?);
+    let loader = blake3::hash(&loader(statics).ok()?);
     if is_alone(options) && installed::are_there() {
         return Some(loader.to_string());
     }
@@ -407,8 +417,8 @@ pub(crate) fn state(options: &BuildOptions) -> Option<String> {
 }
 
 /// The site's own loader, else the one that came with the program.
-fn loader(options: &BuildOptions) -> Result<Vec<u8>, Error> {
-    let [_, Some(statics)] = options.look() else { return Ok(LOADER.as_bytes().to_vec()) };
+fn loader(statics: Option<&Path>) -> Result<Vec<u8>, Error> {
+    let Some(statics) = statics else { return Ok(LOADER.as_bytes().to_vec()) };
     let path = statics.join("demo-loader.js");
     match fs::read(&path) {
         Ok(bytes) => Ok(bytes),

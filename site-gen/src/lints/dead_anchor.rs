@@ -4,10 +4,10 @@ use std::cell::LazyCell;
 
 use foldhash::{HashMap, HashSet};
 
-use super::MISSED_TOGETHER;
 use super::suggestions::Guesses;
 use crate::Diagnostic;
 use crate::markdown::{Document, Link};
+use crate::site::COMMON_CAUSE_MIN;
 use crate::site::{Anchor, AnchorState, Page, PageIndex, Site, Target, letters, relative_url};
 
 /// So many bytes behind an address are looked through for the end of its link.
@@ -60,10 +60,10 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 owner.map(|(page, id)| (relative_url(document.path.as_str(), site.pages[page].file()), id));
             let cause = match missed.get(original).map_or(0, HashSet::len) {
                 // Only a preprocessor takes a heading's text for its anchor, and looks for it in the whole book.
-                count if owner.is_some() && count < MISSED_TOGETHER || !is_advice && is_text => {
+                count if owner.is_some() && count < COMMON_CAUSE_MIN || !is_advice && is_text => {
                     "links to headings of other pages".to_owned()
                 }
-                ..MISSED_TOGETHER => {
+                ..COMMON_CAUSE_MIN => {
                     format!("links to `#{written}` in {}", name(site, target))
                 }
                 _ => format!("links to headings that {} lacks", name(site, target)),

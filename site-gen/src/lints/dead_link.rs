@@ -6,10 +6,10 @@ use foldhash::{HashMap, HashSet};
 
 use super::suggestions::Files;
 use crate::Diagnostic;
-use crate::adapters::Absence;
 use crate::base::path::SourcePath;
 use crate::markdown::{Document, Link, link_definition};
-use crate::site::{Missed, Site, Target, relative_url};
+use crate::site::project::Absence;
+use crate::site::{MissingTargets, Site, Target, relative_url};
 
 /// So many anchors of a page are looked through for a hint.
 const ANCHORS_MAX: usize = 500;
@@ -38,7 +38,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             _ => None,
         }));
     }
-    let missed = Missed::of(site);
+    let missed = MissingTargets::of(site);
     let mut files = LazyCell::new(|| Files::of(site));
     let mut defined = HashMap::default();
     let found = dead.into_iter().map(|(document, link, path)| {
@@ -61,7 +61,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let is_other = |file: &str| file != document.path.as_str() || path.ends_with(document.path.name());
         let nearest = files.nearest(path).filter(|file| is_other(file) && can_be_meant(site, link, file));
         // The macro in it is told, or that its target is left out.
-        let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Told);
+        let is_advice = link.destination.contains("{{") || site.absence(path) == Some(Absence::Reported);
         let problem = Diagnostic { is_advice, ..told(site, document, link, path, nearest) };
         let problem = match missed
             .whole_folder(path)

@@ -5,18 +5,18 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
+use super::stages::Inputs;
 use crate::base::disk_cache::Kept;
 use crate::base::hash::{Key, Parts, key, program};
 use crate::base::output::Manifest;
 use crate::base::parallel;
-use crate::pipeline::Inputs;
 use crate::{BuildOptions, BuildReport, Diagnostic, demos};
 
 /// How many output folders are remembered.
 const KEPT_MAX: usize = 40;
 
 /// The last build into an output folder, and what the current one reads.
-pub(crate) struct Record {
+pub(super) struct Record {
     kept: Kept,
     last: Done,
     /// None where it can't be known whether the inputs are the same.
@@ -33,7 +33,7 @@ struct Done {
 
 impl Record {
     /// Reads the record of the options' output folder; none where they name no cache.
-    pub(crate) fn of(options: &BuildOptions, inputs: &Inputs) -> Option<Self> {
+    pub(super) fn of(options: &BuildOptions, inputs: &Inputs) -> Option<Self> {
         let out = std::path::absolute(options.out_dir()).ok()?;
         let name = Parts::default().add(program()?).add(out.as_os_str().as_encoded_bytes()).key();
         let name = blake3::Hash::from(name).to_hex();
@@ -44,14 +44,15 @@ impl Record {
 
     fn key(options: &BuildOptions, inputs: &Inputs) -> Option<Key> {
         let mut parts = Parts::default();
-        parts.add(format!("{options:?}")).add(format!("{:?}", inputs.config));
+        parts.add(format!("{options:?}")).add(format!("{:?}", inputs.context.config));
+        parts.add(format!("{:?}", inputs.context.folders));
         // With the problems, whose files are named as the person will see them.
-        parts.add(format!("{:?}{:?}", inputs.problems.content, inputs.problems.elsewhere));
-        parts.add(format!("{:?}", inputs.theme.words));
-        for (name, text) in &inputs.theme.templates {
+        parts.add(format!("{:?}{:?}", inputs.context.problems.content, inputs.context.problems.elsewhere));
+        parts.add(format!("{:?}", inputs.context.theme.words));
+        for (name, text) in &inputs.context.theme.templates {
             parts.add(name).add(text);
         }
-        for (name, bytes) in &inputs.theme.statics {
+        for (name, bytes) in &inputs.context.theme.statics {
             parts.add(name).add(bytes);
         }
         parts.add("pages");
@@ -62,13 +63,13 @@ impl Record {
             parts.add(path.as_str()).add(bytes);
         }
         if inputs.tree.pages.values().any(|text| text.contains("demo")) {
-            parts.add(demos::state(options)?);
+            parts.add(demos::state(options, inputs.context.folders.statics.as_deref())?);
         }
         Some(parts.key())
     }
 
     /// What the last build said, if it read the same and its site still stands in the output folder.
-    pub(crate) fn standing(&self, out: &Path) -> Option<BuildReport> {
+    pub(super) fn unchanged_report(&self, out: &Path) -> Option<BuildReport> {
         let Done { inputs, pages, files, said } = &self.last;
         if (*inputs)? != self.inputs? || !files.describes(out) {
             return None;
@@ -77,12 +78,12 @@ impl Record {
     }
 
     /// The files that the last build wrote.
-    pub(crate) fn take_files(&mut self) -> Manifest {
+    pub(super) fn take_files(&mut self) -> Manifest {
         std::mem::take(&mut self.last.files)
     }
 
     /// Remembers a build whose site was written. `is_final` is false where the same inputs may give another site next time.
-    pub(crate) fn keep(&self, files: Manifest, report: &BuildReport, is_final: bool) {
+    pub(super) fn keep(&self, files: Manifest, report: &BuildReport, is_final: bool) {
         let said = report.diagnostics.clone();
         let done = Done { inputs: self.inputs.filter(|_| is_final), pages: report.pages, files, said };
         if let Ok(bytes) = postcard::to_allocvec(&done) {

@@ -9,7 +9,8 @@ use demos::shell::{LinkError, renewed_link, run_of_link};
 
 use crate::base::diagnostic::Place;
 use crate::markdown::Fence;
-use crate::pipeline::{parsed, read};
+use crate::pipeline::discover::discover;
+use crate::pipeline::stages::{self, Parsed};
 use crate::site::cache::Cache;
 use crate::{BuildOptions, Error, Progress};
 
@@ -31,12 +32,12 @@ pub struct Renewal {
 /// # Errors
 /// When the content can't be read or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
-    let mut inputs = read(options, progress)?;
-    let (documents, _) = parsed(&mut inputs.tree, &inputs.config, &Cache::default());
+    let inputs = stages::load(discover(options)?, options, progress)?;
+    let Parsed { context, documents, .. } = stages::parse(inputs, progress, &Cache::default());
     progress.stage("updating saved runs");
     let mut renewals = Vec::new();
     for document in documents {
-        let file = options.content_dir().join(document.path.as_str());
+        let file = context.folders.content.join(document.path.as_str());
         let mut links = BTreeMap::new();
         for (fence, demo, old) in document.fences.iter().filter_map(outdated) {
             let new = find_run(&demo).and_then(|figure| renewed_link(figure, &old));

@@ -165,7 +165,12 @@ impl Session<'_> {
                     "nothing to serve yet"
                 }
             ));
-            self.server.fail(crate::lints::once_a_kind(faults).iter().map(Problem::of_diagnostic).collect());
+            self.server.fail(
+                crate::base::diagnostic::grouping::once_a_kind(faults)
+                    .iter()
+                    .map(Problem::of_diagnostic)
+                    .collect(),
+            );
             return Ok(None);
         }
         self.server.complete(output);

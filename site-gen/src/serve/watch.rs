@@ -14,7 +14,9 @@ use super::Event;
 use crate::base::images;
 use crate::base::path::{SourcePath, linked_path};
 use crate::markdown::includes;
-use crate::site::source::{WELL_KNOWN, places_of};
+use crate::pipeline::discover::discover_leniently;
+use crate::site::project::Project;
+use crate::site::source::{WELL_KNOWN, include_candidates};
 use crate::{BuildOptions, Error};
 
 /// So long nothing must have been saved before a build starts: an editor writes a file in several steps.
@@ -118,15 +120,19 @@ impl Sources {
             Ok(path) => path,
             Err(_) => std::path::absolute(&path).unwrap_or(path),
         };
-        let content = absolute(options.content_dir());
+        let found = discover_leniently(options);
+        let content = absolute(found.folders.content);
         let mut folders = vec![content.clone(), root.join("templates"), root.join("static")];
-        folders.extend(options.theme_dir().map(absolute));
+        folders.extend(found.folders.theme.map(absolute));
         if let Ok(workspace) = crate::demos::workspace(&root) {
             folders.push(workspace.join("demos-wasm"));
         }
-        let (files, translations) = crate::adapters::watched(options);
-        folders.extend(translations.into_iter().map(absolute));
-        let outside = Arc::new(Mutex::new(files.into_iter().map(absolute).collect()));
+        let Project { layout, includes, .. } = found.config.project;
+        let mounts = layout.translations.into_iter().chain(layout.mounts).map(|mount| mount.source);
+        let (mounted_folders, mounted_files): (Vec<_>, Vec<_>) = mounts.partition(|source| source.is_dir());
+        folders.extend(mounted_folders.into_iter().chain(layout.watched).map(absolute));
+        let files = found.files.into_iter().chain(mounted_files).chain(includes.tex_macros);
+        let outside = Arc::new(Mutex::new(files.map(absolute).collect()));
         let config = root.join(options.config.file_name().unwrap_or_default());
         Ok(Self { config, folders, content, outside, out: absolute(options.out_dir()), root })
     }
@@ -137,7 +143,7 @@ impl Sources {
         let text = std::fs::read_to_string(page).unwrap_or_default();
         let beside = page.parent().unwrap_or(page);
         let included =
-            includes(&text).flat_map(|line| places_of(line.file, beside, &self.content, &self.root));
+            includes(&text).flat_map(|line| include_candidates(line.file, beside, &self.content, &self.root));
         let shown = images::named_in(&text).chain(images::downloads_in(&text));
         let words = text.split(|c: char| c.is_whitespace() || "()<>\"'#?".contains(c));
         let above = words.filter(|word| word.contains("../")).map(|word| beside.join(linked_path("", word)));

@@ -5,9 +5,9 @@
 //! no cleaner of HTML.
 
 use crate::Diagnostic;
-use crate::adapters::{Kind, Tool};
 use crate::base::images::is_picture;
 use crate::site::is_html_page;
+use crate::site::project::Project;
 use crate::site::source::SourceTree;
 
 /// Endings of what browsers show as a document of its own, with its scripts.
@@ -17,7 +17,7 @@ const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz",
 const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
 
 /// Takes the files away that could run script, and says so. Hugo's pages in HTML are left out anyway, as what they are.
-pub(crate) fn without_script(tree: &mut SourceTree, tool: &Tool) -> Vec<Diagnostic> {
+pub(crate) fn without_script(tree: &mut SourceTree, project: &Project) -> Vec<Diagnostic> {
     let active = tree.files.extract_if(.., |path, bytes| {
         // Some hosts go by any of a name's endings, and without one a browser guesses.
         let mut endings = path.name().split('.').skip(1);
@@ -26,15 +26,15 @@ pub(crate) fn without_script(tree: &mut SourceTree, tool: &Tool) -> Vec<Diagnost
             || is_xml(bytes)
             || endings.any(|ending| ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)))
                 && !is_packed(path.name()))
-            && !(tool.is(Kind::Hugo) && is_html_page(path.as_str(), bytes))
+            && !(project.pages.html_pages && is_html_page(path.as_str(), bytes))
             && runs_script(bytes)
     });
-    let told = active.map(|(path, _)| {
+    let reported = active.map(|(path, _)| {
         let message = "this file could run script on the site's address, and is left out";
         let diagnostic = Diagnostic::warning("raw-html", path.as_str(), message);
         diagnostic.hint("`trust_raw_html = true` in `site.toml` publishes it")
     });
-    told.collect()
+    reported.collect()
 }
 
 /// Whether the last ending says that a file is no text, as in `a.svg.png`.

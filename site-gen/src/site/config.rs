@@ -1,20 +1,17 @@
-//! `site.toml`: every key known, a wrong one is a diagnostic with its line.
+//! `site.toml`. An unknown key or a wrong value is a diagnostic with its line.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::sync::Arc;
 
-use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use toml::de::{DeTable, DeValue};
 
-use crate::adapters::Tool;
+use super::Contents;
+use super::project::Project;
 use crate::base::diagnostic::alternatives;
-use crate::base::language;
 use crate::base::rules::RULES;
 use crate::base::typography::Typography;
 use crate::base::url::is_address;
-use crate::markdown::{Dialect, Document};
-use crate::site::{Contents, is_generic, sidebar};
+use crate::markdown::Dialect;
 use crate::{BuildOptions, Diagnostic};
 
 /// What `site.toml` says. Every field has a default, so that a tree builds without the file.
@@ -48,12 +45,8 @@ pub struct Config {
     pub drafts: bool,
     /// The order that another tool's configuration has: no key either.
     pub contents: Contents,
-    /// The tool that the project was written for: no key either.
-    pub(crate) tool: Tool,
-    /// The weights that its menu gives to pages and folders: no key either.
-    pub(crate) menu: BTreeMap<String, i64>,
-    /// What the project around the pages is called, for a site that has no other name: no key either.
-    pub(crate) project: Option<String>,
+    /// What the adapters found out about the project. This is not a key.
+    pub(crate) project: Project,
     /// Whether the pages were written for this generator, and so are told matters of taste, too: no key either.
     pub wants_advice: bool,
     /// Whether somebody has said the language.
@@ -92,9 +85,7 @@ impl Default for Config {
             external: BTreeMap::new(),
             drafts: false,
             contents: Contents::default(),
-            tool: Tool::default(),
-            menu: BTreeMap::new(),
-            project: None,
+            project: Project::default(),
             wants_advice: true,
             has_language: false,
             dialect: Dialect::default(),
@@ -134,81 +125,28 @@ impl Config {
 
     /// Whether a page is a translation whose file is outside the content folder.
     pub(crate) fn is_mounted_translation(&self, path: &str) -> bool {
-        self.tool.translation(path).is_some()
+        self.project.layout.translation(path).is_some()
     }
 
-    /// With what was asked for with a build, and what other tools' files say.
-    #[must_use]
-    pub fn with(self, options: &BuildOptions) -> Self {
-        let asked = options.base_url.as_deref().map(as_folder);
-        let tool = Tool::of(options);
-        let title = if self.title.is_empty() { tool.title().unwrap_or_default() } else { self.title };
-        let language = tool.language().filter(|_| !self.has_language);
+    /// Adds the project's own settings where `site.toml` has none, and the options of the build.
+    pub(crate) fn with_project(self, project: Project, options: &BuildOptions) -> Self {
+        let language = project.metadata.language.clone().filter(|_| !self.has_language);
         Self {
-            project: title.is_empty().then(|| project_name(options)).flatten(),
-            title,
-            wants_advice: tool.kind.is_none() && options.config.exists(),
+            title: if self.title.is_empty() {
+                project.metadata.title.clone().unwrap_or_default()
+            } else {
+                self.title
+            },
+            wants_advice: !project.is_foreign(),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
-            contents: tool.contents(),
-            menu: tool.menu(),
-            dialect: tool.dialect(options),
-            tool,
-            base_url: asked.or(self.base_url),
+            contents: project.navigation.contents.clone(),
+            dialect: project.dialect,
+            project,
+            base_url: options.base_url.as_deref().map(as_folder).or(self.base_url),
             drafts: options.drafts,
             ..self
         }
-    }
-
-    /// With what takes the pages to know: name, language, and another tool's sidebar. Warns of what can't be read of that.
-    pub(crate) fn completed_by(mut self, documents: &[Arc<Document>]) -> (Self, Vec<Diagnostic>) {
-        let originals = documents
-            .iter()
-            .filter(|document| !document.path.as_str().split(['/', '.']).any(language::is_tag));
-        if let Some(tag) = language::by_letters(originals.map(|document| &*document.description))
-            .filter(|_| !self.has_language)
-        {
-            tag.clone_into(&mut self.language);
-        }
-        let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
-        let mut unread = Vec::from_iter(self.tool.unread_front_page());
-        if let Some(script) = self.tool.sidebar_file().filter(|_| !has_summary) {
-            let message =
-                "this sidebar is computed, or names no page that is here: the navigation follows the folders";
-            let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
-            match sidebar(&self.tool, &self.language, documents) {
-                Some(read) => self.contents = read,
-                None => unread.push(
-                    Diagnostic::warning("unsupported", script.file.display().to_string(), message).hint(hint),
-                ),
-            }
-        }
-        (self.named_by(documents), unread)
-    }
-
-    /// With the name of the first page, where nobody gave the site one.
-    fn named_by(self, documents: &[Arc<Document>]) -> Self {
-        if !self.title.is_empty() {
-            return self;
-        }
-        let depth = |document: &Document| document.path.as_str().matches('/').count();
-        let summary =
-            documents.iter().find_map(|document| Contents::of_summary(document)).unwrap_or_default();
-        let first = documents.iter().min_by_key(|document| {
-            let place = summary.place(document.path.as_str()).unwrap_or(usize::MAX);
-            let path = &document.path;
-            // Notes that lie about in a project come behind the front page of its documentation.
-            let is_front = path.is_index() && matches!(path.folder(), "" | "docs" | "doc");
-            let is_readme = path.stem().eq_ignore_ascii_case("readme");
-            (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
-        });
-        // What a front page without a title is called is no name for a site.
-        let named = first.filter(|document| document.title != crate::markdown::title_of_name(""));
-        let project = self.project.as_deref().filter(|name| !is_generic(name));
-        let named = named.filter(|document| project.is_none_or(|project| names_site(document, project)));
-        let title = named.map(|document| without_slogan(&document.title)).or(self.project.as_deref());
-        let title = title.unwrap_or("Documentation").to_owned();
-        Self { title, ..self }
     }
 
     /// Reads the text of a configuration. What is wrong is reported, and its default stands in.
@@ -228,72 +166,6 @@ impl Config {
         reader.problems.sort_by(|left, right| left.order().cmp(&right.order()));
         (config, reader.problems)
     }
-}
-
-/// The characters of a site's name that fit into the head of a page on a phone, roughly.
-const NAME_MAX: usize = 32;
-
-/// So many words above a heading are more than a remark, such as one about translations.
-const REMARK_WORDS_MAX: usize = 15;
-
-/// Whether the title of a first page is a better name than its project's, and not only that of a section.
-fn names_site(document: &Document, project: &str) -> bool {
-    let letters = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
-    let heading = document.headings.iter().find(|heading| heading.id == document.title_id);
-    let end =
-        heading.filter(|_| document.front_matter.title.is_none()).map_or(0, |heading| heading.span.start);
-    let text = document.text.get(document.start..).unwrap_or_default();
-    let above = crate::base::guard::tried(|| {
-        let events = Parser::new(text).into_offset_iter();
-        Vec::from_iter(events.take_while(|(_, span)| document.start + span.start < end))
-    });
-    let (mut words, mut links) = (0, 0usize);
-    for (event, _) in above.unwrap_or_default() {
-        match event {
-            Event::Start(Tag::Link { .. } | Tag::Image { .. }) => links += 1,
-            Event::End(TagEnd::Link | TagEnd::Image) => links = links.saturating_sub(1),
-            Event::Text(text) if links == 0 => {
-                words += text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).count();
-            }
-            _ => {}
-        }
-    }
-    letters(&document.title).contains(&letters(project))
-        || words <= REMARK_WORDS_MAX && !is_generic(&document.title)
-}
-
-/// The name in a long title such as `Relay — messages that always arrive`.
-fn without_slogan(title: &str) -> &str {
-    let end = [" — ", " – ", " - ", " | "].into_iter().filter_map(|sign| title.find(sign)).min();
-    end.filter(|end| *end > 0 && title.chars().count() > NAME_MAX).map_or(title, |end| &title[..end])
-}
-
-/// The name of a project's package, else of its folder. A site with a configuration of ours is the same in any folder.
-fn project_name(options: &BuildOptions) -> Option<String> {
-    let read = |name: &str| {
-        let file = options.beside(name);
-        file.symlink_metadata().ok().filter(std::fs::Metadata::is_file)?;
-        std::fs::read_to_string(file).ok()
-    };
-    let places =
-        [("package.json", "/name"), ("Cargo.toml", "/package/name"), ("pyproject.toml", "/project/name")];
-    let package = places.into_iter().find_map(|(file, key)| {
-        let text = read(file)?;
-        let all: serde_json::Value =
-            serde_json::from_str(&text).ok().or_else(|| toml::from_str(&text).ok())?;
-        Some(all.pointer(key)?.as_str()?.rsplit('/').next()?.to_owned())
-    });
-    let module = || {
-        let text = read("go.mod")?;
-        let path = text.lines().find_map(|line| line.strip_prefix("module "))?.split_whitespace().next()?;
-        let is_version = |step: &str| step.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok());
-        path.trim_matches('"').rsplit('/').find(|step| !is_version(step)).map(str::to_owned)
-    };
-    let folder = || {
-        let root = options.root().canonicalize().ok().filter(|_| !options.config.exists())?;
-        Some(root.file_name()?.to_str()?.to_owned()).filter(|name| !name.starts_with('.'))
-    };
-    package.or_else(module).or_else(folder).filter(|name| (1..=2 * NAME_MAX).contains(&name.len()))
 }
 
 /// An address with one slash at its end.

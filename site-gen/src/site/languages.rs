@@ -8,7 +8,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::adapters::Kind;
 use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::markdown::Document;
@@ -37,11 +36,12 @@ pub type Homes = BTreeMap<String, String>;
 pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Placed>, Homes) {
     let paths: BTreeSet<&str> = documents.iter().map(|document| document.path.as_str()).collect();
     let mut folders = folders(&documents);
-    folders.extend(paths.iter().filter_map(|path| hugo_language(path)).map(str::to_owned));
-    folders.extend(config.tool.translations.iter().map(|(tag, _)| tag.clone()));
-    let declared = &config.tool.locales;
+    folders.extend(paths.iter().filter_map(|path| content_folder_language(path)).map(str::to_owned));
+    folders.extend(config.project.layout.translations.iter().map(|mount| mount.target.clone()));
+    let declared = &config.project.metadata.locales;
     // Docusaurus has its languages elsewhere, and one language alone makes no translation.
-    if !config.tool.is(Kind::Docusaurus) && declared.keys().any(|name| *name != config.language) {
+    if !config.project.pages.translations_are_mounted && declared.keys().any(|name| *name != config.language)
+    {
         folders.extend(declared.keys().cloned());
     }
     // Where each language has a folder, the site's own begins at the root: so its addresses need no prefix.
@@ -59,7 +59,7 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
         let place = match beside(&document.path, &paths, declared) {
             Some((tag, path)) if tag != config.language => SourcePath::new(format!("{tag}/{path}")),
             Some((_, path)) if !paths.contains(path.as_str()) => SourcePath::new(path),
-            None if config.tool.is(Kind::Hugo) => without_tag(inside(), &config.language),
+            None if config.project.pages.language_suffixes => without_tag(inside(), &config.language),
             _ => inside(),
         };
         placed.push(Placed { document: document.clone(), place, borrowed: None });
@@ -94,7 +94,7 @@ fn without_tag(path: SourcePath, tag: &str) -> SourcePath {
 }
 
 /// The language of `content.uk/guide.md`.
-fn hugo_language(path: &str) -> Option<&str> {
+fn content_folder_language(path: &str) -> Option<&str> {
     let (tag, _) = path.strip_prefix("content.")?.split_once('/')?;
     language::is_tag(tag).then_some(tag)
 }
@@ -102,7 +102,7 @@ fn hugo_language(path: &str) -> Option<&str> {
 /// `content.uk/guide.md` → `uk/guide.md`; other paths stay.
 fn plain(path: &SourcePath) -> &str {
     let path = path.as_str();
-    path.strip_prefix("content.").filter(|_| hugo_language(path).is_some()).unwrap_or(path)
+    path.strip_prefix("content.").filter(|_| content_folder_language(path).is_some()).unwrap_or(path)
 }
 
 /// A language has hardly begun when it has less than a tenth of the pages, and lacks more than this many.

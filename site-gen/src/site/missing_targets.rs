@@ -7,25 +7,25 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashSet};
 
 use super::{Contents, Site, Target, join};
-use crate::adapters::{Absence, Tool};
+use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
 use crate::markdown::Document;
 use crate::site::config::Config;
-use crate::{Diagnostic, Severity};
+use crate::site::project::{Absence, Project};
 
 /// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
 /// was to write them.
-pub(crate) const MISSED_TOGETHER: usize = 4;
+pub(crate) const COMMON_CAUSE_MIN: usize = 4;
 
 /// The paths of dead links, by their folders.
-pub(crate) struct Missed<'a> {
+pub(crate) struct MissingTargets<'a> {
     site: &'a Site,
     by_folder: HashMap<&'a str, HashSet<&'a str>>,
     /// Folders that are missed as a whole, by the folder around them.
     gone: HashMap<&'a str, HashSet<&'a str>>,
 }
 
-impl<'a> Missed<'a> {
+impl<'a> MissingTargets<'a> {
     pub(crate) fn of(site: &'a Site) -> Self {
         let mut by_folder: HashMap<_, HashSet<_>> = HashMap::default();
         let mut gone: HashMap<_, HashSet<_>> = HashMap::default();
@@ -46,7 +46,7 @@ impl<'a> Missed<'a> {
         let paths = self.by_folder.get(folder(self.site, path).0);
         self.common(path).or_else(|| self.common(&format!("{path}/"))).is_some()
             || paths.is_some_and(|paths| paths.contains(inner(self.site, path)))
-            || explained(self.site, path) == Some(Absence::Told)
+            || explained(self.site, path) == Some(Absence::Reported)
     }
 
     /// The folder of a path that isn't there at all, where several links miss something in it.
@@ -59,9 +59,9 @@ impl<'a> Missed<'a> {
     pub(crate) fn cause(&self, path: &str) -> String {
         if self.site.absence(path) == Some(Absence::Generated) {
             "links to such pages".to_owned()
-        } else if explained(self.site, path) == Some(Absence::Told) {
+        } else if explained(self.site, path) == Some(Absence::Reported) {
             UNREAD.to_owned()
-        } else if self.site.had_all_pages {
+        } else if self.site.rejects_dead_links {
             "links to pages that aren't among the Markdown".to_owned()
         } else {
             self.place(path)
@@ -85,7 +85,7 @@ impl<'a> Missed<'a> {
     fn common(&self, path: &str) -> Option<&'a str> {
         let (folder, is_there) = folder(self.site, path);
         let (folder, paths) = self.by_folder.get_key_value(folder)?;
-        (!folder.is_empty() && paths.len() >= if is_there { MISSED_TOGETHER } else { 2 }).then_some(*folder)
+        (!folder.is_empty() && paths.len() >= if is_there { COMMON_CAUSE_MIN } else { 2 }).then_some(*folder)
     }
 }
 
@@ -109,7 +109,7 @@ pub(super) fn beside(documents: &[Arc<Document>], config: &Config) -> BTreeMap<S
             if path.is_index() { path.folder().to_owned() } else { join(path.folder(), path.stem()) };
         [path.as_str().to_owned(), address]
     });
-    names.map(|name| (name, Absence::Draft)).chain(config.tool.absent.clone()).collect()
+    names.map(|name| (name, Absence::Draft)).chain(config.project.links.absent.clone()).collect()
 }
 
 /// Why there is no page at a path, by what lies beside the content.
@@ -127,7 +127,7 @@ fn explained(site: &Site, path: &str) -> Option<Absence> {
     // The tool may have a folder of its own, beside the content.
     let in_its_folder = || {
         let (_, rest) = path.strip_prefix("../")?.trim_start_matches("../").split_once('/')?;
-        at(Path::new(rest)).filter(|absence| *absence == Absence::Told)
+        at(Path::new(rest)).filter(|absence| *absence == Absence::Reported)
     };
     let found = at(address).or_else(|| {
         site.routes.iter().find_map(|route| {
@@ -140,10 +140,10 @@ fn explained(site: &Site, path: &str) -> Option<Absence> {
 }
 
 /// The paths of dead links that are no slips.
-pub(super) fn absent(site: &Site, tool: &Tool) -> BTreeMap<String, Absence> {
+pub(super) fn absent(site: &Site, project: &Project) -> BTreeMap<String, Absence> {
     const FEEDS: [&str; 4] = ["atom.xml", "feed.xml", "index.xml", "rss.xml"];
     let absence =
-        |path: &str| match tool.kind.is_some() && FEEDS.iter().any(|feed| Path::new(path).ends_with(feed)) {
+        |path: &str| match project.has_tool() && FEEDS.iter().any(|feed| Path::new(path).ends_with(feed)) {
             true => Some(Absence::Generated),
             false => explained(site, path),
         };
@@ -166,27 +166,13 @@ impl Site {
     }
 
     /// Notes files of which it is told that they are left out.
-    pub(crate) fn excuse(&mut self, told: &[Diagnostic]) {
-        let paths = told.iter().flat_map(|Diagnostic { file, .. }| {
+    pub(crate) fn mark_reported(&mut self, reported: &[Diagnostic]) {
+        let paths = reported.iter().flat_map(|Diagnostic { file, .. }| {
             let address =
                 ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
             address.into_iter().chain([file.as_str()]).chain([published_at(file)])
         });
-        self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Told)));
-    }
-
-    /// Makes notes of what is told of files that are left out, where no dead link has their name: no reader misses them.
-    pub(crate) fn note_unmissed<'a>(&self, told: impl Iterator<Item = &'a mut Diagnostic>) {
-        let names: HashSet<_> = self.missed_files().into_iter().flat_map(|path| path.split('/')).collect();
-        for problem in told {
-            let paths = [
-                problem.file.as_str(),
-                problem.file.trim_end_matches("/index.html").trim_end_matches(".html"),
-            ];
-            if !paths.iter().filter_map(|path| path.rsplit('/').next()).any(|name| names.contains(name)) {
-                problem.severity = Severity::Note;
-            }
-        }
+        self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Reported)));
     }
 
     /// Why the path of a dead link isn't there, where that is known.

@@ -6,9 +6,8 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
-use super::take_contents;
+use super::navigation::take_contents;
 use crate::Diagnostic;
-use crate::adapters::Kind;
 use crate::base::path::SourcePath;
 use crate::base::path::linked_path;
 use crate::markdown::Document;
@@ -27,15 +26,15 @@ const FOLDERS: [&str; 9] = [
 ];
 
 /// Whether a file is such, by its path.
-pub(crate) fn is_aside(path: &str) -> bool {
+pub(crate) fn is_non_documentation(path: &str) -> bool {
     let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
     ["AGENTS.md", "CLAUDE.md"].contains(&name) || folders.split('/').any(|folder| FOLDERS.contains(&folder))
 }
 
 /// Takes those pages away that no link leads to from the others, and says so.
-pub(crate) fn set_aside(documents: &mut Vec<Arc<Document>>) -> Vec<Diagnostic> {
+pub(crate) fn remove_non_documentation(documents: &mut Vec<Arc<Document>>) -> Vec<Diagnostic> {
     let (aside, mut waiting): (Vec<_>, Vec<_>) =
-        documents.iter().cloned().partition(|document| is_aside(document.path.as_str()));
+        documents.iter().cloned().partition(|document| is_non_documentation(document.path.as_str()));
     let mut aside: BTreeMap<_, _> = aside.iter().map(|document| (document.path.as_str(), document)).collect();
     while let Some(document) = waiting.pop().filter(|_| !aside.is_empty()) {
         for link in &document.links {
@@ -49,26 +48,26 @@ pub(crate) fn set_aside(documents: &mut Vec<Arc<Document>>) -> Vec<Diagnostic> {
     }
     documents.retain(|document| !aside.contains_key(document.path.as_str()));
     let message = "this isn't written for the project's readers, and is left out";
-    let told = aside.into_keys().map(|path| Diagnostic::warning("unsupported", path, message));
-    told.map(|problem| problem.hint("link to it from a page to have it published").note()).collect()
+    let reported = aside.into_keys().map(|path| Diagnostic::warning("unsupported", path, message));
+    reported.map(|problem| problem.hint("link to it from a page to have it published").note()).collect()
 }
 
 /// Takes away what pages have `brought` in, unless it is meant as a page, too. To mdBook only its summary can say so.
-pub(crate) fn set_parts_aside(
+pub(crate) fn remove_partials(
     documents: &mut Vec<Arc<Document>>,
     brought: &BTreeSet<SourcePath>,
     config: &Config,
 ) -> Vec<Diagnostic> {
-    if config.tool.kind.is_none() || brought.is_empty() {
+    if !config.project.has_tool() || brought.is_empty() {
         return Vec::new();
     }
     let mut all = documents.clone();
     let contents = take_contents(&mut all, config);
-    let is_book = config.tool.is(Kind::MdBook) && all.len() < documents.len();
+    let is_book = config.project.pages.summary_defines_pages && all.len() < documents.len();
     // Links aren't resolved yet. By names alone, a part may stay a page, and no page is lost.
     let links = all.iter().flat_map(|document| &document.links).map(|link| link.destination.as_str());
-    let scripts = config.tool.scripts.iter().flat_map(|script| script.text.split(['"', '\'', '`']));
-    let named: HashSet<String> = links.chain(scripts).map(name_in).collect();
+    let mentions = config.project.navigation.mentions.iter().map(String::as_str);
+    let named: HashSet<String> = links.chain(mentions).map(name_in).collect();
     let is_page = |Document { path, front_matter, .. }: &Document| {
         contents.place(path.as_str()).is_some()
             || path.name() == "SUMMARY.md"
@@ -76,14 +75,14 @@ pub(crate) fn set_parts_aside(
             || !is_book && (front_matter.title.is_some() || named.contains(&name_in(path.name())))
     };
     let parts = documents.extract_if(.., |document| brought.contains(&document.path) && !is_page(document));
-    let told = parts.map(|part| {
+    let reported = parts.map(|part| {
         let message = "other pages bring this in and nothing leads to it, so it is no page of its own";
         let problem = Diagnostic::warning("unsupported", part.path.as_str(), message).note();
         // Nor would the other tool have published it.
         let is_advice = is_book || part.path.as_str().split('/').any(|name| name.starts_with('_'));
         Diagnostic { is_advice, ..problem.hint("name it in the navigation to have it published") }
     });
-    told.collect()
+    reported.collect()
 }
 
 /// `../a/Name.md#part` → `name`.

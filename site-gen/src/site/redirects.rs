@@ -6,10 +6,10 @@ use foldhash::{HashMap, HashSet};
 
 use super::{Page, PageIndex, Site};
 use crate::Diagnostic;
-use crate::adapters::{Kind, Tool};
 use crate::base::path::normal;
 use crate::markdown::{Document, is_plain};
 use crate::site::EMBEDDED;
+use crate::site::project::Project;
 
 /// Files that a build makes beside the pages.
 const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
@@ -17,7 +17,7 @@ const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 /// Every alias that is free, by its URL; and what is wrong with the others. `moved` has those of a tool's configuration.
 pub(super) fn redirects(
     site: &Site,
-    tool: &Tool,
+    project: &Project,
     moved: Vec<(String, PageIndex)>,
 ) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
@@ -26,7 +26,7 @@ pub(super) fn redirects(
     for (index, page) in site.pages.iter().enumerate() {
         let Some(document) = page.document.as_ref().filter(|_| !page.is_borrowed) else { continue };
         for alias in &document.front_matter.aliases {
-            let Some(url) = url(&from_root(page, alias, tool)) else {
+            let Some(url) = url(&from_root(page, alias, project)) else {
                 let message = format!("the alias `{alias}` is no path from the site's root");
                 let problem = problem(document, alias, "front-matter", message);
                 problems.push(problem.hint("write it as `old/place/` or `old/place.html`"));
@@ -92,9 +92,9 @@ fn add_free(site: &Site, redirects: &mut BTreeMap<String, PageIndex>, moved: Vec
 }
 
 /// An alias as a path from the root. To Hugo, one without a slash before it lies beside its page.
-pub(super) fn from_root(page: &Page, alias: &str, tool: &Tool) -> String {
+pub(super) fn from_root(page: &Page, alias: &str, project: &Project) -> String {
     let alias = alias.trim();
-    if !tool.is(Kind::Hugo) || alias.is_empty() || alias.starts_with('/') {
+    if !project.links.relative_aliases || alias.is_empty() || alias.starts_with('/') {
         return alias.to_owned();
     }
     normal(page.url.rsplitn(3, '/').nth(2).unwrap_or_default(), alias)

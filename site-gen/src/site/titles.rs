@@ -6,13 +6,12 @@ use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::languages::Placed;
 use super::{Contents, Site};
-use crate::adapters::Kind;
 use crate::base::guard::tried;
 use crate::markdown::{Document, title_of_name};
 use crate::site::config::Config;
 
 /// A document with the title that it has in its site.
-pub(super) struct Called {
+pub(super) struct Titled {
     pub(super) document: Arc<Document>,
     pub(super) title: String,
     /// In place of the title in the navigation, where somebody said so.
@@ -20,7 +19,7 @@ pub(super) struct Called {
 }
 
 /// A page without a title takes its name in the navigation, else the site's or its first heading's, else its file's.
-pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Called {
+pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &Contents) -> Titled {
     let Placed { document, place, .. } = placed;
     let home = site.home(place.folder());
     let name = |path: &str| {
@@ -46,20 +45,20 @@ pub(super) fn called(site: &Site, placed: &Placed, config: &Config, contents: &C
             let stem = if place.is_index() { place.folder().rsplit('/').next() } else { Some(place.stem()) };
             let untagged = stem.filter(|_| place.name() != document.path.name() && !document.path.is_index());
             // Other tools' pages often begin with the first of several sections.
-            let opened = Arc::clone(document).called_by_heading(config.tool.kind.is_none());
+            let opened = Arc::clone(document).called_by_heading(!config.project.has_tool());
             opened.called(untagged.map(title_of_name).as_deref())
         }
     };
     let said = &document.front_matter;
-    let is_hugos = |label: &&str| said.extra.get("linkTitle").is_some_and(|title| title == label);
-    let is_read = |label: &&str| matches!(config.tool.kind, None | Some(Kind::Hugo)) || !is_hugos(label);
-    let label = listed.map(str::to_owned).or_else(|| said.label.as_deref().filter(is_read).map(plain));
-    let has_markup = config.tool.kind.is_some() && said.title.is_some();
-    let title = if has_markup { plain(&document.title) } else { document.title.clone() };
+    let is_link_title = |label: &&str| said.extra.get("linkTitle").is_some_and(|title| title == label);
+    let is_read = |label: &&str| !config.project.navigation.ignores_link_titles || !is_link_title(label);
+    let label = listed.map(str::to_owned).or_else(|| said.label.as_deref().filter(is_read).map(plain_title));
+    let has_markup = config.project.has_tool() && said.title.is_some();
+    let title = if has_markup { plain_title(&document.title) } else { document.title.clone() };
     // All that is left of a heading with gaps to fill in.
     let is_blank = title.trim_matches(['-', ' ']).is_empty() && !place.is_index();
     let label = label.or_else(|| is_blank.then(|| title_of_name(place.stem())));
-    Called { title, label, document }
+    Titled { title, label, document }
 }
 
 /// Whether a name would fit a page or the folder of any project.
@@ -71,7 +70,7 @@ pub(crate) fn is_generic(name: &str) -> bool {
 }
 
 /// A name without the HTML and Markdown that other tools allow in it. `<Suspense>` and `__init__` alone are names.
-pub(super) fn plain(name: &str) -> String {
+pub(crate) fn plain_title(name: &str) -> String {
     let has = |signs: &[&str]| signs.iter().any(|sign| name.contains(sign));
     let has_html = has(&["</", "<br", "<img "]);
     if !has_html && !has(&["](", "`", "**", "&nbsp;", "&amp;", "&lt;"]) {

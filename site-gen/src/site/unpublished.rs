@@ -16,12 +16,12 @@ use crate::site::config::Config;
 
 /// What a page says of itself, or hands down; none where it says nothing.
 #[derive(Clone, Copy, Default)]
-struct Said {
+struct Visibility {
     is_draft: Option<bool>,
     is_unrendered: Option<bool>,
 }
 
-impl Said {
+impl Visibility {
     fn of<'a>(get: impl Fn(&str) -> Option<&'a Value>) -> Self {
         let render = ["build", "_build"].into_iter().find_map(|key| get(key)?.get("render"));
         let is_unrendered = render.map(|how| *how == "never" || *how == "link" || *how == false);
@@ -36,7 +36,7 @@ impl Said {
     }
 
     /// What a `cascade` says of a page in a language.
-    fn handed_down(cascade: &Value, page: &SourcePath, language: &str) -> Self {
+    fn inherited(cascade: &Value, page: &SourcePath, language: &str) -> Self {
         let all = cascade.as_array().map_or(std::slice::from_ref(cascade), Vec::as_slice);
         let for_it = all.iter().take(PATTERNS_MAX).filter(|one| {
             one.get("target")
@@ -102,8 +102,23 @@ fn name_and_language(path: &SourcePath) -> (&str, &str) {
     path.stem().rsplit_once('.').filter(|(_, tag)| language::is_tag(tag)).unwrap_or((path.stem(), ""))
 }
 
-/// The pages that Hugo publishes.
-pub(super) fn published(documents: &[Arc<Document>], config: &Config) -> (Vec<Arc<Document>>, Bundles) {
+/// Removes drafts, partials, and pages that a cascade withholds.
+pub(super) fn published(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Arc<Document>>, Bundles) {
+    let rules = &config.project.pages;
+    let (mut documents, bundles) = match rules.cascade.is_some() && !config.drafts {
+        true => apply_cascades(&documents, config),
+        false => (documents, Bundles::default()),
+    };
+    let is_partial = |path: &SourcePath| {
+        rules.underscore_partials && path.as_str().split('/').any(|name| name.starts_with('_'))
+    };
+    documents
+        .retain(|document| (config.drafts || !document.front_matter.draft) && !is_partial(&document.path));
+    (documents, bundles)
+}
+
+/// Keeps the pages that neither their own front matter nor a cascade withholds.
+fn apply_cascades(documents: &[Arc<Document>], config: &Config) -> (Vec<Arc<Document>>, Bundles) {
     let cascades = documents.iter().filter_map(|document| {
         let (name, tag) = name_and_language(&document.path);
         let cascade = document.front_matter.extra.get("cascade").filter(|_| name == "_index")?;
@@ -116,15 +131,17 @@ pub(super) fn published(documents: &[Arc<Document>], config: &Config) -> (Vec<Ar
         let above = folders_above(path.as_str())
             .filter_map(|folder| cascades.get(&(folder, tag)).or_else(|| cascades.get(&(folder, ""))));
         // Languages may have a folder each, which is no part of Hugo's paths.
-        let in_folder =
-            path.as_str().split_once('/').filter(|(first, _)| config.tool.locales.contains_key(*first));
+        let in_folder = path
+            .as_str()
+            .split_once('/')
+            .filter(|(first, _)| config.project.metadata.locales.contains_key(*first));
         let own = if tag.is_empty() { config.language.as_str() } else { tag };
         let (language, page) =
             in_folder.map_or((own, path.clone()), |(tag, rest)| (tag, SourcePath::new(rest)));
-        let above = above.copied().chain(config.tool.cascade());
+        let above = above.copied().chain(&config.project.pages.cascade);
         let said = above
-            .map(|cascade| Said::handed_down(cascade, &page, language))
-            .fold(Said::own(&document.front_matter), Said::or);
+            .map(|cascade| Visibility::inherited(cascade, &page, language))
+            .fold(Visibility::own(&document.front_matter), Visibility::or);
         let is_withheld = said.is_draft == Some(true) || said.is_unrendered == Some(true);
         if matches!(name, "index" | "_index") && !path.folder().is_empty() {
             let bundle =
@@ -162,11 +179,11 @@ impl Site {
         let paths: BTreeSet<_> = pages.map(|(path, _)| SourcePath::new(path)).collect();
         let indexes = paths.iter().filter(|path| matches!(name_and_language(path).0, "index" | "_index"));
         self.unread_indexes = indexes.map(|path| path.folder().to_owned()).collect();
-        let told = paths.iter().map(|path| {
+        let reported = paths.iter().map(|path| {
             let message = "a page in HTML with front matter isn't Markdown, and is left out";
             Diagnostic::warning("unsupported", path.as_str(), message).hint("convert it to Markdown")
         });
-        told.collect()
+        reported.collect()
     }
 
     /// Whether a generated index stands in for such a page, whose anchors nobody knows.

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Page, PageIndex, Site, Target, join, redirects};
 use crate::Diagnostic;
-use crate::adapters::Tool;
 use crate::base::path::SourcePath;
 use crate::site::EMBEDDED;
+use crate::site::project::Project;
 
 /// Folders that a build makes beside the pages', with anything in them.
 const OUR_FOLDERS: [&str; 2] = ["assets/", EMBEDDED];
@@ -18,19 +18,19 @@ fn folders_of(url: &str) -> impl Iterator<Item = &str> {
 
 impl Site {
     /// Gives aliases and the addresses that another tool has `moved` their files, and tells of all that clashes.
-    pub(super) fn settle_addresses(
+    pub(super) fn resolve_url_conflicts(
         &mut self,
-        tool: &Tool,
+        project: &Project,
         moved: Vec<(String, PageIndex)>,
-        is_foreign: bool,
     ) -> Vec<Diagnostic> {
+        let is_foreign = project.is_foreign();
         let mut problems = if is_foreign { self.move_files() } else { Vec::new() };
         problems.extend(self.same_urls());
-        let (redirects, taken) = redirects::redirects(self, tool, moved);
+        let (redirects, taken) = redirects::redirects(self, project, moved);
         self.redirects = redirects;
         // In other tools, what is there wins over an alias.
         problems.extend(taken.into_iter().map(|problem| match is_foreign {
-            true => Diagnostic { is_advice: tool.kind.is_some(), ..problem.one_of("such aliases").note() },
+            true => Diagnostic { is_advice: project.has_tool(), ..problem.one_of("such aliases").note() },
             false => problem,
         }));
         if is_foreign {
@@ -42,7 +42,7 @@ impl Site {
 
     /// Gives pages that have one URL, or that of a file, the names of their files, or numbers. Other tools tell them apart by dates or endings, or let one
     /// win: that is no reason to refuse a project.
-    pub(super) fn part_urls(&mut self) {
+    pub(super) fn deduplicate_urls(&mut self) {
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         self.pages.iter().for_each(|page| *counts.entry(page.url.clone()).or_default() += 1);
         let mut given = BTreeSet::new();
@@ -90,14 +90,14 @@ impl Site {
                 url.clone_from(new);
             }
         }
-        let told = moved.into_iter().map(|(old, new)| {
+        let reported = moved.into_iter().map(|(old, new)| {
             let message = format!("a page needs this file's address, so links to the file lead to `{new}`");
             Diagnostic::warning("same-url", old, message)
                 .hint("rename one of them")
                 .one_of("such files")
                 .note()
         });
-        told.collect()
+        reported.collect()
     }
 
     /// Forgets aliases that would have to be a folder, or lie in a file.
@@ -124,11 +124,11 @@ impl Site {
         });
         let all: Vec<_> = ours.into_iter().chain(pages).chain(files).chain(redirects).collect();
         let known: BTreeMap<&str, &str> = all.iter().map(|(url, source, _)| (*url, *source)).collect();
-        let mut told = BTreeSet::new();
+        let mut reported = BTreeSet::new();
         let mut problems = Vec::new();
         for (url, _, inner) in &all {
             for folder in folders_of(url) {
-                let Some(source) = known.get(folder).filter(|_| told.insert(folder)) else { continue };
+                let Some(source) = known.get(folder).filter(|_| reported.insert(folder)) else { continue };
                 let message = format!(
                     "`{folder}` can't be published beside {inner}, for which it would have to be a folder"
                 );

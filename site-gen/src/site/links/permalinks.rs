@@ -3,7 +3,7 @@
 use foldhash::HashMap;
 use serde_json::Value;
 
-use super::{Page, PageIndex, Site};
+use crate::site::{Page, PageIndex, Site};
 
 /// Year, month, day and name.
 const STEPS_MAX: usize = 4;

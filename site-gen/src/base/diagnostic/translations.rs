@@ -4,33 +4,37 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::language;
+use crate::base::rules::RuleId;
 
 /// Rules whose messages quote the offender first.
-const COPIED: [&str; 4] = ["dead-anchor", "dead-link", "image-alternative", "skipped-level"];
+const COPIED: [RuleId; 4] =
+    [RuleId::DeadAnchor, RuleId::DeadLink, RuleId::ImageAlternative, RuleId::SkippedLevel];
 
-pub(super) fn told_once(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
-    let mut told: Vec<(Diagnostic, Vec<String>)> = Vec::new();
+pub(super) fn merge_copies(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    let mut reported: Vec<(Diagnostic, Vec<String>)> = Vec::new();
     let mut firsts = HashMap::default();
     let mut by_line = HashMap::default();
     for found in diagnostics {
-        if COPIED.contains(&found.rule)
+        if found.rule_id().is_some_and(|rule| COPIED.contains(&rule))
             && let Some(offender) = found.message.split('`').nth(1)
             && let Some(place) = &found.place
         {
             let page = without_language(&found.file);
-            let index = firsts.entry((found.rule, page.clone(), offender.to_owned())).or_insert(told.len());
+            let index =
+                firsts.entry((found.rule, page.clone(), offender.to_owned())).or_insert(reported.len());
             // A heading may be translated, but then tends to stay on its line.
-            if found.rule == "skipped-level" {
+            if found.is(RuleId::SkippedLevel) {
                 *index = *by_line.entry((page, place.line)).or_insert(*index);
             }
-            if let Some((_, others)) = told.get_mut(*index).filter(|(first, _)| first.file != found.file) {
+            if let Some((_, others)) = reported.get_mut(*index).filter(|(first, _)| first.file != found.file)
+            {
                 others.push(format!("{}:{}", found.file, place.line));
                 continue;
             }
         }
-        told.push((found, Vec::new()));
+        reported.push((found, Vec::new()));
     }
-    let with_others = told.into_iter().map(|(mut first, others)| {
+    let with_others = reported.into_iter().map(|(mut first, others)| {
         if !others.is_empty() {
             let hint = first.hint.map(|hint| hint + " ").unwrap_or_default();
             first.hint = Some(format!("{hint}(also at {})", others.join(", ")));

@@ -1,11 +1,16 @@
 //! What is wrong with the content: `Diagnostic`, where it is (`Place`), how bad (`Severity`), and how it is shown.
 
+pub(crate) mod grouping;
+mod translations;
+
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Level, Origin, Renderer, Snippet, renderer::DecorStyle};
 use serde::{Deserialize, Serialize};
+
+use super::rules::RuleId;
 
 /// How bad it is: an error fails the build, a warning only with `--strict`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -206,6 +211,16 @@ impl Diagnostic {
         }
     }
 
+    /// The rule; `None` for a name that a caller of the library made up.
+    pub(crate) fn rule_id(&self) -> Option<RuleId> {
+        RuleId::named(self.rule)
+    }
+
+    /// Whether this belongs to a rule.
+    pub(crate) fn is(&self, rule: RuleId) -> bool {
+        self.rule_id() == Some(rule)
+    }
+
     /// Order in reports: by file, then by place, then by rule.
     #[must_use]
     pub fn order(&self) -> (&str, Option<&Place>, &str, &str) {
@@ -222,7 +237,7 @@ impl Diagnostic {
         };
         // What an author has written begins no line of a log. Only a template's mistake takes several.
         let line = |text: &str| {
-            if self.rule == "template" { text.to_owned() } else { text.replace(['\n', '\r'], " ") }
+            if self.is(RuleId::Template) { text.to_owned() } else { text.replace(['\n', '\r'], " ") }
         };
         let file = line(&self.file);
         let title = level.primary_title(line(&self.message)).id(self.rule);
@@ -274,7 +289,7 @@ const KINDS_LISTED: usize = 30;
 /// A report for people, each finding a text of its own: by rule, a few of each, errors last, where a terminal stays.
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
-    let diagnostics = crate::lints::commonest_first(diagnostics);
+    let diagnostics = grouping::most_common_first(diagnostics);
     let notes = listed(diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note));
     let mut texts = Vec::from_iter(
         (!notes.is_empty())
@@ -291,7 +306,7 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
         for (rule, found) in rules {
             texts.extend(found.iter().take(shown).map(|diagnostic| diagnostic.to_text(color)));
             if let Some(more) = found.get(shown..).filter(|more| !more.is_empty()) {
-                let kinds = listed(more.iter().copied().filter(|_| rule == "unsupported"));
+                let kinds = listed(more.iter().copied().filter(|found| found.is(RuleId::Unsupported)));
                 texts.push(format!("… and {} more like it ({rule}){kinds}", thousands(more.len())));
             }
         }

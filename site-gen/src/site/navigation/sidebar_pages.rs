@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use super::navigation::{BESIDE_MAX, ENTRIES, UNWRITTEN};
-use super::{Contents, join, parent};
+use super::{Contents, MISSING_ENTRIES, MISSING_HINT, SIBLINGS_MAX};
 use crate::base::path::normal;
 use crate::markdown::{Document, Piece};
+use crate::site::{join, parent};
 
 /// Takes them from the pages, and makes one navigation of them, the outermost first. None where they lead to no page.
 pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Contents> {
@@ -16,7 +16,7 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
         documents.iter().cloned().partition(|page| is_sidebar(page));
     sidebars.sort_by_key(|sidebar| sidebar.path.as_str().matches('/').count());
     let paths: BTreeSet<&str> = pages.iter().map(|page| page.path.as_str()).collect();
-    let (mut contents, mut unfound) = (Contents::whole(), Vec::new());
+    let (mut contents, mut unresolved) = (Contents::whole(), Vec::new());
     for sidebar in &sidebars {
         contents.add_list(sidebar, |link, written| {
             let written = written.split('?').next().unwrap_or_default().trim_start_matches('/');
@@ -26,18 +26,18 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
                 .map(|folder| normal(folder, written))
                 .flat_map(|path| [format!("{path}.md"), join(&path, "README.md"), path]);
             meant.find(|path| paths.contains(path.as_str())).unwrap_or_else(|| {
-                if unfound.len() == BESIDE_MAX || written.is_empty() || written.contains(':') {
+                if unresolved.len() == SIBLINGS_MAX || written.is_empty() || written.contains(':') {
                     return String::new();
                 }
                 let message = format!("the navigation lists `{written}`, and there is no such page");
                 let problem = sidebar.warning("dead-link", link.span.clone(), message);
                 let path = normal(sidebar.path.folder(), written);
-                unfound.push((path.clone(), problem.hint(UNWRITTEN).one_of(ENTRIES)));
+                unresolved.push((path.clone(), problem.hint(MISSING_HINT).one_of(MISSING_ENTRIES)));
                 path
             })
         });
     }
-    let contents = contents.with_the_rest(unfound)?;
+    let contents = contents.with_unlisted_pages(unresolved)?;
     *documents = pages;
     Some(contents)
 }

@@ -4,19 +4,21 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use super::{Contents, Shelf, join, links};
+use super::Contents;
 use crate::markdown::Document;
+use crate::site::folders::FolderContents;
+use crate::site::{join, links};
 
 /// Names of a folder's pages and folders, in reading order. `home` is the folder of its language.
-pub(super) fn ordered(
+pub(in crate::site) fn ordered(
     path: &str,
     home: &str,
-    shelf: &Shelf,
-    shelves: &BTreeMap<String, Shelf>,
+    group: &FolderContents,
+    grouped: &BTreeMap<String, FolderContents>,
     contents: &Contents,
     menu: &BTreeMap<String, i64>,
 ) -> Vec<String> {
-    let linked = shelf.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
+    let linked = group.index.as_ref().map(|placed| linked_names(&placed.document)).unwrap_or_default();
     let position = |name: &str| linked.iter().position(|linked| linked == name);
     let original = path[home.len()..].trim_start_matches('/');
     let listed =
@@ -26,18 +28,18 @@ pub(super) fn ordered(
         let weight = keys.iter().find_map(|key| menu.get(&key.to_lowercase()))?;
         i32::try_from(*weight).ok().map(f64::from)
     };
-    let pages = shelf.pages.iter().map(|(name, placed)| {
+    let pages = group.pages.iter().map(|(name, placed)| {
         let Document { front_matter, title, .. } = &*placed.document;
         let said = front_matter.order.or_else(|| in_menu(placed.place.stem()));
         let is_by_title = numbered(title).is_some() && !name.contains(|c: char| c.is_ascii_digit());
         (Rank::of(name, said, position(name), listed(name)), if is_by_title { title } else { name }, name)
     });
-    let folders = shelf.folders.iter().map(|name| {
-        let index = shelves.get(&join(path, name)).and_then(|shelf| Some(&*shelf.index.as_ref()?.document));
+    let folders = group.folders.iter().map(|name| {
+        let index = grouped.get(&join(path, name)).and_then(|group| Some(&*group.index.as_ref()?.document));
         // `guide.md` may stand for the folder `guide`.
         let beside = index.filter(|index| index.path.stem() == name.as_str()).map(|index| index.path.name());
         let either = |find: &dyn Fn(&str) -> Option<usize>| beside.and_then(find).or_else(|| find(name));
-        let said = shelves.get(&join(path, name)).and_then(|shelf| shelf.category["position"].as_f64());
+        let said = grouped.get(&join(path, name)).and_then(|group| group.category["position"].as_f64());
         let said = said.or_else(|| index?.front_matter.order).or_else(|| in_menu(name));
         (Rank::of(name, said, either(&position), either(&listed)), name, name)
     });
@@ -47,13 +49,13 @@ pub(super) fn ordered(
 }
 
 /// Whether a file name is a lesson's: `module-…`.
-pub(super) fn is_module(name: &str) -> bool {
+pub(in crate::site) fn is_module(name: &str) -> bool {
     name.starts_with("module-")
 }
 
 enum Rank {
     Listed(usize),
-    Said(f64),
+    Visibility(f64),
     Numbered(Vec<u64>),
     Linked(usize),
     Named,
@@ -65,7 +67,7 @@ impl Rank {
             return Self::Listed(place);
         }
         if let Some(order) = said {
-            return Self::Said(order);
+            return Self::Visibility(order);
         }
         match (module_numbers(name), linked) {
             (Some(numbers), _) => Self::Numbered(numbers),
@@ -77,7 +79,7 @@ impl Rank {
     fn compare(&self, other: &Self) -> Ordering {
         match (self, other) {
             (Self::Listed(left), Self::Listed(right)) => left.cmp(right),
-            (Self::Said(left), Self::Said(right)) => left.total_cmp(right),
+            (Self::Visibility(left), Self::Visibility(right)) => left.total_cmp(right),
             (Self::Numbered(left), Self::Numbered(right)) => left.cmp(right),
             (Self::Linked(left), Self::Linked(right)) => left.cmp(right),
             (left, right) => left.class().cmp(&right.class()),
@@ -87,7 +89,7 @@ impl Rank {
     fn class(&self) -> u8 {
         match self {
             Self::Listed(_) => 0,
-            Self::Said(_) => 1,
+            Self::Visibility(_) => 1,
             Self::Numbered(_) => 2,
             Self::Linked(_) => 3,
             Self::Named => 4,

@@ -1,0 +1,187 @@
+//! Finds a project's configuration and content, and asks the adapters to read it.
+
+use std::path::{Path, PathBuf};
+
+use super::shared::files::{Files, Folder, Located};
+use super::shared::folders::content_outside;
+use super::shared::{hosts, scripts};
+use super::{ADAPTERS, Detection, plain_repository};
+use crate::base::language;
+use crate::base::path::linked_path;
+use crate::base::url::is_address;
+use crate::site::config::Config;
+use crate::site::project::Project;
+use crate::{BuildOptions, Diagnostic};
+
+/// Folders that often hold a whole site, with its configuration.
+const SITE_FOLDERS: [&str; 5] = ["docs", "website", "book", "guide", "site"];
+
+/// Content folders that are recognized without any configuration: a path that must exist, and the folder.
+const CONTENT_FOLDERS: [(&str, &str); 3] =
+    [("content", "content"), ("src/content/docs", "src/content/docs"), ("src/SUMMARY.md", "src")];
+
+/// The result of [`discover`].
+#[derive(Debug)]
+pub(crate) struct Discovery {
+    pub(crate) project: Project,
+    /// The content folder.
+    pub(crate) content: PathBuf,
+    /// Problems of the configuration. If one is an error, `project` is incomplete and nothing may be published.
+    pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The configuration files that were looked for, whether or not they exist.
+    pub(crate) files: Vec<PathBuf>,
+}
+
+/// Reads the project at the root that `options` name. `config` is its `site.toml`.
+pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
+    let files = Files::default();
+    let root = Folder { path: options.root().to_owned(), files: &files };
+    let has_site_toml = options.config.exists();
+    let given = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
+    let folder = match &given {
+        Some(content) => site_above(&root, content),
+        None => site_below(&root, has_site_toml),
+    };
+    let site = Located {
+        content: given.clone().unwrap_or_else(|| {
+            content_folder(folder.as_ref().unwrap_or(&root), has_site_toml && folder.is_none())
+        }),
+        is_content_overridden: options.content.is_some() || given.is_some() && folder.is_some(),
+        folder: folder.unwrap_or_else(|| root.clone()),
+        root,
+    };
+    let mut diagnostics = Vec::new();
+    let mut project = load(&site, &mut diagnostics);
+    project.layout.lacks_site_toml = !has_site_toml;
+    if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
+        project.metadata.project_name = plain_repository::name(&site.root, has_site_toml);
+    }
+    if given.is_none() && project.has_tool() {
+        let named = detect(&site.root).find_map(|found| Some((found.named_content?, found.config)));
+        diagnostics.extend(named.and_then(|(name, config)| {
+            content_outside(&site.root, config.as_ref().unwrap_or(&site.root.path), &name)
+        }));
+    }
+    Discovery { project, content: site.content, diagnostics, files: files.requested() }
+}
+
+fn detect<'a>(folder: &'a Folder<'_>) -> impl Iterator<Item = Detection> + 'a {
+    ADAPTERS.iter().map(|adapter| adapter.detect(folder))
+}
+
+/// Whether a folder has the configuration of a tool.
+fn is_site(folder: &Folder<'_>) -> bool {
+    detect(folder).any(|found| found.config.is_some() && !found.is_ambiguous)
+}
+
+fn subfolder<'a>(root: &Folder<'a>, name: &str) -> Option<Folder<'a>> {
+    Some(Folder { path: root.subfolder(name)?, files: root.files })
+}
+
+/// The nearest folder between the content and the root that has the configuration of a tool.
+fn site_above<'a>(root: &Folder<'a>, content: &Path) -> Option<Folder<'a>> {
+    let [content, top] = [content, &root.path].map(|path| path.canonicalize().unwrap_or_default());
+    let between = content.strip_prefix(top).ok()?.ancestors().skip(1);
+    between.filter_map(|name| subfolder(root, name.to_str()?)).find(is_site)
+}
+
+/// The only one of [`SITE_FOLDERS`] that holds a site, if the root has neither a configuration nor a content folder.
+fn site_below<'a>(root: &Folder<'a>, has_site_toml: bool) -> Option<Folder<'a>> {
+    let content = content_folder(root, has_site_toml);
+    if is_site(root) || content != root.path && content.is_dir() {
+        return None;
+    }
+    let has_content = |folder: &Folder<'_>| {
+        let content = content_folder(folder, false);
+        root.contains(&content)
+            && (content != folder.path || detect(folder).any(|found| found.has_pages_here))
+    };
+    let mut sites =
+        SITE_FOLDERS.into_iter().filter_map(|name| subfolder(root, name)).filter(is_site).filter(has_content);
+    sites.next().filter(|_| sites.next().is_none())
+}
+
+/// The content folder that a configuration in `folder` names, or else the conventional one.
+fn content_folder(folder: &Folder<'_>, has_site_toml: bool) -> PathBuf {
+    let named = detect(folder).find_map(|found| found.named_content).and_then(|name| match name.as_str() {
+        "." | "./" => Some(folder.path.clone()),
+        name => folder.subfolder(&linked_path("", name)),
+    });
+    // A `site.toml` implies `content/`. Without one, a folder of Markdown is a site.
+    named
+        .or_else(|| conventional_content(folder))
+        .unwrap_or_else(|| if has_site_toml { folder.join("content") } else { folder.path.clone() })
+}
+
+fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
+    // A symbolic link may lead anywhere the owner likes, but not to something hidden in the project.
+    let is_hidden = |path: &Path| {
+        let [root, real] = [&folder.path, path].map(|path: &Path| path.canonicalize().unwrap_or_default());
+        real.starts_with(root) && !folder.contains(path)
+    };
+    let common = CONTENT_FOLDERS.into_iter().filter(|(marker, _)| folder.has(marker)).map(|(_, name)| name);
+    let mut names = common.chain(detect(folder).flat_map(|found| found.default_content.iter().copied()));
+    let name = names.find(|name| folder.has(name) && !is_hidden(&folder.join(name)))?;
+    // A site may be set up for translations that do not exist yet.
+    let has_only_english = name == "content"
+        && folder.join("content/en").symlink_metadata().is_ok_and(|metadata| metadata.is_dir())
+        && folder.join("content").read_dir().is_ok_and(|entries| entries.count() == 1);
+    Some(folder.join(if has_only_english { "content/en" } else { name }))
+}
+
+/// Runs the adapters, and adds what applies to every project.
+fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Project {
+    let projects = ADAPTERS.iter().filter_map(|adapter| adapter.load(site, diagnostics));
+    let mut project = projects.reduce(merge).unwrap_or_else(|| plain_repository::load(site));
+    project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
+    // Templates of new projects say English, whatever the pages are later written in.
+    project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
+    project.dialect.has_formulas |=
+        project.includes.tex_macros.get_or_insert_with(|| site.folder.join("macros.tex")).exists();
+    if project.has_tool() {
+        project.layout.aliases = scripts::path_aliases(&site.folder);
+        let content = site.content.strip_prefix(&site.folder.path).unwrap_or(&site.content);
+        project.links.routes.extend(content.to_str().map(|path| path.replace('\\', "/")));
+    }
+    let routes = project.links.routes.iter().map(|route| route.trim_matches('/').to_owned());
+    project.links.routes = routes.filter(|route| !route.is_empty()).collect();
+
+    project.redirects.extend(hosts::redirects(&site.folder));
+    let is_literal = |url: &str| !url.contains(['*', ':', '[', '(', '?']);
+    project.redirects.retain(|redirect| {
+        let (from, to) = (&redirect.from, &redirect.to);
+        is_literal(from)
+            && !from.contains('#')
+            && to.len() <= scripts::TARGET_MAX
+            && (is_address(to) || is_literal(to))
+    });
+    project
+}
+
+/// Combines the configurations of two tools, as in a project that is being migrated. The conventions are those of `first`;
+/// `second` adds its settings, including everything that it hides.
+fn merge(mut first: Project, second: Project) -> Project {
+    let Project { layout, metadata, dialect, includes, navigation, redirects, .. } = second;
+    first.layout.mounts.extend(layout.mounts);
+    first.layout.statics.extend(layout.statics);
+    first.layout.exclusions.extend(layout.exclusions);
+    first.layout.tool_templates = first.layout.tool_templates.or(layout.tool_templates);
+    first.metadata.title = first.metadata.title.or(metadata.title);
+    first.metadata.language = first.metadata.language.or(metadata.language);
+    first.metadata.locales.extend(metadata.locales);
+    first.dialect.marks = std::array::from_fn(|mark| first.dialect.marks[mark] || dialect.marks[mark]);
+    first.dialect.brackets = first.dialect.brackets.or(dialect.brackets);
+    first.dialect.has_formulas |= dialect.has_formulas;
+    first.dialect.has_shared_references |= dialect.has_shared_references;
+    first.includes.folders.extend(includes.folders);
+    first.includes.definitions.extend(includes.definitions);
+    first.includes.variables.extend(includes.variables);
+    first.navigation.list_page = first.navigation.list_page.or(navigation.list_page);
+    first.navigation.sidebar = first.navigation.sidebar.or(navigation.sidebar);
+    first.navigation.weights.extend(navigation.weights);
+    if first.navigation.contents == Default::default() {
+        first.navigation.contents = navigation.contents;
+    }
+    first.redirects.extend(redirects);
+    first
+}

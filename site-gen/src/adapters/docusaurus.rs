@@ -1,0 +1,204 @@
+//! Docusaurus: `docusaurus.config.js` and `sidebars.js`, at the root or in `website/`.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use super::shared::files::{Folder, Located};
+use super::shared::folders::{content_outside, file_routes, scripted_front_page, use_static_folder};
+use super::shared::scripts::{Script, Scripts};
+use super::shared::sidebar::{Context, Format, Reader};
+use super::shared::{base_path, generated};
+use super::{Adapter, Detection};
+use crate::Diagnostic;
+use crate::base::javascript;
+use crate::base::language;
+use crate::markdown::{Syntax, is_plain, title_of_name};
+use crate::site::navigation::Sidebar;
+use crate::site::plain_title;
+use crate::site::project::{Absence, Mount, Project};
+use crate::site::source::has_pages;
+
+const FILES: &[&str] = &["docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
+
+/// Where the pages of a language are, below `i18n/<language>/`.
+const TRANSLATED_DOCS: &str = "docusaurus-plugin-content-docs/current";
+
+const SIDEBAR: Format = Format {
+    label: &["label"],
+    link: &["link", "link.id", "id", "href"],
+    folder: &["dirName"],
+    base: &[],
+    is_decoration: |entry| javascript::text(entry, "type") == Some("html"),
+};
+
+pub(super) struct Docusaurus;
+
+impl Adapter for Docusaurus {
+    fn detect(&self, folder: &Folder<'_>) -> Detection {
+        let scripts = Scripts::read(folder, FILES);
+        let in_website = scripts.main().any(|script| script.path.starts_with(folder.join("website")));
+        // `siteConfig.js` is the configuration of version 1.
+        let has_docs = scripts.main_path().is_some() || folder.has("website/siteConfig.js");
+        Detection {
+            named_content: content_folder(folder, &scripts),
+            default_content: match (has_docs, in_website) {
+                (_, true) => &["docs", "website/docs"],
+                (true, false) => &["docs"],
+                (false, false) => &[],
+            },
+            ..Detection::of_scripts(&scripts, None, &[])
+        }
+    }
+
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+        let scripts = Scripts::read(&site.folder, FILES);
+        scripts.0.first()?;
+        let mut project = Project::for_tool(Syntax::default());
+        scripts.read_common("", &mut project);
+        project.dialect.has_components = true;
+        project.pages.underscore_partials = true;
+        project.pages.translations_are_mounted = true;
+        project.navigation.sidebar = sidebar(&scripts);
+
+        let links = &mut project.links;
+        links.routes.extend(scripts.text("baseUrl").as_deref().map(base_path));
+        links
+            .routes
+            .extend(["@site", "docs"].map(str::to_owned).into_iter().chain(scripts.text("routeBasePath")));
+        links.absent = generated(&["sitemap.xml", "tags/", "search", "blog"]);
+        links.rejects_dead_links = scripts.text("onBrokenLinks").is_none_or(|action| action == "throw");
+        links.relative_to_root = true;
+        links.index_without_slash = true;
+        links.prefers_translations = true;
+
+        if let Some(main) = scripts.main().next() {
+            let pages = main.path.with_file_name("src/pages");
+            project.links.absent.extend(file_routes(&pages, Absence::Reported));
+            diagnostics.extend(scripted_front_page(&site.folder, &pages));
+            if !site.is_whole_folder() {
+                project.layout.translations = translations(site, &main.path, &project);
+                report_unread_folders(site, &scripts, main, &mut project, diagnostics);
+            } else if content_folder(&site.folder, &scripts).is_none() {
+                diagnostics.extend(content_outside(&site.root, &main.path, "../docs"));
+            }
+        }
+        use_static_folder(site, &mut project);
+        Some(project)
+    }
+}
+
+/// The `path` of the docs plugin, or the newest version of a site that has only versions.
+fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
+    let named = scripts.main().find_map(|script| {
+        let path =
+            javascript::objects(script.nodes()).find_map(|object| javascript::text(object, "docs.path"))?;
+        let parent = if script.path.starts_with(folder.join("website")) { "website/" } else { "" };
+        Some(parent.to_owned() + path.trim_start_matches("./"))
+    });
+    named.or_else(|| {
+        let has_docs = folder.has("docs") || folder.has("../docs");
+        let versions = folder.file_at(&folder.join("versions.json")).filter(|_| !has_docs)?;
+        let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
+        Some(format!("versioned_docs/version-{}", versions.first()?))
+    })
+}
+
+/// The folders in `i18n/` that have pages, by language.
+fn translations(site: &Located<'_>, config: &Path, project: &Project) -> Vec<Mount> {
+    let own = project.metadata.language.as_deref().unwrap_or("en");
+    let entries = config.with_file_name("i18n").read_dir().into_iter().flatten().flatten();
+    let found = entries.filter(|_| !site.is_content_overridden).filter_map(|entry| {
+        let (tag, source) = (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED_DOCS));
+        let is_language = language::is_tag(&tag) || project.metadata.locales.contains_key(&tag);
+        (is_language && tag != own && site.folder.contains(&source) && has_pages(&source))
+            .then_some(Mount { target: tag, source })
+    });
+    let mut found: Vec<_> = found.collect();
+    found.sort();
+    found
+}
+
+/// Warns about the pages that are outside the content folder, and records their URLs.
+fn report_unread_folders(
+    site: &Located<'_>,
+    scripts: &Scripts,
+    main: &Script,
+    project: &mut Project,
+    diagnostics: &mut Vec<Diagnostic>,
+) {
+    const MOVE: &str = "move it into the content folder";
+    // Further plugins name their folders in `path`.
+    let of_plugins =
+        scripts.texts("path").map(|path| path.trim_start_matches("./")).filter(|path| is_plain(path));
+    let mut unread: BTreeMap<_, _> =
+        of_plugins.chain(["blog", "src/pages"]).map(|name| (name, MOVE)).collect();
+    unread.insert("versioned_docs", "build each version by itself, with `--content`");
+    if project.layout.translations.is_empty() {
+        unread.insert("i18n", "move each language's pages into a folder of the content, such as `docs/uk/`");
+    }
+    unread.retain(|name, _| {
+        let folder = main.path.with_file_name(name);
+        !site.content.starts_with(&folder) && !folder.starts_with(&site.content) && has_pages(&folder)
+    });
+    let mut routes: Vec<String> = Vec::new();
+    for (name, hint) in &unread {
+        let message = format!("`{name}/` lies outside the content folder, and isn't read");
+        let file = main.path.with_file_name(name).display().to_string();
+        diagnostics.push(Diagnostic::warning("unsupported", file, message).hint(*hint));
+        routes.push((*name).to_owned());
+    }
+    routes.extend(javascript::objects(main.nodes()).filter_map(|plugin| {
+        unread.get(javascript::text(plugin, "path")?.trim_start_matches("./"))?;
+        Some(javascript::text(plugin, "routeBasePath")?.trim_matches('/').to_owned())
+    }));
+    if unread.contains_key("versioned_docs") {
+        routes.extend(version_routes(main));
+    }
+    project.links.absent.extend(routes.into_iter().map(|route| (format!("{route}/"), Absence::Reported)));
+}
+
+/// Where old versions are published: under their names, or where the configuration says.
+fn version_routes(main: &Script) -> Vec<String> {
+    let (_, versions) = main.group("versions").unwrap_or_default();
+    let old = javascript::properties(versions).filter(|(name, _)| *name != "current");
+    let configured =
+        old.filter_map(|(_, version)| javascript::text(javascript::objects(version).next()?, "path"));
+    let folders = main.path.with_file_name("versioned_docs").read_dir().into_iter().flatten().flatten();
+    let names =
+        folders.filter_map(|folder| Some(folder.file_name().to_str()?.strip_prefix("version-")?.to_owned()));
+    names.chain(configured.map(str::to_owned)).collect()
+}
+
+fn sidebar(scripts: &Scripts) -> Option<Sidebar> {
+    let labels: Vec<_> = scripts.0.iter().flat_map(navbar_labels).collect();
+    let heading = |id: &str| {
+        labels
+            .iter()
+            .find(|(key, _)| *key == id)
+            .map(|(_, label)| plain_title(label))
+            .or_else(|| heading_from_id(id))
+    };
+    let mut reader = Reader::new(scripts, &SIDEBAR);
+    for (index, _) in scripts.0.iter().enumerate().filter(|(_, script)| !script.is_main()) {
+        reader.add_export(Context::of_ids(index, &heading));
+    }
+    reader.finish()
+}
+
+/// The labels of sidebars in the navigation bar: by id, or by the last segment of the URL that an item leads to.
+fn navbar_labels(script: &Script) -> impl Iterator<Item = (&str, &str)> {
+    javascript::objects(script.values("navbar").next().unwrap_or_default()).filter_map(|item| {
+        let key = ["sidebarId", "to"].iter().find_map(|key| javascript::text(item, key))?;
+        Some((key.trim_end_matches('/').rsplit('/').next()?, javascript::text(item, "label")?))
+    })
+}
+
+/// Turns `apiGuideSidebar` into `Api Guide`.
+fn heading_from_id(id: &str) -> Option<String> {
+    let mut words = String::new();
+    for letter in id.replace("Sidebar", "").replace("sidebar", "").chars() {
+        let starts_word = letter.is_uppercase() && words.ends_with(char::is_lowercase);
+        words.extend(starts_word.then_some(' ').into_iter().chain([letter]));
+    }
+    words.contains(char::is_alphabetic).then(|| title_of_name(&words))
+}

@@ -1,0 +1,186 @@
+//! Hugo: `hugo.toml` or `config.toml`, also in YAML or JSON, or split up in `config/_default/`.
+
+mod mounts;
+mod shortcodes;
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::shared::files::{ConfigFile, Folder, Located};
+use super::shared::folders::use_static_folder;
+use super::shared::settings::{Settings, Table, strings};
+use super::shared::{base_path, generated, locales};
+use super::{Adapter, Detection};
+use crate::Diagnostic;
+use crate::base::language;
+use crate::base::path::SourcePath;
+use crate::base::values::{self, member};
+use crate::markdown::{Brackets, Syntax};
+use crate::site::project::{Absence, LinkPolicy, PageRules, Project, UrlNames, Variables};
+
+const FILES: &[&str] = &[
+    "hugo.toml",
+    "hugo.yaml",
+    "hugo.yml",
+    "hugo.json",
+    "config.toml",
+    "config/_default/config.toml",
+    "config.yaml",
+    "config.yml",
+    "config/_default/config.yaml",
+    "config/_default/hugo.toml",
+    "config/_default/hugo.yaml",
+    "config/_default/markup.toml",
+    "config/_default/markup.yaml",
+    "config/_default/languages.toml",
+    "config/_default/languages.yaml",
+    "config/_default/module.toml",
+    "config/_default/module.yaml",
+    "config/_default/params.toml",
+    "config/_default/params.yaml",
+];
+
+pub(super) struct Hugo;
+
+impl Adapter for Hugo {
+    fn detect(&self, folder: &Folder<'_>) -> Detection {
+        let settings = read(folder);
+        let detection = Detection::of(&settings, content_folder(&settings), &[]);
+        // Many programs have a `config.toml`.
+        let is_site = folder.has("content") || settings.files.iter().any(|file| is_named_hugo(file));
+        Detection { is_ambiguous: !is_site, ..detection }
+    }
+
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+        let settings = read(&site.folder);
+        settings.main().filter(|_| !site.is_whole_folder() || is_set(&settings, "baseURL"))?;
+        let own = default_language(&settings);
+        let mut project = Project::for_tool(Syntax {
+            short_table_headers: true,
+            theme_front_matter: true,
+            ..Syntax::default()
+        });
+        project.metadata.title = settings.text(&["title", &format!("languages.{own}.title"), "params.title"]);
+        project.metadata.language = settings.text(&["defaultContentLanguage"]);
+        project.metadata.locales =
+            locales(settings.entries("languages").map(|(name, _)| (name.as_str(), None)));
+
+        project.dialect.has_shortcodes = true;
+        project.dialect.brackets = has_math_brackets(&settings).then_some(Brackets::Plain);
+        // With several languages, each page would need the parameters of its own.
+        let in_language =
+            settings.get(&format!("languages.{own}.params")).filter(|_| project.metadata.locales.len() <= 1);
+        let params = settings.get("params").into_iter().chain(in_language);
+        project.includes.variables =
+            params.map(|values| Variables { prefix: "", values: values.clone() }).collect();
+        shortcodes::read(site, &mut project);
+
+        project.pages = PageRules {
+            readme_beside_index: !ignores_readme(&settings),
+            section_indexes: true,
+            html_pages: true,
+            cascade: Some(settings.get("cascade").cloned().unwrap_or_default()),
+            language_suffixes: true,
+            ..project.pages
+        };
+        project.navigation.weights = menu_weights(&settings);
+        project.navigation.theme_builds_menu = true;
+        project.navigation.ignores_link_titles = false;
+        project.links = link_policy(&settings, project.links);
+        mounts::read(site, &settings, &mut project, diagnostics);
+        use_static_folder(site, &mut project);
+        Some(project)
+    }
+}
+
+fn read(folder: &Folder<'_>) -> Settings {
+    Settings::read_with(folder, FILES, keys)
+}
+
+fn is_named_hugo(file: &ConfigFile) -> bool {
+    file.path.file_stem().is_some_and(|stem| stem == "hugo")
+}
+
+/// The top-level keys of a file. A file such as `params.toml` holds the value of the key that it is named after.
+fn keys(file: &ConfigFile) -> Table {
+    let table = file.table().clone();
+    match file.path.file_stem().and_then(|stem| stem.to_str()) {
+        Some(key) if !matches!(key, "hugo" | "config") && !table.contains_key(key) => {
+            Table::from_iter([(key.to_owned(), Value::Object(table))])
+        }
+        _ => table,
+    }
+}
+
+fn default_language(settings: &Settings) -> String {
+    settings.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned())
+}
+
+/// Whether a key is set for the site or for one of its languages.
+fn is_set(settings: &Settings, key: &str) -> bool {
+    settings.get(key).is_some()
+        || settings.entries("languages").any(|(_, language)| member(language, key).is_some())
+}
+
+/// The content folder. If each language has its own, this is the folder that contains them.
+fn content_folder(settings: &Settings) -> Option<String> {
+    let own = default_language(settings);
+    let mut mounted = mounts::under(settings, "content").filter(|mount| mount.target.is_empty());
+    let named = settings.text(&[&format!("languages.{own}.contentDir"), "contentDir"]);
+    let first = mounted.next().map(|mount| mount.source.to_owned());
+    let path = SourcePath::new(named.or(first)?.trim_start_matches("./").trim_matches('/'));
+    let has_others = settings.entries("languages").count() > 1 || mounted.next().is_some();
+    match path.name() {
+        name if has_others && (name == own || language::is_tag(name)) => Some(path.folder().to_owned()),
+        // Folders such as `content.en` are found when the whole project is read.
+        name if has_others && name.starts_with("content.") => None,
+        _ => Some(path.as_str().to_owned()),
+    }
+}
+
+/// Whether the passthrough extension treats `\(` or `\[` as the start of a formula.
+fn has_math_brackets(settings: &Settings) -> bool {
+    let kinds = settings.entries("markup.goldmark.extensions.passthrough.delimiters");
+    let pairs = kinds.flat_map(|(_, pairs)| values::list(pairs));
+    pairs.flat_map(|pair| strings(Some(pair))).any(|delimiter| matches!(delimiter, "\\(" | "\\["))
+}
+
+fn ignores_readme(settings: &Settings) -> bool {
+    let in_mounts = settings.items("module.mounts").flat_map(|mount| strings(member(mount, "excludeFiles")));
+    strings(settings.get("ignoreFiles")).chain(in_mounts).any(|pattern| pattern.contains("README"))
+}
+
+/// The weights in the main menu.
+fn menu_weights(settings: &Settings) -> BTreeMap<String, i64> {
+    let own = default_language(settings);
+    let paths = ["menu.main", "menus.main"].map(|key| [format!("languages.{own}.{key}"), key.to_owned()]);
+    let weights = paths.iter().flatten().flat_map(|path| settings.items(path)).filter_map(|entry| {
+        let text = |keys: [&str; 2]| keys.iter().find_map(|key| member(entry, key)?.as_str());
+        let key = match text(["pageRef", "url"]).unwrap_or_default().trim_matches(['/', '#']) {
+            "" => text(["identifier", "name"])?.to_owned(),
+            url => format!("/{}", url.trim_end_matches(".md")),
+        };
+        Some((key.to_lowercase(), member(entry, "weight")?.as_i64().filter(|weight| *weight != 0)?))
+    });
+    weights.collect()
+}
+
+fn link_policy(settings: &Settings, defaults: LinkPolicy) -> LinkPolicy {
+    let mut absent = generated(&["sitemap.xml", "tags/", "categories/"]);
+    let taxonomies = settings.entries("taxonomies").filter_map(|(_, plural)| plural.as_str());
+    absent.extend(taxonomies.map(|plural| (format!("{plural}/"), Absence::Generated)));
+    LinkPolicy {
+        routes: Vec::from_iter(settings.text(&["baseURL"]).as_deref().map(base_path)),
+        absent,
+        url_names: UrlNames::Sanitized,
+        permalinks: is_set(settings, "permalinks"),
+        parent_links_use_url: true,
+        relative_to_root: true,
+        relative_to_bundle: true,
+        relative_to_static: true,
+        unquoted_refs: true,
+        relative_aliases: true,
+        ..defaults
+    }
+}

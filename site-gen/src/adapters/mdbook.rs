@@ -1,0 +1,61 @@
+//! mdBook: `book.toml`. Its navigation, `SUMMARY.md`, is a page of the content and is read in any project.
+
+use super::shared::files::{Folder, Located};
+use super::shared::settings::Settings;
+use super::shared::{base_path, generated};
+use super::{Adapter, Detection};
+use crate::Diagnostic;
+use crate::base::path::{SourcePath, linked_path};
+use crate::base::url::is_address;
+use crate::markdown::{Brackets, Syntax};
+use crate::site::project::{Project, Redirect};
+
+const FILES: &[&str] = &["book.toml"];
+
+pub(super) struct MdBook;
+
+impl Adapter for MdBook {
+    fn detect(&self, folder: &Folder<'_>) -> Detection {
+        let settings = Settings::read(folder, FILES);
+        Detection::of(&settings, settings.text(&["book.src", "src"]), &[])
+    }
+
+    fn load(&self, site: &Located<'_>, _: &mut Vec<Diagnostic>) -> Option<Project> {
+        let settings = Settings::read(&site.folder, FILES);
+        settings.main()?;
+        let mut project = Project::for_tool(Syntax {
+            tab_and_term_ids: true,
+            preprocessor_directives: true,
+            ..Syntax::default()
+        });
+        project.metadata.title = settings.text(&["book.title", "title"]);
+        project.metadata.language = settings.text(&["book.language", "language"]);
+
+        let has_mathjax = settings.get("output.html.mathjax-support").is_some_and(|value| *value == true);
+        let mut plugins = settings.entries("preprocessor").chain(settings.entries("output"));
+        project.dialect.brackets = has_mathjax.then_some(Brackets::Escaped);
+        project.dialect.has_formulas = plugins.any(|(name, _)| name.contains("katex"));
+        project.includes.tex_macros =
+            settings.text(&["preprocessor.katex.macros", "macros"]).map(|name| site.folder.join(&name));
+
+        project.pages.summary_defines_pages = true;
+        project.navigation.ignores_nested_summaries = false;
+        project.links.routes.extend(settings.text(&["output.html.site-url"]).as_deref().map(base_path));
+        project.links.absent = generated(&["print"]);
+        // Books are often published next to each other, and link to each other with `../`.
+        project.links.stops_at_root = false;
+        project.redirects = redirects(&settings);
+        Some(project)
+    }
+}
+
+/// Reads `output.html.redirect`. A relative target is relative to the old URL.
+fn redirects(settings: &Settings) -> Vec<Redirect> {
+    let entries =
+        settings.entries("output.html.redirect").filter_map(|(from, to)| Some((from, to.as_str()?)));
+    let redirects = entries.map(|(from, to)| match is_address(to) || to.starts_with('/') {
+        true => Redirect::new(from, to),
+        false => Redirect::new(from, linked_path(SourcePath::new(from).folder(), to)),
+    });
+    redirects.collect()
+}

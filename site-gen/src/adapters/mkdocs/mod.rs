@@ -1,0 +1,167 @@
+//! MkDocs and Zensical: `mkdocs.yml` or `zensical.toml`.
+
+mod navigation;
+
+use serde_json::Value;
+
+use super::shared::files::{ConfigFile, Folder, Located};
+use super::shared::settings::{Settings, Table, strings};
+use super::shared::{base_path, generated, locales};
+use super::{Adapter, Detection};
+use crate::Diagnostic;
+use crate::base::glob::PATTERNS_MAX;
+use crate::base::path::linked_path;
+use crate::base::values;
+use crate::markdown::{Brackets, Dialect, MARKS, Syntax};
+use crate::site::project::{IncludeRules, Mount, Project, Redirect, Variables};
+
+const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
+
+/// The most include folders, and the most files of link definitions.
+const INCLUDES_MAX: usize = 16;
+
+pub(super) struct MkDocs;
+
+impl Adapter for MkDocs {
+    fn detect(&self, folder: &Folder<'_>) -> Detection {
+        let settings = read(folder);
+        Detection::of(&settings, settings.text(&["docs_dir"]), &["docs"])
+    }
+
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+        let settings = read(&site.folder);
+        let file = settings.main()?;
+        let mut project = Project::for_tool(Syntax {
+            code_language_prefix: true,
+            tab_and_term_ids: true,
+            lenient_blocks: true,
+            snippets: true,
+            page_templates: true,
+            ..Syntax::default()
+        });
+        project.metadata.title = settings.text(&["site_name"]);
+        project.metadata.language = settings.text(&["theme.language"]);
+        let by_key = settings.entries("plugins.i18n.languages").map(|(name, _)| name.as_str());
+        let listed = settings.items("plugins.i18n.languages").filter_map(|entry| entry["locale"].as_str());
+        project.metadata.locales = locales(by_key.chain(listed).map(|name| (name, None)));
+
+        read_dialect(&settings, &mut project.dialect);
+        diagnostics.extend(custom_delimiters(&settings, file));
+        project.includes = includes(&settings);
+        read_theme_folder(&site.folder, &settings, &mut project);
+        project.layout.exclusions = exclusions(&settings);
+        project.layout.excludes_files = true;
+
+        project.navigation.contents =
+            navigation::read(&settings.values).written_in(file.path.display().to_string(), file.text.clone());
+        project.navigation.list_page = settings.text(&["plugins.literate-nav.nav_file"]);
+        project.navigation.ignores_nested_summaries = false;
+
+        project.links.routes.extend(settings.text(&["site_url"]).as_deref().map(base_path));
+        project.links.absent = generated(&["sitemap.xml"]);
+        project.links.self_links_use_url = true;
+        let redirects = settings.entries("plugins.redirects.redirect_maps");
+        project.redirects =
+            redirects.filter_map(|(from, to)| Some(Redirect::new(from, to.as_str()?))).collect();
+        Some(project)
+    }
+}
+
+fn read(folder: &Folder<'_>) -> Settings {
+    Settings::read_with(folder, FILES, keys)
+}
+
+/// The top-level keys of a file. Zensical has them in the table `project`.
+fn keys(file: &ConfigFile) -> Table {
+    let project = file.table().get("project").and_then(Value::as_object);
+    project.filter(|_| file.path.ends_with("zensical.toml")).unwrap_or(file.table()).clone()
+}
+
+/// The entries of `plugins` or `markdown_extensions` that are not disabled, with their options. Either may be a list or a table.
+fn enabled<'a>(settings: &'a Settings, key: &str) -> Vec<(&'a str, &'a Value)> {
+    let mut all = Vec::new();
+    for entry in settings.get(key).into_iter().flat_map(values::list) {
+        all.extend(entry.as_str().map(|name| (name, &Value::Null)));
+        all.extend(entry.as_object().into_iter().flatten().map(|(name, options)| (name.as_str(), options)));
+    }
+    all.retain(|(_, options)| **options != false && options["enabled"] != false);
+    all
+}
+
+/// The options of a Markdown extension, if it is enabled. In TOML, the dots in its name make nested tables.
+fn extension<'a>(settings: &'a Settings, name: &str) -> Option<&'a Value> {
+    enabled(settings, "markdown_extensions").into_iter().find_map(|(key, options)| {
+        match name.strip_prefix(key)? {
+            "" => Some(options),
+            rest => values::at(options, rest.strip_prefix('.')?).filter(|options| **options != false),
+        }
+    })
+}
+
+fn read_dialect(settings: &Settings, dialect: &mut Dialect) {
+    let has = |name: &str| extension(settings, name).is_some();
+    let plugins = enabled(settings, "plugins");
+    let has_plugin =
+        |names: &[&str]| plugins.iter().any(|(plugin, _)| names.iter().any(|name| plugin.contains(name)));
+    let runs_templates = has_plugin(&["macros", "jinja", "markdownextradata"])
+        || has("zensical.extensions.macros")
+        || settings.get("hooks").is_some();
+    let has_own_delimiters =
+        plugins.iter().any(|(_, options)| options.get("j2_variable_start_string").is_some());
+    let appends =
+        extension(settings, "pymdownx.snippets").is_some_and(|options| options.get("auto_append").is_some());
+    dialect.marks = MARKS.map(|mark| has(mark.extension));
+    dialect.has_formulas = has("pymdownx.arithmatex");
+    dialect.brackets = (dialect.has_formulas || has("mdx_math")).then_some(Brackets::Plain);
+    dialect.has_macros = runs_templates && !has_own_delimiters;
+    dialect.has_shared_references = has_plugin(&["mkdocstrings", "autorefs"]) || appends;
+}
+
+/// A warning if the macros plugin uses its own delimiters, which we do not look for.
+fn custom_delimiters(settings: &Settings, file: &ConfigFile) -> Option<Diagnostic> {
+    let start = settings.text(&["plugins.macros.j2_variable_start_string"])?;
+    let message = format!("macros begin with `{start}` here, and are shown as they are written");
+    Some(
+        Diagnostic::warning("unsupported", file.path.display().to_string(), message)
+            .hint("write what they should say"),
+    )
+}
+
+fn includes(settings: &Settings) -> IncludeRules {
+    let snippets =
+        |key: &str| strings(extension(settings, "pymdownx.snippets").and_then(|options| options.get(key)));
+    let folders = snippets("base_path").chain(strings(settings.get("plugins.macros.include_dir")));
+    let scope = |prefix, values: &Value| Variables { prefix, values: values.clone() };
+    let extra = settings.get("extra").map(|extra| scope("", extra));
+    IncludeRules {
+        folders: folders.take(INCLUDES_MAX).map(str::to_owned).collect(),
+        definitions: snippets("auto_append").take(INCLUDES_MAX).map(str::to_owned).collect(),
+        variables: [scope("config.", &settings.values)].into_iter().chain(extra).collect(),
+        ..IncludeRules::default()
+    }
+}
+
+/// Reads `theme.custom_dir`. MkDocs publishes its files at the root of the site.
+fn read_theme_folder(folder: &Folder<'_>, settings: &Settings, project: &mut Project) {
+    let Some(name) = settings.text(&["theme.custom_dir"]) else { return };
+    project.layout.tool_templates = Some(folder.join(&name));
+    if let Some(source) = folder.subfolder(&linked_path("", &name)) {
+        project.layout.image_folders.push(source.clone());
+        project.layout.statics.push(Mount { target: String::new(), source });
+    }
+}
+
+/// Reads `exclude_docs`, which has the syntax of `.gitignore`.
+fn exclusions(settings: &Settings) -> Vec<(String, bool)> {
+    let mut patterns = Vec::new();
+    for line in settings.text(&["exclude_docs"]).unwrap_or_default().lines() {
+        let line = line.split('#').next().unwrap_or_default().trim();
+        let name = line.trim_start_matches('!').trim_end_matches('/');
+        let pattern = if name.contains('/') { name.to_owned() } else { format!("**/{name}") };
+        if !name.is_empty() {
+            patterns.extend([format!("{pattern}/**"), pattern].map(|one| (one, line.starts_with('!'))));
+        }
+    }
+    patterns.truncate(PATTERNS_MAX);
+    patterns
+}

@@ -1,0 +1,80 @@
+//! The `nav` setting: a list of paths, of labels with a path, and of labels with another such list.
+
+use std::path::Path;
+
+use serde_json::Value;
+
+use crate::adapters::shared::settings;
+use crate::base::values;
+use crate::site::{Contents, plain_title};
+
+/// Reads the navigation, and its translations by the `i18n` plugin.
+pub(super) fn read(config: &Value) -> Contents {
+    let mut contents = Contents::whole();
+    add(&mut contents, &config["nav"], None, 0);
+    contents.merge_home();
+    for language in values::at(config, "plugins.i18n.languages").into_iter().flat_map(values::list) {
+        let tag = language["locale"].as_str().unwrap_or_default();
+        for (label, translation) in language["nav_translations"].as_object().into_iter().flatten() {
+            contents.translate_label(
+                plain_title(label),
+                tag,
+                &plain_title(translation.as_str().unwrap_or_default()),
+            );
+        }
+    }
+    contents
+}
+
+fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usize) {
+    match value {
+        Value::String(path) => {
+            let path = path.trim_start_matches("./").trim_start_matches('/');
+            // With the `literate-nav` plugin, `a/*.md` is a whole folder.
+            let folder =
+                path.find('*').map(|star| &path[..path[..star].rfind('/').map_or(0, |slash| slash + 1)]);
+            contents.add(folder.unwrap_or(path).to_owned(), label.map(plain_title), indent);
+        }
+        Value::Array(items) => {
+            let label = label.filter(|label| !label.trim().is_empty());
+            if let Some(label) = label {
+                contents.add(String::new(), Some(plain_title(label)), indent);
+            }
+            items.iter().for_each(|item| add(contents, item, None, indent + usize::from(label.is_some())));
+        }
+        Value::Object(labeled) => {
+            labeled.iter().for_each(|(label, value)| add(contents, value, Some(label), indent))
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}
+
+impl Contents {
+    /// Reads the `nav` setting from the text of a `mkdocs.yml`.
+    #[must_use]
+    pub fn of_mkdocs(text: &str) -> Self {
+        read(&Value::Object(settings::parse(Path::new("mkdocs.yml"), text)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_navigation_is_read_next_to_python_tags() {
+        let text = "site_name: x\nnav:\n  - index.md\n  - Guide:\n    - Second: guide/b.md\n    - guide/a.md\n\
+                    markdown_extensions:\n  - toc:\n      slugify: !!python/object/apply:x {}\n";
+        let mut expected = Contents::whole();
+        for (path, label, indent) in [
+            ("index.md", None, 0),
+            ("", Some("Guide"), 0),
+            ("guide/b.md", Some("Second"), 1),
+            ("guide/a.md", None, 1),
+        ] {
+            expected.add(path.to_owned(), label.map(str::to_owned), indent);
+        }
+        assert_eq!(Contents::of_mkdocs(text), expected);
+        assert_eq!(Contents::of_mkdocs("site_name: x\n"), Contents::whole());
+    }
+}

@@ -1,0 +1,40 @@
+//! A project without the configuration of any generator, and what any repository says about itself.
+
+use super::shared::files::{Folder, Located};
+use crate::site::project::Project;
+
+/// The longest name that can serve as a title, in bytes.
+const NAME_MAX: usize = 64;
+
+/// Package manifests, and the JSON pointer to the name in each.
+const MANIFESTS: [(&str, &str); 3] =
+    [("package.json", "/name"), ("Cargo.toml", "/package/name"), ("pyproject.toml", "/project/name")];
+
+/// The project that applies when no adapter does.
+pub(super) fn load(site: &Located<'_>) -> Project {
+    let mut project = Project::default();
+    project.pages.skips_non_documentation = site.is_whole_folder();
+    project
+}
+
+/// The name of the project's package, or else of its folder. A site with a `site.toml` is the same in any folder.
+pub(super) fn name(root: &Folder<'_>, has_site_toml: bool) -> Option<String> {
+    let read = |name: &str| root.file_at(&root.join(name));
+    let package = MANIFESTS.into_iter().find_map(|(file, pointer)| {
+        let manifest = serde_json::Value::Object(read(file)?.table().clone());
+        Some(manifest.pointer(pointer)?.as_str()?.rsplit('/').next()?.to_owned())
+    });
+    let go_module = || {
+        let file = read("go.mod")?;
+        let path =
+            file.text.lines().find_map(|line| line.strip_prefix("module "))?.split_whitespace().next()?;
+        let is_version =
+            |segment: &str| segment.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok());
+        path.trim_matches('"').rsplit('/').find(|segment| !is_version(segment)).map(str::to_owned)
+    };
+    let folder = || {
+        let path = root.path.canonicalize().ok().filter(|_| !has_site_toml)?;
+        Some(path.file_name()?.to_str()?.to_owned()).filter(|name| !name.starts_with('.'))
+    };
+    package.or_else(go_module).or_else(folder).filter(|name| (1..=NAME_MAX).contains(&name.len()))
+}

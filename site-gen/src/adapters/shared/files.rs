@@ -1,0 +1,130 @@
+//! Access to a project's configuration files. Each file is read and parsed once per build.
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeMap;
+use std::path::{Component, Path, PathBuf};
+use std::rc::Rc;
+
+use super::settings::{self, Table};
+use crate::base::javascript::{self, Node};
+use crate::base::path::is_open;
+use crate::markdown::is_plain;
+
+/// A configuration file. It is parsed on first use.
+#[derive(Debug)]
+pub(in crate::adapters) struct ConfigFile {
+    /// As a person would type it.
+    pub(in crate::adapters) path: PathBuf,
+    pub(in crate::adapters) text: String,
+    table: OnceCell<Table>,
+    nodes: OnceCell<Vec<Node>>,
+}
+
+impl ConfigFile {
+    /// The file as YAML, TOML or JSON, depending on its extension.
+    pub(in crate::adapters) fn table(&self) -> &Table {
+        self.table.get_or_init(|| settings::parse(&self.path, &self.text))
+    }
+
+    /// The file as JavaScript. A JSON file is a module that exports its value.
+    pub(in crate::adapters) fn nodes(&self) -> &[Node] {
+        self.nodes.get_or_init(|| match self.path.extension().is_some_and(|extension| extension == "json") {
+            true => javascript::parse(&format!("export default {}", self.text)),
+            false => javascript::parse(&self.text),
+        })
+    }
+}
+
+/// All configuration files that were asked for, whether or not they exist.
+#[derive(Debug, Default)]
+pub(in crate::adapters) struct Files(RefCell<BTreeMap<PathBuf, Option<Rc<ConfigFile>>>>);
+
+impl Files {
+    /// The paths to watch for changes.
+    pub(in crate::adapters) fn requested(&self) -> Vec<PathBuf> {
+        self.0.borrow().keys().cloned().collect()
+    }
+
+    fn get(&self, path: &Path, is_allowed: impl FnOnce() -> bool) -> Option<Rc<ConfigFile>> {
+        let key = path.components().filter(|part| *part != Component::CurDir).collect();
+        let read = || {
+            let text = is_allowed().then(|| std::fs::read_to_string(path).ok())??;
+            Some(Rc::new(ConfigFile {
+                path: path.to_owned(),
+                text,
+                table: OnceCell::new(),
+                nodes: OnceCell::new(),
+            }))
+        };
+        self.0.borrow_mut().entry(key).or_insert_with(read).clone()
+    }
+}
+
+/// A folder that may hold a tool's configuration: the project's root, or a folder below it.
+#[derive(Debug, Clone)]
+pub(in crate::adapters) struct Folder<'a> {
+    pub(in crate::adapters) path: PathBuf,
+    pub(in crate::adapters) files: &'a Files,
+}
+
+impl Folder<'_> {
+    /// A path in this folder, without a leading `./`.
+    pub(in crate::adapters) fn join(&self, name: &str) -> PathBuf {
+        if self.path == Path::new(".") { PathBuf::from(name) } else { self.path.join(name) }
+    }
+
+    pub(in crate::adapters) fn has(&self, name: &str) -> bool {
+        self.join(name).exists()
+    }
+
+    /// Whether `path` exists, is inside this folder and is not hidden, after following symbolic links.
+    pub(in crate::adapters) fn contains(&self, path: &Path) -> bool {
+        path.canonicalize().is_ok_and(|path| self.path.canonicalize().is_ok_and(|root| is_open(&root, &path)))
+    }
+
+    /// The file or folder that a configuration names, unless it is outside this folder or hidden.
+    pub(in crate::adapters) fn entry(&self, name: &str) -> Option<PathBuf> {
+        let name = name.trim_start_matches("./").trim_matches('/');
+        is_plain(name).then(|| self.join(name)).filter(|path| self.contains(path))
+    }
+
+    /// Like [`Folder::entry`], for folders only.
+    pub(in crate::adapters) fn subfolder(&self, name: &str) -> Option<PathBuf> {
+        self.entry(name).filter(|path| path.is_dir())
+    }
+
+    /// Reads a file of this folder. Symbolic links must not lead to anything hidden or outside.
+    pub(in crate::adapters) fn file(&self, name: &str) -> Option<Rc<ConfigFile>> {
+        self.file_inside(&self.join(name))
+    }
+
+    /// Like [`Folder::file`], by a full path.
+    pub(in crate::adapters) fn file_inside(&self, path: &Path) -> Option<Rc<ConfigFile>> {
+        self.files.get(path, || self.contains(path))
+    }
+
+    /// Reads a file that an adapter found by itself, possibly in a hidden folder. It must not be a symbolic link.
+    pub(in crate::adapters) fn file_at(&self, path: &Path) -> Option<Rc<ConfigFile>> {
+        self.files.get(path, || path.symlink_metadata().is_ok_and(|metadata| metadata.is_file()))
+    }
+}
+
+/// A project whose folders are known.
+#[derive(Debug)]
+pub(in crate::adapters) struct Located<'a> {
+    /// The project's root: the folder of `site.toml`, whether or not that exists.
+    pub(in crate::adapters) root: Folder<'a>,
+    /// The folder of the tool's configuration.
+    pub(in crate::adapters) folder: Folder<'a>,
+    /// The content folder.
+    pub(in crate::adapters) content: PathBuf,
+    /// Whether the user chose the content folder in place of the tool's own.
+    pub(in crate::adapters) is_content_overridden: bool,
+}
+
+impl Located<'_> {
+    /// Whether the pages are in the same folder as the configuration, among the project's other files.
+    pub(in crate::adapters) fn is_whole_folder(&self) -> bool {
+        !self.is_content_overridden && self.content == self.folder.path
+    }
+}

@@ -1,0 +1,69 @@
+//! Folders next to the content that several tools use in the same way.
+
+use std::path::Path;
+
+use walkdir::WalkDir;
+
+use super::files::{Folder, Located};
+use crate::Diagnostic;
+use crate::base::path::{SourcePath, linked_path};
+use crate::site::project::{Absence, Project};
+
+/// Records that the tool publishes `static/`, and which symbolic links in it lead out of the project.
+pub(in crate::adapters) fn use_static_folder(site: &Located<'_>, project: &mut Project) {
+    project.layout.owns_static = true;
+    let (folder, Ok(root)) = (site.folder.path.join("static"), site.root.path.canonicalize()) else { return };
+    let files = WalkDir::new(&folder).follow_root_links(false).min_depth(1).into_iter().flatten();
+    project.links.absent.extend(files.filter(walkdir::DirEntry::path_is_symlink).filter_map(|link| {
+        link.path().canonicalize().ok().filter(|target| !target.starts_with(&root))?;
+        let url = link.path().strip_prefix(&folder).ok()?.to_str()?.replace('\\', "/");
+        Some((url + "/", Absence::Outside))
+    }));
+}
+
+/// The URLs of a folder in which every file is a page, such as `src/pages`. `markdown` is the reason given for Markdown files.
+pub(in crate::adapters) fn file_routes(folder: &Path, markdown: Absence) -> Vec<(String, Absence)> {
+    let files = WalkDir::new(folder).follow_root_links(false).sort_by_file_name().into_iter().flatten();
+    let pages = files.filter(|file| file.file_type().is_file()).filter_map(|file| {
+        let path = SourcePath::new(file.path().strip_prefix(folder).ok()?.to_str()?.replace('\\', "/"));
+        let url = linked_path(path.folder(), if path.stem() == "index" { "" } else { path.stem() });
+        // `a/[name].astro` matches everything in `a`.
+        let url = url.split('[').next()?.to_owned();
+        Some((url, if path.is_markdown() { markdown } else { Absence::Generated }))
+    });
+    pages.collect()
+}
+
+/// A warning if the front page in `pages` is a program that does more than redirect.
+pub(in crate::adapters) fn scripted_front_page(folder: &Folder<'_>, pages: &Path) -> Option<Diagnostic> {
+    let names = ["astro", "js", "jsx", "tsx"].map(|extension| pages.join(format!("index.{extension}")));
+    let file = names.iter().find_map(|name| folder.file_at(name))?;
+    if file.text.contains("<Redirect") || file.text.contains("Astro.redirect") {
+        return None;
+    }
+    let message = "this front page is a program, and isn't read";
+    let problem = Diagnostic::warning("unsupported", file.path.display().to_string(), message);
+    Some(problem.hint("the site begins with the content's `index.md`, or else with a list of its pages"))
+}
+
+/// An error if `name`, the content folder that `config` asks for, is above the project's root. Only the user can allow reading it.
+pub(in crate::adapters) fn content_outside(
+    root: &Folder<'_>,
+    config: &Path,
+    name: &str,
+) -> Option<Diagnostic> {
+    let name = linked_path("", name);
+    let folder = Some(root.join(&name)).filter(|folder| name.starts_with("..") && folder.is_dir())?;
+    // The path may lead back into the project.
+    if folder.canonicalize().ok()?.starts_with(root.path.canonicalize().ok()?) {
+        return None;
+    }
+    let mut argument = folder.display().to_string();
+    if !argument.chars().all(|c| c.is_alphanumeric() || "./\\:_-".contains(c)) {
+        argument = format!("'{}'", argument.replace('\'', "'\\''"));
+    }
+    let message = format!("the pages lie in `{name}/`, outside the project, and are only read if you say so");
+    let hint =
+        format!("stay in this folder, and add `--content {argument}`: `site-gen build --content {argument}`");
+    Some(Diagnostic::error("config", config.display().to_string(), message).hint(hint))
+}

@@ -1,0 +1,46 @@
+//! Redirects in the configuration of hosting services. They apply whichever tool builds the site.
+
+use serde_json::Value;
+
+use super::files::Folder;
+use super::settings::Settings;
+use crate::site::project::Redirect;
+
+/// Files with a list `redirects`, and the keys of the old and the new URL in it.
+const TABLES: [(&str, [&str; 2]); 2] =
+    [("netlify.toml", ["from", "to"]), ("vercel.json", ["source", "destination"])];
+
+/// Files with one redirect per line.
+const LISTS: [&str; 5] =
+    ["_redirects", "static/_redirects", "public/_redirects", "docs/_redirects", "docs/public/_redirects"];
+
+/// Reads the redirects of all hosts.
+pub(in crate::adapters) fn redirects(folder: &Folder<'_>) -> Vec<Redirect> {
+    let mut all = Vec::new();
+    for (name, keys) in TABLES {
+        let host = Settings::read(folder, &[name]);
+        all.extend(host.items("redirects").filter_map(|entry| from_table(entry, keys)));
+    }
+    for file in LISTS.iter().filter_map(|name| folder.file_at(&folder.join(name))) {
+        all.extend(file.text.lines().filter_map(from_line));
+    }
+    all
+}
+
+/// An entry that applies to every reader and is not an error page.
+fn from_table(entry: &Value, [from, to]: [&str; 2]) -> Option<Redirect> {
+    let is_unconditional =
+        ["conditions", "query", "has", "missing"].iter().all(|key| entry.get(key).is_none());
+    let is_error_page = entry["status"].as_u64().is_some_and(|status| status >= 400);
+    (is_unconditional && !is_error_page).then_some(Redirect::new(entry[from].as_str()?, entry[to].as_str()?))
+}
+
+/// A line such as `/old /new 301`.
+fn from_line(line: &str) -> Option<Redirect> {
+    let words: Vec<_> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
+    match words[..] {
+        [from, to] => Some(Redirect::new(from, to)),
+        [from, to, status] if status.starts_with(['2', '3']) => Some(Redirect::new(from, to)),
+        _ => None,
+    }
+}

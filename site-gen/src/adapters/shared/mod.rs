@@ -1,0 +1,35 @@
+//! Helpers for the adapters: reading configuration files, and conventions that several tools have in common.
+
+pub(super) mod files;
+pub(super) mod folders;
+pub(super) mod hosts;
+pub(super) mod scripts;
+pub(super) mod settings;
+pub(super) mod sidebar;
+
+use std::collections::BTreeMap;
+
+use crate::base::language;
+use crate::site::project::Absence;
+
+/// The most languages that a project can declare. Each gets a copy of every page.
+const LOCALES_MAX: usize = 50;
+
+/// Builds `Metadata::locales` from the names of languages, each with its tag if the configuration gives one.
+pub(super) fn locales<'a>(all: impl Iterator<Item = (&'a str, Option<&'a str>)>) -> BTreeMap<String, String> {
+    let named = all.filter(|(name, _)| *name != "root");
+    named
+        .filter_map(|(name, tag)| Some((name.to_owned(), language::declared(name, tag)?)))
+        .take(LOCALES_MAX)
+        .collect()
+}
+
+/// The path of a base URL: `/docs/` stays, and `https://example.org/docs/` becomes `docs/`.
+pub(super) fn base_path(url: &str) -> String {
+    url.split_once("//").map_or(url, |(_, host)| host.split_once('/').unwrap_or_default().1).to_owned()
+}
+
+/// Builds `LinkPolicy::absent` from the URLs of pages that a tool generates.
+pub(super) fn generated(urls: &[&str]) -> BTreeMap<String, Absence> {
+    urls.iter().map(|url| ((*url).to_owned(), Absence::Generated)).collect()
+}

@@ -1,0 +1,231 @@
+//! Configuration in JavaScript or TypeScript. Only literal values are read; nothing is run.
+
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use foldhash::HashMap;
+
+use super::files::{ConfigFile, Folder};
+use crate::base::javascript::{self, Node};
+use crate::base::path::linked_path;
+use crate::site::project::{Mount, Project, Redirect};
+
+/// The extensions of scripts, in order of precedence.
+pub(in crate::adapters) const EXTENSIONS: [&str; 6] = ["js", "ts", "mjs", "mts", "cjs", "json"];
+
+/// The most path aliases that are read. Each is tried on every import.
+const ALIASES_MAX: usize = 200;
+
+/// The longest target of a redirect, in bytes. Many old URLs can share one.
+pub(in crate::adapters) const TARGET_MAX: usize = 512;
+
+/// One script.
+#[derive(Debug)]
+pub(in crate::adapters) struct Script {
+    /// As a person would type it.
+    pub(in crate::adapters) path: PathBuf,
+    pub(in crate::adapters) file: Rc<ConfigFile>,
+}
+
+impl Script {
+    pub(in crate::adapters) fn nodes(&self) -> &[Node] {
+        self.file.nodes()
+    }
+
+    /// The file's name without its extension.
+    pub(in crate::adapters) fn stem(&self) -> &str {
+        self.path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default()
+    }
+
+    /// Whether this is the site's configuration, and not that of a language or a plugin.
+    pub(in crate::adapters) fn is_main(&self) -> bool {
+        self.stem().ends_with("config") || matches!(self.stem(), "shared" | "index")
+    }
+
+    /// Every value of a key, outermost first.
+    pub(in crate::adapters) fn values<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a [Node]> {
+        javascript::objects(self.nodes()).filter_map(move |object| javascript::property(object, key))
+    }
+
+    /// Whether any object has this key, as a property or as a method.
+    pub(in crate::adapters) fn has_key(&self, key: &str) -> bool {
+        let mut members = javascript::objects(self.nodes()).flat_map(javascript::items);
+        members
+            .any(|member| matches!(member.first(), Some(Node::Name(name) | Node::Text(name)) if name == key))
+    }
+
+    /// Like [`Script::values`], with each variable replaced by its value.
+    fn resolved<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a [Node]> {
+        let declared: HashMap<_, _> = javascript::declarations(self.nodes()).collect();
+        self.values(key).map(move |value| match value {
+            [Node::Name(name)] => declared.get(name.as_str()).copied().unwrap_or(value),
+            _ => value,
+        })
+    }
+
+    /// The outermost array or object under a key, with its opening bracket.
+    pub(in crate::adapters) fn group<'a>(&'a self, key: &'a str) -> Option<(char, &'a [Node])> {
+        self.resolved(key).find_map(|value| match value.first()? {
+            Node::Group(bracket, inside) => Some((*bracket, inside.as_slice())),
+            _ => None,
+        })
+    }
+
+    /// The title in the object that is passed to `function`, or else exported. Authors and menus have titles too.
+    fn title(&self, function: &str) -> Option<String> {
+        let value = match javascript::property(javascript::configuration(self.nodes(), function)?, "title")? {
+            [Node::Name(name)] => javascript::declarations(self.nodes()).find(|(other, _)| other == name)?.1,
+            // One title per language.
+            [Node::Group('{', all)] => javascript::property(all, "en")
+                .or(javascript::properties(all).next().map(|(_, first)| first))?,
+            value => value,
+        };
+        literal(value).map(str::to_owned)
+    }
+
+    /// The declared languages, each with its tag if one is given.
+    fn locales(&self) -> Vec<(&str, Option<&str>)> {
+        let tag =
+            |value| javascript::objects(value).next().and_then(|locale| javascript::text(locale, "lang"));
+        match self.group("locales") {
+            Some(('{', table)) => javascript::properties(table)
+                .map(|(name, value)| (name.trim_matches('/'), tag(value)))
+                .collect(),
+            Some((_, list)) => javascript::items(list).flat_map(strings).map(|name| (name, None)).collect(),
+            None => Vec::new(),
+        }
+    }
+
+    /// Reads `redirects: { from: to }` and `redirects: [{ from, to }]`.
+    fn redirects(&self) -> Vec<Redirect> {
+        match self.group("redirects") {
+            Some(('{', table)) => javascript::properties(table)
+                .filter_map(|(from, to)| match to {
+                    [Node::Text(to)] => Some(Redirect::new(from, to)),
+                    [Node::Group('{', inner)] => {
+                        Some(Redirect::new(from, javascript::text(inner, "destination")?))
+                    }
+                    _ => None,
+                })
+                .collect(),
+            Some((_, list)) => javascript::objects(list)
+                .filter_map(|entry| {
+                    let to = javascript::text(entry, "to").filter(|to| to.len() <= TARGET_MAX)?;
+                    Some(
+                        strings(javascript::property(entry, "from")?)
+                            .map(move |from| Redirect::new(from, to)),
+                    )
+                })
+                .flatten()
+                .collect(),
+            None => Vec::new(),
+        }
+    }
+}
+
+/// The scripts that configure one tool.
+#[derive(Debug)]
+pub(in crate::adapters) struct Scripts(pub(in crate::adapters) Vec<Script>);
+
+impl Scripts {
+    /// Reads the scripts with these names, which have no extension.
+    pub(in crate::adapters) fn read(folder: &Folder<'_>, names: &[&str]) -> Self {
+        let paths = names
+            .iter()
+            .flat_map(|name| EXTENSIONS.map(|extension| folder.join(&format!("{name}.{extension}"))));
+        Self::at(folder, paths)
+    }
+
+    /// Reads those of `paths` that are scripts.
+    pub(in crate::adapters) fn at(folder: &Folder<'_>, paths: impl Iterator<Item = PathBuf>) -> Self {
+        let is_script =
+            |path: &PathBuf| EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref()));
+        Self(
+            paths
+                .filter(is_script)
+                .filter_map(|path| Some(Script { file: folder.file_at(&path)?, path }))
+                .collect(),
+        )
+    }
+
+    /// The scripts that hold the site's configuration.
+    pub(in crate::adapters) fn main(&self) -> impl Iterator<Item = &Script> {
+        self.0.iter().filter(|script| script.is_main())
+    }
+
+    /// The path of the first of them.
+    pub(in crate::adapters) fn main_path(&self) -> Option<&Path> {
+        self.main().next().map(|script| script.path.as_path())
+    }
+
+    /// The outermost value of a key in the main scripts, if it is a string literal.
+    pub(in crate::adapters) fn text(&self, key: &str) -> Option<String> {
+        self.main().find_map(|script| literal(script.resolved(key).next()?)).map(str::to_owned)
+    }
+
+    /// All string literals under a key in the main scripts.
+    pub(in crate::adapters) fn texts<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a str> {
+        self.main().flat_map(|script| script.resolved(key)).filter_map(literal)
+    }
+
+    /// Whether any script sets a key to `true`.
+    pub(in crate::adapters) fn is_true(&self, key: &str) -> bool {
+        let mut values = self.0.iter().flat_map(|script| script.values(key));
+        values.any(|value| matches!(value, [Node::Name(name)] if name == "true"))
+    }
+
+    /// Fills in what JavaScript tools configure alike. `function` is the call that takes the configuration, if it is not exported.
+    pub(in crate::adapters) fn read_common(&self, function: &str, project: &mut Project) {
+        project.metadata.title =
+            self.main().find_map(|script| script.title(function)).or_else(|| self.text("title"));
+        project.metadata.language = self.text("defaultLocale");
+        project.metadata.locales = super::locales(self.main().flat_map(Script::locales));
+        project.redirects = self.0.iter().flat_map(Script::redirects).collect();
+        let mentions = &mut project.navigation.mentions;
+        self.0
+            .iter()
+            .for_each(|script| each_string(script.nodes(), &mut |text| mentions.extend([text.to_owned()])));
+        let loads_math = |text: &String| text.split('/').any(|name| name.starts_with("remark-math"));
+        project.dialect.has_formulas = self.is_true("math") || mentions.iter().any(loads_math);
+    }
+}
+
+/// Calls `visit` with every string literal.
+fn each_string(nodes: &[Node], visit: &mut impl FnMut(&str)) {
+    for node in nodes {
+        match node {
+            Node::Text(text) => visit(text),
+            Node::Group(_, inside) => each_string(inside, visit),
+            Node::Name(_) | Node::Sign(_) => {}
+        }
+    }
+}
+
+/// A string literal without interpolation.
+pub(in crate::adapters) fn literal(value: &[Node]) -> Option<&str> {
+    match value {
+        [Node::Text(text)] if !text.contains("${") => Some(text),
+        _ => None,
+    }
+}
+
+/// A string, or the strings in an array.
+pub(in crate::adapters) fn strings(value: &[Node]) -> impl Iterator<Item = &str> {
+    let list = if let [Node::Group('[', list)] = value { list } else { value };
+    javascript::items(list)
+        .filter_map(|item| if let [Node::Text(text)] = item { Some(text.as_str()) } else { None })
+}
+
+/// The aliases in `paths` of `tsconfig.json`.
+pub(in crate::adapters) fn path_aliases(folder: &Folder<'_>) -> Vec<Mount> {
+    let scripts = Scripts::at(folder, [folder.join("tsconfig.json")].into_iter());
+    let Some(config) = scripts.0.first() else { return Vec::new() };
+    let base = config.values("baseUrl").find_map(literal).unwrap_or_default();
+    let (_, paths) = config.group("paths").unwrap_or_default();
+    let aliases = javascript::properties(paths).take(ALIASES_MAX).filter_map(|(name, targets)| {
+        let target = strings(targets).next()?.strip_suffix('*')?;
+        let source = folder.subfolder(&linked_path("", &format!("{base}/{target}")))?;
+        Some(Mount { target: name.strip_suffix("/*")?.to_owned(), source })
+    });
+    aliases.collect()
+}

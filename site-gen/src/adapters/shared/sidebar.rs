@@ -1,0 +1,261 @@
+//! Reads a sidebar from JavaScript, as far as it is written out. Each adapter supplies its own [`Format`].
+
+use foldhash::HashMap;
+
+use super::scripts::{Script, Scripts};
+use crate::base::javascript::{self, Node};
+use crate::base::language::is_tag;
+use crate::base::path::{SourcePath, normal};
+use crate::markdown::title_of_name;
+use crate::site::navigation::{Sidebar, SidebarItem, SidebarLink, SourceFile};
+use crate::site::{NAME_MAX, plain_title};
+
+/// How deeply lists, and variables that refer to lists, are followed.
+const DEPTH_MAX: usize = 64;
+
+/// The keys of a sidebar entry. Each is a dotted path, and the first one that has a string counts.
+pub(in crate::adapters) struct Format {
+    pub(in crate::adapters) label: &'static [&'static str],
+    /// The page's URL or id.
+    pub(in crate::adapters) link: &'static [&'static str],
+    /// A folder whose pages are listed automatically.
+    pub(in crate::adapters) folder: &'static [&'static str],
+    /// A prefix for the links of this entry and all entries under it.
+    pub(in crate::adapters) base: &'static [&'static str],
+    /// Whether an entry is decoration whose link keys mean something else.
+    pub(in crate::adapters) is_decoration: fn(&[Node]) -> bool,
+}
+
+/// Returns the heading for a sidebar that follows another, given its key.
+pub(in crate::adapters) type Heading<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+/// Where a value appears.
+#[derive(Clone, Copy, Default)]
+pub(in crate::adapters) struct Context<'a> {
+    /// The index of the script.
+    pub(in crate::adapters) script: usize,
+    /// Whether the entries are whole sidebars, whose own links only repeat one of their entries.
+    pub(in crate::adapters) is_topic: bool,
+    /// Set if the value is an object of sidebars by id.
+    pub(in crate::adapters) heading: Option<Heading<'a>>,
+    base: &'a str,
+    /// The URL prefix that the current sidebar is for.
+    scope: &'a str,
+    /// How many values enclose this one.
+    depth: usize,
+}
+
+impl Context<'_> {
+    /// The top level of a script.
+    pub(in crate::adapters) fn of(script: usize) -> Self {
+        Self { script, ..Self::default() }
+    }
+
+    pub(in crate::adapters) fn of_topics(script: usize) -> Self {
+        Self { is_topic: true, ..Self::of(script) }
+    }
+}
+
+impl<'a> Context<'a> {
+    /// An object of sidebars by id.
+    pub(in crate::adapters) fn of_ids(script: usize, heading: Heading<'a>) -> Self {
+        Self { heading: Some(heading), ..Self::of(script) }
+    }
+}
+
+/// Collects the entries of one or more sidebars.
+pub(in crate::adapters) struct Reader<'a> {
+    scripts: &'a [Script],
+    format: &'a Format,
+    /// The variables of each script. A variable is emptied when it is read, which breaks cycles.
+    declared: Vec<HashMap<&'a str, &'a [Node]>>,
+    /// For a script and a name that it imports: the other script, and the name there.
+    imported: HashMap<(usize, &'a str), (usize, &'a str)>,
+    items: Vec<SidebarItem>,
+    /// The last script that defines a sidebar.
+    defined_in: Option<usize>,
+}
+
+impl<'a> Reader<'a> {
+    pub(in crate::adapters) fn new(Scripts(scripts): &'a Scripts, format: &'a Format) -> Self {
+        let declared =
+            scripts.iter().map(|script| javascript::declarations(script.nodes()).collect()).collect();
+        Self { scripts, format, declared, imported: imports(scripts), items: Vec::new(), defined_in: None }
+    }
+
+    /// Adds the sidebar that an expression defines.
+    pub(in crate::adapters) fn add(&mut self, value: &'a [Node], context: Context<'a>) {
+        self.defined_in = Some(context.script);
+        let items = self.value(value, context);
+        self.items.extend(items);
+    }
+
+    /// Adds the sidebar that a script exports.
+    pub(in crate::adapters) fn add_export(&mut self, context: Context<'a>) {
+        self.defined_in = Some(context.script);
+        let items = self.variable("default", context);
+        self.items.extend(items);
+    }
+
+    /// Returns `None` if no sidebar was added.
+    pub(in crate::adapters) fn finish(self) -> Option<Sidebar> {
+        let source = |script: &Script| SourceFile {
+            name: script.path.display().to_string(),
+            text: script.file.text.clone(),
+        };
+        Some(Sidebar {
+            defined_in: self.defined_in?,
+            items: self.items,
+            sources: self.scripts.iter().map(source).collect(),
+        })
+    }
+
+    fn value(&mut self, value: &'a [Node], context: Context<'a>) -> Vec<SidebarItem> {
+        let context = Context { depth: context.depth + 1, ..context };
+        let mut items = Vec::new();
+        for (index, node) in value.iter().enumerate().filter(|_| context.depth < DEPTH_MAX) {
+            match node {
+                // Next to anything else, a string is part of a computation.
+                Node::Text(url) if value.len() == 1 => items.push(SidebarItem::Page(link(url, context))),
+                Node::Name(name) => items.extend(match &value[..index] {
+                    [.., Node::Name(module), Node::Sign('.')]
+                        if let Some(&(script, "*")) =
+                            self.imported.get(&(context.script, module.as_str())) =>
+                    {
+                        self.variable(name, Context { script, ..context })
+                    }
+                    _ => self.variable(name, context),
+                }),
+                Node::Group('[', list) => {
+                    for item in javascript::items(list) {
+                        items.extend(self.value(item, Context { heading: None, ..context }));
+                    }
+                }
+                Node::Group('{', object) => items.extend(self.object(object, context)),
+                Node::Text(_) | Node::Group(..) | Node::Sign(_) => {}
+            }
+        }
+        items
+    }
+
+    /// Reads the value of a variable, which may be imported.
+    fn variable(&mut self, name: &'a str, context: Context<'a>) -> Vec<SidebarItem> {
+        let (own, name) =
+            self.imported.get(&(context.script, name)).copied().unwrap_or((context.script, name));
+        let mut scripts = std::iter::once(own).chain((0..self.declared.len()).filter(|_| name != "default"));
+        let take = |script: usize| Some((script, std::mem::take(self.declared[script].get_mut(name)?)));
+        scripts
+            .find_map(take)
+            .map_or_else(Vec::new, |(script, value)| self.value(value, Context { script, ..context }))
+    }
+
+    fn object(&mut self, object: &'a [Node], context: Context<'a>) -> Vec<SidebarItem> {
+        let format = self.format;
+        let text = |keys: &[&str]| keys.iter().find_map(|key| javascript::text(object, key));
+        let base = text(format.base).filter(|base| base.len() <= NAME_MAX).unwrap_or(context.base);
+        let context = Context { base, ..context };
+        let (label, folder, items) =
+            (text(format.label), text(format.folder), javascript::property(object, "items"));
+        let url = text(format.link).filter(|_| !(format.is_decoration)(object));
+        if items.is_none() && label.or(url).or(folder).is_none() {
+            let mut all = self.lists(object, context);
+            javascript::spreads(object).for_each(|other| all.extend(self.value(other, context)));
+            return all;
+        }
+        let is_group = items.is_some() || folder.is_some();
+        let is_empty = matches!(items, Some([Node::Group(_, list)]) if list.is_empty());
+        let link = url.filter(|_| !context.is_topic || !is_group || is_empty).map(|url| link(url, context));
+        let mut children = self.value(items.unwrap_or_default(), Context { is_topic: false, ..context });
+        children.extend(folder.map(|folder| SidebarItem::Folder(normal("", folder))));
+        let (label, children) = (label.map(plain_title), is_group.then_some(children));
+        vec![SidebarItem::Entry { link, label, translations: translations(object), children }]
+    }
+
+    /// Reads several sidebars by id or URL prefix, or categories by their capitalized labels.
+    fn lists(&mut self, object: &'a [Node], context: Context<'a>) -> Vec<SidebarItem> {
+        let is_only = context.depth <= 2 && javascript::properties(object).count() == 1;
+        let mut lists: Vec<_> =
+            javascript::properties(object).filter(|(_, value)| !matches!(value, [Node::Text(_)])).collect();
+        // A page is listed once: in the sidebar of the whole site or language, rather than in that of an old version.
+        lists.sort_by_key(|(key, _)| (is_version(key), !is_root(key)));
+        let mut items = Vec::new();
+        for (index, (key, value)) in lists.into_iter().enumerate() {
+            let is_label =
+                !is_only && key.starts_with(|first: char| first.is_alphabetic() && !first.is_lowercase());
+            let heading = match context.heading {
+                Some(heading) => heading(key),
+                None => is_version(key).then(|| title_of_name(&key.replace('/', " "))),
+            };
+            let scope = if key.contains('/') && key.len() <= NAME_MAX { key } else { context.scope };
+            let children = self.value(value, Context { scope, heading: None, ..context });
+            match heading.filter(|_| index > 0) {
+                _ if is_label => items.push(SidebarItem::Entry {
+                    link: None,
+                    label: Some(key.to_owned()),
+                    translations: Vec::new(),
+                    children: Some(children),
+                }),
+                Some(heading) => items.push(SidebarItem::Part { heading, children }),
+                None => items.extend(children),
+            }
+        }
+        items
+    }
+}
+
+fn link(url: &str, context: Context<'_>) -> SidebarLink {
+    SidebarLink {
+        url: url.to_owned(),
+        base: context.base.to_owned(),
+        scope: context.scope.to_owned(),
+        is_root_scope: is_root(context.scope),
+        source: context.script,
+    }
+}
+
+/// An entry's label in other languages, by tag.
+fn translations(entry: &[Node]) -> Vec<(String, String)> {
+    let Some([Node::Group('{', all)]) = javascript::property(entry, "translations") else {
+        return Vec::new();
+    };
+    let labels = javascript::properties(all).filter_map(|property| match property {
+        (tag, [Node::Text(label)]) => Some((tag.to_owned(), plain_title(label))),
+        _ => None,
+    });
+    labels.collect()
+}
+
+/// Whether a URL prefix covers the whole site or a whole language.
+fn is_root(prefix: &str) -> bool {
+    prefix == "/" || prefix.starts_with('/') && is_tag(prefix.trim_matches('/'))
+}
+
+/// Whether a URL prefix is that of a version, such as `/v2/` or `/guide/1.x/`.
+fn is_version(prefix: &str) -> bool {
+    let is_number = |segment: &str| {
+        let number = segment.strip_prefix('v').unwrap_or(segment);
+        (number != segment || segment.contains('.'))
+            && number.starts_with(|first: char| first.is_ascii_digit())
+            && number.chars().all(|c| c.is_ascii_digit() || matches!(c, '.' | 'x'))
+    };
+    prefix.contains('/') && prefix.split('/').any(is_number)
+}
+
+/// Builds [`Reader::imported`].
+fn imports(scripts: &[Script]) -> HashMap<(usize, &str), (usize, &str)> {
+    // An import may omit the extension, or use another one than its file.
+    let module = |file: &SourcePath| normal(file.folder(), file.stem()).trim_end_matches("/index").to_owned();
+    let paths =
+        scripts.iter().map(|script| SourcePath::new(script.path.to_string_lossy().replace('\\', "/")));
+    let modules: HashMap<String, usize> = paths.clone().map(|path| module(&path)).zip(0..).collect();
+    let mut imported = HashMap::default();
+    for (index, (path, script)) in paths.zip(scripts).enumerate() {
+        for (here, there, from) in
+            javascript::imports(script.nodes()).into_iter().filter(|(.., from)| from.len() <= NAME_MAX)
+        {
+            let other = modules.get(&module(&SourcePath::new(normal(path.folder(), from))));
+            imported.extend(other.map(|other| ((index, here), (*other, there))));
+        }
+    }
+    imported
+}

@@ -1,0 +1,70 @@
+//! Groups diagnostics that have the same cause, so that people read each cause once.
+
+use std::cmp::Reverse;
+
+use foldhash::{HashMap, HashSet};
+
+use super::{Diagnostic, Severity, translations};
+use crate::base::language;
+use crate::base::rules::RuleId;
+
+/// Diagnostics as people are told them: of what has one cause, the first, with how often the site has it; and the first of a
+/// mistake that translations share. Reports keep them all.
+#[must_use]
+pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
+    counted(diagnostics.into_iter().cloned().collect()).into_iter().map(|(first, _)| first).collect()
+}
+
+/// The same in the order for people: what a site has most of, then whatever says something new. An original speaks for its translations.
+pub(crate) fn most_common_first<'a>(
+    diagnostics: impl IntoIterator<Item = &'a Diagnostic>,
+) -> Vec<Diagnostic> {
+    let mut all: Vec<Diagnostic> = diagnostics.into_iter().cloned().collect();
+    all.sort_by_cached_key(|found| {
+        found.file.split(['/', '\\', '.']).filter(|part| language::is_tag(part)).count()
+    });
+    let mut said = HashSet::default();
+    let reported = counted(all).into_iter().map(|(first, count)| {
+        let is_new = said.insert((first.message.clone(), first.hint.clone()));
+        (Reverse((count, is_new)), first)
+    });
+    let mut reported: Vec<_> = reported.collect();
+    reported.sort_by_key(|(rank, _)| *rank);
+    reported.into_iter().map(|(_, first)| first).collect()
+}
+
+/// The first of each kind, and how many it stands for.
+fn counted(all: Vec<Diagnostic>) -> Vec<(Diagnostic, usize)> {
+    // How many there are of each kind, and whether all say the same.
+    let mut kinds: HashMap<_, (usize, bool, &str)> = HashMap::default();
+    for (found, kind) in all.iter().filter_map(|found| Some((found, kind(found)?))) {
+        let (count, is_same, first) = kinds.entry(kind).or_insert((0, true, &found.message));
+        *count += 1;
+        *is_same &= *first == found.message;
+    }
+    let firsts = translations::merge_copies(all.clone()).into_iter().filter_map(|mut first| {
+        let Some(kind) = kind(&first) else { return Some((first, 1)) };
+        let (count, is_same, _) = kinds.remove(&kind)?;
+        match count {
+            1 => {}
+            _ if is_same => first.message += &format!(" ({count} times in the site)"),
+            _ => first.message += &format!(" (one of {count} {})", kind.1),
+        }
+        Some((first, count))
+    });
+    firsts.collect()
+}
+
+/// What diagnostics with one cause share; none where each has its own.
+fn kind(found: &Diagnostic) -> Option<(&'static str, String, Severity)> {
+    use RuleId::{Diagram, DuplicateId, Math, RawHtml, UnknownLanguage, Unsupported};
+    let repeats = matches!(
+        found.rule_id(),
+        Some(Diagram | DuplicateId | Math | RawHtml | UnknownLanguage | Unsupported)
+    );
+    Some((
+        found.rule,
+        found.cause.clone().or_else(|| repeats.then(|| found.message.clone()))?,
+        found.severity,
+    ))
+}

@@ -1,0 +1,117 @@
+//! The first stage: reads `site.toml`, runs the adapters and decides which folders the build reads.
+
+use std::path::PathBuf;
+
+use crate::adapters::{self, Discovery};
+use crate::site::config::Config;
+use crate::site::project::Project;
+use crate::{BuildOptions, Diagnostic, Error, Severity};
+
+/// The complete configuration of a build.
+pub(crate) struct Found {
+    pub(crate) config: Config,
+    pub(crate) folders: Folders,
+    /// Problems of the configuration files.
+    pub(crate) diagnostics: Vec<Diagnostic>,
+    /// Whether another tool's configuration could not be read, so that we do not know which pages may be published.
+    pub(crate) is_incomplete: bool,
+    /// The configuration files that were looked for, whether or not they exist.
+    pub(crate) files: Vec<PathBuf>,
+}
+
+/// The folders that a build reads.
+#[derive(Debug)]
+pub(crate) struct Folders {
+    pub(crate) content: PathBuf,
+    /// Whether the content is the project's root. Only files that pages link to are then published.
+    pub(crate) is_whole_project: bool,
+    /// `templates/` at the root, if it is meant for us. Web applications and other generators have such a folder too.
+    pub(crate) templates: Option<PathBuf>,
+    /// `static/` at the root, if it is meant for us.
+    pub(crate) statics: Option<PathBuf>,
+    /// A further folder with `templates/` and `static/`.
+    pub(crate) theme: Option<PathBuf>,
+    /// What is not content, even inside the content folder.
+    pub(crate) not_content: Vec<PathBuf>,
+}
+
+/// Reads all configuration, each file once.
+///
+/// # Errors
+/// If `site.toml` exists or is required, and cannot be read.
+pub(crate) fn discover(options: &BuildOptions) -> Result<Found, Error> {
+    let (config, diagnostics) = site_toml(options)?;
+    Ok(complete(options, config, diagnostics))
+}
+
+/// Like [`discover`], but an unreadable `site.toml` counts as empty. The build reports it later.
+pub(crate) fn discover_leniently(options: &BuildOptions) -> Found {
+    let (config, diagnostics) = site_toml(options).unwrap_or_default();
+    complete(options, config, diagnostics)
+}
+
+fn site_toml(options: &BuildOptions) -> Result<(Config, Vec<Diagnostic>), Error> {
+    let file = &options.config;
+    match std::fs::read_to_string(file) {
+        Ok(text) => Ok(Config::parse(&file.display().to_string(), &text)),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound && !options.config_required => {
+            Ok(Default::default())
+        }
+        Err(error) => Err(Error::io("read the configuration", file)(error)),
+    }
+}
+
+fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnostic>) -> Found {
+    let Discovery { project, content, diagnostics: of_tools, files } = adapters::discover(options, &config);
+    let is_incomplete = of_tools.iter().any(|problem| problem.severity == Severity::Error);
+    diagnostics.extend(of_tools);
+    let folders = folders(options, &config, &project, content);
+    Found { config: config.with_project(project, options), folders, diagnostics, is_incomplete, files }
+}
+
+fn folders(options: &BuildOptions, config: &Config, project: &Project, content: PathBuf) -> Folders {
+    let is_whole_project = options.content.is_none() && content == options.root();
+    let is_ours = !project.layout.lacks_site_toml || !project.has_tool() && !is_whole_project;
+    let templates = is_ours.then(|| options.beside("templates"));
+    let statics = (is_ours && !project.layout.owns_static).then(|| options.beside("static"));
+    let theme = options.theme.clone().or_else(|| Some(options.beside(config.theme.as_ref()?)));
+    let others =
+        [&theme, &project.layout.tool_templates, &templates, &statics].into_iter().flatten().cloned();
+    let not_content = [options.out_dir(), options.config.clone()].into_iter().chain(others).collect();
+    Folders { content, is_whole_project, templates, statics, theme, not_content }
+}
+
+/// Each of these reads the project's configuration from disk. A build does that only once, and does not call them.
+impl BuildOptions {
+    /// The content folder: the one in the options, the one that the configuration names, or the conventional one.
+    #[must_use]
+    pub fn content_dir(&self) -> PathBuf {
+        discover_leniently(self).folders.content
+    }
+
+    /// The theme folder: the one in the options, or the one that `site.toml` names.
+    #[must_use]
+    pub fn theme_dir(&self) -> Option<PathBuf> {
+        discover_leniently(self).folders.theme
+    }
+
+    /// Whether the content is the project's root. Only files that pages link to are then published.
+    #[must_use]
+    pub fn is_whole_project(&self) -> bool {
+        discover_leniently(self).folders.is_whole_project
+    }
+
+    /// The paths that are not content, even inside the content folder.
+    #[must_use]
+    pub fn not_content(&self) -> Vec<PathBuf> {
+        discover_leniently(self).folders.not_content
+    }
+}
+
+impl Config {
+    /// Adds the options of a build, and the settings in other tools' configuration files.
+    #[must_use]
+    pub fn with(self, options: &BuildOptions) -> Self {
+        complete(options, self, Vec::new()).config
+    }
+}

@@ -1,0 +1,230 @@
+//! The stages of a build, in order. Each takes the result of the one before.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::BuildReport;
+use super::build_record::Record;
+use super::discover::{Folders, Found};
+use crate::base::output::{Destination, Staged};
+use crate::base::path::SourcePath;
+use crate::base::{guard, parallel};
+use crate::demos::{self, Bundle};
+use crate::lints::policy::{self, Problems};
+use crate::markdown::{Document, Included, ParseOptions};
+use crate::site::cache::Cache;
+use crate::site::config::Config;
+use crate::site::source::{SourceTree, Theme};
+use crate::site::{self, Site, active_content, history};
+use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
+
+/// What every stage passes on to the next.
+pub(super) struct Context {
+    pub(super) config: Config,
+    pub(super) folders: Folders,
+    pub(super) theme: Theme,
+    pub(super) problems: Problems,
+    /// The text of each page that has an `allow` comment.
+    allowing: BTreeMap<SourcePath, String>,
+}
+
+/// Everything that a build reads.
+pub(super) struct Inputs {
+    pub(super) context: Context,
+    pub(super) tree: SourceTree,
+}
+
+/// Reads the theme, the content, and the files that pages include.
+pub(super) fn load(found: Found, options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error> {
+    progress.stage("reading content");
+    let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
+    let at_root =
+        (folders.templates.clone().unwrap_or_default(), folders.statics.clone().unwrap_or_default());
+    let own = folders.theme.as_ref().map(|folder| (folder.join("templates"), folder.join("static")));
+    let mut theme = Theme::read_all(&Vec::from_iter([at_root].into_iter().chain(own)))?;
+    let mut tree = SourceTree::default();
+    if is_incomplete {
+        // No page is read, and `[rules]` cannot turn these errors into warnings.
+        config = Config::default();
+        diagnostics.retain(|problem| problem.severity == Severity::Error);
+    } else {
+        tree = SourceTree::read(&folders.content, &folders.not_content)?;
+        tree.apply_layout(&config.project)?;
+        tree.include(&folders.content, options.root(), &config.project);
+        config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
+        diagnostics.append(&mut theme.problems);
+    }
+    let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
+    let allowing = lints::silencing(&tree.pages);
+    Ok(Inputs { context: Context { config, folders, theme, problems, allowing }, tree })
+}
+
+/// The pages as documents.
+pub(super) struct Parsed {
+    pub(super) context: Context,
+    pub(super) documents: Vec<Arc<Document>>,
+    /// Everything but the pages.
+    tree: SourceTree,
+}
+
+/// Parses all pages in parallel. A panic costs one page, and is reported.
+pub(super) fn parse(
+    Inputs { mut context, mut tree }: Inputs,
+    progress: &dyn Progress,
+    cache: &Cache,
+) -> Parsed {
+    progress.stage("parsing");
+    let options =
+        ParseOptions { trust_raw_html: context.config.trust_raw_html, dialect: context.config.dialect };
+    let nothing = Included::new();
+    let results = parallel::map(std::mem::take(&mut tree.pages), |(ref path, ref text)| {
+        let included = tree.included.get(path).unwrap_or(&nothing);
+        match guard::guarded(path.as_str(), || cache.document(path, text, options, included)) {
+            Ok(document) => (document, None),
+            // An empty page takes its place, so that links to it are not reported as well.
+            Err(crash) => (cache.document(path, &Arc::default(), options, &nothing), Some(*crash)),
+        }
+    });
+    let (documents, crashes): (Vec<_>, Vec<_>) = results.into_iter().unzip();
+    context.problems.content.extend(crashes.into_iter().flatten());
+    Parsed { context, documents, tree }
+}
+
+/// The site with its links resolved.
+pub(super) struct Linked {
+    context: Context,
+    site: Site,
+}
+
+/// Decides which documents and files are published, places them, and resolves their links.
+pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress: &dyn Progress) -> Linked {
+    progress.stage("connecting pages");
+    let Context { config, folders, mut problems, .. } = context;
+    let mut omitted = if config.trust_raw_html {
+        Vec::new()
+    } else {
+        active_content::without_script(&mut tree, &config.project)
+    };
+    let mut non_pages = if config.project.pages.skips_non_documentation {
+        site::remove_non_documentation(&mut documents)
+    } else {
+        Vec::new()
+    };
+    let (config, unread_sidebar) = config.completed_by(&documents);
+    non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
+    problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
+
+    let (mut site, assembly) = Site::new(documents, tree.files, &config);
+    if folders.is_whole_project {
+        site.keep_linked_files();
+        policy::retain_linked(&mut omitted, &site);
+    }
+    site.mark_reported(&omitted);
+
+    problems.add_omitted(omitted, &site, &config, &folders.content);
+    problems.add_assembly(assembly, &site, &config);
+    problems.content.extend(non_pages);
+    problems.elsewhere.extend(unread_sidebar.into_iter().chain(site.missing_entries(&config.contents)));
+    Linked { context: Context { config, folders, problems, ..context }, site }
+}
+
+/// A site that is ready to be rendered.
+pub(super) struct Checked {
+    context: Context,
+    site: Site,
+    bundle: Option<Bundle>,
+    pub(super) times: Vec<ModuleTime>,
+    /// Whether the same inputs will always give this site. A commit that git lacks today may be fetched tomorrow.
+    is_final: bool,
+}
+
+/// Runs the lints, and compiles the demos if a page has one.
+pub(super) fn check(
+    Linked { mut context, mut site }: Linked,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+    cache: &Cache,
+) -> Result<Checked, Error> {
+    progress.stage("checking");
+    let Context { config, folders, theme, problems, .. } = &mut context;
+    let is_final = history::mark_outdated(&mut site, &folders.content, config);
+    let (mut times, wrong_times) = lints::times(&site, cache);
+    times
+        .iter_mut()
+        .for_each(|module| module.file = folders.content.join(&module.file).display().to_string());
+    let found: [Vec<Diagnostic>; 4] = [
+        lints::check(&site, cache),
+        wrong_times,
+        render::undrawn(&site, cache),
+        render::unknown_tokens(&site, theme),
+    ];
+    problems.content.extend(found.into_iter().flatten());
+
+    let mut bundle = None;
+    if options.demos != DemoMode::None && site.pages.iter().any(render::has_demo) {
+        progress.stage("making the demos");
+        bundle = Some(demos::bundle_with(options, folders.statics.as_deref(), progress)?)
+            .filter(|bundle| !bundle.files.is_empty());
+    }
+    Ok(Checked { context, site, bundle, times, is_final })
+}
+
+/// Renders the pages. After this stage, all diagnostics are known.
+pub(super) fn render(
+    checked: &mut Checked,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+    cache: &Cache,
+    destination: &dyn Destination,
+) -> BuildReport {
+    progress.stage("rendering");
+    let Checked { context: Context { config, folders, theme, problems, allowing }, site, bundle, .. } =
+        checked;
+    let mistakes = render::render(
+        site,
+        config,
+        theme,
+        &options.beside("templates"),
+        bundle.as_ref(),
+        cache,
+        destination,
+    );
+    problems.content.extend(mistakes.content);
+    problems.elsewhere.extend(mistakes.templates);
+    let diagnostics = std::mem::take(problems).into_report(&folders.content, config, allowing);
+    BuildReport { pages: site.pages.len(), diagnostics, files_written: 0 }
+}
+
+/// Writes the files that depend on all pages at once: the search index and the Markdown copies.
+pub(super) fn index(
+    Checked { context, site, .. }: &Checked,
+    progress: &dyn Progress,
+    cache: &Cache,
+    destination: &dyn Destination,
+) {
+    progress.stage("indexing");
+    rayon::join(
+        || render::search::add(site, &context.config.language, cache, destination),
+        || render::markdown::add(site, &context.config, destination),
+    );
+}
+
+/// Replaces the output folder with the staged files, and records the build for the next run.
+pub(super) fn write(
+    checked: Checked,
+    staged: Staged,
+    mut cache: Cache,
+    record: Option<Record>,
+    report: &mut BuildReport,
+    progress: &dyn Progress,
+) -> Result<(), Error> {
+    progress.stage("writing");
+    let is_final = checked.is_final;
+    cache.end_build();
+    let files = rayon::join(|| staged.commit(), || drop((checked, cache))).0?;
+    report.files_written = files.len();
+    if let Some(record) = record {
+        record.keep(files, report, is_final);
+    }
+    Ok(())
+}

@@ -1,0 +1,156 @@
+//! Builds a [`Site`] from parsed documents.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::config::Config;
+use super::navigation::take_contents;
+use super::{
+    Contents, Page, PageIndex, Site, Target, folders, languages, linked_files, links, missing_targets,
+    unpublished,
+};
+use crate::Diagnostic;
+use crate::base::images::OUTSIDE;
+use crate::base::path::SourcePath;
+use crate::base::{language, parallel};
+use crate::markdown::Document;
+
+impl Site {
+    /// Places documents in a site and resolves their links.
+    #[must_use]
+    pub fn new(
+        documents: Vec<Arc<Document>>,
+        files: BTreeMap<SourcePath, Vec<u8>>,
+        config: &Config,
+    ) -> (Self, Vec<Diagnostic>) {
+        let project = &config.project;
+        let mut site = Self {
+            files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
+            beside: missing_targets::beside(&documents, config),
+            routes: project.links.routes.clone(),
+            rejects_dead_links: project.links.rejects_dead_links,
+            ..Self::default()
+        };
+        let (mut documents, bundles) = unpublished::published(documents, config);
+        remove_not_found_pages(&mut documents);
+        let contents = take_contents(&mut documents, config);
+
+        let mut problems = site.prepare_files(config);
+        problems.extend(site.add_pages(documents, &contents, config));
+        let moved = site.resolve_links(config);
+        problems.extend(site.missing_summary_entries(&contents, config));
+
+        site.keep_linked_files_in(OUTSIDE);
+        site.withhold_files(&bundles);
+        problems.extend(site.unread_pages());
+        problems.extend(site.resolve_url_conflicts(project, moved));
+        (site, problems)
+    }
+
+    /// Applies the project's rules for files that are not Markdown.
+    fn prepare_files(&mut self, config: &Config) -> Vec<Diagnostic> {
+        if config.project.pages.public_folder {
+            self.publish_public_folder();
+        }
+        let problems = if config.project.pages.html_pages { self.take_html_pages() } else { Vec::new() };
+        self.mark_reported(&problems);
+        problems
+    }
+
+    /// Creates the pages, the folders and the navigation.
+    fn add_pages(
+        &mut self,
+        documents: Vec<Arc<Document>>,
+        contents: &Contents,
+        config: &Config,
+    ) -> Vec<Diagnostic> {
+        let (placed, homes) = languages::placed(documents, config);
+        let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
+        self.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
+        self.homes = homes;
+        let mut problems = Vec::new();
+        let mut grouped = folders::group_by_folder(placed, config, &mut problems);
+        problems.extend(self.take_categories(&mut grouped));
+        self.add_folder("", config, contents, &mut grouped);
+        if config.project.navigation.theme_builds_menu {
+            self.list_hidden_sections();
+        }
+        if config.project.is_foreign() {
+            self.deduplicate_urls();
+        }
+        self.listed = contents.listed(self);
+        let has_sidebar = config.project.navigation.sidebar.is_some();
+        let is_listed =
+            |page: &Page| has_sidebar || page.is_hidden() || contents.place(page.file()).is_some();
+        self.in_navigation = (0..self.pages.len()).filter(|index| is_listed(&self.pages[*index])).collect();
+        problems
+    }
+
+    /// Reports entries without a page, if the navigation is a page of the content.
+    fn missing_summary_entries(&self, contents: &Contents, config: &Config) -> Vec<Diagnostic> {
+        let problems = if *contents == config.contents { Vec::new() } else { contents.missing(self) };
+        // Such a summary may list chapters that are not written yet.
+        let allows_drafts = config.project.pages.summary_defines_pages;
+        problems.into_iter().map(|problem| if allows_drafts { problem.note() } else { problem }).collect()
+    }
+
+    /// Resolves all links. Returns the old addresses that another tool leads to pages.
+    fn resolve_links(&mut self, config: &Config) -> Vec<(String, PageIndex)> {
+        let named = links::LinkIndex::of(self, &config.project);
+        let targets: Vec<Vec<Target>> =
+            parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
+        let moved = links::moved(self, config, &named);
+        let mut listed = self.listed.clone();
+        for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
+            *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
+        }
+        self.listed = listed;
+        for (page, targets) in self.pages.iter_mut().zip(targets) {
+            page.targets = targets;
+        }
+        let has_files = |path: &&str| {
+            let inside = format!("{path}/");
+            self.files.range(inside.clone()..).next().is_some_and(|(file, _)| file.starts_with(&inside))
+        };
+        self.only_files = self.missed_files().into_iter().filter(has_files).map(str::to_owned).collect();
+        self.absent.extend(missing_targets::absent(self, &config.project));
+        moved
+    }
+
+    /// Puts the files of VitePress' `public/` at the root, too.
+    fn publish_public_folder(&mut self) {
+        let public = self
+            .files
+            .iter()
+            .filter_map(|(path, bytes)| Some((path.strip_prefix("public/")?.to_owned(), bytes.clone())));
+        for (path, bytes) in public.filter(|(path, _)| !path.ends_with("index.html")).collect::<Vec<_>>() {
+            self.files.entry(path).or_insert(bytes);
+        }
+    }
+
+    /// Pages in another markup. One that is linked is meant as a download.
+    fn unread_pages(&self) -> Vec<Diagnostic> {
+        let linked = linked_files(&self.pages);
+        let unlinked = self.files.keys().filter(|file| !linked.contains(file.as_str()));
+        let unread = unlinked.filter_map(|file| {
+            let ending = [".rst", ".adoc", ".ipynb"].into_iter().find(|ending| file.ends_with(ending))?;
+            let message = format!("a `{ending}` file isn't Markdown, and doesn't become a page");
+            Some(
+                Diagnostic::warning("unsupported", file.as_str(), message)
+                    .hint("convert it to Markdown, or link it"),
+            )
+        });
+        unread.collect()
+    }
+}
+
+/// Removes `404.md`, from which other tools make the page for missing URLs. Next to `403.md`, it is an ordinary page.
+fn remove_not_found_pages(documents: &mut Vec<Arc<Document>>) {
+    let is_number = |path: &SourcePath| path.stem().bytes().all(|byte| byte.is_ascii_digit());
+    let is_not_found = |path: &SourcePath| {
+        path.stem() == "404" && (path.folder().is_empty() || language::is_tag(path.folder()))
+    };
+    if documents.iter().all(|document| is_not_found(&document.path) || !is_number(&document.path)) {
+        documents.retain(|document| !is_not_found(&document.path));
+    }
+}

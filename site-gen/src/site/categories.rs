@@ -1,0 +1,64 @@
+//! `_category_.json` and `_category_.yml`: the label, position and landing page of a folder.
+
+use std::collections::BTreeMap;
+
+use super::folders::FolderContents;
+use super::{NAME_MAX, Page, Site, join, links, titles};
+use crate::Diagnostic;
+use crate::base::guard::tried;
+use crate::markdown::Document;
+
+impl Site {
+    /// Moves what Docusaurus is told of each folder from the files to its shelf.
+    pub(super) fn take_categories(
+        &mut self,
+        grouped: &mut BTreeMap<String, FolderContents>,
+    ) -> Vec<Diagnostic> {
+        let mut problems = Vec::new();
+        for (path, group) in grouped {
+            let mut names = ["_category_.json", "_category_.yml"].into_iter();
+            let Some((name, bytes)) = names.find_map(|name| self.files.remove_entry(&join(path, name)))
+            else {
+                continue;
+            };
+            match tried(|| crate::base::guard::yaml(&String::from_utf8_lossy(&bytes)).ok()).flatten() {
+                Some(category) => group.category = category,
+                None => problems.push(
+                    Diagnostic::warning("config", name, "this is neither JSON nor YAML")
+                        .hint("mend it, or its folder keeps its own name and place"),
+                ),
+            }
+        }
+        problems
+    }
+
+    /// Gives a folder the name, the page and the description that Docusaurus is told.
+    pub(super) fn apply_category(&mut self, path: &str, category: &serde_json::Value) {
+        let Some(folder) = self.folders.get_mut(path) else { return };
+        let link = &category["link"];
+        let id = link["id"].as_str().and_then(|id| id.rsplit('/').next());
+        let is_meant = |Document { path, front_matter, .. }: &Document| {
+            let own = front_matter.extra.get("id").and_then(|id| id.as_str());
+            Some(own.unwrap_or(&links::without_numbers(path.stem()))) == id
+        };
+        let mut children = folder.children.iter().copied().filter(|_| id.is_some());
+        let page = children.find(|child| {
+            !self.pages[*child].is_index() && self.pages[*child].document.as_deref().is_some_and(is_meant)
+        });
+        folder.opening = page.or((link["type"] == "generated-index").then_some(folder.index));
+        if self.pages[folder.index].document.is_none() {
+            link["description"]
+                .as_str()
+                .unwrap_or_default()
+                .clone_into(&mut self.pages[folder.index].introduction);
+        }
+        let label = category["label"].as_str().filter(|label| (1..=NAME_MAX).contains(&label.len()));
+        let Some(label) = label.map(titles::plain_title) else { return };
+        for index in page.into_iter().chain([folder.index]) {
+            match &mut self.pages[index] {
+                Page { document: None, title, .. } => title.clone_from(&label),
+                page => page.label = Some(label.clone()),
+            }
+        }
+    }
+}

@@ -1,0 +1,298 @@
+//! Groups documents by folder, and turns the folders into pages in reading order.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::config::Config;
+use super::languages::Placed;
+use super::navigation::order;
+use super::titles::{self, Titled, is_generic};
+use super::{Contents, Folder, Page, PageIndex, PageKind, Site, join, parent};
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+use crate::markdown::title_of_name;
+
+/// A folder's documents before they have an order.
+#[derive(Debug, Default)]
+pub(super) struct FolderContents {
+    pub(super) index: Option<Placed>,
+    /// Files that would have been its index, too: links to them lead there.
+    pub(super) also: Vec<SourcePath>,
+    /// By file name.
+    pub(super) pages: BTreeMap<String, Placed>,
+    /// Names of the folders in it that hold pages.
+    pub(super) folders: BTreeSet<String>,
+    /// What Docusaurus is told of it: `label`, `position` and `link`.
+    pub(super) category: serde_json::Value,
+}
+
+pub(super) fn group_by_folder(
+    placed: Vec<Placed>,
+    config: &Config,
+    problems: &mut Vec<Diagnostic>,
+) -> BTreeMap<String, FolderContents> {
+    let mut grouped: BTreeMap<String, FolderContents> = BTreeMap::new();
+    // Elsewhere a README beside an index is for those who read the repository.
+    let has_readme_pages = config.project.pages.readme_beside_index;
+    for placed in placed {
+        let mut folder = placed.place.folder().to_owned();
+        let group = grouped.entry(folder.clone()).or_default();
+        if !placed.place.is_index() {
+            group.pages.insert(placed.place.name().to_owned(), placed);
+        } else if let Some(first) = group.index.take() {
+            let gives_way = first.is_readme()
+                || first.place.stem() == "_index"
+                    && !placed.is_readme()
+                    && !config.project.pages.section_indexes;
+            let (kept, left) = if gives_way { (placed, first) } else { (first, placed) };
+            if has_readme_pages && left.is_readme() && !kept.is_readme() {
+                let place = SourcePath::new(join(&folder, "readme.md"));
+                group.pages.insert(left.place.name().to_owned(), Placed { place, ..left });
+            } else {
+                problems.push(duplicate_index(&left.document.path, &kept.document.path, config));
+                group.also.push(left.document.path.clone());
+            }
+            group.index = Some(kept);
+        } else {
+            group.index = Some(placed);
+        }
+        while let Some(above) = parent(&folder).map(str::to_owned) {
+            let name = folder[above.len()..].trim_start_matches('/').to_owned();
+            grouped.entry(above.clone()).or_default().folders.insert(name);
+            folder = above;
+        }
+    }
+    promote_sibling_pages(&mut grouped);
+    if let Some(root) = grouped.get_mut("").filter(|root| root.index.is_none()) {
+        let mut asking = root.pages.extract_if(.., |_, placed| placed.document.front_matter.is_front_page);
+        root.index = asking.next().map(|(_, placed)| placed);
+    }
+    grouped
+}
+
+/// The warning for a second index of a folder.
+fn duplicate_index(left: &SourcePath, kept: &SourcePath, config: &Config) -> Diagnostic {
+    let problem =
+        Diagnostic::warning("same-url", left.as_str(), format!("`{kept}` stands for this folder already"));
+    // At the top of another tool's content, nobody meant it as a page.
+    let is_advice = config.project.has_tool() && left.as_str().eq_ignore_ascii_case("readme.md");
+    let problem = problem.hint("this page is left out; rename it to have both");
+    Diagnostic { is_advice, ..problem.one_of(format!("`{}` beside `{}`", left.name(), kept.name())) }
+}
+
+/// Lets `guide.md` stand for the folder `guide` beside it, as its address does, unless a page in there does.
+fn promote_sibling_pages(grouped: &mut BTreeMap<String, FolderContents>) {
+    let without = grouped.iter().filter(|(path, group)| !path.is_empty() && group.index.is_none());
+    for path in without.map(|(path, _)| path.clone()).collect::<Vec<_>>() {
+        let above = parent(&path).and_then(|above| grouped.get_mut(above));
+        let index = above.and_then(|above| {
+            let is_its = |placed: &Placed| {
+                join(placed.place.folder(), placed.place.stem()) == path
+                    && placed.document.front_matter.slug.is_none()
+            };
+            let (name, _) = above.pages.iter().find(|(_, placed)| is_its(placed))?;
+            let name = name.clone();
+            above.pages.remove(&name)
+        });
+        if let Some(group) = grouped.get_mut(&path) {
+            group.index = index;
+        }
+    }
+}
+
+impl Site {
+    /// Adds a folder's index and everything below it, in reading order.
+    pub(super) fn add_folder(
+        &mut self,
+        path: &str,
+        config: &Config,
+        contents: &Contents,
+        grouped: &mut BTreeMap<String, FolderContents>,
+    ) {
+        let Some(group) = grouped.remove(path) else {
+            // A site without pages still has a front page.
+            if path.is_empty() {
+                self.add_page(index_page(self, path, None, false, config, contents, config.language.clone()));
+                self.folders.insert(String::new(), Folder::default());
+            }
+            return;
+        };
+        let names = order::ordered(
+            path,
+            self.home(path),
+            &group,
+            grouped,
+            contents,
+            &config.project.navigation.weights,
+        );
+        let has_modules = group.pages.keys().any(|name| order::is_module(name));
+        let language = self.text_language(path, group.index.as_ref(), config);
+        let index =
+            self.add_page(index_page(self, path, group.index, has_modules, config, contents, language));
+        self.by_source.extend(group.also.into_iter().map(|path| (path, index)));
+        self.folders.insert(path.to_owned(), Folder { index, ..Folder::default() });
+        let mut pages = group.pages;
+        for name in names {
+            let child = match pages.remove(&name) {
+                Some(placed) => {
+                    let language = self.text_language(path, Some(&placed), config);
+                    let page = leaf_page(self, &placed, config, contents, language);
+                    self.add_page(Page { url: self.in_language(&page, &page.url), ..page })
+                }
+                None => {
+                    let child = self.pages.len();
+                    self.add_folder(&join(path, &name), config, contents, grouped);
+                    child
+                }
+            };
+            if config.project.navigation.theme_builds_menu {
+                self.hide_if_empty(child);
+            }
+            // Another language isn't a part of this one; where each has a folder, the first page leads to all.
+            let is_language =
+                path.is_empty() && self.homes.contains_key(&name) && self.homes.contains_key("");
+            let is_listed = !is_language && !self.pages[child].is_hidden();
+            if let Some(folder) = self.folders.get_mut(path).filter(|_| is_listed) {
+                folder.children.push(child);
+            }
+        }
+        self.apply_category(path, &group.category);
+        if config.project.navigation.groups_named_by_folder {
+            self.name_group(index, contents);
+        }
+    }
+
+    fn add_page(&mut self, page: Page) -> PageIndex {
+        let index = self.pages.len();
+        if let Some(document) = page.document.as_ref().filter(|_| !page.is_borrowed) {
+            self.by_source.insert(document.path.clone(), index);
+        }
+        self.by_place.insert(page.place.clone(), index);
+        self.pages.push(page);
+        index
+    }
+
+    fn text_language(&self, folder: &str, placed: Option<&Placed>, config: &Config) -> String {
+        let said = placed.and_then(|placed| placed.document.front_matter.language.clone());
+        let home = placed.and_then(|placed| placed.borrowed.as_deref()).unwrap_or_else(|| self.home(folder));
+        said.or_else(|| self.homes.get(home).cloned()).unwrap_or_else(|| config.language.clone())
+    }
+
+    /// Whether a page has others under it.
+    fn has_children(&self, page: &Page) -> bool {
+        page.is_index() && self.folders.get(&page.folder).is_some_and(|folder| !folder.children.is_empty())
+    }
+
+    /// Keeps a page without text and without pages under it out of the navigation: a layout of Hugo's would fill it.
+    fn hide_if_empty(&mut self, index: PageIndex) {
+        let is_alone = !self.has_children(&self.pages[index]);
+        if let Some(document) = &mut self.pages[index].document
+            && is_alone
+            && document.text.get(document.start..).is_some_and(|text| text.trim().is_empty())
+        {
+            Arc::make_mut(document).front_matter.is_hidden = true;
+        }
+    }
+
+    /// Lists the pages of a hidden section in its place, where they are most of their language's: the theme made it the menu.
+    pub(super) fn list_hidden_sections(&mut self) {
+        let mut totals: BTreeMap<String, usize> = BTreeMap::new();
+        for page in self.pages.iter().filter(|page| !page.is_hidden()) {
+            *totals.entry(self.home(&page.folder).to_owned()).or_default() += 1;
+        }
+        // How many pages are listed under each. A folder comes after those in it.
+        let mut sizes = vec![0; self.pages.len()];
+        for path in self.folders.keys().rev().cloned().collect::<Vec<_>>() {
+            let Folder { index, children, .. } = self.folders[&path].clone();
+            sizes[index] = children.iter().map(|child| 1 + sizes[*child]).sum();
+            let home = self.home(&path);
+            let is_most = path != home && totals.get(home).is_some_and(|total| 2 * sizes[index] > *total);
+            let above = parent(&path).filter(|_| is_most && self.pages[index].is_hidden());
+            if let Some(above) = above.and_then(|above| self.folders.get_mut(above)) {
+                above.children.extend(children);
+                above.children.sort_unstable();
+            }
+        }
+    }
+
+    /// To Starlight the label of an index, such as "Overview", is for an entry in its folder's group. Here the index is the group,
+    /// unless the sidebar names it or its folder.
+    fn name_group(&mut self, index: PageIndex, contents: &Contents) {
+        let page = &self.pages[index];
+        let home = self.home(&page.folder);
+        let is_listed = |path: &str| {
+            contents.has(path)
+                || path.strip_prefix(home).is_some_and(|rest| contents.has(rest.trim_start_matches('/')))
+        };
+        if page.folder != home
+            && self.has_children(page)
+            && !is_listed(page.file())
+            && !is_listed(&page.place)
+        {
+            let folder = page.folder.rsplit('/').next().filter(|_| is_generic(&page.title));
+            self.pages[index].label = folder.map(title_of_name);
+        }
+    }
+}
+
+fn index_page(
+    site: &Site,
+    path: &str,
+    placed: Option<Placed>,
+    has_modules: bool,
+    config: &Config,
+    contents: &Contents,
+    language: String,
+) -> Page {
+    let is_borrowed = placed.as_ref().is_some_and(|placed| placed.borrowed.is_some());
+    let (document, title, label) = match placed.map(|placed| titles::called(site, &placed, config, contents))
+    {
+        Some(Titled { document, title, label }) => (Some(document), config.set(&language, &title), label),
+        None if path.is_empty() => (None, config.title.clone(), None),
+        None => {
+            let name = contents.name(&format!("{path}/")).or_else(|| contents.folder_name(path));
+            let by_folder = || title_of_name(path.rsplit('/').next().unwrap_or(path));
+            (None, name.map_or_else(by_folder, str::to_owned), None)
+        }
+    };
+    Page {
+        url: join(path, "index.html"),
+        title,
+        label,
+        introduction: String::new(),
+        language,
+        is_borrowed,
+        is_outdated: false,
+        kind: if has_modules { PageKind::Track } else { PageKind::Folder },
+        folder: path.to_owned(),
+        place: join(path, ""),
+        document,
+        targets: Vec::new(),
+    }
+}
+
+fn leaf_page(site: &Site, placed: &Placed, config: &Config, contents: &Contents, language: String) -> Page {
+    let Titled { document, title, label } = titles::called(site, placed, config, contents);
+    let Placed { place, borrowed, .. } = placed;
+    let folder = place.folder();
+    let is_module = order::is_module(place.name());
+    let address = match document.front_matter.slug.as_deref() {
+        Some(slug) if slug.contains('/') => slug.trim_start_matches('/').to_owned(),
+        Some(slug) => join(folder, slug),
+        None => join(folder, place.stem()),
+    };
+    Page {
+        url: join(&address, "index.html"),
+        title: config.set(&language, &title),
+        label,
+        introduction: String::new(),
+        language,
+        is_borrowed: borrowed.is_some(),
+        is_outdated: false,
+        kind: if is_module { PageKind::Module } else { PageKind::Page },
+        folder: folder.to_owned(),
+        place: join(folder, place.stem()),
+        document: Some(document),
+        targets: Vec::new(),
+    }
+}

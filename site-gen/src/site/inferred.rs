@@ -1,0 +1,102 @@
+//! Completes the configuration with what only the pages can say: the site's language, name and sidebar.
+
+use std::sync::Arc;
+
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+
+use super::Contents;
+use super::config::Config;
+use super::titles::is_generic;
+use crate::Diagnostic;
+use crate::base::language;
+use crate::markdown::Document;
+
+/// The characters of a site's name that fit into the head of a page on a phone, roughly.
+const NAME_MAX: usize = 32;
+
+/// So many words above a heading are more than a remark, such as one about translations.
+const REMARK_WORDS_MAX: usize = 15;
+
+impl Config {
+    /// Fills in the language, the navigation and the title. Returns a warning if the project's sidebar names none of the pages.
+    pub(crate) fn completed_by(mut self, documents: &[Arc<Document>]) -> (Self, Option<Diagnostic>) {
+        let originals = documents
+            .iter()
+            .filter(|document| !document.path.as_str().split(['/', '.']).any(language::is_tag));
+        if let Some(tag) = language::by_letters(originals.map(|document| &*document.description))
+            .filter(|_| !self.has_language)
+        {
+            tag.clone_into(&mut self.language);
+        }
+        let has_summary = documents.iter().any(|document| document.path.as_str() == "SUMMARY.md");
+        let mut warning = None;
+        if let Some(sidebar) = self.project.navigation.sidebar.as_ref().filter(|_| !has_summary) {
+            match sidebar.resolve(documents, &self.language, &self.project.links.routes) {
+                Ok(contents) => self.contents = contents,
+                Err(problem) => warning = Some(*problem),
+            }
+        }
+        (self.named_by(documents), warning)
+    }
+
+    /// With the name of the first page, where nobody gave the site one.
+    fn named_by(self, documents: &[Arc<Document>]) -> Self {
+        if !self.title.is_empty() {
+            return self;
+        }
+        let depth = |document: &Document| document.path.as_str().matches('/').count();
+        let summary =
+            documents.iter().find_map(|document| Contents::of_summary(document)).unwrap_or_default();
+        let first = documents.iter().min_by_key(|document| {
+            let place = summary.place(document.path.as_str()).unwrap_or(usize::MAX);
+            let path = &document.path;
+            // Notes that lie about in a project come behind the front page of its documentation.
+            let is_front = path.is_index() && matches!(path.folder(), "" | "docs" | "doc");
+            let is_readme = path.stem().eq_ignore_ascii_case("readme");
+            (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
+        });
+        // What a front page without a title is called is no name for a site.
+        let named = first.filter(|document| document.title != crate::markdown::title_of_name(""));
+        let project = self.project.metadata.project_name.as_deref().filter(|name| !is_generic(name));
+        let named = named.filter(|document| project.is_none_or(|project| names_site(document, project)));
+        let title = named.map(|document| without_slogan(&document.title)).or(self
+            .project
+            .metadata
+            .project_name
+            .as_deref());
+        let title = title.unwrap_or("Documentation").to_owned();
+        Self { title, ..self }
+    }
+}
+
+/// Whether the title of a first page is a better name than its project's, and not only that of a section.
+fn names_site(document: &Document, project: &str) -> bool {
+    let letters = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    let heading = document.headings.iter().find(|heading| heading.id == document.title_id);
+    let end =
+        heading.filter(|_| document.front_matter.title.is_none()).map_or(0, |heading| heading.span.start);
+    let text = document.text.get(document.start..).unwrap_or_default();
+    let above = crate::base::guard::tried(|| {
+        let events = Parser::new(text).into_offset_iter();
+        Vec::from_iter(events.take_while(|(_, span)| document.start + span.start < end))
+    });
+    let (mut words, mut links) = (0, 0usize);
+    for (event, _) in above.unwrap_or_default() {
+        match event {
+            Event::Start(Tag::Link { .. } | Tag::Image { .. }) => links += 1,
+            Event::End(TagEnd::Link | TagEnd::Image) => links = links.saturating_sub(1),
+            Event::Text(text) if links == 0 => {
+                words += text.split_whitespace().filter(|word| word.contains(char::is_alphabetic)).count();
+            }
+            _ => {}
+        }
+    }
+    letters(&document.title).contains(&letters(project))
+        || words <= REMARK_WORDS_MAX && !is_generic(&document.title)
+}
+
+/// The name in a long title such as `Relay — messages that always arrive`.
+fn without_slogan(title: &str) -> &str {
+    let end = [" — ", " – ", " - ", " | "].into_iter().filter_map(|sign| title.find(sign)).min();
+    end.filter(|end| *end > 0 && title.chars().count() > NAME_MAX).map_or(title, |end| &title[..end])
+}

@@ -1,0 +1,172 @@
+//! Finds the heading that a link's fragment names. Tools differ in how they derive anchors from headings.
+
+use std::collections::BTreeSet;
+use std::sync::OnceLock;
+
+use foldhash::HashMap;
+use unicode_normalization::UnicodeNormalization as _;
+
+use super::{Anchor, AnchorState};
+use crate::markdown::{Heading, authors_id, slug};
+use crate::site::{NAME_MAX, Page};
+
+/// What a link's `#part` can name on a page.
+pub(super) struct Anchors<'a> {
+    ids: BTreeSet<&'a str>,
+    headings: &'a [Heading],
+    /// The Markdown that they stand in.
+    text: &'a str,
+    /// Headings by what Python-Markdown calls them, once somebody has written one that isn't there.
+    by_ascii_slug: OnceLock<HashMap<String, &'a Heading>>,
+    /// Likewise, by what VitePress calls them.
+    by_dashed_slug: OnceLock<HashMap<String, &'a Heading>>,
+    /// Likewise, ids by their letters alone: tools differ in what they make of all else.
+    by_letters: OnceLock<HashMap<String, &'a str>>,
+    /// Likewise, by those of the page that it translates.
+    by_original: OnceLock<HashMap<&'a str, &'a str>>,
+}
+
+impl<'a> Anchors<'a> {
+    pub(super) fn of(page: &'a Page) -> Self {
+        let headings = page.document.as_deref().map_or(&[][..], |document| &document.headings);
+        Self {
+            ids: page.anchors().collect(),
+            headings,
+            text: page.document.as_deref().map_or("", |document| &document.text),
+            by_ascii_slug: OnceLock::new(),
+            by_dashed_slug: OnceLock::new(),
+            by_letters: OnceLock::new(),
+            by_original: OnceLock::new(),
+        }
+    }
+
+    pub(super) fn find(&self, fragment: &str) -> Anchor {
+        let found = |id: &str, state| Anchor { id: id.to_owned(), state };
+        let id = authors_id(fragment.trim_start_matches("user-content-"));
+        // GitHub doesn't mind capitals either.
+        if let Some(id) = self.ids.get(id.as_str()).or_else(|| self.ids.get(id.to_lowercase().as_str())) {
+            return found(id, AnchorState::Found);
+        }
+        let by_ascii_slug = self.by_ascii_slug.get_or_init(|| ascii_slugs(self.headings));
+        match by_ascii_slug.get(&fragment.to_lowercase()) {
+            // It has an id of its own, and the link names it by its text; or a badge has left a dash at its end.
+            Some(heading)
+                if !heading.id.starts_with(&slug(&heading.text))
+                    || heading.id.trim_matches('-') == fragment =>
+            {
+                found(&heading.id, AnchorState::Found)
+            }
+            Some(heading) => found(&heading.id, AnchorState::OtherDialect),
+            None => match self.by_dashed_slug().get(fragment.to_lowercase().trim_end_matches('-')) {
+                Some(heading) => found(&heading.id, AnchorState::Found),
+                None => match self.by_letters().get(&letters(fragment)) {
+                    Some(id) => found(id, AnchorState::OtherDialect),
+                    None => found(fragment, AnchorState::Dead),
+                },
+            },
+        }
+    }
+
+    /// The heading of a translation that stands where one of its original does, if both have the same outline.
+    pub(super) fn in_place_of(&self, original: &Self, id: &str) -> Option<&'a str> {
+        let places = self.by_original.get_or_init(|| {
+            let levels =
+                |anchors: &Self| anchors.headings.iter().map(|heading| heading.level).collect::<Vec<_>>();
+            let pairs = original.headings.iter().zip(self.headings);
+            let pairs = pairs.map(|(theirs, ours)| (theirs.id.as_str(), ours.id.as_str()));
+            if levels(self) == levels(original) { pairs.collect() } else { HashMap::default() }
+        });
+        places.get(id).copied()
+    }
+
+    fn by_letters(&self) -> &HashMap<String, &'a str> {
+        self.by_letters.get_or_init(|| {
+            let texts =
+                self.headings.iter().rev().map(|heading| (letters(&heading.text), heading.id.as_str()));
+            let ids = self.ids.iter().map(|id| (letters(id), *id));
+            ids.chain(texts).filter(|(letters, _)| !letters.is_empty()).collect()
+        })
+    }
+
+    fn by_dashed_slug(&self) -> &HashMap<String, &'a Heading> {
+        // Backwards, so that the first of a name stays.
+        let slugs = self.headings.iter().rev().map(|heading| (dashed_slug(&heading.text), heading));
+        // It leaves out `:smile:`, and takes `&rarr;` for a word.
+        let others = self.headings.iter().rev().flat_map(|heading| {
+            let is_emoji = |word: &&str| word.len() > 2 && word.starts_with(':') && word.ends_with(':');
+            let words: Vec<_> = heading.text.split(' ').filter(|word| !is_emoji(word)).collect();
+            let written = self
+                .text
+                .get(heading.span.clone())
+                .filter(|line| line.len() <= NAME_MAX && line.contains('&'));
+            written
+                .map(dashed_slug)
+                .into_iter()
+                .chain([dashed_slug(&words.join(" "))])
+                .map(move |slug| (slug, heading))
+        });
+        self.by_dashed_slug.get_or_init(|| others.chain(slugs).collect())
+    }
+}
+
+/// The letters and digits of a name, small and without accents.
+pub(crate) fn letters(name: &str) -> String {
+    name.to_lowercase().nfkd().filter(|c| c.is_alphanumeric()).collect()
+}
+
+/// What VitePress calls a heading: no accents, runs of blanks and punctuation as one dash, `_` before a first digit.
+fn dashed_slug(text: &str) -> String {
+    let plain: String = text.to_lowercase().nfkd().filter(|c| !('\u{300}'..='\u{36f}').contains(c)).collect();
+    let words = plain.split(|c: char| c.is_whitespace() || c.is_ascii_punctuation() || "“”‘’".contains(c));
+    let slug = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
+    if slug.starts_with(|first: char| first.is_ascii_digit()) { format!("_{slug}") } else { slug }
+}
+
+/// What Python-Markdown calls a heading: ASCII only, runs of blanks and dashes as one dash.
+fn ascii_slug(text: &str) -> String {
+    let lower = text.to_lowercase();
+    let kept: String =
+        lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | ' ')).collect();
+    let words = kept.split(['-', ' ']).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-")
+}
+
+/// Headings by what Python-Markdown calls them: repeats are numbered `_1`, `_2`.
+fn ascii_slugs(headings: &[Heading]) -> HashMap<String, &Heading> {
+    let mut slugs = HashMap::default();
+    // What the last heading of each name was called.
+    let mut last: HashMap<String, String> = HashMap::default();
+    for heading in headings {
+        let slug = last.entry(ascii_slug(&heading.text)).or_insert_with_key(String::clone);
+        while slug.is_empty() || slugs.contains_key(slug) {
+            *slug = match slug.rsplit_once('_').and_then(|(base, n)| Some((base, n.parse::<usize>().ok()?))) {
+                Some((base, repeats)) => format!("{base}_{}", repeats + 1),
+                None => format!("{slug}_1"),
+            };
+        }
+        slugs.insert(slug.clone(), heading);
+    }
+    slugs
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+
+    #[test]
+    fn python_markdowns_slugs_squeeze_dashes() {
+        assert_eq!(ascii_slug("Fast & Slow -- Paths"), "fast-slow-paths");
+    }
+
+    #[test]
+    fn python_markdowns_repeats_are_numbered_with_an_underscore() {
+        let heading =
+            |text: &str, id: &str| Heading { level: 2, text: text.to_owned(), id: id.to_owned(), span: 0..0 };
+        let headings = [heading("Quiz", "quiz"), heading("Quiz", "quiz-1"), heading("Quiz", "quiz-2")];
+        let slugs = BTreeMap::from_iter(ascii_slugs(&headings));
+        let ids: Vec<_> = slugs.iter().map(|(slug, heading)| (slug.as_str(), heading.id.as_str())).collect();
+        assert_eq!(ids, [("quiz", "quiz"), ("quiz_1", "quiz-1"), ("quiz_2", "quiz-2")]);
+    }
+}

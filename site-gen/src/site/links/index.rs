@@ -1,0 +1,147 @@
+//! Lookup tables for everything that a link can name, built once for all links.
+
+use std::path::Path;
+use std::sync::OnceLock;
+
+use foldhash::HashMap;
+
+use super::anchors::{Anchors, letters};
+use super::permalinks::{Permalinks, urlized};
+use super::{Anchor, AnchorState, without_numbers};
+use crate::base::path::{linked_path, normal};
+use crate::base::url::is_address;
+use crate::markdown::{FrontMatter, slug};
+use crate::site::missing_targets::DEPTH_MAX;
+use crate::site::project::{Project, Redirect, UrlNames};
+use crate::site::{Page, PageIndex, Site, redirects};
+
+/// What links can name, found once for all of them.
+pub(in crate::site) struct LinkIndex<'a> {
+    pub(super) by_url: HashMap<String, PageIndex>,
+    /// By the name of their file, or of the folder that they stand for.
+    pub(super) by_name: HashMap<&'a str, Vec<PageIndex>>,
+    /// Empty unless Hugo makes addresses by a pattern.
+    pub(super) permalinks: Permalinks<'a>,
+    /// Where the tool's redirects lead, by [`old_address`].
+    pub(super) moved: HashMap<String, String>,
+    /// Folders by what Hugo calls them in addresses; empty for other tools.
+    folders: HashMap<String, &'a str>,
+    /// Of each page that a link has asked about.
+    anchors: Vec<OnceLock<Anchors<'a>>>,
+}
+
+impl<'a> LinkIndex<'a> {
+    pub(in crate::site) fn of(site: &'a Site, project: &Project) -> Self {
+        let permalinks = if project.links.permalinks { Permalinks::of(site) } else { Permalinks::default() };
+        let (mut by_url, mut by_name) = (HashMap::default(), HashMap::<_, Vec<_>>::default());
+        for (index, page) in site.pages.iter().enumerate() {
+            by_name
+                .entry(page.place.trim_end_matches('/').rsplit('/').next().unwrap_or_default())
+                .or_default()
+                .push(index);
+            by_url.entry(page.url.clone()).or_insert(index);
+        }
+        // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
+        for (index, page) in site.pages.iter().enumerate() {
+            by_url.entry(without_numbers(&page.url)).or_insert(index);
+            if project.has_tool() {
+                by_url.entry(as_served(&page.url)).or_insert(index);
+                by_url.entry(normal(&page.place, "index.html")).or_insert(index);
+            }
+            if project.links.url_names != UrlNames::Unchanged {
+                let served = if project.links.url_names == UrlNames::Slugs { slug } else { urlized };
+                let names: Vec<_> = page.place.split('/').map(served).collect();
+                by_url.entry(normal(&names.join("/"), "index.html")).or_insert(index);
+            }
+            for address in other_urls(page, project) {
+                by_url
+                    .entry(
+                        site.in_language(page, &format!("{}/index.html", address.trim_end_matches(".html"))),
+                    )
+                    .or_insert(index);
+            }
+        }
+        // Backwards, so that the first for an address stays.
+        let moved = project.redirects.iter().rev().map(|Redirect { from, to }| {
+            let to = if is_address(to) { to.clone() } else { format!("/{}", to.trim_start_matches('/')) };
+            (canonical_old_url(&without_routes(site, &linked_path("", from))), to)
+        });
+        let folders = site.folders.keys().filter(|_| project.links.url_names == UrlNames::Sanitized);
+        Self {
+            folders: folders.map(|folder| (as_served(folder), folder.as_str())).collect(),
+            by_url,
+            by_name,
+            permalinks,
+            moved: moved.collect(),
+            anchors: site.pages.iter().map(|_| OnceLock::new()).collect(),
+        }
+    }
+
+    /// An address with its folders spelled as on the disk, so that links which miss one thing say so.
+    pub(super) fn respelled(&self, path: String) -> String {
+        let ends = path.match_indices('/').take(DEPTH_MAX).map(|(end, _)| end);
+        let known = ends.filter_map(|end| Some((self.folders.get(&as_served(&path[..end]))?, end))).last();
+        known.map(|(folder, end)| format!("{folder}{}", &path[end..])).unwrap_or(path)
+    }
+
+    /// What a `#part` names on a page; none for its beginning.
+    pub(in crate::site) fn anchor(&self, site: &'a Site, page: PageIndex, fragment: &str) -> Option<Anchor> {
+        // Starlight's name for the top, GitHub's for a README, and what browsers search for.
+        if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
+            return None;
+        }
+        // The cause is told, once.
+        if site.stands_in(&site.pages[page]) {
+            return None;
+        }
+        let anchors = |page: PageIndex| self.anchors[page].get_or_init(|| Anchors::of(&site.pages[page]));
+        let mut anchor = anchors(page).find(fragment);
+        // Translators change headings, and leave links as they are.
+        if anchor.state == AnchorState::Dead
+            && let Some(original) = site.original(&site.pages[page]).map(anchors)
+            && let Some(id) = anchors(page).in_place_of(original, &original.find(fragment).id)
+        {
+            anchor = Anchor { id: id.to_owned(), state: AnchorState::OtherDialect };
+        }
+        let is_title = || fragment == "readme" || letters(fragment) == letters(&site.pages[page].title);
+        (anchor.state != AnchorState::Dead || !is_title()).then_some(anchor)
+    }
+}
+
+/// Where other tools publish a page, by what its front matter says.
+fn other_urls(page: &Page, project: &Project) -> Vec<String> {
+    // Docusaurus' page for a folder without one.
+    let category =
+        page.is_index().then(|| format!("category/{}", slug(page.label.as_ref().unwrap_or(&page.title))));
+    let Some(document) = &page.document else { return Vec::from_iter(category) };
+    let FrontMatter { extra, aliases, slug, .. } = &document.front_matter;
+    let said = |key: &str| extra.get(key)?.as_str();
+    let beside = said("id").into_iter().chain(slug.as_deref()).map(|name| normal(&page.folder, name));
+    let from_root = said("url").into_iter().chain(said("permalink")).chain(slug.as_deref());
+    let from_root = from_root.chain(aliases.iter().map(String::as_str)).map(|address| normal("", address));
+    let moved = aliases.iter().map(|alias| normal("", &redirects::from_root(page, alias, project)));
+    beside.chain(moved).chain(from_root).chain(category).collect()
+}
+
+/// An address as Hugo and Astro make it of a file's name.
+pub(super) fn as_served(url: &str) -> String {
+    url.to_lowercase().replace(' ', "-")
+}
+
+/// An address without what tools and authors write in several ways.
+pub(super) fn canonical_old_url(path: &str) -> String {
+    let path = [".html", ".md", ".mdx"].iter().find_map(|ending| path.strip_suffix(ending)).unwrap_or(path);
+    as_served(path.trim_end_matches("/index").trim_end_matches("/README"))
+}
+
+/// `base/uk/docs/a` → `uk/a`.
+pub(super) fn without_routes(site: &Site, path: &str) -> String {
+    let below = |path: &str| {
+        let rest =
+            site.routes.iter().fold(Path::new(path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+        rest.to_string_lossy().into_owned()
+    };
+    let path = below(path);
+    let home = site.home(&path);
+    normal(home, &below(path[home.len()..].trim_start_matches('/')))
+}

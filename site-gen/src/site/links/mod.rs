@@ -1,0 +1,141 @@
+//! Where links lead.
+
+mod anchors;
+mod index;
+mod permalinks;
+mod resolver;
+
+pub(crate) use anchors::letters;
+pub(super) use index::LinkIndex;
+pub(super) use resolver::{moved, targets};
+
+use super::PageIndex;
+use crate::base::url::decoded;
+
+/// Where a link leads.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Target {
+    /// A page of the site.
+    Page {
+        /// Which.
+        page: PageIndex,
+        /// The anchor on it; none for its beginning.
+        anchor: Option<Anchor>,
+    },
+    /// A file that is copied, or written for programs, by its URL from the root.
+    File(String),
+    /// An address outside the site, written by the author or found in `[external]`.
+    External(String),
+    /// An image on another site, which the pages' policy doesn't let them show.
+    Blocked(String),
+    /// Something else with a scheme, such as `mailto:`.
+    Other(String),
+    /// An address that would run script: nowhere, unless authors are trusted with it.
+    Refused,
+    /// Nothing: what isn't there, as a path from the content folder.
+    Dead(String),
+}
+
+/// The part behind `#`, checked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Anchor {
+    /// The anchor to link to: the one written, or the one that was meant.
+    pub id: String,
+    /// How far it can be trusted.
+    pub state: AnchorState,
+}
+
+/// Whether an anchor exists.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AnchorState {
+    /// It does.
+    Found,
+    /// It is what another tool would have called this heading.
+    OtherDialect,
+    /// It doesn't.
+    Dead,
+}
+
+/// The first step of a relative link that leads down or stays: a name in the same folder.
+pub(super) fn first_step(destination: &str) -> Option<String> {
+    if has_scheme(destination) || destination.starts_with(['/', '#']) {
+        return None;
+    }
+    let path = decoded(destination.split(['#', '?']).next()?);
+    let path = path.trim_start_matches("./");
+    let step = path.split('/').next()?;
+    (!step.is_empty() && step != "..").then(|| step.to_owned())
+}
+
+/// The URL of one file of the site as seen from another, both from the root. Always names the file.
+#[must_use]
+pub fn relative_url(from: &str, to: &str) -> String {
+    let same = from.bytes().zip(to.bytes()).take_while(|(from, to)| from == to).count();
+    let shared = from.as_bytes()[..same].iter().rposition(|byte| *byte == b'/').map_or(0, |slash| slash + 1);
+    let steps = from[shared..].bytes().filter(|byte| *byte == b'/').count();
+    encoded(&("../".repeat(steps) + &to[shared..]))
+}
+
+/// `01-guide/2_start` → `guide/start`.
+pub(super) fn without_numbers(path: &str) -> String {
+    let names = path.split('/').map(|name| {
+        let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());
+        rest.strip_prefix(['-', '_', '.']).filter(|_| rest != name).unwrap_or(name)
+    });
+    names.collect::<Vec<_>>().join("/")
+}
+
+fn has_scheme(destination: &str) -> bool {
+    let Some((scheme, _)) = destination.split_once(':') else { return false };
+    scheme.starts_with(|first: char| first.is_ascii_alphabetic())
+        && scheme.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '+' | '-' | '.'))
+}
+
+fn encoded(path: &str) -> String {
+    if path.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'.' | b'-' | b'_')) {
+        return path.to_owned();
+    }
+    let mut url = String::with_capacity(path.len());
+    for character in path.chars() {
+        match character {
+            // Browsers leave a tab out.
+            '\0'..=' ' | '"' | '<' | '>' | '#' | '?' | '%' | '\\' | '^' | '`' | '{' | '|' | '}' | '\x7f' => {
+                url.push_str(&format!("%{:02X}", u32::from(character)));
+            }
+            // A colon in the first step would read as a scheme.
+            ':' if !url.contains('/') => url.push_str("%3A"),
+            other => url.push(other),
+        }
+    }
+    url
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::path::normal;
+
+    #[test]
+    fn urls_are_relative_and_name_the_file() {
+        assert_eq!(relative_url("index.html", "a/index.html"), "a/index.html");
+        assert_eq!(relative_url("a/x/index.html", "a/y/index.html"), "../y/index.html");
+        assert_eq!(relative_url("a/x/index.html", "index.html"), "../../index.html");
+        assert_eq!(relative_url("a/index.html", "a/index.html"), "index.html");
+        assert_eq!(relative_url("index.html", "a b/c#1.png"), "a%20b/c%231.png");
+        assert_eq!(relative_url("index.html", "a\tb/c\n.png"), "a%09b/c%0A.png");
+    }
+
+    #[test]
+    fn paths_are_normal_and_what_leads_out_says_so() {
+        assert_eq!(normal("a/b", "../c/./d.md"), "a/c/d.md");
+        assert_eq!(normal("a", "../../x/"), "../x");
+        assert_eq!(normal("", "../../x/y.md"), "../../x/y.md");
+    }
+
+    #[test]
+    fn percent_escapes_are_read_and_broken_ones_left() {
+        assert_eq!(decoded("a%20b%2"), "a b%2");
+        assert_eq!(decoded("%D1%89"), "щ");
+        assert_eq!(decoded("%FF"), "%FF");
+    }
+}

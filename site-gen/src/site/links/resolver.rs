@@ -1,0 +1,366 @@
+//! Resolves each link: first against its file, as GitHub does, and then in the other ways that the link policy allows.
+
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use foldhash::HashSet;
+
+use super::index::{LinkIndex, as_served, canonical_old_url, without_routes};
+use super::{Anchor, AnchorState, Target, encoded, has_scheme};
+use crate::base::images::{outside_url, shared_url};
+use crate::base::path::{SourcePath, linked_path, normal};
+use crate::base::url::decoded;
+use crate::markdown::{Link, is_harmless_address};
+use crate::site::config::Config;
+use crate::site::project::{Project, Redirect};
+use crate::site::{NAME_MAX, Page, PageIndex, Site};
+
+/// So many redirects in a row are followed: they may lead in a circle.
+const REDIRECTS_MAX: usize = 5;
+
+/// Where each link of a page leads.
+pub(in crate::site) fn targets<'a>(
+    site: &'a Site,
+    page: &'a Page,
+    config: &'a Config,
+    named: &LinkIndex<'a>,
+) -> Vec<Target> {
+    let Some(document) = &page.document else { return Vec::new() };
+    let resolver = Resolver::of(site, page, &document.path, config, named);
+    // Hugo looks for what `ref` and `relref` name from the root, too, beside a page's bundle, and then anywhere.
+    let refs = LazyCell::new(|| -> HashSet<&str> {
+        let arguments =
+            document.text.match_indices("ref").map(|(at, sign)| &document.text[at + sign.len()..]);
+        let arguments = arguments
+            .filter(|rest| rest.starts_with(char::is_whitespace))
+            .map(|rest| &rest[..rest.floor_char_boundary(NAME_MAX)]);
+        let named = arguments.map(str::trim_start).filter_map(|rest| match rest.strip_prefix(['"', '`']) {
+            Some(quoted) => quoted.split(['"', '`', '#']).next(),
+            None => {
+                rest.split([' ', '\n', '%', '>', '#']).next().filter(|_| config.project.links.unquoted_refs)
+            }
+        });
+        named.collect()
+    });
+    // What was brought in names files as its own file does, or else as the page does.
+    let resolved = |link: &'a Link| {
+        let own =
+            link.folder.as_deref().map(|folder| Resolver { folder, ..resolver }.resolve(&link.destination));
+        own.filter(|target| !matches!(target, Target::Dead(_)))
+            .unwrap_or_else(|| resolver.resolve(&link.destination))
+    };
+    let targets = document.links.iter().map(|link| match resolved(link) {
+        Target::Dead(_) if link.destination.split('#').next().is_some_and(|path| refs.contains(path)) => {
+            let from = |start: &str| {
+                resolver.resolve(&format!("{start}{}", link.destination.trim_start_matches('/')))
+            };
+            let beside = || {
+                Some(from("../"))
+                    .filter(|target| document.path.stem() == "index" && !matches!(target, Target::Dead(_)))
+            };
+            match from("/") {
+                dead @ Target::Dead(_) => {
+                    beside().or_else(|| resolver.anywhere(&link.destination)).unwrap_or(dead)
+                }
+                target => target,
+            }
+        }
+        Target::External(url) if link.is_image && !(config.trust_raw_html && url.starts_with("https://")) => {
+            Target::Blocked(url)
+        }
+        Target::Other(url) if !config.trust_raw_html && !is_harmless_address(&url) => Target::Refused,
+        target => target,
+    });
+    targets.collect()
+}
+
+/// The old addresses in the tool's configuration that lead to pages.
+pub(in crate::site) fn moved<'a>(
+    site: &'a Site,
+    config: &Config,
+    named: &LinkIndex<'a>,
+) -> Vec<(String, PageIndex)> {
+    let Some(first) = site.pages.first() else { return Vec::new() };
+    let found = config.project.redirects.iter().filter_map(|Redirect { from, .. }| {
+        let old = without_routes(site, &linked_path("", from));
+        match Resolver::of(site, first, &SourcePath::new(""), config, named).redirected(&old, "")? {
+            Target::Page { page, .. } => Some((old, page)),
+            _ => None,
+        }
+    });
+    found.collect()
+}
+
+#[derive(Clone, Copy)]
+struct Resolver<'a, 's> {
+    site: &'s Site,
+    page: &'a Page,
+    source: &'a SourcePath,
+    /// What relative links begin at.
+    folder: &'a str,
+    external: &'a BTreeMap<String, String>,
+    /// The site's own, whose folder the addresses of its pages may leave out.
+    language: &'a str,
+    project: &'a Project,
+    has_base_url: bool,
+    named: &'a LinkIndex<'s>,
+    /// How many redirects have led here.
+    redirects: usize,
+}
+
+impl<'a, 's> Resolver<'a, 's> {
+    fn of(
+        site: &'s Site,
+        page: &'a Page,
+        source: &'a SourcePath,
+        config: &'a Config,
+        named: &'a LinkIndex<'s>,
+    ) -> Self {
+        Self {
+            site,
+            page,
+            source,
+            folder: source.folder(),
+            external: &config.external,
+            language: &config.language,
+            project: &config.project,
+            has_base_url: config.base_url.is_some(),
+            named,
+            redirects: 0,
+        }
+    }
+
+    fn resolve(&self, destination: &str) -> Target {
+        if destination.starts_with("http://")
+            || destination.starts_with("https://")
+            || destination.starts_with("//")
+        {
+            return Target::External(destination.to_owned());
+        }
+        // Docusaurus' way to say that something is no page.
+        let destination = destination
+            .strip_prefix("pathname://")
+            .filter(|path| path.starts_with('/') && !path.starts_with("//"))
+            .unwrap_or(destination);
+        if has_scheme(destination) {
+            return Target::Other(destination.to_owned());
+        }
+        let (path, fragment) = destination.split_once('#').unwrap_or((destination, ""));
+        let path = decoded(path.split('?').next().unwrap_or_default());
+        let fragment = decoded(fragment);
+        if path.is_empty() {
+            let page = self.site.page_of(self.source);
+            return page.map_or_else(|| Target::Dead(path), |page| self.in_page(page, &fragment));
+        }
+        let base = if path.starts_with('/') { "" } else { self.folder };
+        let written = path;
+        let path = normal(base, &written);
+        let is_by_browser = self.is_relative_to_url(&written, &fragment);
+        let from_address =
+            || self.page_by_url(&normal(self.page.url.trim_end_matches("index.html"), &written));
+        if let Some(page) = is_by_browser.then(from_address).flatten().or_else(|| self.page_at(&path)) {
+            return self.in_page(page, &fragment);
+        }
+        if let Some(file) = self.site.file_of(outside_url(&path).as_deref().unwrap_or(&path)) {
+            return Target::File(file.to_owned());
+        }
+        if let Some(target) = self.published_elsewhere(&path, &fragment) {
+            return target;
+        }
+        let shared = || Some(Target::File(self.site.file_of(&shared_url(&written))?.to_owned()));
+        let meant = self.candidate_paths(&path, &written);
+        let found = meant
+            .iter()
+            .find_map(|path| self.at(path, &fragment).or_else(|| self.untranslated(path, &fragment)));
+        let ours = || meant.iter().find(|path| self.is_ours(path)).cloned().map(Target::File);
+        let by_pattern = || {
+            let home = self.site.home(&self.page.folder);
+            let page = meant.iter().find_map(|path| self.named.permalinks.find(home, path))?;
+            Some(self.in_page(page, &fragment))
+        };
+        let moved = || {
+            self.redirected(
+                meant.iter().find(|path| self.named.moved.contains_key(&canonical_old_url(path)))?,
+                &fragment,
+            )
+        };
+        let found = found.or_else(shared).or_else(ours).or_else(moved).or_else(by_pattern);
+        // Docusaurus' alias is the project, wherever the page lies.
+        found.unwrap_or_else(|| {
+            Target::Dead(
+                written
+                    .strip_prefix("@site/")
+                    .map_or_else(|| self.named.respelled(path), |rest| normal("", rest)),
+            )
+        })
+    }
+
+    /// Whether the tool left this link unchanged, so that browsers resolved it against the page's URL.
+    fn is_relative_to_url(&self, written: &str, fragment: &str) -> bool {
+        let links = &self.project.links;
+        let is_parent =
+            !written.starts_with('/') && written.split('/').all(|segment| ["", ".."].contains(&segment));
+        links.parent_links_use_url && is_parent
+            || links.self_links_use_url && written == "./" && !fragment.is_empty()
+            || links.sibling_links_use_url && written.starts_with("../") && written.ends_with('/')
+    }
+
+    /// Where a redirect leads, if anywhere. As in a browser, its own `#part` wins over the link's.
+    fn redirected(&self, old: &str, fragment: &str) -> Option<Target> {
+        let to = self.named.moved.get(&canonical_old_url(old)).filter(|_| self.redirects < REDIRECTS_MAX)?;
+        let to = if fragment.is_empty() || to.contains('#') {
+            to.clone()
+        } else {
+            format!("{to}#{}", encoded(fragment))
+        };
+        match (Self { redirects: self.redirects + 1, ..*self }).resolve(&to) {
+            Target::Dead(_) => None,
+            // The link hasn't asked for it, and can't mend it.
+            Target::Page { page, anchor: Some(Anchor { state: AnchorState::Dead, .. }) }
+                if fragment.is_empty() =>
+            {
+                Some(Target::Page { page, anchor: None })
+            }
+            target => Some(target),
+        }
+    }
+
+    /// Whether a build writes this file for programs that read the site.
+    fn is_ours(&self, path: &str) -> bool {
+        match path {
+            "llms.txt" | "llms-full.txt" => true,
+            "sitemap.xml" | "robots.txt" => self.has_base_url,
+            _ => path.strip_suffix(".md").is_some_and(|stem| {
+                let url = format!("{stem}.html");
+                let page = self.named.by_url.get(&url).map(|index| &self.site.pages[*index]);
+                page.is_some_and(|page| page.url == url && page.document.is_some() && !page.is_borrowed)
+            }),
+        }
+    }
+
+    /// The only page of this language whose path ends so, with or without `.md`.
+    fn anywhere(&self, destination: &str) -> Option<Target> {
+        let (path, fragment) = destination.split_once('#').unwrap_or((destination, ""));
+        let path = path
+            .trim_matches(['.', '/'])
+            .trim_end_matches(".md")
+            .trim_end_matches("/index")
+            .trim_end_matches("/_index");
+        let mut found = self.named.by_name.get(path.rsplit('/').next()?)?.iter().filter(|index| {
+            let page = &self.site.pages[**index];
+            Path::new(&page.place).ends_with(path)
+                && self.site.home(&page.folder) == self.site.home(&self.page.folder)
+        });
+        found.next().filter(|_| found.next().is_none()).map(|page| self.in_page(*page, fragment))
+    }
+
+    /// What the folder of a language lacks, its original has.
+    fn untranslated(&self, path: &str, fragment: &str) -> Option<Target> {
+        let home = self.site.home(path);
+        let rest = path.strip_prefix(home)?.strip_prefix('/').filter(|_| !home.is_empty())?;
+        if let Some(file) = self.site.file_of(rest) {
+            return Some(Target::File(file.to_owned()));
+        }
+        let original = self.page_at(rest).or_else(|| self.page_by_url(rest))?;
+        // Its translation may lie beside it.
+        let page = self.site.translation(&self.site.pages[original], home).unwrap_or(original);
+        Some(self.in_page(page, fragment))
+    }
+
+    fn page_at(&self, path: &str) -> Option<PageIndex> {
+        let page = self.site.page_of(&SourcePath::new(path));
+        page.or_else(|| self.site.folders.get(path).map(|folder| folder.index))
+    }
+
+    /// The paths that a link may mean to other tools, the likeliest first: they follow it from the address of its page, from the first
+    /// page of its language, or from the root of a site or a project that has more than the content.
+    fn candidate_paths(&self, path: &str, written: &str) -> Vec<String> {
+        let mut paths = vec![path.to_owned()];
+        if !written.starts_with('/') {
+            paths.push(normal(self.page.url.rsplit_once('/').map_or("", |(folder, _)| folder), written));
+            if self.project.links.relative_to_root {
+                paths.push(normal("", written));
+            }
+            // The files of `p.md` may lie in `p/`, whatever its address.
+            if self.project.links.relative_to_bundle {
+                paths.push(normal(&self.page.place, written));
+            }
+            // Without a slash behind its address, the page of a folder lies beside that folder.
+            if self.page.is_index() && self.project.links.index_without_slash {
+                paths.push(normal(self.folder, &format!("../{written}")));
+            }
+        }
+        // VitePress may publish a folder at the root.
+        if self.project.links.rewrites && written.starts_with('/') {
+            paths.push(normal(self.source.folder().split('/').next().unwrap_or_default(), path));
+        }
+        for path in paths.clone() {
+            let is_clamped = self.project.links.stops_at_root;
+            let inside = without_routes(self.site, path.trim_start_matches("../"));
+            if is_clamped || !path.starts_with("..") || inside != path.trim_start_matches("../") {
+                paths.push(inside);
+            }
+        }
+        let translated: Vec<_> = paths.iter().map(|path| self.site.in_language(self.page, path)).collect();
+        let own = paths
+            .iter()
+            .filter_map(|path| Some(path.strip_prefix(self.language)?.strip_prefix('/')?.to_owned()));
+        let own: Vec<_> = own.collect();
+        // Where the site's own language has a folder, its addresses may lack it.
+        let own = [own, paths.iter().map(|path| normal(&self.site.own_home, path)).collect()].concat();
+        // Docusaurus keeps a reader in their language.
+        match self.project.links.prefers_translations {
+            true => [translated, paths, own].concat(),
+            false => [paths, translated, own].concat(),
+        }
+    }
+
+    /// The page or file at a path or an address.
+    fn at(&self, path: &str, fragment: &str) -> Option<Target> {
+        let page = self.page_at(path).or_else(|| self.page_by_url(path));
+        let file = || self.site.file_of(path).or_else(|| self.site.file_of(&normal(path, "index.html")));
+        page.map(|page| self.in_page(page, fragment)).or_else(|| Some(Target::File(file()?.to_owned())))
+    }
+
+    /// The page of a link that names an address and no file. Other tools don't mind how a page's file ends, or capitals.
+    fn page_by_url(&self, address: &str) -> Option<PageIndex> {
+        let endings: &[&str] = if self.project.has_tool() { &[".html", ".md", ".mdx"] } else { &[".html"] };
+        let address = endings.iter().find_map(|ending| address.strip_suffix(ending)).unwrap_or(address);
+        let (folder, name) = address.rsplit_once('/').unwrap_or(("", address));
+        let url = normal(
+            if ["index", "_index", "README"].contains(&name) { folder } else { address },
+            "index.html",
+        );
+        let served = || self.named.by_url.get(&as_served(&url)).filter(|_| self.project.has_tool());
+        let readme = (name == "README").then(|| self.named.by_url.get(&normal(folder, "readme/index.html")));
+        readme.flatten().or_else(|| self.named.by_url.get(&url)).or_else(served).copied()
+    }
+
+    /// A page, in the language of this one where a link can't have meant another: its text lies beside the original's, or is it.
+    fn in_page(&self, page: PageIndex, fragment: &str) -> Target {
+        let home = self.site.home(&self.page.folder);
+        let is_elsewhere = self.page.is_borrowed || self.site.home(self.source.folder()) != home;
+        let own = is_elsewhere.then(|| self.site.translation(&self.site.pages[page], home)).flatten();
+        let page = own.unwrap_or(page);
+        Target::Page { page, anchor: self.named.anchor(self.site, page, fragment) }
+    }
+
+    /// Where the longest matching prefix of `[external]` says that a path is published: `x.md` as `x/`.
+    fn published_elsewhere(&self, path: &str, fragment: &str) -> Option<Target> {
+        let as_folder = format!("{path}/");
+        let matching = self.external.iter().filter(|(prefix, _)| as_folder.starts_with(prefix.as_str()));
+        let (prefix, address) = matching.max_by_key(|(prefix, _)| prefix.len())?;
+        let rest = as_folder[prefix.len()..].trim_end_matches('/');
+        let rest = match rest.strip_suffix(".md") {
+            Some("README" | "index") => String::new(),
+            Some(page) => format!("{}/", page.trim_end_matches("/README").trim_end_matches("/index")),
+            None if rest.is_empty() || rest.rsplit('/').next().is_some_and(|name| name.contains('.')) => {
+                rest.to_owned()
+            }
+            None => format!("{rest}/"),
+        };
+        let fragment = if fragment.is_empty() { String::new() } else { format!("#{fragment}") };
+        Some(Target::External(format!("{address}{}{fragment}", encoded(&rest))))
+    }
+}

@@ -1,0 +1,323 @@
+//! Turns [`Contents`] into the entries that the navigation shows, for each language.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Contents, Entry, SIBLINGS_MAX, Translations};
+use crate::base::path::SourcePath;
+use crate::base::url::is_address;
+use crate::site::{PageIndex, Site, join};
+
+/// An entry of the navigation that the author wrote.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Listed {
+    /// Its page; none for a part, or a chapter that isn't written yet.
+    pub page: Option<PageIndex>,
+    /// What stands there; a page says its own name.
+    pub name: String,
+    /// The other site that it leads to, or a file of this one.
+    pub address: Option<String>,
+    /// The page and the anchor that it leads to, where it stands for a part of a page.
+    pub section: Option<(PageIndex, String)>,
+    /// How many entries it stands under.
+    pub depth: usize,
+    /// Whether it comes from a folder, and not from the author's list.
+    pub is_added: bool,
+    /// Whether it is meant to lead nowhere.
+    is_bare: bool,
+    translations: Translations,
+}
+
+impl Contents {
+    /// The list as the navigation of each language, by the folder that it begins at. A language of which the author lists no page has
+    /// the navigation of the site's own.
+    pub(in crate::site) fn listed(&self, site: &Site) -> BTreeMap<String, Vec<Listed>> {
+        if !self.is_whole || self.entries.is_empty() {
+            return BTreeMap::new();
+        }
+        let all: Vec<Listed> = self.entries.iter().flat_map(|entry| self.shown(site, entry)).collect();
+        // Only a sidebar has all other pages, and may be several in one.
+        let is_sidebar = self.has("/");
+        let joined = |entries| if is_sidebar { joined(site, entries) } else { entries };
+        if site.homes.is_empty() {
+            return BTreeMap::from([(String::new(), nested(site, "", joined(all)))]);
+        }
+        let named = self.places.keys().filter_map(|path| listed_page(site, path));
+        let has_own: BTreeSet<&str> = named
+            .map(|page| &site.pages[page])
+            .filter(|page| page.folder != site.home(&page.folder) || !page.is_index())
+            .map(|page| site.home(&page.folder))
+            .collect();
+        let in_language = |home: &str, all: &[Listed]| {
+            joined(only(all, |page| site.home(&site.pages[page].folder) == home))
+        };
+        let original = in_language(&site.own_home, &all);
+        // What only a translation has is listed only there.
+        let is_foreign = |page: PageIndex| {
+            let page = &site.pages[page];
+            page.is_borrowed && site.original(page).is_some_and(|original| site.pages[original].is_borrowed)
+        };
+        let each = site.homes.keys().map(|home| {
+            let mut entries = if *home == site.own_home {
+                original.clone()
+            } else if has_own.contains(home.as_str()) {
+                let rest = Entry { is_folder: true, path: home.clone(), ..Entry::default() };
+                let has_rest = is_sidebar && site.own_home.is_empty() && !self.has(&format!("{home}/"));
+                let rest = self
+                    .shown(site, &rest)
+                    .into_iter()
+                    .filter(|entry| has_rest && entry.page.is_none_or(|page| !site.pages[page].is_borrowed));
+                in_language(home, &all.iter().cloned().chain(rest).collect::<Vec<_>>())
+            } else {
+                let moved = |page: PageIndex| site.translation(&site.pages[page], home).unwrap_or(page);
+                original.iter().map(|entry| Listed { page: entry.page.map(moved), ..entry.clone() }).collect()
+            };
+            if is_sidebar {
+                entries = only(&entries, |page| !is_foreign(page));
+            }
+            for Listed { name, translations, .. } in &mut entries {
+                if let Some(translated) = self.translated(site, home, name, Some(translations)) {
+                    translated.clone_into(name);
+                }
+            }
+            (home.clone(), nested(site, home, entries))
+        });
+        each.collect()
+    }
+
+    /// What an entry stands for in the navigation. Depths are indentations so far.
+    fn shown(
+        &self,
+        site: &Site,
+        Entry { is_folder, path, name, translations, indent }: &Entry,
+    ) -> Vec<Listed> {
+        let added = |(page, name, depth): (_, &str, _)| Listed {
+            page,
+            name: name.to_owned(),
+            address: None,
+            section: None,
+            depth,
+            is_added: true,
+            is_bare: false,
+            translations: Translations::new(),
+        };
+        let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
+        if *is_folder {
+            let index = site.folders.get(path).map(|folder| folder.index);
+            let index = index.filter(|index| site.pages[*index].document.is_some()).filter(is_new);
+            return [(index, "", *indent)]
+                .into_iter()
+                .chain(self.unlisted(site, path, *indent))
+                .map(added)
+                .collect();
+        }
+        // MkDocs' `api/`.
+        if let Some((path, folder)) = path.strip_suffix('/').and_then(|path| site.folders.get_key_value(path))
+        {
+            let name = name.as_ref().unwrap_or(&site.pages[folder.index].title);
+            let own = (Some(folder.index).filter(is_new), name.as_str(), *indent);
+            return [own].into_iter().chain(self.unlisted(site, path, indent + 1)).map(added).collect();
+        }
+        let address = is_address(path).then(|| path.clone()).or_else(|| listed_file(site, path));
+        if address.is_none() && self.unresolved.iter().any(|(other, _)| other == path) {
+            return Vec::new();
+        }
+        let section =
+            path.split_once('#').and_then(|(path, id)| Some((listed_page(site, path)?, id.to_owned())));
+        let name = name.as_ref().or(section.as_ref().map(|(_, id)| id)).cloned().unwrap_or_default();
+        vec![Listed {
+            page: listed_page(site, path),
+            name,
+            address,
+            section,
+            depth: *indent,
+            is_added: false,
+            is_bare: self.has_bare_names && path.is_empty(),
+            translations: translations.clone(),
+        }]
+    }
+
+    /// The entries for what isn't listed elsewhere in a folder: a page or a name, and how far it is indented.
+    fn unlisted<'a>(
+        &self,
+        site: &'a Site,
+        folder: &str,
+        indent: usize,
+    ) -> Vec<(Option<PageIndex>, &'a str, usize)> {
+        let mut entries = Vec::new();
+        let Some(folder) = site.folders.get(folder) else { return entries };
+        let is_new = |index: &PageIndex| !self.has(site.pages[*index].file());
+        for index in &folder.children {
+            let page = &site.pages[*index];
+            if page.is_index() && self.has(&format!("{}/", page.folder)) {
+                continue;
+            }
+            let mut below =
+                if page.is_index() { self.unlisted(site, &page.folder, indent + 1) } else { Vec::new() };
+            let opening = site.folders.get(&page.folder).and_then(|folder| folder.opening);
+            let own = page
+                .document
+                .as_ref()
+                .map(|_| *index)
+                .or(opening.filter(|_| !below.is_empty()))
+                .filter(is_new);
+            below.retain(|(other, ..)| own.is_none() || *other != own);
+            if own.is_some() || !below.is_empty() {
+                entries.push((own, page.title.as_str(), indent));
+                entries.extend(below);
+            }
+        }
+        entries
+    }
+}
+
+/// The page of an entry. With several languages, the list may leave out the folder or the ending of the site's own.
+pub(super) fn listed_page(site: &Site, path: &str) -> Option<PageIndex> {
+    let path = SourcePath::new(path);
+    let name = if path.is_index() { "" } else { path.stem() };
+    let by_place = || site.by_place.get(&join(&site.own_home, &join(path.folder(), name))).copied();
+    site.page_of(&path).or_else(|| by_place().filter(|_| path.is_markdown() && !site.homes.is_empty()))
+}
+
+/// The published file of an entry, or one that every build writes.
+pub(super) fn listed_file(site: &Site, path: &str) -> Option<String> {
+    let mut paths = [path.to_owned(), join(path.trim_end_matches('/'), "index.html")].into_iter();
+    paths.find(|file| {
+        !path.is_empty() && (site.files.contains_key(file) || ["llms.txt", "llms-full.txt"].contains(&path))
+    })
+}
+
+/// Lets a part lead to the index that would be added under it with the same name.
+fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
+    let (mut kept, mut above) = (Vec::<Listed>::new(), Vec::<usize>::new());
+    for entry in entries {
+        while above.pop_if(|place| kept[*place].depth >= entry.depth).is_some() {}
+        // The index of a folder's own entry comes without a name, and has nothing under it.
+        let index = entry.page.filter(|_| entry.is_added && entry.name.is_empty());
+        match (above.last().map(|place| &mut kept[*place]), index) {
+            (Some(part @ Listed { page: None, .. }), Some(index))
+                if part.name == *site.pages[index].label.as_ref().unwrap_or(&site.pages[index].title) =>
+            {
+                part.page = Some(index);
+            }
+            _ => {
+                above.push(kept.len());
+                kept.push(entry);
+            }
+        }
+    }
+    kept
+}
+
+/// Makes one of outermost entries with one name: a group and the page or the folder that is called like it. Two groups that the
+/// author wrote stay two.
+fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
+    let mut groups: Vec<Vec<Listed>> = Vec::new();
+    let mut by_name: BTreeMap<String, usize> = BTreeMap::new();
+    for group in with_indexes(site, entries).chunk_by(|_, next| next.depth > 0) {
+        let (head, below) = (&group[0], &group[1..]);
+        let page = head.page.map(|page| &site.pages[page]);
+        let name = page.map_or(&head.name, |page| page.label.as_ref().unwrap_or(&page.title)).to_lowercase();
+        if name.is_empty() || head.depth > 0 || head.address.is_some() || head.section.is_some() {
+            groups.push(group.to_vec());
+            continue;
+        }
+        // The author's group has the place, also where the folder comes first.
+        let is_folder = |first: &usize| groups[*first][0].is_added && groups[*first][0].page.is_none();
+        if let Some(first) = by_name
+            .get(&name)
+            .copied()
+            .filter(|first| !head.is_added && !below.is_empty() && is_folder(first))
+        {
+            let added = std::mem::take(&mut groups[first]);
+            by_name.insert(name, groups.len());
+            groups.push([group, &added[1..]].concat());
+            continue;
+        }
+        let fits = |first: &&mut Vec<Listed>| {
+            first[0].page.and(head.page).is_none() && (head.is_added || first.len() == 1 || below.is_empty())
+        };
+        match by_name.get(&name).map(|first| &mut groups[*first]).filter(fits) {
+            Some(first) => {
+                first[0].page = first[0].page.or(head.page);
+                first.extend_from_slice(below);
+            }
+            None => {
+                by_name.entry(name).or_insert(groups.len());
+                groups.push(group.to_vec());
+            }
+        }
+    }
+    groups.concat()
+}
+
+/// The entries for some pages, the parts that they stand under, and the addresses that stand behind them.
+fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
+    let (mut kept, mut parts) = (Vec::new(), Vec::<&Listed>::new());
+    let mut is_ours = false;
+    for entry in all {
+        while parts.pop_if(|part| part.depth >= entry.depth).is_some() {}
+        match entry.page.or(entry.section.as_ref().map(|(page, _)| *page)) {
+            Some(page) => is_ours = is_kept(page),
+            None if entry.address.is_some() => {}
+            None => {
+                parts.push(entry);
+                continue;
+            }
+        }
+        if is_ours {
+            kept.extend(parts.drain(..).chain([entry]).cloned());
+        }
+    }
+    kept
+}
+
+/// The entries that lead somewhere, or have one under them that does, or aren't meant to.
+fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed> {
+    let mut kept: Vec<Listed> = Vec::new();
+    // The depth of the next one that is kept.
+    let mut below = 0;
+    for entry in entries.rev() {
+        let leads_on = entry.page.is_some() || entry.address.is_some() || entry.section.is_some();
+        if leads_on || entry.is_bare || below > entry.depth {
+            below = entry.depth;
+            kept.push(entry);
+        }
+    }
+    kept.reverse();
+    kept
+}
+
+/// Entries with their depths in place of their indentations, without the first page of their language, which stands above them. Empty
+/// where too many stand beside each other: there folders do better.
+fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
+    let home = site.folders.get(home).map(|root| root.index);
+    let mut listed = Vec::new();
+    // How far the current entry and those that it stands under are indented, and how many stand beside each so far.
+    let mut open: Vec<(usize, usize)> = Vec::new();
+    let is_shown =
+        |entry: &Listed| if entry.page.is_some() { entry.page != home } else { !entry.name.is_empty() };
+    for entry in without_empty(entries.into_iter().filter(is_shown)) {
+        let indent = &entry.depth;
+        while open.pop_if(|(other, _)| *other > *indent).is_some() {}
+        match open.last_mut() {
+            Some((other, beside)) if *other == *indent => *beside += 1,
+            _ => open.push((*indent, 1)),
+        }
+        if open.last().is_some_and(|(_, beside)| *beside > SIBLINGS_MAX) {
+            return Vec::new();
+        }
+        listed.push(Listed { depth: open.len() - 1, ..entry });
+    }
+    listed
+}
+
+/// The places of a page's entry and of those that it stands under; none where the author doesn't list it.
+pub(crate) fn trail(listed: &[Listed], page: PageIndex) -> Vec<usize> {
+    let Some(current) = listed.iter().position(|entry| entry.page == Some(page)) else { return Vec::new() };
+    (0..current).rev().fold(vec![current], |mut way, place| {
+        if way.last().is_some_and(|below| listed[place].depth < listed[*below].depth) {
+            way.push(place);
+        }
+        way
+    })
+}

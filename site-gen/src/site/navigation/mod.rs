@@ -1,0 +1,266 @@
+//! The navigation that an author wrote, from any source: a summary page, a list in a configuration file, or a sidebar.
+
+mod listed;
+mod missing;
+mod neighbors;
+pub(super) mod order;
+mod sidebar;
+mod sidebar_pages;
+mod summary;
+
+use std::collections::BTreeMap;
+
+pub use listed::Listed;
+pub(crate) use listed::trail;
+pub(crate) use sidebar::{Sidebar, SidebarItem, SidebarLink};
+pub(super) use summary::take_contents;
+
+use super::{NAME_MAX, Site, parent};
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+use crate::base::url::is_address;
+
+/// The most entries that stand beside each other in the navigation, because every page shows all of them.
+pub(super) const SIBLINGS_MAX: usize = 300;
+
+/// What to do about an entry without a page, and what all of them are called.
+pub(super) const MISSING_HINT: &str = "if a program writes it, run that first; else take it off the list";
+pub(super) const MISSING_ENTRIES: &str = "entries without a page";
+
+/// A name in other languages, by their tags in lower case.
+type Translations = BTreeMap<String, String>;
+
+/// A file that a navigation was read from, for diagnostics.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct SourceFile {
+    /// As a person would type it.
+    pub(crate) name: String,
+    pub(crate) text: String,
+}
+
+/// A navigation as it was written: a flat list of indented entries.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Contents {
+    entries: Vec<Entry>,
+    /// Entries by the path of their page.
+    places: BTreeMap<String, usize>,
+    /// Whether it is about all of the content, and not only about a folder.
+    is_whole: bool,
+    /// Name and text of the file that it stands in.
+    source: SourceFile,
+    /// Whether a name may stand alone: for a chapter that isn't written yet, or over a part that isn't indented.
+    has_bare_names: bool,
+    /// For all entries with a name, as MkDocs has them.
+    by_name: BTreeMap<String, Translations>,
+    /// The paths in a sidebar that are no page's, each with its warning. A file may lie there.
+    unresolved: Vec<(String, Diagnostic)>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+struct Entry {
+    /// Whether it stands for all pages in a folder that aren't listed elsewhere.
+    is_folder: bool,
+    /// Of its page in the content folder, or the address of another site; empty for a part, or a chapter that isn't written yet.
+    path: String,
+    name: Option<String>,
+    translations: Translations,
+    /// How far it is indented.
+    indent: usize,
+}
+
+impl Contents {
+    /// An empty one that is about all of the content.
+    pub(crate) fn whole() -> Self {
+        Self { is_whole: true, ..Self::default() }
+    }
+
+    /// With the file that [`Contents::missing`] points into.
+    pub(crate) fn written_in(self, file: String, text: String) -> Self {
+        Self { source: SourceFile { name: file, text }, ..self }
+    }
+
+    /// With all other pages, which another tool has in its top bar or computes: behind the last one of their folder, or else at the
+    /// end. Without parts that are empty; none where it lists nothing.
+    pub(super) fn with_unlisted_pages(self, unresolved: Vec<(String, Diagnostic)>) -> Option<Self> {
+        let is_page = |entry: &Entry| self.has(&entry.path) && SourcePath::new(&entry.path).is_markdown();
+        self.entries.iter().find(|entry| entry.is_folder || is_page(entry))?;
+        // The first and the last page of each folder that isn't listed as a whole.
+        let mut ends: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
+        for (place, entry) in self.entries.iter().enumerate().filter(|(_, entry)| is_page(entry)) {
+            let mut above = std::iter::successors(parent(&entry.path), |folder| parent(folder));
+            if let Some((folder, _)) = entry.path.rsplit_once('/')
+                && !above.any(|folder| self.has(&format!("{folder}/")))
+            {
+                ends.entry(folder).or_insert((place, place)).1 = place;
+            }
+        }
+        let mut all = Self { unresolved, ..Self::whole() };
+        for (place, Entry { is_folder, path, name, translations, indent }) in self.entries.iter().enumerate()
+        {
+            let has_more = self.entries.get(place + 1).is_some_and(|next| next.indent > *indent);
+            if *is_folder {
+                all.add_folder(path.clone(), *indent);
+            } else if has_more || !path.is_empty() {
+                all.add(path.clone(), name.clone(), *indent);
+                all.translate_last(translations.iter());
+            }
+            let page = SourcePath::new(path);
+            if let Some((first, _)) = ends.get(page.folder()).filter(|(_, last)| !has_more && *last == place)
+            {
+                // An index that is listed alone stands for its folder.
+                all.add_folder(
+                    page.folder().to_owned(),
+                    indent + usize::from(*first == place && page.is_index()),
+                );
+            }
+        }
+        all.add_folder(String::new(), 0);
+        Some(all)
+    }
+
+    /// Makes one of the first page and a part "Home" that begins with it: that page stands above all parts.
+    pub(crate) fn merge_home(&mut self) {
+        if let [Entry { name: Some(name), path, .. }, first, ..] = &mut self.entries[..]
+            && path.is_empty()
+            && name.eq_ignore_ascii_case("home")
+            && first.indent == 1
+            && ["index.md", "README.md"].contains(&first.path.as_str())
+        {
+            first.name = Some(name.clone());
+            self.dissolve(0);
+        }
+    }
+
+    /// Takes a part's name away, and puts what stands under it in its place.
+    fn dissolve(&mut self, place: usize) {
+        let Some((part, rest)) = self.entries[place..].split_first_mut() else { return };
+        part.name = None;
+        rest.iter_mut().take_while(|entry| entry.indent > part.indent).for_each(|entry| entry.indent -= 1);
+    }
+
+    /// Adds a part, and returns its place for [`Contents::close_part`].
+    pub(super) fn open_part(&mut self, name: String, indent: usize) -> usize {
+        self.add(String::new(), Some(name), indent);
+        self.entries.len() - 1
+    }
+
+    /// Does without the last part where it has only one entry, which has a name of its own.
+    pub(super) fn close_part(&mut self, place: usize) {
+        let inside = self.entries[place].indent + 1;
+        let groups = self.entries[place + 1..].chunk_by(|_, next| next.indent > inside);
+        let mut groups =
+            groups.filter(|group| group.iter().any(|entry| entry.is_folder || !entry.path.is_empty()));
+        if groups.next().is_none_or(|first| !first[0].is_folder) && groups.next().is_none() {
+            self.dissolve(place);
+        }
+    }
+
+    /// Adds an entry. A page is listed once.
+    pub(crate) fn add(&mut self, path: String, name: Option<String>, indent: usize) {
+        if self.has(&path) {
+            return;
+        }
+        if !path.is_empty() && !is_address(&path) {
+            self.places.insert(path.clone(), self.entries.len());
+        }
+        self.entries.push(Entry {
+            path,
+            name: name.filter(|name| !name.trim().is_empty()),
+            indent,
+            ..Entry::default()
+        });
+    }
+
+    /// Takes a page off the list, so that it can be added elsewhere. What stands under it keeps its name.
+    pub(super) fn remove(&mut self, path: &str) {
+        if let Some(place) = self.places.remove(path) {
+            self.entries[place].path.clear();
+        }
+    }
+
+    /// Adds the pages of a folder, in their own order.
+    pub(super) fn add_folder(&mut self, path: String, indent: usize) {
+        if !self.has(&format!("{path}/")) {
+            self.places.insert(format!("{path}/"), self.entries.len());
+            self.entries.push(Entry { is_folder: true, path, indent, ..Entry::default() });
+        }
+    }
+
+    /// Notes what the last entry is called in other languages, by their tags.
+    pub(super) fn translate_last(
+        &mut self,
+        others: impl Iterator<Item = (impl AsRef<str>, impl AsRef<str>)>,
+    ) {
+        if let Some(last) = self.entries.last_mut() {
+            last.translations
+                .extend(others.filter_map(|(tag, other)| translation(tag.as_ref(), other.as_ref())));
+        }
+    }
+
+    /// Records how a label is translated wherever it appears.
+    pub(crate) fn translate_label(&mut self, label: String, tag: &str, translated: &str) {
+        self.by_name.entry(label).or_default().extend(translation(tag, translated));
+    }
+
+    /// The translations of a page's label.
+    pub(super) fn translations(&self, path: &str) -> Option<&Translations> {
+        Some(&self.entries[*self.places.get(path)?].translations)
+    }
+
+    /// A name in the language that begins at a folder. The folder `zh-cn` may be the language `zh`, and the other way round.
+    pub(super) fn translated<'a>(
+        &'a self,
+        site: &Site,
+        home: &str,
+        name: &str,
+        own: Option<&'a Translations>,
+    ) -> Option<&'a str> {
+        let (others, tag) = (self.by_name.get(name).or(own)?, site.homes.get(home)?.to_lowercase());
+        let wider = || others.get(tag.split_once('-')?.0);
+        let narrower = || others.range(format!("{tag}-")..format!("{tag}.")).next().map(|(_, name)| name);
+        others.get(&tag).or_else(wider).or_else(narrower).map(String::as_str)
+    }
+
+    /// Whether a page is listed.
+    pub(super) fn has(&self, path: &str) -> bool {
+        self.places.contains_key(path)
+    }
+
+    /// The place of a page, or of the first page in a folder.
+    pub(crate) fn place(&self, path: &str) -> Option<usize> {
+        let folder = format!("{path}/");
+        let inside = || {
+            let below = self.places.range(folder.clone()..).take_while(|(path, _)| path.starts_with(&folder));
+            below.map(|(_, place)| *place).min()
+        };
+        self.places.get(path).copied().or_else(inside)
+    }
+
+    /// What a page is called.
+    pub(super) fn name(&self, path: &str) -> Option<&str> {
+        self.entries[*self.places.get(path)?].name.as_deref()
+    }
+
+    /// The name of the entry that has exactly the pages of a folder under it.
+    pub(super) fn folder_name(&self, folder: &str) -> Option<&str> {
+        let first = self.place(folder)?;
+        let prefix = format!("{folder}/");
+        let count =
+            self.places.range(prefix.clone()..).take_while(|(path, _)| path.starts_with(&prefix)).count();
+        let mut sections = (0..first).rev().take_while(|place| self.entries[*place].path.is_empty());
+        let section = sections.find(|place| {
+            let indent = self.entries[*place].indent;
+            let under = self.entries[place + 1..].iter().take_while(|entry| entry.indent > indent);
+            let mut pages = under.filter(|entry| !entry.path.is_empty());
+            pages.clone().count() == count && pages.all(|entry| entry.path.starts_with(&prefix))
+        })?;
+        self.entries[section].name.as_deref()
+    }
+}
+
+/// An item of [`Translations`]; none for a name that is empty or too long.
+fn translation(tag: &str, name: &str) -> Option<(String, String)> {
+    (1..=NAME_MAX)
+        .contains(&name.trim().len())
+        .then(|| (tag.replace('_', "-").to_lowercase(), name.to_owned()))
+}

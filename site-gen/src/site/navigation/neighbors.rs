@@ -1,0 +1,77 @@
+//! A page's position in the navigation: its neighbors and its breadcrumbs.
+
+use super::{Listed, trail};
+use crate::site::{Page, PageIndex, Site, parent};
+
+impl Site {
+    /// The navigation that the author wrote, in the language of a page; empty where folders are the navigation.
+    #[must_use]
+    pub fn listed(&self, page: &Page) -> &[Listed] {
+        self.listed.get(self.home(&page.folder)).map_or(&[], Vec::as_slice)
+    }
+
+    /// The first page in the language of a page.
+    #[must_use]
+    pub fn first_page(&self, page: &Page) -> Option<PageIndex> {
+        self.folders.get(self.home(&page.folder)).map(|root| root.index)
+    }
+
+    /// The pages before and behind a page: as the author lists them, else in reading order, without those that are hidden.
+    #[must_use]
+    pub fn neighbours(&self, index: PageIndex) -> [Option<PageIndex>; 2] {
+        let page = &self.pages[index];
+        let (home, listed) = (self.first_page(page), self.listed(page));
+        let place = listed.iter().position(|entry| entry.page == Some(index));
+        let is_shown = |other: &PageIndex| !self.pages[*other].is_hidden();
+        let (before, behind) = match place {
+            Some(place) => (&listed[..place], &listed[place + 1..]),
+            None if home == Some(index) && !listed.is_empty() => (&[][..], listed),
+            None if page.is_hidden() => return [None; 2],
+            None => return [(0..index).rfind(is_shown), (index + 1..self.pages.len()).find(is_shown)],
+        };
+        let before = before.iter().rev().find_map(|entry| entry.page);
+        [before.or(home.filter(|_| place.is_some())), behind.iter().find_map(|entry| entry.page)]
+    }
+
+    /// The pages above a page, from the first of its language down to the nearest: as the author nests them, else by folders.
+    #[must_use]
+    pub fn ancestors(&self, page: &Page) -> Vec<PageIndex> {
+        self.breadcrumbs(page).into_iter().map(|(index, _)| index).collect()
+    }
+
+    /// The same, each with its name in the navigation. A part without a page keeps its name, and leads to the first page in it.
+    #[must_use]
+    pub fn breadcrumbs(&self, page: &Page) -> Vec<(PageIndex, &str)> {
+        let named = |index: PageIndex| {
+            let Page { label, title, .. } = &self.pages[index];
+            (index, label.as_ref().unwrap_or(title).as_str())
+        };
+        let listed = self.listed(page);
+        let way = self.by_place.get(&page.place).map(|index| trail(listed, *index)).unwrap_or_default();
+        let Some((_, above)) = way.split_first() else {
+            return self.indexes_above(page).into_iter().map(named).collect();
+        };
+        let chapters = above.iter().rev().filter_map(|place| match &listed[*place] {
+            Listed { page: Some(index), .. } => Some(named(*index)),
+            Listed { name, .. } => {
+                Some((listed[*place..].iter().find_map(|below| below.page)?, name.as_str()))
+            }
+        });
+        self.first_page(page).map(named).into_iter().chain(chapters).collect()
+    }
+
+    fn indexes_above(&self, page: &Page) -> Vec<PageIndex> {
+        let home = self.home(&page.folder);
+        let mut ancestors = Vec::new();
+        let mut folder = Some(page.folder.as_str());
+        if page.is_index() {
+            folder = parent(&page.folder).filter(|_| page.folder != home);
+        }
+        while let Some(path) = folder {
+            ancestors.extend(self.folders.get(path).map(|folder| folder.index));
+            folder = parent(path).filter(|_| path != home);
+        }
+        ancestors.reverse();
+        ancestors
+    }
+}

@@ -1,0 +1,205 @@
+//! A navigation that names pages by URL or id. It becomes [`Contents`] once the pages are known.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use foldhash::HashMap;
+
+use super::{Contents, MISSING_ENTRIES, MISSING_HINT, SIBLINGS_MAX, SourceFile};
+use crate::Diagnostic;
+use crate::base::path::normal;
+use crate::base::url::decoded;
+use crate::markdown::Document;
+use crate::site::links::without_numbers;
+
+/// All sidebars of a project, one after the other.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Sidebar {
+    pub(crate) items: Vec<SidebarItem>,
+    /// The files that the items were read from.
+    pub(crate) sources: Vec<SourceFile>,
+    /// The index of the source to report if no item leads to a page.
+    pub(crate) defined_in: usize,
+}
+
+/// One item of a sidebar.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum SidebarItem {
+    /// A page under its own title.
+    Page(SidebarLink),
+    /// A link, a group, or both.
+    Entry {
+        link: Option<SidebarLink>,
+        label: Option<String>,
+        /// The label in other languages, by tag.
+        translations: Vec<(String, String)>,
+        /// `None` if the entry is not a group.
+        children: Option<Vec<SidebarItem>>,
+    },
+    /// All pages of a folder that are not listed elsewhere.
+    Folder(String),
+    /// A further sidebar. The heading is dropped if there is only one item under it.
+    Part { heading: String, children: Vec<SidebarItem> },
+}
+
+/// The target of an item.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct SidebarLink {
+    /// A URL or a page's id, as written.
+    pub(crate) url: String,
+    /// A prefix for `url`.
+    pub(crate) base: String,
+    /// The URL prefix of the pages that show this sidebar; may be empty.
+    pub(crate) scope: String,
+    /// Whether `scope` covers the whole site or a whole language.
+    pub(crate) is_root_scope: bool,
+    /// An index into [`Sidebar::sources`].
+    pub(crate) source: usize,
+}
+
+impl Sidebar {
+    /// Finds the page of each item. `language` is the site's, and `routes` are those of the link policy.
+    ///
+    /// # Errors
+    /// Returns a warning if no item leads to a page.
+    pub(crate) fn resolve(
+        &self,
+        documents: &[Arc<Document>],
+        language: &str,
+        routes: &[String],
+    ) -> Result<Contents, Box<Diagnostic>> {
+        let mut resolver = Resolver {
+            pages: pages_by_url(documents),
+            language,
+            routes,
+            contents: Contents::whole(),
+            ranks: HashMap::default(),
+            missing: Vec::new(),
+        };
+        resolver.add_all(&self.items, 0);
+        let missing =
+            resolver.missing.into_iter().take(SIBLINGS_MAX).map(|(link, path)| (path, self.missing(link)));
+        resolver.contents.with_unlisted_pages(missing.collect()).ok_or_else(|| {
+            let message =
+                "this sidebar is computed, or names no page that is here: the navigation follows the folders";
+            let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
+            Box::new(
+                Diagnostic::warning("unsupported", &self.sources[self.defined_in].name, message).hint(hint),
+            )
+        })
+    }
+
+    /// The warning for a link without a page.
+    fn missing(&self, SidebarLink { url, source, .. }: &SidebarLink) -> Diagnostic {
+        let SourceFile { name, text } = &self.sources[*source];
+        let message = format!("the navigation lists `{url}`, and there is no such page");
+        let start = ['\'', '"', '`'].iter().find_map(|quote| text.find(&format!("{quote}{url}{quote}")));
+        let span = start.map_or(0..0, |start| start + 1..start + 1 + url.len());
+        Diagnostic::warning("dead-link", name, message)
+            .at(text, span)
+            .hint(MISSING_HINT)
+            .one_of(MISSING_ENTRIES)
+    }
+}
+
+/// The path of each page, by every lowercase URL and id that a sidebar may use for it.
+fn pages_by_url(documents: &[Arc<Document>]) -> HashMap<String, &str> {
+    let mut pages = HashMap::default();
+    for Document { path, front_matter, .. } in documents.iter().map(Arc::as_ref) {
+        let id = front_matter.extra.get("id").and_then(|id| id.as_str());
+        let names = [Some(path.stem()), id, path.is_index().then_some("")];
+        let urls = names.into_iter().flatten().map(|name| normal(path.folder(), name));
+        for url in urls.chain(front_matter.slug.iter().map(|slug| normal("", slug))) {
+            pages.entry(without_numbers(&url).to_lowercase()).or_insert(path.as_str());
+            pages.insert(url.to_lowercase(), path.as_str());
+        }
+    }
+    pages
+}
+
+struct Resolver<'a> {
+    pages: HashMap<String, &'a str>,
+    language: &'a str,
+    routes: &'a [String],
+    contents: Contents,
+    /// For each listed page, how well the scope of its sidebar matches it.
+    ranks: HashMap<String, usize>,
+    /// The links without a page, each with the path that it refers to.
+    missing: Vec<(&'a SidebarLink, String)>,
+}
+
+impl<'a> Resolver<'a> {
+    fn add_all(&mut self, items: &'a [SidebarItem], indent: usize) {
+        for item in items {
+            match item {
+                SidebarItem::Page(link) => {
+                    let path = self.claim(link);
+                    self.contents.add(path, None, indent);
+                }
+                SidebarItem::Entry { link, label, translations, children } => {
+                    // A page is listed once, but a group that links to it keeps its label.
+                    let path = link.as_ref().map(|link| self.claim(link)).unwrap_or_default();
+                    let is_shown = !path.is_empty() || label.is_some() && children.is_some();
+                    if is_shown {
+                        self.contents.add(path, label.clone(), indent);
+                        self.contents.translate_last(translations.iter().map(|(tag, label)| (tag, label)));
+                    }
+                    self.add_all(children.as_deref().unwrap_or_default(), indent + usize::from(is_shown));
+                }
+                SidebarItem::Folder(path) => self.contents.add_folder(path.clone(), indent),
+                SidebarItem::Part { heading, children } => {
+                    let part = self.contents.open_part(heading.clone(), indent);
+                    self.add_all(children, indent + 1);
+                    self.contents.close_part(part);
+                }
+            }
+        }
+    }
+
+    /// The path to list for a link; empty if its page stays elsewhere. A page belongs to the sidebar of the whole site, or else to
+    /// the one with the longest matching scope.
+    fn claim(&mut self, link: &'a SidebarLink) -> String {
+        let path = self.path(link);
+        let is_inside = path.starts_with(link.scope.trim_start_matches('/'));
+        let rank = if is_inside && link.is_root_scope {
+            usize::MAX
+        } else {
+            link.scope.len() * usize::from(is_inside)
+        };
+        if self.contents.has(&path) && self.ranks.get(&path).is_none_or(|first| *first >= rank) {
+            return String::new();
+        }
+        self.contents.remove(&path);
+        self.ranks.insert(path.clone(), rank);
+        path
+    }
+
+    /// The page, section, file or other site that a link leads to. Otherwise records it as missing and returns an empty path.
+    fn path(&mut self, link: &'a SidebarLink) -> String {
+        let SidebarLink { url, base, .. } = link;
+        if url.contains("://") {
+            return url.clone();
+        }
+        let (written, fragment) = url.split_once('#').unwrap_or((url, ""));
+        let exact = decoded(&normal("", &format!("{base}{written}")));
+        let path = exact.to_lowercase();
+        let routed =
+            self.routes.iter().fold(Path::new(&path), |rest, route| rest.strip_prefix(route).unwrap_or(rest));
+        let below_base = normal(base, written).to_lowercase();
+        let candidates = [&path, &*routed.to_string_lossy(), &below_base]
+            .map(|path| [path.to_owned(), normal(&self.language.to_lowercase(), path)]);
+        let find = |path: &String| self.pages.get(path.trim_end_matches(".md").trim_end_matches(".html"));
+        match candidates.iter().flatten().find_map(find) {
+            Some(page) if fragment.is_empty() => (*page).to_owned(),
+            Some(page) => format!("{page}#{}", decoded(fragment)),
+            None => {
+                // The front page appears above the navigation anyway.
+                let is_page = !path.is_empty() && !url.contains("${") && !url.starts_with("mailto:");
+                self.missing.extend(is_page.then(|| (link, exact.clone())));
+                let is_file =
+                    [".txt", ".pdf", ".xml", ".json", ".zip", ".epub"].iter().any(|end| path.ends_with(end));
+                if is_page && is_file { exact } else { String::new() }
+            }
+        }
+    }
+}

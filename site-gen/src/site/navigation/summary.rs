@@ -1,0 +1,124 @@
+//! A navigation that is written as a page with a list of links, such as `SUMMARY.md`.
+
+use std::sync::Arc;
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::{Contents, sidebar_pages};
+use crate::base::path::normal;
+use crate::base::url::{decoded, is_address};
+use crate::markdown::{Document, Link, Piece};
+use crate::site::config::Config;
+
+/// The navigation that the author wrote. A `SUMMARY.md` is no page.
+pub(in crate::site) fn take_contents(documents: &mut Vec<Arc<Document>>, config: &Config) -> Contents {
+    let list_page = config.project.navigation.list_page.as_deref();
+    let list = documents.iter().find(|document| list_page == Some(document.path.as_str()));
+    let mut contents =
+        list.and_then(|list| Contents::of_list(list)).unwrap_or_else(|| config.contents.clone());
+    documents.retain(|document| match Contents::of_summary(document) {
+        Some(summary) => {
+            // With most tools, a summary in a folder came with pages from another project.
+            if !config.project.navigation.ignores_nested_summaries || document.path.folder().is_empty() {
+                contents = summary;
+            }
+            false
+        }
+        None => true,
+    });
+    let reads_sidebars = !config.project.navigation.ignores_sidebar_pages && contents == Contents::default();
+    reads_sidebars.then(|| sidebar_pages::take_sidebars(documents)).flatten().unwrap_or(contents)
+}
+
+impl Contents {
+    /// Of a page that only lists others; none of any other page.
+    #[must_use]
+    pub(crate) fn of_summary(document: &Document) -> Option<Self> {
+        Self::of_list(Some(document).filter(|document| document.path.name() == "SUMMARY.md")?)
+    }
+
+    /// Of the links, headings and bare items of a page.
+    pub(super) fn of_list(document: &Document) -> Option<Self> {
+        let folder = document.path.folder();
+        let mut contents = Self { is_whole: folder.is_empty(), ..Self::default() };
+        contents.add_list(document, |_, path| normal(folder, path));
+        (!contents.places.is_empty())
+            .then(|| contents.written_in(document.path.to_string(), document.text.to_string()))
+    }
+
+    /// Adds them. `find` gives the path that a link means.
+    pub(super) fn add_list(&mut self, document: &Document, mut find: impl FnMut(&Link, &str) -> String) {
+        let mut open: Option<(usize, String)> = None;
+        let mut lists = 0usize;
+        self.has_bare_names = true;
+        let pieces = document.pieces();
+        for (place, piece) in pieces.iter().enumerate() {
+            match (piece, &mut open) {
+                (Piece::Markdown(Event::Start(Tag::Item)), _) => {
+                    let inside = pieces[place + 1..].iter().filter(|piece| {
+                        !matches!(
+                            piece,
+                            Piece::Markdown(
+                                Event::Start(Tag::Paragraph | Tag::Strong)
+                                    | Event::End(TagEnd::Paragraph | TagEnd::Strong)
+                            )
+                        )
+                    });
+                    if let [Piece::Markdown(Event::Text(name)), Piece::Markdown(Event::Start(Tag::List(_)))] =
+                        inside.take(2).collect::<Vec<_>>()[..]
+                    {
+                        self.add(String::new(), Some(name.to_string()), lists.saturating_sub(1));
+                    }
+                }
+                (Piece::Markdown(Event::Start(Tag::List(_))), _) => lists += 1,
+                (Piece::Markdown(Event::End(TagEnd::List(_))), _) => lists = lists.saturating_sub(1),
+                (Piece::HeadingStart(part), _) => {
+                    self.add(String::new(), Some(document.headings[*part].text.clone()), 0);
+                }
+                (Piece::LinkStart(link), _) => open = Some((*link, String::new())),
+                (Piece::LinkEnd, Some((link, name))) => {
+                    let path = document.links[*link].destination.split('#').next().unwrap_or_default();
+                    let path = match path {
+                        "" => String::new(),
+                        path if is_address(path) => document.links[*link].destination.clone(),
+                        path => find(&document.links[*link], &decoded(path)),
+                    };
+                    let path = match document.links[*link].destination.split_once('#') {
+                        Some((_, part)) if self.has(&path) => format!("{path}#{}", decoded(part)),
+                        _ => path,
+                    };
+                    self.add(path, Some(std::mem::take(name)), lists.saturating_sub(1));
+                    open = None;
+                }
+                (Piece::Markdown(Event::Text(text) | Event::Code(text)), Some((_, name))) => {
+                    name.push_str(text);
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::path::SourcePath;
+    use crate::markdown::{ParseOptions, parse};
+
+    #[test]
+    fn a_summary_says_order_and_names() {
+        let text =
+            "# Summary\n\n[Preface](README.md)\n\n- [One `x`](b/one.md)\n  - [Deep](./a.md)\n- [Draft]()\n";
+        let document = parse(&SourcePath::new("SUMMARY.md"), text, ParseOptions::default());
+        let contents = Contents::of_summary(&document).unwrap();
+        assert_eq!(
+            (contents.place("README.md"), contents.place("a.md"), contents.place("b")),
+            (Some(0), Some(2), Some(1))
+        );
+        assert_eq!(contents.name("b/one.md"), Some("One x"));
+        assert_eq!(contents.place("c.md"), None);
+        let indents: Vec<_> =
+            contents.entries.iter().map(|entry| (entry.path.as_str(), entry.indent)).collect();
+        assert_eq!(indents, [("README.md", 0), ("b/one.md", 0), ("a.md", 1), ("", 0)]);
+    }
+}

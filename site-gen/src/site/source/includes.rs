@@ -1,0 +1,280 @@
+//! Reads what pages refer to outside their own text: included files, images outside the content folder, and variables.
+
+use std::borrow::Cow;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::{SourceTree, relative};
+use crate::base::images::{self, is_picture, outside_url, shared_files, shared_url};
+use crate::base::parallel;
+use crate::base::path::{SourcePath, is_hidden, linked_path};
+use crate::base::rules::RuleId;
+use crate::markdown::{DEFINITIONS, Included, MACROS, Wanted, folder_of, includes, link_definition};
+use crate::site::project::{Layout, Mount, Project, mounted};
+
+/// The bytes of a file that pages can bring in, at most.
+const INCLUDED_MAX: u64 = 1 << 20;
+
+/// The bytes of all that one page brings in, and one file more: a file has any number of names.
+const ALL_INCLUDED_MAX: usize = 8 << 20;
+
+/// So many files can stand between a page and one that it brings in, and so many lines of theirs are followed: they may lead in a circle.
+const NESTING_MAX: usize = 4;
+
+const NESTED_MAX: usize = 1_000;
+
+/// The longest value of a variable, in bytes. A page may use it thousands of times.
+const VALUE_MAX: usize = 1_024;
+
+impl SourceTree {
+    /// Reads the files that pages include or show. They must be in the content folder or in the project at `root`.
+    pub(crate) fn include(&mut self, content: &Path, root: &Path, project: &Project) {
+        let Some(sandbox) = Sandbox::new(content, root, project) else { return };
+        self.follow_links(&sandbox);
+        let macros =
+            project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
+        let definitions = sandbox.link_definitions();
+        let read = parallel::map(&self.pages, |(path, text)| {
+            let (mut included, brought) = sandbox.included(path, text);
+            let shown = sandbox.all_shown(path, text, &included, &self.files);
+            included.extend(sandbox.values(text, &included));
+            included
+                .extend(used_definitions(text, &definitions).map(|lines| (DEFINITIONS.to_owned(), lines)));
+            included.extend(
+                macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
+            );
+            (path, included, brought, shown)
+        });
+        for (path, included, brought, shown) in read {
+            self.brought.extend(brought.into_iter().filter(|other| other != path));
+            for (url, file) in shown {
+                if let Entry::Vacant(free) = self.files.entry(url)
+                    && let Ok(bytes) = fs::read(file)
+                {
+                    free.insert(bytes);
+                }
+            }
+            if !included.is_empty() {
+                self.included.insert(path.clone(), included);
+            }
+        }
+    }
+
+    /// Follows symbolic links to pages and images as far as an include may reach. Many projects link their README or logo this way.
+    fn follow_links(&mut self, sandbox: &Sandbox<'_>) {
+        let kind =
+            |file: &Path| (SourcePath::new(file.display().to_string()).is_markdown(), is_picture(file));
+        let followed = self.problems.extract_if(.., |problem| {
+            let link = sandbox.content.join(&problem.file);
+            problem.is(RuleId::Symlink)
+                && kind(&link) != (false, false)
+                && sandbox.open(&link).is_some_and(|file| kind(&file) == kind(&link))
+        });
+        for link in followed.collect::<Vec<_>>() {
+            self.add(&sandbox.content, &sandbox.content.join(link.file));
+        }
+    }
+}
+
+/// The lines of `definitions` whose labels a page uses.
+fn used_definitions(text: &str, definitions: &BTreeMap<String, String>) -> Option<String> {
+    let labels = text.split('[').take_while(|_| !definitions.is_empty());
+    let used: BTreeSet<_> = labels
+        .filter_map(|rest| definitions.get(&rest.split_once(']')?.0.to_lowercase()))
+        .map(String::as_str)
+        .collect();
+    (!used.is_empty()).then(|| Vec::from_iter(used).join("\n"))
+}
+
+/// The part of the file system that pages may read. All paths are canonical.
+struct Sandbox<'a> {
+    root: PathBuf,
+    /// The folder of the tool's configuration: the root, or a folder in it.
+    site: PathBuf,
+    content: PathBuf,
+    project: &'a Project,
+}
+
+impl<'a> Sandbox<'a> {
+    fn new(content: &Path, root: &Path, project: &'a Project) -> Option<Self> {
+        let (root, content) = (fs::canonicalize(root).ok()?, fs::canonicalize(content).ok()?);
+        let site = project.layout.tool_folder.as_ref().and_then(|folder| fs::canonicalize(folder).ok());
+        Some(Self { site: site.unwrap_or_else(|| root.clone()), root, content, project })
+    }
+
+    /// The link definitions that apply to every page: the line of each, by its label.
+    fn link_definitions(&self) -> BTreeMap<String, String> {
+        let read = |name: &String| {
+            include_candidates(name, &self.content, &self.content, &self.site)
+                .find_map(|file| self.text(&file))
+        };
+        let files: Vec<_> = self.project.includes.definitions.iter().filter_map(read).collect();
+        let lines = files.iter().flat_map(|(_, text)| text.lines());
+        lines.filter_map(|line| Some((link_definition(line)?.0, line.to_owned()))).collect()
+    }
+
+    /// The variables and shortcodes that a page or its includes use, each on one line.
+    fn values(&self, text: &str, included: &Included) -> Vec<(String, String)> {
+        let texts = std::iter::once(text).chain(included.values().map(String::as_str));
+        let wanted = texts.filter(|_| self.project.has_tool()).flat_map(Wanted::all_in);
+        let wanted: BTreeMap<_, _> = wanted.map(|wanted| (wanted.name(), wanted)).collect();
+        let values = wanted.into_iter().take(NESTED_MAX).filter_map(|(key, wanted)| {
+            let value = match wanted {
+                Wanted::Value(name) => self.project.includes.variable(name)?,
+                Wanted::Shortcode(name) => self.project.includes.shortcodes.get(name)?.clone(),
+            };
+            let is_inline = value.len() <= VALUE_MAX && !value.trim().contains("\n\n");
+            is_inline.then(|| (key, value.split_whitespace().collect::<Vec<_>>().join(" ")))
+        });
+        values.collect()
+    }
+
+    /// Like [`Sandbox::shown`], for a page and its includes. Paths in an include are relative to its own file or to the page.
+    fn all_shown(
+        &self,
+        page: &SourcePath,
+        text: &str,
+        included: &Included,
+        known: &BTreeMap<SourcePath, Vec<u8>>,
+    ) -> Vec<(SourcePath, PathBuf)> {
+        let mut shown = self.shown(page.folder(), text, known);
+        for (file, text) in included {
+            let folders = included.get(&folder_of(file)).map(|folder| [folder.as_str(), page.folder()]);
+            shown.extend(folders.into_iter().flatten().flat_map(|folder| self.shown(folder, text, known)));
+        }
+        shown
+    }
+
+    /// The file at a place, unless it lies outside, or is hidden and so may be a secret.
+    fn open(&self, place: &Path) -> Option<PathBuf> {
+        let file = fs::canonicalize(place).ok()?;
+        let inside = file.strip_prefix(&self.root).or_else(|_| file.strip_prefix(&self.content)).ok()?;
+        (!inside.iter().any(is_hidden) && file.is_file()).then_some(file)
+    }
+
+    /// Likewise, with its text, where that is small enough to be brought in.
+    fn text(&self, place: &Path) -> Option<(PathBuf, String)> {
+        let file = self
+            .open(place)
+            .filter(|file| fs::metadata(file).is_ok_and(|meta| meta.len() <= INCLUDED_MAX))?;
+        fs::read_to_string(&file).ok().map(|text| (file, text))
+    }
+
+    /// What a page brings in, and what that does; and the paths of the Markdown among it.
+    fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
+        let mut brought = Vec::new();
+        let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
+        let home = self.project.layout.on_disk(&self.content, page.folder());
+        let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
+        while let Some((scope, beside, text)) = waiting.pop_front() {
+            for include in includes(&text) {
+                let name = format!("{scope}{}", include.file);
+                nested += usize::from(!scope.is_empty());
+                if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
+                    continue;
+                }
+                let named = self.project.includes.folders.iter().flat_map(|folder| {
+                    [self.site.join(folder), self.content.join("..").join(folder)]
+                        .map(|folder| folder.join(include.file))
+                });
+                let places =
+                    include_candidates(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
+                let places = mounted(&self.project.layout.aliases, include.file).chain(places);
+                let mut files =
+                    places.chain(named).chain([home.join(include.file), self.root.join(include.file)]);
+                let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
+                bytes += text.len();
+                let path = self.path_of(&file);
+                if path.is_markdown() {
+                    included.insert(folder_of(&name), path.folder().to_owned());
+                    brought.push(path);
+                    if scope.matches('\n').count() < NESTING_MAX {
+                        waiting.push_back((
+                            format!("{name}\n"),
+                            file.with_file_name(""),
+                            text.clone().into(),
+                        ));
+                    }
+                }
+                included.insert(name, text);
+            }
+        }
+        (included, brought)
+    }
+
+    /// A file's path from the content folder, which may lead out of it.
+    fn path_of(&self, file: &Path) -> SourcePath {
+        let translated =
+            self.project.layout.translations.iter().find_map(|Mount { target: tag, source: folder }| {
+                let folder = fs::canonicalize(folder).ok().filter(|folder| file.starts_with(folder))?;
+                Some(format!("{tag}/{}", relative(&folder, file)))
+            });
+        let mut above = self.content.ancestors().enumerate().filter(|(_, folder)| file.starts_with(folder));
+        let plain = || above.next().map(|(steps, folder)| "../".repeat(steps) + &relative(folder, file));
+        SourcePath::new(translated.or_else(plain).unwrap_or_default())
+    }
+
+    /// The files outside the content that a text in a folder shows or offers, by their URLs.
+    fn shown(
+        &self,
+        folder: &str,
+        text: &str,
+        known: &BTreeMap<SourcePath, Vec<u8>>,
+    ) -> Vec<(SourcePath, PathBuf)> {
+        let downloads = self.project.dialect.tool.into_iter().flat_map(|_| images::downloads_in(text));
+        let named: BTreeMap<&str, bool> = images::named_in(text)
+            .map(|path| (path, false))
+            .chain(downloads.map(|path| (path, true)))
+            .collect();
+        let found = named.into_iter().filter_map(|(written, is_download)| {
+            let path = Some(SourcePath::new(linked_path(folder, written)))
+                .filter(|path| !known.contains_key(path))?;
+            let is_relative = !written.starts_with(['/', '@', '~']);
+            let outside = outside_url(path.as_str()).filter(|_| is_relative);
+            let beside = outside.map(|url| {
+                (url, self.project.layout.on_disk(&self.content, folder).join(linked_path("", written)))
+            });
+            // Elsewhere a relative link means only what it says. In Hugo it is followed from the page's address.
+            let shared = match is_relative {
+                false => {
+                    [shared_files(&self.site, written), mounted_files(&self.project.layout, written)].concat()
+                }
+                true if self.project.links.relative_to_static => {
+                    shared_files(&self.site, written.trim_start_matches("../"))
+                }
+                // In a browser no address leads above the root.
+                true if self.project.has_tool() && written.starts_with("../") => {
+                    shared_files(&self.site, &format!("/{}", written.trim_start_matches("../")))
+                }
+                true => Vec::new(),
+            };
+            let mut places =
+                beside.into_iter().chain(shared.into_iter().map(|place| (shared_url(written), place)));
+            // A symbolic link may be called a picture, and lead to something else.
+            let is_meant = |file: &PathBuf| is_picture(file) || is_download && file.ends_with(path.name());
+            places.find_map(|(url, place)| Some((SourcePath::new(url), self.open(&place).filter(is_meant)?)))
+        });
+        found.collect()
+    }
+}
+
+/// The files that a link may mean in what Hugo mounts as static, or by an alias of the project.
+fn mounted_files(layout: &Layout, written: &str) -> Vec<PathBuf> {
+    let path = linked_path("", written);
+    let files = mounted(&layout.statics, &path).chain(mounted(&layout.aliases, &path));
+    files.filter(|_| !path.starts_with("..")).collect()
+}
+
+/// Where a file that is brought in may lie, the likeliest first: beside its page, in the content, or in the project.
+pub(crate) fn include_candidates(
+    file: &str,
+    beside: &Path,
+    content: &Path,
+    project: &Path,
+) -> impl Iterator<Item = PathBuf> + use<> {
+    let shared = ["", "website", "static", "assets"].map(|folder| project.join(folder).join(file));
+    let aliased = images::aliased(project, file).into_iter().flatten();
+    [beside.join(file), content.join(file)].into_iter().chain(shared).chain(aliased)
+}

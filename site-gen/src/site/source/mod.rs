@@ -1,0 +1,295 @@
+//! The content folder, read from disk.
+//!
+//! Symbolic links are followed as long as they stay inside the folder and do not form a cycle. The others are reported.
+
+mod includes;
+mod layout;
+mod theme;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use walkdir::{DirEntry, WalkDir};
+
+pub(crate) use includes::include_candidates;
+pub(crate) use layout::has_pages;
+pub use theme::Theme;
+pub(crate) use theme::is_built_in;
+
+use crate::base::parallel;
+use crate::base::path::{SourcePath, is_hidden, is_open};
+use crate::markdown::Included;
+use crate::{Diagnostic, Error};
+
+const BYTE_ORDER_MARK: &[u8] = b"\xEF\xBB\xBF";
+
+/// So many symbolic links to folders are followed. Two in each of a few folders would double the site with each.
+const LINKED_FOLDERS_MAX: usize = 100;
+
+/// The only hidden folder that is published.
+pub(crate) const WELL_KNOWN: &str = ".well-known";
+
+/// Everything the content folder holds, read once.
+#[derive(Debug, Clone, Default)]
+pub struct SourceTree {
+    /// Markdown, by path.
+    pub pages: BTreeMap<SourcePath, Arc<str>>,
+    /// What pages bring in, by the page's path.
+    pub included: BTreeMap<SourcePath, Included>,
+    /// The Markdown among that.
+    pub brought: BTreeSet<SourcePath>,
+    /// Everything else, copied as it is.
+    pub files: BTreeMap<SourcePath, Vec<u8>>,
+    /// What could not be read. File names are relative to the content folder.
+    pub problems: Vec<Diagnostic>,
+}
+
+impl SourceTree {
+    /// Reads a content folder. Hidden files and folders are not content, and neither is what lies in it but is something
+    /// else to the site, such as its output.
+    ///
+    /// # Errors
+    /// When the folder itself cannot be read; a single bad file is a problem in the tree.
+    pub fn read(content: &Path, not_content: &[PathBuf]) -> Result<Self, Error> {
+        let root = fs::canonicalize(content).map_err(Error::io("read the content folder", content))?;
+        let others: Vec<PathBuf> =
+            not_content.iter().filter_map(|path| fs::canonicalize(path).ok()).collect();
+        let mut tree = Self::default();
+        let is_content = |entry: &DirEntry| {
+            let is_other = match entry.path_is_symlink() {
+                true => fs::canonicalize(entry.path()).is_ok_and(|path| others.contains(&path)),
+                false => others.iter().any(|other| other == entry.path()),
+            };
+            // Addresses that others agreed on, such as `.well-known/security.txt`.
+            let is_known = entry.depth() == 1 && entry.file_name() == WELL_KNOWN;
+            !is_other && !is_generated(entry) && (is_known || !is_hidden(entry.file_name()))
+        };
+        let walk = WalkDir::new(&root).follow_links(true).sort_by_file_name().into_iter();
+        let mut walk = walk.filter_entry(|entry| entry.depth() == 0 || is_content(entry));
+        let (mut files, mut folders) = (Vec::new(), 0);
+        while let Some(entry) = walk.next() {
+            match entry {
+                Err(problem) => tree.problems.push(unwalkable(&root, &problem)),
+                Ok(entry)
+                    if entry.path_is_symlink()
+                        && let Some(why) = refused(&root, &entry, &mut folders) =>
+                {
+                    let message = format!("this symbolic link {why}");
+                    let problem = Diagnostic::warning("symlink", relative(&root, entry.path()), message);
+                    tree.problems
+                        .push(problem.hint("it isn't followed; copy what it points to, or remove it"));
+                    if entry.file_type().is_dir() {
+                        walk.skip_current_dir();
+                    }
+                }
+                Ok(entry) if entry.file_type().is_file() => files.push(entry.into_path()),
+                Ok(_) => {}
+            }
+        }
+        let parts = parallel::map(files.chunks(16), |files| {
+            let mut part = Self::default();
+            files.iter().for_each(|file| part.add(&root, file));
+            part
+        });
+        for part in parts {
+            tree.pages.extend(part.pages);
+            tree.files.extend(part.files);
+            tree.problems.extend(part.problems);
+        }
+        Ok(tree)
+    }
+
+    fn add(&mut self, root: &Path, file: &Path) {
+        self.add_as(SourcePath::new(relative(root, file)), file);
+    }
+
+    fn add_as(&mut self, path: SourcePath, file: &Path) {
+        let mut bytes = match fs::read(file) {
+            Ok(bytes) => bytes,
+            Err(problem) => {
+                let message = format!("cannot read this file: {problem}");
+                self.problems.push(Diagnostic::error("unreadable", path.as_str(), message));
+                return;
+            }
+        };
+        if !path.is_markdown() {
+            self.files.insert(path, bytes);
+            return;
+        }
+        // A byte order mark is no text, and would hide what stands at the very top: front matter, the first heading.
+        if bytes.starts_with(BYTE_ORDER_MARK) {
+            bytes.drain(..BYTE_ORDER_MARK.len());
+        }
+        match String::from_utf8(bytes) {
+            Ok(text) => {
+                // As CommonMark asks: HTML can't hold it.
+                let text = if text.contains('\0') { text.replace('\0', "\u{FFFD}") } else { text };
+                self.pages.insert(path, text.into());
+            }
+            Err(problem) => self.problems.push(not_utf8(&path, &problem)),
+        }
+    }
+}
+
+/// Whether a folder is made by a program: installed packages, a compiler's cache, or an earlier output of ours.
+fn is_generated(entry: &DirEntry) -> bool {
+    let has = |mark: &str| entry.path().join(mark).exists();
+    entry.file_type().is_dir()
+        && (entry.file_name() == "node_modules"
+            || has(crate::base::output::MARKER)
+            || has("CACHEDIR.TAG")
+            || has("pyvenv.cfg"))
+}
+
+fn relative(root: &Path, path: &Path) -> String {
+    let inside = path.strip_prefix(root).unwrap_or(path);
+    let parts: Vec<_> = inside.components().map(|part| part.as_os_str().to_string_lossy()).collect();
+    parts.join("/")
+}
+
+/// Why a symbolic link isn't followed. `folders` counts those to folders that were.
+fn refused(root: &Path, link: &DirEntry, folders: &mut usize) -> Option<&'static str> {
+    let target = fs::canonicalize(link.path()).ok()?;
+    if !target.starts_with(root) {
+        return Some("leads out of the content folder");
+    }
+    if !is_open(root, &target) && !is_open(&root.join(WELL_KNOWN), &target) {
+        return Some("leads to what is hidden");
+    }
+    *folders += usize::from(link.file_type().is_dir());
+    (link.file_type().is_dir() && *folders > LINKED_FOLDERS_MAX).then_some("is one to a folder too many")
+}
+
+fn unwalkable(root: &Path, problem: &walkdir::Error) -> Diagnostic {
+    let path = problem.path().map_or_else(String::new, |path| relative(root, path));
+    if problem.loop_ancestor().is_some() {
+        return Diagnostic::warning("symlink", path, "this symbolic link leads in a circle")
+            .hint("it isn't followed; remove it");
+    }
+    let is_link =
+        problem.path().is_some_and(|path| fs::symlink_metadata(path).is_ok_and(|meta| meta.is_symlink()));
+    let cause = problem.io_error().map_or_else(String::new, |cause| format!(": {cause}"));
+    if is_link {
+        return Diagnostic::warning("symlink", path, format!("this symbolic link leads nowhere{cause}"))
+            .hint("remove it, or create what it points to");
+    }
+    Diagnostic::error("unreadable", path, format!("cannot read this{cause}"))
+}
+
+fn not_utf8(path: &SourcePath, problem: &std::string::FromUtf8Error) -> Diagnostic {
+    let valid = problem.utf8_error().valid_up_to();
+    let byte = problem.as_bytes()[valid];
+    // What follows the bad byte on its line may be bad too: show the line as far as it can be read.
+    let readable = String::from_utf8_lossy(problem.as_bytes());
+    Diagnostic::error("encoding", path.as_str(), format!("byte 0x{byte:02X} is not valid UTF-8"))
+        .at(&readable, valid..valid + 1)
+        .hint("save the file as UTF-8")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn folder(files: &[(&str, &[u8])]) -> tempfile::TempDir {
+        let folder = tempfile::tempdir().unwrap();
+        for (name, bytes) in files {
+            let path = folder.path().join(name);
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, bytes).unwrap();
+        }
+        folder
+    }
+
+    #[test]
+    fn a_file_is_not_read_again_for_each_of_its_names() {
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("b.txt"), "line\n".repeat(200_000)).unwrap();
+        let lines = (1..100).map(|slashes| format!("{{{{#include .{}b.txt:1}}}}\n", "/".repeat(slashes)));
+        fs::write(folder.path().join("a.md"), lines.collect::<String>()).unwrap();
+        let mut tree = SourceTree::read(folder.path(), &[]).unwrap();
+        tree.include(folder.path(), folder.path(), &crate::site::project::Project::default());
+        let bytes: usize = tree.included[&SourcePath::new("a.md")].values().map(String::len).sum();
+        assert!((1_000_000..10_000_000).contains(&bytes), "{bytes}");
+    }
+
+    #[test]
+    fn pages_are_text_and_the_rest_is_bytes() {
+        let folder = folder(&[("a/README.md", b"# A"), ("a/pic.png", b"\x89PNG"), (".git/x.md", b"no")]);
+        let tree = SourceTree::read(folder.path(), &[]).unwrap();
+        assert_eq!(tree.pages.keys().map(SourcePath::as_str).collect::<Vec<_>>(), ["a/README.md"]);
+        assert_eq!(tree.files.keys().map(SourcePath::as_str).collect::<Vec<_>>(), ["a/pic.png"]);
+        assert!(tree.problems.is_empty());
+    }
+
+    #[test]
+    fn what_is_something_else_to_the_site_is_no_content_and_what_is_well_known_is() {
+        let folder = folder(&[
+            ("README.md", b"# A"),
+            ("dist/index.html", b"old"),
+            ("site.toml", b""),
+            ("a/dist/kept.txt", b""),
+            (".well-known/security.txt", b""),
+            ("a/.well-known/x.txt", b""),
+        ]);
+        let others =
+            [folder.path().join("dist"), folder.path().join("site.toml"), folder.path().join("none")];
+        let tree = SourceTree::read(folder.path(), &others).unwrap();
+        let files: Vec<_> = tree.files.keys().map(SourcePath::as_str).collect();
+        assert_eq!(files, [".well-known/security.txt", "a/dist/kept.txt"]);
+    }
+
+    #[test]
+    fn a_byte_order_mark_is_no_text_and_moves_no_column() {
+        let folder =
+            folder(&[("good.md", b"\xEF\xBB\xBF---\ntitle: x\n---\n"), ("bad.md", b"\xEF\xBB\xBFa\xFF\n")]);
+        let tree = SourceTree::read(folder.path(), &[]).unwrap();
+        assert_eq!(&*tree.pages[&SourcePath::new("good.md")], "---\ntitle: x\n---\n");
+        assert_eq!(tree.problems[0].place.as_ref().unwrap().column, 2);
+    }
+
+    #[test]
+    fn a_null_character_is_replaced_as_commonmark_asks() {
+        let folder = folder(&[("a.md", b"a\0b\n")]);
+        let tree = SourceTree::read(folder.path(), &[]).unwrap();
+        assert_eq!(&*tree.pages[&SourcePath::new("a.md")], "a\u{FFFD}b\n");
+    }
+
+    #[test]
+    fn the_first_bad_byte_is_named_with_line_and_column() {
+        let folder = folder(&[("bad.md", b"fine\nna\xC3\xAFve \xFF!\n")]);
+        let tree = SourceTree::read(folder.path(), &[]).unwrap();
+        let problem = &tree.problems[0];
+        let place = problem.place.as_ref().unwrap();
+        assert_eq!((problem.rule, place.line, place.column), ("encoding", 2, 7));
+        assert!(problem.message.contains("0xFF"));
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn links_out_and_in_a_circle_are_reported_and_not_followed() {
+        use std::os::unix::fs::symlink;
+        let outside = folder(&[("secret.md", b"# Secret"), ("deep/secret.md", b"# Secret")]);
+        let inside = folder(&[("a/page.md", b"# Page")]);
+        symlink(outside.path().join("secret.md"), inside.path().join("out.md")).unwrap();
+        symlink(outside.path().join("deep"), inside.path().join("out")).unwrap();
+        symlink(inside.path(), inside.path().join("a/round")).unwrap();
+        symlink(inside.path().join("self"), inside.path().join("self")).unwrap();
+        symlink("page.md", inside.path().join("a/alias.md")).unwrap();
+        let tree = SourceTree::read(inside.path(), &[]).unwrap();
+        let pages: Vec<_> = tree.pages.keys().map(SourcePath::as_str).collect();
+        assert_eq!(pages, ["a/alias.md", "a/page.md"]);
+        let files: Vec<_> = tree.problems.iter().map(|problem| problem.file.as_str()).collect();
+        assert_eq!(files, ["a/round", "out", "out.md", "self"]);
+        assert!(tree.problems.iter().all(|problem| problem.rule == "symlink"));
+    }
+
+    #[test]
+    fn a_file_on_disk_takes_the_place_of_the_built_in_one_and_leaves_the_others() {
+        let mine = folder(&[("page.html", b"mine")]);
+        let theme = Theme::read(mine.path(), Path::new("no such folder")).unwrap();
+        assert_eq!(theme.templates["page.html"], "mine");
+        assert!(theme.templates["base.html"].contains("<html"));
+    }
+}

@@ -1,0 +1,154 @@
+//! The theme: templates and static files, with the site's own over the built-in ones.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use include_dir::{Dir, include_dir};
+use walkdir::WalkDir;
+
+use super::{not_utf8, relative};
+use crate::base::path::{SourcePath, is_hidden};
+use crate::base::words::Tables;
+use crate::{Diagnostic, Error};
+
+static BUILT_IN_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../templates");
+
+static BUILT_IN_STATIC: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../static");
+
+/// How the names of templates end.
+const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];
+
+/// What makes pages look: templates and static files, the user's over the built-in ones.
+#[derive(Debug, Clone, Default)]
+pub struct Theme {
+    /// Template name → text.
+    pub templates: BTreeMap<String, String>,
+    /// Path in `static/` → bytes.
+    pub statics: BTreeMap<String, Vec<u8>>,
+    /// The interface's words in other languages than English.
+    pub words: Tables,
+    /// Templates that are not text.
+    pub problems: Vec<Diagnostic>,
+}
+
+impl Theme {
+    /// Reads `templates/` and `static/`, either of which may be missing.
+    ///
+    /// # Errors
+    /// When one of them exists and cannot be read.
+    pub fn read(templates: &Path, statics: &Path) -> Result<Self, Error> {
+        Self::read_all(&[(templates.to_path_buf(), statics.to_path_buf())])
+    }
+
+    /// Of several pairs, each over those before it.
+    ///
+    /// # Errors
+    /// As [`Theme::read`].
+    pub fn read_all(folders: &[(PathBuf, PathBuf)]) -> Result<Self, Error> {
+        let statics = overlay(&BUILT_IN_STATIC, folders.iter().map(|(_, statics)| statics.as_path()))?;
+        let mut theme = Self { statics, ..Self::default() };
+        let mut files =
+            overlay(&BUILT_IN_TEMPLATES, folders.iter().map(|(templates, _)| templates.as_path()))?;
+        // Where a person would look for one that is wrong: in the last folder that has it.
+        let place = |name: &str| {
+            let mut folders = folders.iter().rev().map(|(templates, _)| templates.join(name));
+            let found = folders.clone().find(|path| path.exists()).or_else(|| folders.next());
+            found.unwrap_or_default().display().to_string()
+        };
+        for (name, bytes) in &files {
+            let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
+            let Some(language) = table else { continue };
+            let text = String::from_utf8_lossy(bytes);
+            if let Err(error) = theme.words.add(language, &text) {
+                let problem = Diagnostic::error(
+                    "template",
+                    place(name),
+                    format!("this isn't a table of words: {}", error.message()),
+                );
+                theme.problems.push(problem.at(&text, error.span().unwrap_or_default()));
+            }
+        }
+        // Not what editors leave about, and no notes.
+        files.retain(|name, _| name.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending)));
+        for (name, bytes) in files {
+            match String::from_utf8(bytes) {
+                Ok(text) => {
+                    theme.templates.insert(name, text);
+                }
+                Err(problem) => {
+                    let mut diagnostic = not_utf8(&SourcePath::new(name), &problem);
+                    diagnostic.file = place(&diagnostic.file);
+                    theme.problems.push(diagnostic);
+                }
+            }
+        }
+        let unused = theme.unused(place);
+        theme.problems.extend(unused);
+        Ok(theme)
+    }
+
+    /// Templates that no other names, and so nothing draws: most likely meant to be called as a built-in one.
+    fn unused(&self, place: impl Fn(&str) -> String) -> Vec<Diagnostic> {
+        let is_used = |name: &str, text: &str| {
+            let mut others = self.templates.iter().filter(|(other, _)| *other != name);
+            BUILT_IN_TEMPLATES.get_file(name).is_some()
+                // Components are used by their own names.
+                || text.contains("endcomponent")
+                || others.any(|(_, other)| other.contains(name))
+        };
+        let unused = self.templates.iter().filter(|(name, text)| !is_used(name, text));
+        let reported = unused.map(|(name, _)| {
+            let file = place(name);
+            let built_in = BUILT_IN_TEMPLATES.files().filter_map(|file| file.path().to_str());
+            let problem = Diagnostic::warning("template", file, format!("no template uses `{name}`"));
+            // In another tool's project, the folder is mostly that project's own.
+            Diagnostic { is_advice: true, ..problem.did_you_mean(name, built_in) }
+        });
+        reported.collect()
+    }
+}
+
+/// Whether a file of `static/` is ours, and as it was.
+pub(crate) fn is_built_in(name: &str, bytes: &[u8]) -> bool {
+    BUILT_IN_STATIC.get_file(name).is_some_and(|file| file.contents() == bytes)
+}
+
+/// Files by name, of one folder and the folders in it: the built-in ones, with those on disk over them.
+///
+/// # Errors
+/// When a file on disk cannot be read.
+fn overlay<'a>(
+    built_in: &Dir<'_>,
+    on_disk: impl IntoIterator<Item = &'a Path>,
+) -> Result<BTreeMap<String, Vec<u8>>, Error> {
+    let mut files = BTreeMap::new();
+    collect(built_in, &mut files);
+    on_disk
+        .into_iter()
+        .filter(|folder| folder.is_dir())
+        .try_for_each(|folder| lay_over(&mut files, folder))?;
+    Ok(files)
+}
+
+fn lay_over(files: &mut BTreeMap<String, Vec<u8>>, on_disk: &Path) -> Result<(), Error> {
+    let walk = WalkDir::new(on_disk).sort_by_file_name().into_iter();
+    for entry in walk.filter_entry(|entry| entry.depth() == 0 || !is_hidden(entry.file_name())) {
+        let entry = entry.map_err(|problem| Error::Environment(problem.to_string()))?;
+        if entry.file_type().is_file() {
+            let bytes = fs::read(entry.path()).map_err(Error::io("read", entry.path()))?;
+            files.insert(relative(on_disk, entry.path()), bytes);
+        }
+    }
+    Ok(())
+}
+
+fn collect(folder: &Dir<'_>, files: &mut BTreeMap<String, Vec<u8>>) {
+    for file in folder.files() {
+        let name = file.path().to_string_lossy().replace('\\', "/");
+        if !name.rsplit('/').next().is_some_and(|last| last.starts_with('.')) {
+            files.insert(name, file.contents().to_vec());
+        }
+    }
+    folder.dirs().for_each(|inner| collect(inner, files));
+}
