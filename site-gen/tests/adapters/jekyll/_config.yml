@@ -1,0 +1,2 @@
+title: Ferry
+exclude: [internal]

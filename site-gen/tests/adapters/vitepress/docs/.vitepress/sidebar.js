@@ -1,0 +1,3 @@
+export const travel = [
+  { text: 'Travel', base: '/travel/', items: [{ text: 'Routes', link: 'routes' }, { text: 'Prices', link: 'fares' }] },
+];

@@ -1,0 +1,168 @@
+//! The layers of `site-gen/src`: imports point one way, and only `adapters/` knows other generators.
+
+#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
+
+use std::fs;
+use std::path::Path;
+
+use walkdir::WalkDir;
+
+/// Each layer may import those before it.
+const LAYERS: [&str; 9] =
+    ["base", "markdown", "site", "demos", "render", "lints", "adapters", "pipeline", "serve"];
+
+/// The crate's interface. These files may import any layer, and no layer imports them.
+const INTERFACE: [&str; 5] = ["lib", "api", "deprecated", "main", "cli"];
+
+/// The layers that adapters may import.
+const BELOW_ADAPTERS: [&str; 3] = ["base", "markdown", "site"];
+
+const TOOLS: [&str; 10] = [
+    "docsify",
+    "docusaurus",
+    "gitbook",
+    "hugo",
+    "jekyll",
+    "mdbook",
+    "mkdocs",
+    "starlight",
+    "vitepress",
+    "zensical",
+];
+
+/// Methods of `BuildOptions` that run the adapters, and so would be an import in disguise.
+const DISCOVERING: [&str; 4] = [".content_dir()", ".theme_dir()", ".is_whole_project()", ".not_content()"];
+
+struct Source {
+    /// From `src/`, with `/`.
+    path: String,
+    /// Without comment lines and without the module of unit tests.
+    code: String,
+}
+
+impl Source {
+    fn layer(&self) -> &str {
+        self.path.split(['/', '.']).next().unwrap()
+    }
+}
+
+fn sources() -> Vec<Source> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let files = WalkDir::new(&root).into_iter().map(|entry| entry.unwrap().into_path());
+    let files = files.filter(|file| {
+        file.extension().is_some_and(|extension| extension == "rs") && !file.ends_with("tests.rs")
+    });
+    let sources = files.map(|file| {
+        let text = fs::read_to_string(&file).unwrap().replace('\r', "");
+        let lines = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
+        Source {
+            path: file.strip_prefix(&root).unwrap().to_str().unwrap().replace('\\', "/"),
+            code: lines.filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n"),
+        }
+    });
+    sources.collect()
+}
+
+fn is_name(character: char) -> bool {
+    character.is_alphanumeric() || character == '_'
+}
+
+/// The names that a file takes from the crate's root, through `crate::` or enough `super::`.
+fn root_names(source: &Source) -> Vec<&str> {
+    let depth = source.path.trim_end_matches("/mod.rs").split('/').count();
+    let mut names = Vec::new();
+    for prefix in ["crate::".to_owned(), "super::".repeat(depth)] {
+        for rest in source.code.split(&prefix).skip(1) {
+            let Some(group) = rest.strip_prefix('{') else {
+                names.extend(rest.split(|c| !is_name(c)).next());
+                continue;
+            };
+            let mut nesting = 0;
+            let items = group.split(';').next().unwrap().split(|character| {
+                nesting += i32::from(character == '{') - i32::from(character == '}');
+                character == ',' && nesting == 0
+            });
+            names.extend(items.filter_map(|item| item.trim_start().split(|c| !is_name(c)).next()));
+        }
+    }
+    names.retain(|name| !name.is_empty());
+    names
+}
+
+/// The layer of a module, or of an item that `lib.rs` re-exports. `None` for the public paths of `api.rs`.
+fn layer_of(name: &str, lib: &str) -> Option<&'static str> {
+    let exports = |layer: &str| {
+        let statements = lib
+            .split(';')
+            .filter_map(|statement| statement.trim().strip_prefix(&format!("pub use {layer}::")));
+        statements
+            .map(|path| path.rsplit("::").next().unwrap())
+            .any(|items| items.split(|c| !is_name(c)).any(|item| item == name))
+    };
+    LAYERS.into_iter().find(|layer| *layer == name || exports(layer))
+}
+
+fn may_import(from: &str, to: &str) -> bool {
+    let rank = |layer| {
+        LAYERS.iter().position(|known| *known == layer).unwrap_or_else(|| panic!("`{layer}` is not a layer"))
+    };
+    match (from, to) {
+        _ if from == to => true,
+        ("adapters", _) => BELOW_ADAPTERS.contains(&to),
+        (_, "adapters") => from == "pipeline",
+        _ => rank(to) < rank(from),
+    }
+}
+
+fn violations(source: &Source) -> Vec<String> {
+    let is_allowed = |name: &&str| {
+        layer_of(name, include_str!("../src/lib.rs")).is_some_and(|layer| may_import(source.layer(), layer))
+    };
+    let imports = root_names(source).into_iter().filter(|name| !is_allowed(name));
+    let calls =
+        DISCOVERING.into_iter().filter(|call| source.layer() != "serve" && source.code.contains(call));
+    imports.chain(calls).map(|name| format!("{} uses `{name}`", source.path)).collect()
+}
+
+#[test]
+fn imports_point_one_way() {
+    let layered = sources().into_iter().filter(|source| !INTERFACE.contains(&source.layer()));
+    assert_eq!(layered.flat_map(|source| violations(&source)).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn every_form_of_a_wrong_import_is_found() {
+    for (path, code, count) in [
+        ("site/a.rs", "use crate::{Diagnostic, base::{url, path}, markdown};", 0),
+        ("site/a.rs", "use crate::{base::{url, path}, render::page, BuildReport};", 2),
+        ("base/a.rs", "fn f() { super::super::site::g(); crate::parse::h(); }", 2),
+        ("serve/mod.rs", "use super::adapters;", 1),
+        ("adapters/a.rs", "use crate::render; fn f() { options.content_dir(); }", 2),
+    ] {
+        assert_eq!(
+            violations(&Source { path: path.to_owned(), code: code.to_owned() }).len(),
+            count,
+            "{code}"
+        );
+    }
+}
+
+/// The line in lowercase from the start of each word, in `snake_case` and `CamelCase` names too.
+fn words(line: &str) -> Vec<String> {
+    let starts = line
+        .char_indices()
+        .filter(|(at, letter)| letter.is_uppercase() || !line[..*at].ends_with(char::is_alphabetic));
+    starts.map(|(at, _)| line[at..].to_lowercase()).collect()
+}
+
+#[test]
+fn only_adapters_name_other_generators() {
+    let mut found = Vec::new();
+    for source in sources().iter().filter(|source| source.layer() != "adapters") {
+        let lines = source.code.lines().chain([source.path.as_str()]);
+        let naming = lines
+            .filter(|line| words(line).iter().any(|word| TOOLS.iter().any(|tool| word.starts_with(tool))));
+        found.extend(naming.map(|line| format!("{}: {}", source.path, line.trim())));
+    }
+    assert_eq!(found, [""; 0]);
+}
