@@ -6,8 +6,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::mechanism::{Mechanism, Version, WriteId};
+use super::mechanism::{Item, Mechanism, Siblings, Version, WriteId};
 use super::node::{Command, Deed, Message, Node, State};
+use super::trace::{Discarded, Edit, Trace};
 use super::vector::Order;
 use crate::sim::{Action, Change, NodeId, World};
 
@@ -49,6 +50,7 @@ pub struct GhostState {
     pub kept: Option<String>,
     /// The order of vectors isn't that of the writes.
     pub misordered: Option<String>,
+    pub(super) trace: Trace,
 }
 
 impl GhostState {
@@ -57,12 +59,24 @@ impl GhostState {
         self.writes.get(&write).is_some_and(|write| write.history.contains(&other))
     }
 
+    /// Whether the union of these siblings contains an item although they have seen the removal of every addition of it.
+    pub(super) fn is_resurrected(&self, siblings: &Siblings, item: Item) -> bool {
+        let is_known =
+            |edit: &&Edit| siblings.versions.iter().any(|version| self.has_seen(version.mark, edit.mark));
+        let removals: Vec<&Edit> = self.trace.removals(item).filter(is_known).collect();
+        let is_removed =
+            |addition: &Edit| removals.iter().any(|removal| self.has_seen(removal.mark, addition.mark));
+        !removals.is_empty()
+            && siblings.union().0.contains(&item)
+            && self.trace.additions(item).filter(is_known).all(is_removed)
+    }
+
     /// How two writes truly stand to each other.
     fn order(&self, left: Mark, right: Mark) -> Order {
         Order::of(self.has_seen(right, left), self.has_seen(left, right))
     }
 
-    fn name(&self, write: Mark) -> String {
+    pub(super) fn name(&self, write: Mark) -> String {
         self.writes.get(&write).map_or_else(String::new, |write| write.name.to_string())
     }
 
@@ -102,6 +116,9 @@ impl GhostState {
                     owed.push(put.mark);
                 }
                 let has = &server.siblings.versions;
+                if before.state.siblings() != &server.siblings {
+                    self.note_discarded(id, before.state.siblings(), has);
+                }
                 self.note_lost(id, &owed, has);
                 self.note_kept(id, has);
                 self.note_order(world, had.chain(told).chain(has));
@@ -110,12 +127,25 @@ impl GhostState {
         }
     }
 
-    fn note_command(&mut self, client: NodeId, Command { deed, mark, .. }: Command, mechanism: Mechanism) {
+    fn note_command(
+        &mut self,
+        client: NodeId,
+        Command { deed, mark, server }: Command,
+        mechanism: Mechanism,
+    ) {
+        if !matches!(deed, Deed::Read | Deed::Prune) {
+            self.trace.edits.push(Edit { client, server, mark, action: deed });
+        }
         let seen = self.seen.entry(client).or_default();
         let mut history = match deed {
             Deed::Read | Deed::Prune => return,
             Deed::Forget => return seen.clear(),
-            Deed::AddBlindly(_) => Writes::new(),
+            Deed::AddBlindly(_) if mechanism.is_counted_by_clients() => Writes::new(),
+            // The new cart replaces what the client had read.
+            Deed::AddBlindly(_) => {
+                seen.clear();
+                Writes::new()
+            }
             Deed::Add(_) | Deed::Remove(_) | Deed::Merge => seen.clone(),
         };
         history.insert(mark);
@@ -127,14 +157,22 @@ impl GhostState {
         self.writes.insert(mark, Write { name: WriteId { client, number }, history });
     }
 
+    fn note_discarded(&mut self, server: NodeId, before: &Siblings, after: &[Version]) {
+        let gone = before.versions.iter().filter(|old| after.iter().all(|kept| kept.mark != old.mark));
+        let is_lost = |old: &Version| !after.iter().any(|kept| self.has_seen(kept.mark, old.mark));
+        let gone: Vec<Discarded> =
+            gone.map(|old| Discarded { version: old.clone(), is_lost: is_lost(old) }).collect();
+        self.trace.discard(server, gone.into_iter());
+    }
+
     /// A version may go only when one that stays has seen it.
     fn note_lost(&mut self, id: NodeId, owed: &[Mark], has: &[Version]) {
         let is_lost = |write: &&Mark| !has.iter().any(|kept| self.has_seen(kept.mark, **write));
         if let (None, Some(&lost)) = (&self.lost, owed.iter().filter(is_lost).min()) {
-            let instead = has.first().map_or("has nothing in its place".to_owned(), |kept| {
+            let instead = has.first().map_or("stored nothing in its place".to_owned(), |kept| {
                 format!("kept {}, which had not seen it", self.name(kept.mark))
             });
-            self.lost = Some(format!("{id} dropped {} and {instead}", self.name(lost)));
+            self.lost = Some(format!("{id} discarded {} and {instead}", self.name(lost)));
         }
     }
 
@@ -143,7 +181,7 @@ impl GhostState {
         for (old, new) in has.iter().flat_map(|old| has.iter().map(move |new| (old.mark, new.mark))) {
             if self.kept.is_none() && self.order(old, new) == Order::Before {
                 let (old, new) = (self.name(old), self.name(new));
-                self.kept = Some(format!("{id} keeps {old} beside {new}, which had seen it"));
+                self.kept = Some(format!("{id} keeps {old} as a sibling of {new}, which supersedes it"));
             }
         }
     }
@@ -160,8 +198,9 @@ impl GhostState {
                     let said = node.mechanism.compare(version, other);
                     if said != truth {
                         let (left, right) = (self.name(version.mark), self.name(other.mark));
-                        self.misordered =
-                            Some(format!("by their vectors {left} {said} {right}; in truth it {truth} it"));
+                        self.misordered = Some(format!(
+                            "according to the vectors, {left} {said} {right}, but it actually {truth} that write"
+                        ));
                     }
                 }
             }

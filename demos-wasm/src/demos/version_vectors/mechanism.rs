@@ -123,7 +123,7 @@ impl Siblings {
 /// So many versions, in words.
 pub fn count(versions: usize) -> String {
     match versions {
-        0 => "no version".to_owned(),
+        0 => "no versions".to_owned(),
         1 => "one version".to_owned(),
         more => format!("{more} siblings"),
     }

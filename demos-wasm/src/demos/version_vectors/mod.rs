@@ -4,7 +4,8 @@
 //! * [`mechanism`]: four ways to tell an ancestor from a conflict.
 //! * [`node`]: servers and clients (after Dynamo: DeCandia and others, SOSP 2007, §4.4).
 //! * [`ghost`]: the causal history of every write, and what broke the three invariants first.
-//! * `scenarios`: the guided runs.
+//! * `scenarios` and `missions`: the guided runs and the missions.
+//! * `scene`: the picture, with `notation` for vectors and `trace` for discarded versions.
 //!
 //! `Dotted` keeps all invariants whatever clients and network do, as long as disks do. `PerClient` does when clients remember and
 //! nothing is pruned. `PerServer` loses updates and puts conflicts in order; `PerObject` keeps what was replaced.
@@ -19,19 +20,25 @@
 
 pub mod ghost;
 pub mod mechanism;
+mod missions;
 pub mod node;
+mod notation;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
+mod trace;
 pub mod vector;
 
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::order::in_order;
+use crate::scene::Scene;
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::{choices, options};
 use ghost::{GhostState, Mark};
-use mechanism::{Item, Mechanism};
+use mechanism::{Item, Mechanism, Siblings};
 use node::{Client, Command, Deed, Message, Node, Server, State};
 
 /// A cart on a few servers, and clients who fill it.
@@ -42,22 +49,51 @@ pub struct VersionVectors {
     mechanism: Mechanism,
 }
 
+choices! {
+    /// The values of the `mechanism` option.
+    enum Scheme {
+        Dotted = "dotted",
+        PerServer = "per-server",
+        PerClient = "per-client",
+        PerObject = "per-object",
+    }
+}
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        mechanism: Scheme = OptionSpec::choice(
+            "mechanism",
+            Scheme::NAMES,
+            "the metadata of a version: a dot and a vector, a vector with one entry per server or per client, or one vector \
+             shared by all siblings",
+        ),
+        servers: u8 = OptionSpec::integer("servers", (2, 4, 2), "number of servers that store the cart"),
+        clients: u8 = OptionSpec::integer("clients", (2, 3, 2), "number of devices that edit the cart"),
+        entries: usize = OptionSpec::integer(
+            "entries",
+            (0, 9, 0),
+            "with per-client: prune each vector to this many entries (0 disables pruning)",
+        ),
+    }
+}
+
 const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
     Invariant::new(
-        "Freedom from lost updates",
-        "no sibling is dropped unless one that stays has seen it",
+        "No lost updates",
+        "a version is discarded only if a surviving version has seen it",
         "DeCandia et al., SOSP 2007, §4.4",
         |_, ghost, _| ghost.lost.clone(),
     ),
     Invariant::new(
-        "Freedom from false siblings",
-        "no version is kept beside one that has seen it",
+        "No false conflicts",
+        "a version is never kept as a sibling of one that supersedes it",
         "Preguiça et al., arXiv:1011.5808, 2010",
         |_, ghost, _| ghost.kept.clone(),
     ),
     Invariant::new(
-        "Causal order of vectors",
-        "of two versions one covers the other exactly when its write had seen the other’s",
+        "Vectors match causality",
+        "one version dominates another if and only if its write had seen the other write",
         "Parker et al., IEEE TSE SE-9(3), 1983",
         |_, ghost, _| ghost.misordered.clone(),
     ),
@@ -87,6 +123,12 @@ fn commands(servers: u8) -> impl Iterator<Item = (CommandId, NodeId, Deed)> {
     })
 }
 
+/// The id of the request for an action via a server.
+fn request(action: Deed, server: NodeId) -> CommandId {
+    let word = DEEDS.iter().find(|(_, known)| *known == action).map_or("", |(word, _)| word);
+    CommandId::new(&format!("{word}-{server}"))
+}
+
 impl Demo for VersionVectors {
     type Process = Node;
     type GhostState = GhostState;
@@ -94,40 +136,27 @@ impl Demo for VersionVectors {
     const INFO: Info = Info {
         id: "version-vectors",
         title: "Version vectors: a cart on several servers",
-        summary: "Write through any server, let them meet, and see which versions replace which, and what a wrong answer loses.",
+        summary: "Edit one cart from several devices, and see how version vectors distinguish a newer version from a conflict. A device’s context changes only when it reads.",
         source: "Parker et al., Detection of Mutual Inconsistency in Distributed Systems, 1983; Preguiça et al., Dotted Version \
                  Vectors, 2010; DeCandia et al., Dynamo, 2007, §4.4",
     };
-    const VERSION: u32 = 4;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::choice(
-            "mechanism",
-            &["dotted", "per-server", "per-client", "per-object"],
-            "what a version carries: a dot and a vector; a vector with an entry a server, or a client; or one vector for all \
-                      siblings together",
-        ),
-        OptionSpec::integer("servers", (2, 4, 2), "servers that keep the cart"),
-        OptionSpec::integer("clients", (2, 3, 2), "clients who fill it"),
-        OptionSpec::integer(
-            "entries",
-            (0, 9, 0),
-            "with per-client: entries that a vector keeps, the latest; 0 keeps all",
-        ),
-    ];
-    const SOUND: &'static [(&'static str, &'static str)] = &[("mechanism", "dotted")];
+    const VERSION: u32 = 5;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const SOUND: &'static [(&'static str, &'static str)] = &[Options::mechanism.written("dotted")];
+    const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
     const CARDS: bool = true;
-    const HOLDINGS: &'static str = "Versions that every server has, and that every client has read";
+    const HOLDINGS: &'static str = "The versions on each server and device";
 
     fn new(values: &Values) -> Self {
-        let number = |name: &str| u8::try_from(values.get(name)).unwrap_or(0);
-        let mechanism = match (values.get("mechanism"), number("entries")) {
-            (1, _) => Mechanism::PerServer,
-            (2, 0) => Mechanism::PER_CLIENT,
-            (2, entries) => Mechanism::PerClient { entries_max: usize::from(entries) },
-            (3, _) => Mechanism::PerObject,
-            _ => Mechanism::Dotted,
+        let Options { mechanism, servers, clients, entries } = Options::read(values);
+        let mechanism = match (mechanism, entries) {
+            (Scheme::Dotted, _) => Mechanism::Dotted,
+            (Scheme::PerServer, _) => Mechanism::PerServer,
+            (Scheme::PerClient, 0) => Mechanism::PER_CLIENT,
+            (Scheme::PerClient, entries_max) => Mechanism::PerClient { entries_max },
+            (Scheme::PerObject, _) => Mechanism::PerObject,
         };
-        Self { servers: number("servers"), clients: number("clients"), mechanism }
+        Self { servers, clients, mechanism }
     }
 
     fn world(&self) -> World<Node> {
@@ -163,6 +192,17 @@ impl Demo for VersionVectors {
         &INVARIANTS
     }
 
+    fn liveness(&self) -> Option<Liveness<Node, GhostState>> {
+        // The other mechanisms lose writes or diverge by design.
+        (self.mechanism == Mechanism::Dotted).then(|| {
+            Liveness::new(
+                "every server has every acknowledged write, or one that supersedes it",
+                2_000,
+                missing_write,
+            )
+        })
+    }
+
     fn observe(ghost: &mut GhostState, world: &World<Node>, action: Action, change: &Change<Node>) {
         ghost.observe(world, action, change);
     }
@@ -172,7 +212,11 @@ impl Demo for VersionVectors {
     }
 
     fn missions() -> &'static [Mission<Node, GhostState>] {
-        scenarios::MISSIONS
+        missions::ALL
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::draw(self, moment)
     }
 
     fn view(node: &Place<Node>) -> NodeView {
@@ -187,33 +231,37 @@ impl Demo for VersionVectors {
         };
         let mut view =
             NodeView::new(look, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
-                .or(format!("in all {union}"))
+                .or(format!("merged: {union}"))
                 .or(union.to_string())
                 .or(siblings.count())
                 .inside(if carts.len() > 1 { format!("×{}", carts.len()) } else { String::new() })
                 .meaning(siblings.to_string())
                 .stores("versions", carts.len())
                 .stores("merged", union)
-                .stores("has seen", siblings.context())
+                .stores("context", notation::vector(&siblings.context()))
                 .stores("writes", writes);
         for version in &siblings.versions {
-            view = view.holds(version.label(), version.cart.to_string());
+            view = view.holds(notation::metadata(version), notation::cart(&version.cart));
         }
-        view.holds(siblings.context().to_string(), "seen in all")
+        view.holds(notation::vector(&siblings.context()), "context")
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Get => MessageView::asks("read").meaning("reads the cart"),
+            Message::Get => MessageView::asks("read").meaning("a request for the cart"),
             Message::Got(found) => {
-                MessageView::new("client-answer", found.count()).meaning(found.to_string())
+                MessageView::new("client-answer", contents(found)).meaning(found.to_string())
             }
-            Message::Put(put) => MessageView::carries(put.cart.to_string())
-                .meaning(format!("{}: {}, having seen {}", put.write, put.cart, put.context)),
-            Message::Stored(write) => MessageView::new("ack", "").meaning(format!("{write} is stored")),
-            Message::Overtaken(write) => MessageView::refuses("too late")
-                .meaning(format!("{write} comes after a later one and is refused")),
-            Message::Sync(all) => MessageView::new("sync", all.count()).meaning(format!("all it has: {all}")),
+            Message::Put(put) => {
+                let (cart, context) = (notation::cart(&put.cart), notation::vector(&put.context));
+                MessageView::carries(format!("write {cart}"))
+                    .meaning(format!("{}: {cart}, with context {context}", put.write))
+            }
+            Message::Stored(write) => MessageView::new("ack", "OK").meaning(format!("{write} is stored")),
+            Message::Overtaken(write) => MessageView::refuses("rejected")
+                .meaning(format!("{write} is rejected because a later write arrived first")),
+            Message::Sync(all) => MessageView::new("sync", format!("sync {}", contents(all)))
+                .meaning(format!("a sync with {all}")),
         }
     }
 }
@@ -229,15 +277,30 @@ impl VersionVectors {
     }
 }
 
+/// The label of a message that carries these versions.
+fn contents(siblings: &Siblings) -> String {
+    if siblings.versions.len() > 1 { siblings.count() } else { notation::cart(&siblings.union()) }
+}
+
+/// Describes a server that lacks an acknowledged write.
+fn missing_write(world: &World<Node>, ghost: &GhostState, _: u64) -> Option<String> {
+    world.servers().find_map(|server| {
+        let versions = &world.node(server).process.state.siblings().versions;
+        let is_missing =
+            |write: &&Mark| !versions.iter().any(|version| ghost.has_seen(version.mark, **write));
+        ghost.stored.iter().find(is_missing).map(|write| format!("{server} lacks {}", ghost.name(*write)))
+    })
+}
+
 /// What a deed is called on its button.
 fn button(server: NodeId, deed: Deed) -> String {
     match deed {
-        Deed::Read => format!("Read through {server}"),
-        Deed::Merge => format!("Merge into one through {server}"),
-        Deed::Add(item) => format!("Add {item} through {server}"),
-        Deed::Remove(item) => format!("Take {} out through {server}", item.told()),
-        Deed::AddBlindly(item) => format!("Write only {item} through {server}, unread"),
-        Deed::Forget => "Forget what it has read".to_owned(),
-        Deed::Prune => "Forget the oldest entry of each vector".to_owned(),
+        Deed::Read => format!("Read from {server}"),
+        Deed::Merge => format!("Merge siblings via {server}"),
+        Deed::Add(item) => format!("Add {item} via {server}"),
+        Deed::Remove(item) => format!("Remove {item} via {server}"),
+        Deed::AddBlindly(item) => format!("Blind-write {item} via {server}"),
+        Deed::Forget => "Clear cookies".to_owned(),
+        Deed::Prune => "Prune vectors".to_owned(),
     }
 }

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ghost::Mark;
-use super::mechanism::{self, Cart, Item, Mechanism, Put, Siblings, WriteId};
+use super::mechanism::{self, Cart, Item, Mechanism, Put, Siblings, Version, WriteId};
 use super::vector::VersionVector;
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
@@ -75,7 +75,7 @@ pub struct Server {
 /// What a client keeps. All of it survives a crash, as a cookie does.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Client {
-    /// What it has read, and with [`Mechanism::PerClient`] also what it has written since.
+    /// The cart that it shows: the versions that it last read, or its own write since then.
     pub view: Siblings,
     /// How many writes it has made.
     pub writes: u32,
@@ -132,19 +132,19 @@ impl Process for Node {
         match (&mut self.state, event) {
             (State::Server(server), Event::Start) => {
                 match server.siblings.versions.len() {
-                    0 => explain!(routine, out, "starts with an empty cart, and has counted no write yet"),
-                    _ => explain!(out, "is back: {}", server.siblings),
+                    0 => explain!(routine, out, "starts with an empty cart"),
+                    _ => explain!(out, "restarts with {}", server.siblings),
                 }
                 out.set_timer((), GOSSIP_EVERY);
             }
             (State::Server(server), Event::Timeout(())) => {
-                explain!(routine, out, "tells the other servers all it has");
+                explain!(routine, out, "sends its versions to the other servers (anti-entropy)");
                 out.set_timer((), GOSSIP_EVERY);
                 server.tell_the_others(out);
             }
             (State::Server(server), Event::Receive { from, message }) => match message {
                 Message::Get => {
-                    explain!(routine, out, "answers {from}: {}", server.siblings);
+                    explain!(routine, out, "replies to {from} with {}", server.siblings);
                     out.send(from, Message::Got(server.siblings.clone()));
                 }
                 Message::Put(put) => server.take(put, mechanism, out),
@@ -160,8 +160,8 @@ impl Process for Node {
             // Who opens the shop sees the cart, through a server that is near.
             (State::Client(client), Event::Start) => {
                 match client.view.versions.len() {
-                    0 => explain!(routine, out, "opens the shop and asks what is in the cart"),
-                    _ => explain!(out, "is back with {}, and asks what is in the cart", client.view),
+                    0 => explain!(routine, out, "opens the shop and requests the cart"),
+                    _ => explain!(out, "restarts and requests the cart"),
                 }
                 let servers = out.roster().servers.max(1);
                 out.send(NodeId((out.id().number() - 1) % servers), Message::Get);
@@ -190,11 +190,11 @@ impl Server {
         let write = put.write;
         let latest = self.taken.entry(write.client).or_default();
         if write.number < *latest {
-            explain!(out, "refuses {write}: it has taken a later one of that client");
+            explain!(out, "rejects {write} because it has already stored a later write from that device");
             return out.send(write.client, Message::Overtaken(write));
         }
         if write.number == *latest {
-            explain!(routine, out, "has had {write} before, and does nothing");
+            explain!(routine, out, "ignores a duplicate of {write}");
             return out.send(write.client, Message::Stored(write));
         }
         *latest = write.number;
@@ -203,14 +203,10 @@ impl Server {
         let gone = before.versions.iter().filter(|old| !self.siblings.has(old.write)).count();
         match (gone, self.siblings.versions.len()) {
             (0, 1) => explain!(out, "stores {write}"),
-            (0, _) => explain!(
-                out,
-                "stores {write} beside what it had, which that client had not seen: {}",
-                self.siblings.count()
-            ),
+            (0, _) => explain!(out, "stores {write} as a sibling and now has {}", self.siblings.count()),
             (gone, _) => {
                 let gone = mechanism::count(gone);
-                explain!(out, "stores {write} in place of {gone}: {} now", self.siblings.count());
+                explain!(out, "replaces {gone} with {write} and now has {}", self.siblings.count());
             }
         }
         self.save(out);
@@ -222,10 +218,10 @@ impl Server {
     fn join(&mut self, from: NodeId, theirs: &Siblings, mechanism: Mechanism, out: &mut Effects<Node>) {
         let joined = mechanism.sync(&self.siblings, theirs);
         if joined == self.siblings {
-            return explain!(routine, out, "learns nothing new from {from}");
+            return explain!(routine, out, "receives no new versions from {from}");
         }
         self.siblings = joined;
-        explain!(out, "joins what {from} has to its own: {}", self.siblings);
+        explain!(out, "syncs with {from} and now has {}", self.siblings);
         self.save(out);
     }
 
@@ -233,10 +229,7 @@ impl Server {
         for version in &mut self.siblings.versions {
             version.past.prune(version.past.len().saturating_sub(1).max(1));
         }
-        explain!(
-            out,
-            "prunes: of every vector with several entries the oldest is forgotten, and what it covered"
-        );
+        explain!(out, "prunes the oldest entry from every vector that has more than one");
         self.save(out);
     }
 }
@@ -257,16 +250,20 @@ impl Client {
                     siblings
                 };
                 match self.view.versions.len() {
-                    0 | 1 => explain!(routine, out, "has read {}", self.view),
-                    _ => explain!(out, "has read {}", self.view),
+                    0 | 1 => explain!(routine, out, "reads {}", self.view),
+                    _ => explain!(out, "reads {}", self.view),
                 }
                 self.save(out);
             }
             Message::Stored(write) => {
-                explain!(routine, out, "hears that its write {} is stored", write.number);
+                explain!(routine, out, "receives the acknowledgment of write {}", write.number);
             }
             Message::Overtaken(write) => {
-                explain!(out, "hears that its write {} came too late, after a later one", write.number);
+                explain!(
+                    out,
+                    "learns that write {} was rejected because a later write arrived first",
+                    write.number
+                );
             }
             // These go to servers.
             Message::Get | Message::Put(_) | Message::Sync(_) => {}
@@ -278,32 +275,35 @@ impl Client {
         let (mut cart, mut context) = (self.view.union(), self.view.context());
         let merged = match self.view.versions.len() {
             0 | 1 => String::new(),
-            more => format!(", having merged {more} siblings"),
+            more => format!(" after merging {more} siblings"),
         };
         match deed {
             Deed::Read => {
-                explain!(out, "asks {server} what is in the cart");
+                explain!(out, "requests the cart from {server}");
                 return out.send(server, Message::Get);
             }
             Deed::Forget => {
-                explain!(out, "forgets what it has read");
+                explain!(out, "loses its copy of the cart and the context of its last read");
                 self.view = Siblings::default();
                 return self.save(out);
             }
             // This is asked of servers.
             Deed::Prune => return,
-            Deed::Merge => explain!(out, "writes back through {server} what it has read{merged}"),
+            Deed::Merge => explain!(out, "writes the cart back to {server}{merged}"),
             Deed::Add(item) => {
                 cart.0.insert(item);
-                explain!(out, "adds {} through {server}{merged}", item.told());
+                explain!(out, "adds {} via {server}{merged}", item.told());
             }
             Deed::Remove(item) => {
                 cart.0.remove(&item);
-                explain!(out, "takes {} out through {server}{merged}", item.told());
+                explain!(out, "removes {} via {server}{merged}", item.told());
             }
             Deed::AddBlindly(item) => {
                 (cart, context) = (Cart(BTreeSet::from([item])), VersionVector::default());
-                explain!(out, "writes a cart with only {item} through {server}, without having read");
+                explain!(
+                    out,
+                    "sends {server} a blind write: a cart that contains only {item}, with no context"
+                );
             }
         }
         self.writes += 1;
@@ -311,7 +311,15 @@ impl Client {
         let put = Put { write, mark, cart, context, stamp: out.clock() };
         if mechanism.is_counted_by_clients() {
             // It knows the version that the write will make, and has therefore seen it.
+            if !matches!(deed, Deed::AddBlindly(_)) {
+                // The write replaces everything that was read, even if its pruned vector no longer says so.
+                self.view = Siblings::default();
+            }
             mechanism.put(&mut self.view, out.id(), put.clone());
+        } else {
+            // Only the server can number the write, so the context stays that of the last read.
+            let own = Version { write, mark, cart: put.cart.clone(), dot: None, past: put.context.clone() };
+            self.view = Siblings { versions: vec![own], shared: VersionVector::default() };
         }
         self.save(out);
         out.send(server, Message::Put(put));

@@ -30,7 +30,7 @@ struct Entry {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct VersionVector(BTreeMap<NodeId, Entry>);
 
-/// How two versions, or two vectors, stand to each other. It is written as a verb: one “covers” the other.
+/// How two versions, or two vectors, stand to each other. It is written as a verb: one “is newer than” the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Order {
     /// They are the same.
@@ -69,6 +69,11 @@ impl VersionVector {
     /// How many of an actor's writes are covered.
     pub fn get(&self, actor: NodeId) -> u32 {
         self.0.get(&actor).map_or(0, |entry| entry.counter)
+    }
+
+    /// The latest covered write of each actor.
+    pub(super) fn entries(&self) -> impl Iterator<Item = Dot> {
+        self.0.iter().map(|(&actor, entry)| Dot { actor, counter: entry.counter })
     }
 
     /// Whether a write is covered.
@@ -128,8 +133,8 @@ impl fmt::Display for Order {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
             Self::Equal => "is the same as",
-            Self::Before => "is covered by",
-            Self::After => "covers",
+            Self::Before => "is older than",
+            Self::After => "is newer than",
             Self::Concurrent => "is concurrent with",
         })
     }

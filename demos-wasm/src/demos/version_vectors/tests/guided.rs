@@ -12,6 +12,10 @@ use crate::sim::{Intervention, NodeId};
 const MECHANISMS: [(&str, i64); 5] =
     [("per-server", 0), ("per-object", 0), ("per-client", 0), ("per-client", 1), ("dotted", 0)];
 
+/// The words that name items and nodes.
+const VALUES: &[&str] =
+    &["milk", "bread", "eggs", "nothing", "A", "B", "C", "D", "Phone", "Laptop", "Tablet"];
+
 fn guided(scenario: &str, options: Vec<(String, Value)>, seed: u64) -> DemoRun {
     let settings = Settings { seed, scenario: Some(scenario.to_owned()), options };
     let mut run = Entry::<VersionVectors>::NEW.open(&settings).unwrap();
@@ -27,8 +31,8 @@ fn broken(run: &DemoRun) -> Option<&'static str> {
 
 /// What is said of S1.
 fn s1(run: &DemoRun) -> String {
-    let said = run.describe();
-    said.strip_prefix("S1: ").unwrap().split(". ").next().unwrap().to_owned()
+    let said = run.cluster().describe();
+    said.strip_prefix("Server A: ").unwrap().split(". ").next().unwrap().to_owned()
 }
 
 /// How a guided run ends with each mechanism: what S1 has, and which invariants were broken. It is the same with forty seeds.
@@ -44,7 +48,7 @@ fn check(scenario: &str, expected: &str) {
             let run = guided(scenario, options.clone(), seed);
             let mut end = format!("{mechanism}{}: {}", if entries == 1 { ", pruned" } else { "" }, s1(&run));
             for verdict in run.verdicts().iter().filter(|verdict| verdict.broken.is_some()) {
-                end += &format!("; no {}", verdict.name);
+                end += &format!("; violates {}", verdict.name);
             }
             ends.insert(end);
         }
@@ -73,7 +77,7 @@ fn a_conflict_through_one_server_is_a_lost_update_with_a_vector_a_version_and_an
         per-client, pruned: 2 siblings: milk | bread
         per-client: 2 siblings: milk | bread
         per-object: 2 siblings: milk | bread
-        per-server: one version: bread; no Freedom from lost updates; no Causal order of vectors",
+        per-server: one version: bread; violates No lost updates; violates Vectors match causality",
     );
 }
 
@@ -82,14 +86,14 @@ fn six_writes_are_two_siblings_with_dots_and_six_with_one_vector_for_all() {
     check("sibling-explosion", "dotted: 2 siblings: milk, bread, eggs | milk, bread, eggs
         per-client, pruned: 2 siblings: milk, bread, eggs | milk, bread, eggs
         per-client: 2 siblings: milk, bread, eggs | milk, bread, eggs
-        per-object: 6 siblings: bread | milk, bread | milk, bread, eggs | milk | milk, eggs | milk, bread, eggs; no Freedom from false siblings
-        per-server: one version: milk, bread, eggs; no Freedom from lost updates; no Causal order of vectors");
+        per-object: 6 siblings: bread | milk, bread | milk, bread, eggs | milk | milk, eggs | milk, bread, eggs; violates No false conflicts
+        per-server: one version: milk, bread, eggs; violates No lost updates; violates Vectors match causality");
 }
 
 #[test]
 fn a_union_brings_back_what_was_taken_out_with_every_mechanism() {
     check("resurrection", "dotted: 2 siblings: nothing | book, bread
-        per-client, pruned: 2 siblings: nothing | book, bread; no Freedom from false siblings; no Causal order of vectors
+        per-client, pruned: 2 siblings: nothing | book, bread; violates No false conflicts; violates Vectors match causality
         per-client: 2 siblings: nothing | book, bread
         per-object: 2 siblings: nothing | book, bread
         per-server: 2 siblings: nothing | book, bread");
@@ -97,18 +101,46 @@ fn a_union_brings_back_what_was_taken_out_with_every_mechanism() {
 
 #[test]
 fn when_the_book_is_back_both_devices_show_it_and_the_bread() {
-    let said = guided("resurrection", Vec::new(), 7).describe();
+    let said = guided("resurrection", Vec::new(), 7).cluster().describe();
     assert!(
-        said.contains("C1: 2 siblings: nothing | book, bread")
-            && said.contains("C2: one version: book, bread"),
+        said.contains("Phone: 2 siblings: nothing | book, bread")
+            && said.contains("Laptop: one version: book, bread"),
         "{said}"
     );
 }
 
 #[test]
+fn the_last_frame_shows_the_cause_and_the_outcome() {
+    for (scenario, expected) in [
+        ("lost-update", &["bread [A:2]", "milk (struck out) [A:1] lost update"][..]),
+        (
+            "resurrection",
+            &["book is back", "removed book", "empty cart (A:2) [A:1]", "book, bread (B:1) [A:1]"],
+        ),
+        ("sibling-explosion", &["6 siblings", "False conflict"]),
+    ] {
+        let scene = guided(scenario, Vec::new(), 7).describe();
+        assert!(expected.iter().all(|text| scene.contains(text)), "{scene}");
+    }
+}
+
+#[test]
+fn the_liveness_property_is_unmet_while_a_server_lacks_a_write() {
+    let mut run = guided("ancestor-or-conflict", Vec::new(), 7);
+    let unmet = |run: &DemoRun| run.cluster().liveness(0).unwrap().unmet;
+    run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(1)));
+    press(&mut run, NodeId::client(0), "Add eggs via Server A");
+    run.seek(run.position() + 20);
+    assert!(unmet(&run).is_some());
+    run.intervene(run.now(), Intervention::Heal);
+    run.seek(run.position() + 20);
+    assert_eq!(unmet(&run), None);
+}
+
+#[test]
 fn pruning_brings_back_what_was_taken_out_long_ago() {
     check("pruning", "dotted: one version: bread
-        per-client, pruned: 3 siblings: milk | nothing | milk, bread; no Freedom from false siblings; no Causal order of vectors
+        per-client, pruned: 3 siblings: milk | nothing | milk, bread; violates No false conflicts; violates Vectors match causality
         per-client: one version: bread
         per-object: one version: bread
         per-server: one version: bread");
@@ -119,10 +151,10 @@ fn a_client_that_forgets_loses_its_own_update_with_entries_per_client() {
     check(
         "forgetful-client",
         "dotted: 2 siblings: milk | bread
-        per-client, pruned: one version: bread; no Freedom from lost updates; no Causal order of vectors
-        per-client: one version: bread; no Freedom from lost updates; no Causal order of vectors
+        per-client, pruned: one version: bread; violates No lost updates; violates Vectors match causality
+        per-client: one version: bread; violates No lost updates; violates Vectors match causality
         per-object: 2 siblings: milk | bread
-        per-server: one version: bread; no Freedom from lost updates; no Causal order of vectors",
+        per-server: one version: bread; violates No lost updates; violates Vectors match causality",
     );
 }
 
@@ -130,11 +162,11 @@ fn a_client_that_forgets_loses_its_own_update_with_entries_per_client() {
 fn every_guided_run_as_it_is_embedded_tells_all_of_itself_with_three_hundred_seeds() {
     let expected = [
         None,
-        Some("Freedom from lost updates"),
-        Some("Freedom from false siblings"),
+        Some("No lost updates"),
+        Some("No false conflicts"),
         None,
-        Some("Freedom from false siblings"),
-        Some("Freedom from lost updates"),
+        Some("No false conflicts"),
+        Some("No lost updates"),
     ];
     for (scenario, law) in VersionVectors::scenarios().iter().zip(expected) {
         for seed in 0..300 {
@@ -175,17 +207,20 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
         let run = then_try(
             "ancestor-or-conflict",
             mechanism,
-            &[(0, "Read through S1"), (0, "Add eggs through S1")],
+            &[(0, "Read from Server A"), (0, "Add eggs via Server A")],
         );
         assert_eq!(s1(&run), "one version: milk, bread, eggs");
-        let run = then_try("resurrection", mechanism, &[(0, "Take the book out through S1")]);
+        let run = then_try("resurrection", mechanism, &[(0, "Remove book via Server A")]);
         assert_eq!(s1(&run), "one version: bread", "{mechanism}");
     }
     for mechanism in ["dotted", "per-client"] {
         assert_eq!(s1(&then_try("lost-update", mechanism, &[])), "2 siblings: milk | bread");
     }
-    let run =
-        then_try("sibling-explosion", "per-object", &[(0, "Read through S1"), (0, "Add milk through S1")]);
+    let run = then_try(
+        "sibling-explosion",
+        "per-object",
+        &[(0, "Read from Server A"), (0, "Add milk via Server A")],
+    );
     assert!(s1(&run).starts_with("one version: "), "{}", s1(&run));
     // Two entries are not enough for three clients; three are, until somebody prunes by hand.
     for (entries, end) in
@@ -193,7 +228,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
     {
         let mut run = guided("pruning", vec![("entries".to_owned(), Value::Integer(entries))], 3);
         assert_eq!(s1(&run), end, "{entries}");
-        press(&mut run, NodeId(0), "Forget the oldest entry of each vector");
+        press(&mut run, NodeId(0), "Prune vectors");
     }
     // Who reads before it goes on loses nothing, whoever counts.
     for (mechanism, _) in MECHANISMS {
@@ -203,21 +238,18 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
         while !run
             .records()
             .iter()
-            .any(|record| record.note.as_deref().is_some_and(|note| note.ends_with("cookie.")))
+            .any(|record| record.note.as_deref().is_some_and(|note| note.ends_with("cookies.")))
         {
             run.forward();
         }
-        press(&mut run, NodeId::client(0), "Read through S1");
+        press(&mut run, NodeId::client(0), "Read from Server A");
         while run.cues().0 > run.cues().1 {
             assert!(run.forward());
         }
         run.seek(run.position() + 1);
         let notes: Vec<&str> = run.records().iter().filter_map(|record| record.note.as_deref()).collect();
-        assert!(
-            notes.contains(&"C1 has read the milk again, and adds bread to it."),
-            "{mechanism}: {notes:?}"
-        );
-        assert!(notes.last().unwrap().ends_with("and rightly replaces it."), "{mechanism}: {notes:?}");
+        assert!(notes.contains(&"Phone has read the milk again and adds bread."), "{mechanism}: {notes:?}");
+        assert!(notes.last().unwrap().ends_with("correctly replaces it."), "{mechanism}: {notes:?}");
         assert_eq!(broken(&run), None, "{mechanism}");
     }
 }
@@ -227,7 +259,7 @@ fn what_is_offered_can_be_done_and_the_usual_request_comes_first() {
     let mut run = guided("lost-update", Vec::new(), 4);
     let client = NodeId::client(0);
     let asks = run.asks(client);
-    assert_eq!((asks[0].0.as_str(), asks[0].1.as_str()), ("add-milk-S1", "Add milk through S1"));
+    assert_eq!((asks[0].0.as_str(), asks[0].1.as_str()), ("add-milk-S1", "Add milk via Server A"));
     assert!(run.asks(NodeId(0)).is_empty(), "a server does nothing by itself");
     for (ask, label) in asks {
         let at = run.now();
@@ -253,7 +285,7 @@ fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_
             }
         }
     }
-    let folds = Folds { words: &["milk", "bread", "eggs", "nothing"], verbatim: &[] };
+    let folds = Folds { words: VALUES, verbatim: &[] };
     compare_notes("what_carts_tell", "version-vectors", &folds, &variants);
 }
 
@@ -262,7 +294,7 @@ fn what_it_says_and_shows_was_reviewed() {
     compare(
         "what_carts_say",
         &["version-vectors"],
-        &Folds { words: &["milk", "bread", "eggs", "nothing"], verbatim: &["describe"] },
+        &Folds { words: VALUES, verbatim: &["describe", "picture, g aria-label"] },
         &[
             &[],
             &[("mechanism", 1), ("servers", 3)],

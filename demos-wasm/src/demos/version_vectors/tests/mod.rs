@@ -1,5 +1,6 @@
 //! The four mechanisms against the truth, each free of what it claims to be free of and caught at what it isn't.
 
+mod devices;
 mod guided;
 mod random;
 
@@ -208,7 +209,7 @@ fn a_client_that_loses_count_loses_a_write_and_that_is_seen() {
     shop.ask(C1, Deed::Add(Item::Bread));
     shop.deliver(None);
     assert_eq!(shop.s1(), "one version: milk");
-    let lost = "S1 dropped C1’s write 2 and kept C1’s write 1, which had not seen it";
+    let lost = "S1 discarded C1’s write 2 and kept C1’s write 1, which had not seen it";
     assert_eq!(shop.ghost.lost.as_deref(), Some(lost));
 }
 

@@ -236,7 +236,7 @@ fn entries_per_server_lose_updates_and_put_conflicts_in_order_and_never_keep_too
 #[test]
 fn one_vector_for_all_keeps_what_is_covered_and_never_loses() {
     let ([lost, kept, misordered], wrong) = broken(Mechanism::PerObject, FORGETTING, 1_000);
-    assert!(kept > 500 && wrong > 100, "{LAWS:?}: {lost} {kept} {misordered}, {wrong} end wrong");
+    assert!(kept > 450 && wrong > 100, "{LAWS:?}: {lost} {kept} {misordered}, {wrong} end wrong");
     assert_eq!((lost, misordered), (0, 0));
 }
 

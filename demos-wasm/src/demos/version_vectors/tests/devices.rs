@@ -1,0 +1,68 @@
+//! What devices show, and when the missions count as won.
+
+use super::super::VersionVectors;
+use super::super::mechanism::{Item, Mechanism};
+use super::super::node::Deed;
+use super::{C1, C2, S1, Shop, siblings};
+use crate::figure::{Entry, Figure, Settings};
+use crate::sim::{CommandId, Intervention, NodeId};
+
+const MECHANISMS: [Mechanism; 4] =
+    [Mechanism::Dotted, Mechanism::PerServer, Mechanism::PerObject, Mechanism::PER_CLIENT];
+
+#[test]
+fn a_client_shows_its_own_change_and_builds_on_it() {
+    for mechanism in MECHANISMS {
+        let mut shop = Shop::new(mechanism);
+        shop.ask(C1, Deed::Add(Item::Book));
+        shop.deliver(None);
+        shop.ask(C1, Deed::Read);
+        shop.deliver(None);
+        shop.ask(C1, Deed::Remove(Item::Book));
+        assert!(siblings(&shop.world, C1).union().0.is_empty(), "{mechanism:?}");
+        shop.deliver(None);
+        shop.ask(C1, Deed::Add(Item::Milk));
+        shop.deliver(None);
+        for node in [C1, S1] {
+            assert_eq!(siblings(&shop.world, node).union().to_string(), "milk", "{mechanism:?}");
+        }
+    }
+}
+
+#[test]
+fn a_client_shows_its_own_removal_when_vectors_are_pruned() {
+    let mut shop = Shop::new(Mechanism::PerClient { entries_max: 1 });
+    for (client, action) in [(C1, Deed::Add(Item::Milk)), (C2, Deed::Read), (C2, Deed::Remove(Item::Milk))] {
+        shop.ask(client, action);
+        shop.deliver(None);
+    }
+    assert!(siblings(&shop.world, C2).union().0.is_empty());
+}
+
+/// Whether these requests, 100 ms apart, win the mission.
+fn wins(mission: &str, requests: &[(NodeId, &str)]) -> bool {
+    let settings = Settings { scenario: Some(mission.to_owned()), ..Settings::default() };
+    let mut run = Entry::<VersionVectors>::NEW.open(&settings).unwrap();
+    for (client, request) in requests {
+        assert!(run.intervene(run.now(), Intervention::Request(*client, CommandId::new(request))));
+        let end = run.now().0 + 100;
+        while run.now().0 < end {
+            run.forward();
+        }
+    }
+    run.records().iter().any(|record| record.solves)
+}
+
+#[test]
+fn the_milk_mission_needs_the_milk_to_be_lost() {
+    assert!(wins("lose-the-milk", &[(C1, "add-milk-S1"), (C2, "add-bread-S1")]));
+    assert!(!wins("lose-the-milk", &[(C1, "add-eggs-S1"), (C2, "add-bread-S1")]));
+    assert!(!wins("lose-the-milk", &[(C1, "add-milk-S1"), (C2, "add-milk-S1")]));
+}
+
+#[test]
+fn the_book_mission_needs_a_concurrent_write() {
+    assert!(wins("book-comes-back", &[(C1, "remove-book-S1"), (C2, "add-bread-S2")]));
+    assert!(!wins("book-comes-back", &[(C1, "remove-book-S1"), (C1, "add-bread-S1")]));
+    assert!(!wins("book-comes-back", &[(C1, "remove-book-S1"), (C2, "read-S1"), (C2, "add-bread-S1")]));
+}
