@@ -544,7 +544,7 @@ fn whoever_is_asked_is_told_what_its_clock_shows() {
     let mut state = Html::new();
     run.state(&mut state);
     let (state, shown) = (state.into_string(), run.now().0 + 5_000);
-    assert!(state.contains(&shown.to_string()), "{shown}: {state}");
+    assert!(state.contains(&format!("10:00:05.{:03}", shown - 5_000)), "{shown}: {state}");
 }
 
 #[test]

@@ -26,27 +26,27 @@ pub(super) const TRUTHS: &[Truth] = &[
         })
     }),
     ("crdt", "twice", |run| {
-        let is_wrong = is_broken(run, "Specification of the type");
+        let is_wrong = is_broken(run, "Every update counts once");
         Choice::Answer(if all(run, "reads").len() > 1 { 2 } else { usize::from(is_wrong) })
     }),
-    ("crdt", "added-and-removed", |run| first_if(cell(run, "S1", "reads").contains('a'))),
+    ("crdt", "added-and-removed", |run| first_if(cell(run, "S1", "reads").contains("milk"))),
     ("crdt", "fast-clock", |run| match cell(run, "S1", "reads").as_str() {
-        "a" => Choice::Answer(0),
-        "b" => Choice::Answer(1),
+        "12 Old Street" => Choice::Answer(0),
+        "7 New Road" => Choice::Answer(1),
         _ => Choice::Answer(2),
     }),
     ("crdt", "how-much-is-sent", |run| first_if(arrived(run, "sync").next().is_some())),
     ("crdt-text", "two-names", |run| {
-        let text = run.describe();
+        let text = cell(run, "S1", "Fugue’s order") + &cell(run, "S1", "RGA’s order");
         let names = ["Ann", "Bob"].iter().filter(|name| text.contains(**name)).count();
         Choice::Answer(if names == 2 { 1 } else { 2 })
     }),
     ("crdt-text", "mixed-letters", |run| {
-        first_if(["tea", "jam"].iter().all(|word| run.describe().contains(word)))
+        first_if(["tea", "jam"].iter().all(|word| run.cluster().describe().contains(word)))
     }),
     ("crdt-text", "place-is-gone", |run| {
-        let place = ["“cart”", "“crt”"].iter().position(|text| run.describe().contains(text));
+        let place = ["“cart”", "“crt”"].iter().position(|text| run.cluster().describe().contains(text));
         Choice::Answer(place.unwrap_or(2))
     }),
-    ("crdt-text", "same-letter", |run| first_if(run.describe().contains("“book”"))),
+    ("crdt-text", "same-letter", |run| first_if(run.cluster().describe().contains("“book”"))),
 ];

@@ -4,15 +4,17 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use super::counterexample::Counterexample;
-use super::kind::{Breach, Kind, Replication, Rules};
+use super::kind::{Breach, Replication, Rules};
 use super::message::Message;
+use super::options::Options;
 use super::payload::Element;
 use super::replica::{Config, Replica};
 use super::safety::{GhostState, LAWS, value_is_meant};
-use super::{Update, proof, scenarios, words};
+use super::{Update, missions, proof, scenarios, scene, words};
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Frame, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::Scene;
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, World};
 use crate::view::Html;
 use crate::view::geometry::letters;
@@ -36,28 +38,15 @@ pub struct Crdt {
 }
 
 /// Where a rule matters: to the type and the replication at these places.
-const fn hint(rule: &'static str, options: &'static [(&'static str, i64)]) -> Hint {
-    Hint { rule, options, ..Hint::NONE }
+const fn hint(rule: OptionSpec, options: &'static [(&'static str, i64)]) -> Hint {
+    Hint { rule: rule.name, options, ..Hint::NONE }
 }
 
 /// The rule that is about wrong clocks.
 const fn clocks(options: &'static [(&'static str, i64)]) -> Hint {
     let harms = &[Fault::Request, Fault::Request, Fault::Deliver];
-    Hint { rule: "causal-stamps", options, harms, clock_max: 200, ..Hint::NONE }
+    Hint { rule: Options::causal_stamps.name, options, harms, clock_max: 200, ..Hint::NONE }
 }
-
-/// The rules' options, in the order of [`Breach::ALL`].
-const RULES: [&str; 9] = [
-    "max",
-    "own-entries",
-    "tombstones",
-    "tags",
-    "context",
-    "tie-break",
-    "causal-stamps",
-    "once",
-    "causal-order",
-];
 
 impl Demo for Crdt {
     type Process = Replica;
@@ -65,69 +54,16 @@ impl Demo for Crdt {
 
     const INFO: Info = Info {
         id: "crdt",
-        title: "CRDTs: replicas that always agree in the end",
-        summary: "Update replicas that ask nobody, lose, double and reorder their messages, and take away the rule that makes them agree.",
+        title: "CRDTs: replicas that converge without coordination",
+        summary: "Update a counter, a cart or an address on any replica. Lose, duplicate and reorder messages, and turn off the rules that make the replicas converge.",
         source: "Shapiro, Preguiça, Baquero, Zawirski, A comprehensive study of Convergent and Commutative Replicated Data Types, \
                  RR-7506, 2011, §2 and §3; Almeida, Shoker, Baquero, Delta state replicated data types, 2018",
     };
-    const VERSION: u32 = 3;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::choice(
-            "type",
-            &[
-                "g-counter",
-                "pn-counter",
-                "g-set",
-                "2p-set",
-                "lww-set",
-                "or-set",
-                "lww-register",
-                "mv-register",
-            ],
-            "the replicated data type",
-        ),
-        OptionSpec::choice(
-            "replication",
-            &["state", "delta", "operation"],
-            "what replicas send: all they have, what is new, or each update by itself",
-        ),
-        OptionSpec::integer("replicas", (2, 5, 3), "replicas"),
-        OptionSpec {
-            unit: "ms",
-            ..OptionSpec::integer("gossip", (50, 2_000, 150), "time between two rounds of telling the others")
-        },
-        OptionSpec { unit: "%", ..OptionSpec::integer("loss", (0, 90, 0), "messages lost on the way") },
-        OptionSpec {
-            unit: "%",
-            ..OptionSpec::integer("duplication", (0, 100, 0), "messages that arrive twice")
-        },
-        OptionSpec::rule("max", "counters: merging takes the greater of two entries; off: it adds them up"),
-        OptionSpec::rule(
-            "own-entries",
-            "counters: each replica counts in an entry of its own; off: all in one",
-        ),
-        OptionSpec::rule(
-            "tombstones",
-            "2P-Set and LWW-set: what was removed is remembered; off: it is just left out",
-        ),
-        OptionSpec::rule("tags", "OR-Set: each addition has a tag of its own; off: one an element"),
-        OptionSpec::rule(
-            "context",
-            "OR-Set and MV-register: what was seen and is gone stays gone; off: merging is plain union",
-        ),
-        OptionSpec::rule(
-            "tie-break",
-            "LWW: equal stamps are told apart by replica; off: what comes last wins, or in a set the addition",
-        ),
-        OptionSpec::rule(
-            "causal-stamps",
-            "LWW: a stamp is later than all that its replica has seen; off: it is what the clock shows",
-        ),
-        OptionSpec::rule("once", "operations: what comes twice is dropped; off: it is applied again"),
-        OptionSpec::rule("causal-order", "operations: none before those it builds on; off: as they come"),
-    ];
+    const VERSION: u32 = 4;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const NAMES: &'static [(NodeId, &'static str)] = words::NAMES.0;
     const CARDS: bool = true;
-    const HOLDINGS: &'static str = "What every replica reads, and its payload";
+    const HOLDINGS: &'static str = "The value and the internal state of each replica";
     /// Two updates, told twice, with a crash and a message that comes again.
     const MODEL: Model = Model {
         options: &[],
@@ -141,44 +77,42 @@ impl Demo for Crdt {
         },
     };
     const HINTS: &'static [Hint] = &[
-        hint("max", &[("type", 0), ("replication", 0)]),
-        hint("max", &[("type", 1), ("replication", 0)]),
-        hint("own-entries", &[("type", 0), ("replication", 0)]),
-        hint("own-entries", &[("type", 1), ("replication", 0)]),
-        hint("tombstones", &[("type", 3)]),
-        hint("tombstones", &[("type", 4)]),
-        hint("tags", &[("type", 5)]),
-        hint("context", &[("type", 5), ("replication", 0)]),
-        hint("context", &[("type", 7), ("replication", 0)]),
-        hint("tie-break", &[("type", 6)]),
-        hint("tie-break", &[("type", 4)]),
-        clocks(&[("type", 4)]),
-        clocks(&[("type", 6)]),
-        hint("once", &[("type", 0), ("replication", 2)]),
-        hint("once", &[("type", 1), ("replication", 2)]),
-        hint("once", &[("type", 5), ("replication", 2)]),
-        hint("once", &[("type", 7), ("replication", 2)]),
-        hint("causal-order", &[("type", 5), ("replication", 2)]),
-        hint("causal-order", &[("type", 7), ("replication", 2)]),
+        hint(Options::max, &[Options::kind.named("g-counter"), Options::replication.named("state")]),
+        hint(Options::max, &[Options::kind.named("pn-counter"), Options::replication.named("state")]),
+        hint(Options::own_entries, &[Options::kind.named("g-counter"), Options::replication.named("state")]),
+        hint(Options::own_entries, &[Options::kind.named("pn-counter"), Options::replication.named("state")]),
+        hint(Options::tombstones, &[Options::kind.named("2p-set")]),
+        hint(Options::tombstones, &[Options::kind.named("lww-set")]),
+        hint(Options::tags, &[Options::kind.named("or-set")]),
+        hint(Options::context, &[Options::kind.named("or-set"), Options::replication.named("state")]),
+        hint(Options::context, &[Options::kind.named("mv-register"), Options::replication.named("state")]),
+        hint(Options::tie_break, &[Options::kind.named("lww-register")]),
+        hint(Options::tie_break, &[Options::kind.named("lww-set")]),
+        clocks(&[Options::kind.named("lww-set")]),
+        clocks(&[Options::kind.named("lww-register")]),
+        hint(Options::once, &[Options::kind.named("g-counter"), Options::replication.named("operation")]),
+        hint(Options::once, &[Options::kind.named("pn-counter"), Options::replication.named("operation")]),
+        hint(Options::once, &[Options::kind.named("or-set"), Options::replication.named("operation")]),
+        hint(Options::once, &[Options::kind.named("mv-register"), Options::replication.named("operation")]),
+        hint(
+            Options::causal_order,
+            &[Options::kind.named("or-set"), Options::replication.named("operation")],
+        ),
+        hint(
+            Options::causal_order,
+            &[Options::kind.named("mv-register"), Options::replication.named("operation")],
+        ),
     ];
 
     fn new(values: &Values) -> Self {
-        let place = |name: &str| usize::try_from(values.get(name)).unwrap_or(0);
-        let mut rules = Rules::of(Kind::ALL[place("type") % Kind::ALL.len()]);
-        for (name, breach) in RULES.into_iter().zip(Breach::ALL) {
-            if !values.is_on(name) {
-                rules = rules.without(breach);
-            }
-        }
-        let gossip = values.get("gossip").unsigned_abs();
-        let percent = |name: &str| u8::try_from(values.get(name)).unwrap_or(0);
-        let link = Link::new(10..=40).unordered().losing(percent("loss")).doubling(percent("duplication"));
+        let options = Options::read(values);
+        let Options { replicas, replication, gossip, loss, duplication, .. } = options;
         Self {
-            link,
+            link: Link::new(10..=40).unordered().losing(loss).doubling(duplication),
             config: Config {
-                replicas: u8::try_from(values.get("replicas")).unwrap_or(0),
-                rules,
-                replication: Replication::ALL[place("replication") % Replication::ALL.len()],
+                replicas,
+                rules: options.rules(),
+                replication,
                 gossip: gossip..=gossip + gossip / 2,
             },
             breach: Rc::default(),
@@ -219,6 +153,20 @@ impl Demo for Crdt {
         &LAWS
     }
 
+    fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {
+        let Config { rules, replication, .. } = self.config;
+        let is_unsound = |&breach: &Breach| rules.lacks(breach) && breach.concerns(rules.kind, replication);
+        // One round delivers every update, and a second covers a round that was cut short by the last fault.
+        let within = 2 * self.config.gossip.end() + 1_000;
+        (!Breach::ALL.iter().any(is_unsound)).then(|| {
+            Liveness::new(
+                "every replica receives every update, and all replicas converge",
+                within,
+                divergence,
+            )
+        })
+    }
+
     fn observe(ghost: &mut GhostState, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         ghost.observe(world, action, change);
     }
@@ -228,33 +176,37 @@ impl Demo for Crdt {
     }
 
     fn missions() -> &'static [Mission<Replica, GhostState>] {
-        scenarios::MISSIONS
+        missions::ALL
     }
 
     fn narrate(&self, _: &World<Replica>, action: Action, change: &Change<Replica>) -> String {
         match action {
             Action::Wipe(id) => {
-                format!("{id} gets an empty disk, and will give the names of its updates a second time.")
+                format!("{id} gets an empty disk and will reuse the tags of its earlier updates.")
             }
             _ => narration::sentence(action, change, Self::tell),
         }
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::draw(&self.config, moment)
     }
 
     fn view(node: &Node<Replica>) -> NodeView {
         // Nobody hears of anything that isn't on disk.
         let (process, disk) = (&node.process, &node.disk);
         let kind = process.config().rules.kind;
-        let (reads, payload) = (words::value(kind, &disk.payload.value(kind)), words::payload(&disk.payload));
+        let (reads, payload) = (words::reading(kind, &disk.payload), words::state(kind, &disk.payload));
         let is_short = letters(&reads) <= INSIDE_MAX;
         let view = NodeView::new(Look::Plain, if is_short { "" } else { &reads })
             .inside(if is_short { &reads } else { "" })
             .meaning(format!("reads {reads}"))
             .stores("reads", &reads)
-            .stores("payload", &payload)
+            .stores("state", &payload)
             .stores("updates", disk.updates)
-            .knows("deltas for others", process.deltas())
-            .knows("came too early", process.broadcast().early.len());
-        match &words::parts(&disk.payload)[..] {
+            .knows("unacknowledged deltas", process.deltas())
+            .knows("buffered operations", process.broadcast().early.len());
+        match &words::entries(Some(kind), &disk.payload)[..] {
             [] => view.holds(payload, ""),
             parts => parts.iter().fold(view, |view, part| view.holds(part, "")),
         }
@@ -262,10 +214,11 @@ impl Demo for Crdt {
 
     fn message(message: &Message) -> MessageView {
         let view = match message {
-            Message::State(_) => MessageView::new("sync", "state"),
-            Message::Delta { whole: false, .. } => MessageView::carries("delta"),
-            Message::Delta { .. } => MessageView::carries("all"),
-            Message::Operation(_) => MessageView::asks("operation"),
+            Message::State(state) => MessageView::new("sync", words::summary(state)),
+            Message::Delta { delta, .. } => {
+                MessageView::carries(format!("{} · {} B", words::summary(delta), message.bytes()))
+            }
+            Message::Operation(operation) => MessageView::asks(words::operation_label(&operation.body)),
             Message::Acknowledge(_) | Message::Applied(_) => MessageView::new("ack", ""),
         };
         view.meaning(words::message(message))
@@ -277,12 +230,13 @@ impl Demo for Crdt {
         let traffic = frame.ghost.traffic();
         put!(html, "<p class=\"tally\">Sent so far: {} messages, {} bytes", traffic.messages, traffic.bytes);
         if replication != Replication::State {
-            put!(html, "; with the whole state in each round it would be {}", traffic.bytes_as_states);
+            put!(
+                html,
+                "; sending the full state in every round would have taken {}",
+                traffic.bytes_as_states
+            );
         }
         put!(html, ".</p>");
-        if rules.kind == Kind::LwwRegister {
-            forgotten(frame, html);
-        }
         // A guided run takes that rule away and asks what comes of it.
         let is_asked = rules == Rules::of(rules.kind).without(Breach::ClockAlone)
             && Breach::ClockAlone.concerns(rules.kind, replication)
@@ -294,21 +248,20 @@ impl Demo for Crdt {
             Some(found) => proof::write(rules, found, html),
             None => put!(
                 html,
-                "<p class=\"tally\">The rule that is off doesn’t concern this type, replicated like this.</p>"
+                "<p class=\"tally\">The rule that is turned off has no effect on this type with this kind of replication.</p>"
             ),
         }
     }
 }
 
-/// Writes that last-writer-wins has thrown away, by the updates that anybody has seen.
-fn forgotten(frame: &Frame<'_, Crdt>, html: &mut Html) {
-    for (write, was_later) in frame.ghost.lost_writes() {
-        let why = if was_later {
-            "though it came later and had seen the winner"
-        } else {
-            "concurrent with the winner"
-        };
-        let (what, who) = (words::update(write.request.update), write.dot.replica);
-        put!(html, "<p class=\"tally\"><strong>Lost:</strong> {} by {}, {}.</p>", what, who, why);
-    }
+/// Describes a replica that lacks an update or differs from the first replica.
+fn divergence(world: &World<Replica>, ghost: &GhostState, _: u64) -> Option<String> {
+    let state = |id| world.node(id).process.payload();
+    world.ids().find_map(|id| {
+        let seen = ghost.seen(id)?;
+        match ghost.records().iter().find(|record| !seen.contains(record.dot)) {
+            Some(missing) => Some(format!("{id} lacks update {}", missing.dot)),
+            None => (state(id) != state(NodeId(0))).then(|| format!("{id} differs from S1")),
+        }
+    })
 }

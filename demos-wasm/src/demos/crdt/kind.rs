@@ -38,6 +38,11 @@ impl Kind {
         Self::MvRegister,
     ];
 
+    /// Whether the type holds a single value rather than a count or a set.
+    pub(super) fn is_register(self) -> bool {
+        matches!(self, Self::LwwRegister | Self::MvRegister)
+    }
+
     /// What can be asked, of these elements, whatever the state.
     pub fn updates(self, elements: &[Element]) -> Vec<Update> {
         let each = |update: fn(Element) -> Update| elements.iter().map(move |element| update(*element));

@@ -25,7 +25,7 @@
 //! * [`safety`]: what is checked after every step.
 //! * [`counterexample`]: the search for the smallest breach of a law.
 //! * [`words`]: what happens, in sentences.
-//! * [`figure`]: the demo `crdt`.
+//! * [`figure`]: the demo `crdt`, with its `options`, `scenarios`, `missions` and `scene`.
 //!
 //! # What this leaves out
 //!
@@ -46,12 +46,17 @@ pub mod counterexample;
 pub mod figure;
 pub mod kind;
 pub mod meaning;
+mod merge_table;
 pub mod message;
+mod missions;
+mod options;
 pub mod payload;
 mod proof;
 pub mod replica;
 pub mod safety;
 mod scenarios;
+mod scene;
+mod trace;
 pub mod words;
 
 #[cfg(test)]

@@ -19,12 +19,12 @@ pub(super) fn find(rules: Rules, replication: Replication) -> Option<Counterexam
 /// What a law is called, and its two sides.
 fn sides(law: Law) -> (&'static str, [&'static str; 2]) {
     match law {
-        Law::Idempotent => ("Merging isn’t idempotent", ["a ⊔ a", "a"]),
-        Law::Commutative => ("Merging isn’t commutative", ["a ⊔ b", "b ⊔ a"]),
-        Law::Associative => ("Merging isn’t associative", ["(a ⊔ b) ⊔ c", "a ⊔ (b ⊔ c)"]),
-        Law::Inflating => ("An update takes something back: from a to b it doesn’t inflate", ["a ⊔ b", "b"]),
-        Law::Convergent => ("Two replicas have seen the same and differ", ["a", "b"]),
-        Law::Meant => ("An update is missing, or counted twice", ["a", "a should read"]),
+        Law::Idempotent => ("The merge is not idempotent", ["a ⊔ a", "a"]),
+        Law::Commutative => ("The merge is not commutative", ["a ⊔ b", "b ⊔ a"]),
+        Law::Associative => ("The merge is not associative", ["(a ⊔ b) ⊔ c", "a ⊔ (b ⊔ c)"]),
+        Law::Inflating => ("The update from a to b is not monotonic", ["a ⊔ b", "b"]),
+        Law::Convergent => ("Two replicas have seen the same updates but differ", ["a", "b"]),
+        Law::Meant => ("An update is missing or counted twice", ["a", "a should read"]),
     }
 }
 
@@ -33,11 +33,11 @@ pub(super) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
     let (name, sides) = sides(found.law);
     put!(
         html,
-        "<section class=\"proof\" role=\"group\" aria-label=\"Smallest counterexample\"><p class=\"violation\">{}. The smallest history that shows it:</p><ol>",
+        "<section class=\"proof\" role=\"group\" aria-label=\"Smallest counterexample\"><p class=\"violation\">{}. This is the shortest history that shows it (⊔ means merge):</p><ol>",
         name
     );
     for step in &found.history {
-        put!(html, "<li>{}</li>", words::moved(*step));
+        put!(html, "<li>{}</li>", words::NAMES.put(words::moved(*step)));
     }
     put!(html, "</ol><ul>");
     let is_new = !matches!(found.law, Law::Convergent | Law::Meant);
@@ -54,5 +54,10 @@ pub(super) fn write(rules: Rules, found: &Counterexample, html: &mut Html) {
 
 fn side(html: &mut Html, rules: Rules, name: &str, state: &super::Payload) {
     let value = words::value(rules.kind, &state.value(rules.kind));
-    node_cards::part(html, "", name, &format!("= {}, reads {value}", words::payload(state)));
+    node_cards::part(
+        html,
+        "",
+        name,
+        &words::NAMES.put(format!("= {}, which reads {value}", words::state(rules.kind, state))),
+    );
 }

@@ -112,7 +112,7 @@ impl Replica {
 
     /// That, in words.
     pub fn reads(&self) -> String {
-        words::value(self.config.rules.kind, &self.value())
+        words::reading(self.config.rules.kind, &self.payload)
     }
 
     /// How many updates were made here.
@@ -139,7 +139,7 @@ impl Replica {
         let request = Request { update, clock: effects.clock() };
         let dot = Dot { replica: self.id, number: self.updates + 1 };
         let Some(effect) = self.config.rules.prepare(&self.payload, request, dot) else {
-            explain!(effects, "is asked to remove what isn’t in, and refuses");
+            explain!(effects, "rejects the removal because the item is not in its cart");
             effects.reply(Reply::Refused);
             return;
         };
@@ -159,7 +159,7 @@ impl Replica {
                 }
             }
         }
-        explain!(routine, effects, "{}, and reads {}", does(update), self.reads());
+        explain!(routine, effects, "{} and now reads {}", does(update), self.reads());
         effects.reply(Reply::Done(self.value()));
     }
 
@@ -189,14 +189,14 @@ impl Replica {
         }
         match self.config.replication {
             _ if effects.as_slice().is_empty() => {
-                explain!(routine, effects, "has nothing to tell that the others haven’t acknowledged");
+                explain!(routine, effects, "has no unacknowledged updates to send");
             }
-            Replication::State => explain!(routine, effects, "sends the others all it has"),
+            Replication::State => explain!(routine, effects, "sends its full state to the other replicas"),
             Replication::Delta => {
-                explain!(routine, effects, "sends what is new to those who haven’t acknowledged it");
+                explain!(routine, effects, "sends each replica the changes that it has not acknowledged");
             }
             Replication::Operation => {
-                explain!(routine, effects, "sends again the operations that not everyone has acknowledged");
+                explain!(routine, effects, "resends the unacknowledged operations");
             }
         }
         effects.set_timer(Timer::Gossip, self.config.gossip.clone());
@@ -232,12 +232,12 @@ impl Replica {
                 effects.send(from, Message::Acknowledge(end));
             }
             Message::Acknowledge(end) => {
-                explain!(routine, effects, "hears that {from} has everything before its delta {end}");
+                explain!(routine, effects, "learns that {from} has all deltas before number {end}");
                 self.acknowledge(from, end);
             }
             Message::Operation(operation) => self.operation(from, operation, effects),
             Message::Applied(applied) => {
-                explain!(routine, effects, "hears that {from} has applied {}", words::context(&applied));
+                explain!(routine, effects, "learns that {from} has applied {}", words::context(&applied));
                 if self.broadcast.acknowledge(self.id, from, &applied) {
                     effects.persist(self.disk());
                 }
@@ -251,12 +251,12 @@ impl Replica {
             explain!(
                 routine,
                 effects,
-                "merges what {from} sent: nothing new, it still reads {}",
+                "merges the state from {from}, which changes nothing, and still reads {}",
                 self.reads()
             );
         } else {
             self.payload = merged;
-            explain!(routine, effects, "merges what {from} sent, and reads {}", self.reads());
+            explain!(routine, effects, "merges the state from {from} and now reads {}", self.reads());
             // What is news here may be news to the others.
             self.keep(from, other.clone());
             self.acknowledge(from, 0);
@@ -283,12 +283,16 @@ impl Replica {
         }
         let name = || words::dot(name);
         if !ready.is_empty() {
-            explain!(routine, effects, "applies operation {}, and reads {}", name(), self.reads());
+            explain!(routine, effects, "applies operation {} and now reads {}", name(), self.reads());
             effects.persist(self.disk());
         } else if self.broadcast.early.len() > waiting {
-            explain!(effects, "puts operation {} aside: it builds on one that hasn’t come", name());
+            explain!(
+                effects,
+                "buffers operation {} because it depends on an operation that has not arrived",
+                name()
+            );
         } else {
-            explain!(effects, "has had operation {}, and drops it", name());
+            explain!(effects, "discards a duplicate of operation {}", name());
         }
         effects.send(from, Message::Applied(self.broadcast.log.applied.clone()));
     }
@@ -316,9 +320,9 @@ impl Process for Replica {
         match event {
             Event::Start => {
                 if self.payload == Payload::default() {
-                    explain!(routine, effects, "starts and knows of no update");
+                    explain!(routine, effects, "starts with an empty state");
                 } else {
-                    explain!(routine, effects, "is back with its payload, and reads {}", self.reads());
+                    explain!(routine, effects, "restarts from disk and reads {}", self.reads());
                 }
                 effects.set_timer(Timer::Gossip, self.config.gossip.clone());
             }

@@ -10,6 +10,8 @@ use super::meaning::{Record, lost_writes, meaning};
 use super::message::Message;
 use super::payload::Payload;
 use super::replica::{Replica, Reply};
+use super::trace::Trace;
+use super::words;
 use crate::figure::Invariant;
 use crate::sim::{Action, Change, MessageId, NodeId, World};
 
@@ -41,7 +43,12 @@ pub struct GhostState {
     traffic: Traffic,
     /// The first update that took something away from what was known.
     shrunk: Option<String>,
+    pub(super) trace: Trace,
 }
+
+/// Renamed to [`GhostState`].
+#[deprecated = "renamed to `GhostState`"]
+pub type Witness = GhostState;
 
 impl GhostState {
     /// Every update done, in order.
@@ -76,6 +83,7 @@ impl GhostState {
 
     /// Takes note of a step; `world` is as it is after it.
     pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+        self.trace.observe(world, action, change);
         self.seen.resize(world.nodes().len(), Context::default());
         let arrived = change.envelope.as_ref().and_then(|envelope| {
             let place = self.carried.iter().position(|(id, _)| *id == envelope.id)?;
@@ -135,7 +143,7 @@ impl GhostState {
         if after.config().replication != Replication::Operation && self.shrunk.is_none() {
             let both = before.payload().joined(after.payload(), after.config().rules);
             if both != *after.payload() {
-                self.shrunk = Some(said(id, "takes back what was known before it"));
+                self.shrunk = Some(format!("an update on {id} erased information from its state"));
             }
         }
     }
@@ -162,15 +170,6 @@ impl GhostState {
 fn carries_payload(change: &Change<Replica>) -> bool {
     let message = change.envelope.as_ref().map(|envelope| &envelope.message);
     matches!(message, Some(Message::State(_) | Message::Delta { .. }))
-}
-
-fn said(id: NodeId, what: &str) -> String {
-    format!("{id}’s update {what}")
-}
-
-/// Two names with words around them.
-fn about(left: NodeId, between: &str, right: NodeId, after: &str) -> String {
-    format!("{left}{between}{right}{after}")
 }
 
 /// The replica that took the last step, if it is up: the memory of one that isn't is gone.
@@ -204,37 +203,37 @@ pub const LAWS: [Invariant<Replica, GhostState>; 7] = [
     ),
     Invariant::new(
         "Commutative merge",
-        "merging gives the same whichever of two states comes first",
+        "merging two states gives the same result in either order",
         "RR-7506 §2.2.2",
         merge_commutes,
     ),
     Invariant::new(
         "Associative merge",
-        "merging three states gives the same whichever two are merged first",
+        "merging three states gives the same result however they are grouped",
         "RR-7506 §2.2.2",
         merge_associates,
     ),
     Invariant::new(
-        "Inflation by updates",
-        "an update takes nothing back that was known before it",
+        "Monotonic updates",
+        "an update only adds information to the state",
         "RR-7506 §2.2.2",
         updates_inflate,
     ),
     Invariant::new(
-        "Commutativity of operations",
-        "operations that did not know of each other give the same in either order",
+        "Commutative operations",
+        "concurrent operations give the same result in either order",
         "RR-7506 §2.2.3",
         operations_commute,
     ),
     Invariant::new(
-        "Strong Eventual Consistency",
+        "Strong eventual consistency",
         "replicas that have seen the same updates are in the same state",
         "Shapiro et al., SSS 2011, definition 2",
         strong_eventual_consistency,
     ),
     Invariant::new(
-        "Specification of the type",
-        "the value is what the updates seen amount to, by the type’s specification",
+        "Every update counts once",
+        "a replica’s value is what the type’s specification prescribes for the updates that it has seen",
         "Burckhardt et al., POPL 2014, §3",
         value_is_meant,
     ),
@@ -250,7 +249,8 @@ pub fn strong_eventual_consistency(
     pairs(world, at).into_iter().find_map(|(left, right)| {
         let alike = ghost.seen(left)? == ghost.seen(right)?;
         let differ = payload(world, left) != payload(world, right);
-        (alike && differ).then(|| about(left, " and ", right, " have seen the same updates and differ"))
+        (alike && differ)
+            .then(|| format!("{left} and {right} have seen the same updates but have different states"))
     })
 }
 
@@ -260,7 +260,7 @@ pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>
     pairs(world, at).into_iter().find_map(|(left, right)| {
         let (a, b) = (payload(world, left), payload(world, right));
         (a.joined(b, rules) != b.joined(a, rules))
-            .then(|| about(left, " merged with ", right, " is not what the other way round gives"))
+            .then(|| format!("the result of merging the states of {left} and {right} depends on their order"))
     })
 }
 
@@ -270,8 +270,11 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
     let others = pairs(world, at);
     others.iter().zip(others.iter().skip(1)).find_map(|((left, middle), (_, right))| {
         let (a, b, c) = (payload(world, *left), payload(world, *middle), payload(world, *right));
-        (a.joined(b, rules).joined(c, rules) != a.joined(&b.joined(c, rules), rules))
-            .then(|| about(*left, " and ", *middle, " merged first is not what merging them last gives"))
+        (a.joined(b, rules).joined(c, rules) != a.joined(&b.joined(c, rules), rules)).then(|| {
+            format!(
+                "the result of merging the states of {left}, {middle} and {right} depends on their grouping"
+            )
+        })
     })
 }
 
@@ -279,7 +282,7 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
 pub fn merge_is_idempotent(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let (at, rules) = (alive(world, at)?, merging(world)?);
     let a = payload(world, at);
-    (a.joined(a, rules) != *a).then(|| about(at, " merged with ", at, ", itself, is something else"))
+    (a.joined(a, rules) != *a).then(|| format!("merging the state of {at} with itself changes it"))
 }
 
 /// Concurrent operations commute: those that a replica could apply next give the same in either order.
@@ -308,7 +311,8 @@ pub fn operations_commute(world: &World<Replica>, ghost: &GhostState, at: Option
             .iter()
             .any(|other| one.dot != other.dot && ends(&one.body, &other.body) != ends(&other.body, &one.body))
     });
-    differ.then(|| about(at, ": two operations under way to ", at, " give one or the other state"))
+    differ
+        .then(|| format!("the state of {at} depends on the order in which two concurrent operations arrive"))
 }
 
 /// Updates only add: a replica's state after its update is above the one before (Shapiro et al. 2011, §2.2.2).
@@ -320,6 +324,8 @@ pub fn updates_inflate(_: &World<Replica>, ghost: &GhostState, _: Option<NodeId>
 pub fn value_is_meant(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     let at = alive(world, at)?;
     let replica = &world.node(at).process;
-    let meant = meaning(replica.config().rules.kind, &ghost.records, ghost.seen(at)?);
-    (replica.value() != meant).then(|| said(at, "or another’s is missing in its value, or counted twice"))
+    let kind = replica.config().rules.kind;
+    let meant = meaning(kind, &ghost.records, ghost.seen(at)?);
+    (replica.value() != meant)
+        .then(|| format!("{at} reads {} but should read {}", replica.reads(), words::value(kind, &meant)))
 }

@@ -1,22 +1,19 @@
 //! The guided runs: what makes at-least-once delivery safe, who wins, what a wrong clock costs, and what is sent.
 
+use super::figure::{Crdt, ELEMENTS};
 use super::kind::{Kind, Replication, Update};
 use super::message::Message;
+use super::options::Options;
 use super::payload::{Element, Value};
 use super::replica::Replica;
-use super::safety::{GhostState, strong_eventual_consistency, value_is_meant};
-use super::{figure::ELEMENTS, words};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Mission, Solution, Standing};
+use super::safety::value_is_meant;
+use super::words;
+use crate::figure::{Cue, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Question};
 use crate::sim::{CommandId, Intervention, NodeId};
 
-type Run = figure::Scenario<Replica, GhostState>;
-type Cue = figure::Cue<Replica, GhostState>;
-type Now<'a> = figure::Now<'a, Replica, GhostState>;
-type Question = lesson::Question<Replica, GhostState>;
-
 /// All of them.
-pub(super) const ALL: &[Run] = &[DUPLICATES, ADD_AND_REMOVE, SKEWED_CLOCK, BYTES];
+pub(super) const ALL: &[ScenarioOf<Crdt>] = &[DUPLICATES, ADD_AND_REMOVE, SKEWED_CLOCK, BYTES];
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -25,34 +22,34 @@ const A: Element = ELEMENTS[0];
 const B: Element = ELEMENTS[1];
 
 /// The last replica has started.
-fn started(now: &Now<'_>) -> bool {
+pub(super) fn started(now: &NowOf<'_, Crdt>) -> bool {
     now.world.nodes().iter().all(|node| node.timers().next().is_some())
 }
 
 /// Somebody is telling somebody something. Operations are sent at once, so there it is so already at the cue that had them made,
 /// whose words go first; what is said here is then left out.
-fn told(now: &Now<'_>) -> bool {
+fn told(now: &NowOf<'_, Crdt>) -> bool {
     !now.world.flights().is_empty()
 }
 
 /// Of how many updates a replica has heard.
-fn knows(now: &Now<'_>, id: NodeId) -> usize {
+pub(super) fn knows(now: &NowOf<'_, Crdt>, id: NodeId) -> usize {
     now.ghost.seen(id).map_or(0, |seen| seen.dots().count())
 }
 
 /// Every update made so far is known everywhere, and nothing is under way.
-fn agreed(now: &Now<'_>, updates: usize) -> bool {
+fn agreed(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     !told(now) && now.world.ids().all(|id| knows(now, id) >= updates)
 }
 
 /// And nobody keeps anything to send again.
-fn settled(now: &Now<'_>, updates: usize) -> bool {
+fn settled(now: &NowOf<'_, Crdt>, updates: usize) -> bool {
     let keeps = |replica: &Replica| replica.deltas() + replica.broadcast().log.kept.len();
     agreed(now, updates) && now.world.nodes().iter().all(|node| keeps(&node.process) == 0)
 }
 
 /// Asks a replica for an update, or for its usual one where its type has no such update.
-fn ask(now: &Now<'_>, id: NodeId, update: Update) -> Intervention {
+fn ask(now: &NowOf<'_, Crdt>, id: NodeId, update: Update) -> Intervention {
     let is_known = kind(now).updates(&ELEMENTS).contains(&update);
     Intervention::Request(id, if is_known { words::command(update) } else { CommandId::USUAL })
 }
@@ -62,84 +59,84 @@ fn add(id: NodeId, element: u32) -> Intervention {
     Intervention::Request(id, words::command(Update::Add(Element(element))))
 }
 
-fn kind(now: &Now<'_>) -> Kind {
+fn kind(now: &NowOf<'_, Crdt>) -> Kind {
     now.world.node(S1).process.config().rules.kind
 }
 
-fn replication(now: &Now<'_>) -> Replication {
+fn replication(now: &NowOf<'_, Crdt>) -> Replication {
     now.world.node(S1).process.config().replication
 }
 
-fn reads(now: &Now<'_>, id: NodeId) -> String {
+pub(super) fn reads(now: &NowOf<'_, Crdt>, id: NodeId) -> String {
     now.world.node(id).process.reads()
 }
 
 /// `S1 reads 1; S2 reads 2`
-fn each_reads(now: &Now<'_>) -> String {
+pub(super) fn each_reads(now: &NowOf<'_, Crdt>) -> String {
     now.world.ids().map(|id| format!("{id} reads {}", reads(now, id))).collect::<Vec<_>>().join("; ")
 }
 
-fn all_agree(now: &Now<'_>) -> bool {
+pub(super) fn all_agree(now: &NowOf<'_, Crdt>) -> bool {
     now.world.ids().all(|id| reads(now, id) == reads(now, S1))
 }
 
 /// What a replica is sending at this moment, acknowledgements aside.
-fn tells(now: &Now<'_>, id: NodeId) -> Option<String> {
+fn tells(now: &NowOf<'_, Crdt>, id: NodeId) -> Option<String> {
     let is_news = |message: &Message| !matches!(message, Message::Acknowledge(_) | Message::Applied(_));
     let news = now.world.flights().iter().find(|flight| flight.from == id && is_news(&flight.message))?;
-    Some(format!("{id} sends “{}”", words::message(&news.message)))
+    Some(format!("{id} sends {}", words::message(&news.message)))
 }
 
 /// What everybody reads, or who reads what.
-fn all_read(now: &Now<'_>) -> String {
+pub(super) fn all_read(now: &NowOf<'_, Crdt>) -> String {
     if all_agree(now) {
-        return format!("All read {}", reads(now, S1));
+        return format!("All replicas read {}", reads(now, S1));
     }
-    format!("They differ: {}", each_reads(now))
+    format!("The replicas differ: {}", each_reads(now))
 }
 
 /// All that was sent so far.
-fn sent(now: &Now<'_>) -> String {
+fn sent(now: &NowOf<'_, Crdt>) -> String {
     let traffic = now.ghost.traffic();
     format!("{} bytes in {} messages", traffic.bytes, traffic.messages)
 }
 
-fn nothing(_: &Now<'_>) -> Vec<Intervention> {
+fn nothing(_: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     Vec::new()
 }
 
-const DUPLICATES: Run = Run {
+const DUPLICATES: ScenarioOf<Crdt> = Scenario {
     id: "duplicates",
-    title: "Everything arrives twice",
+    title: "Every message arrives twice",
     questions: &[Question {
         id: "twice",
-        text: "Each replica takes one update, and every message arrives twice. What do they read in the end?",
+        text: "Each replica accepts one update, and the network delivers every message twice. What is the result after the replicas sync?",
         choices: Choices::Answers(&[
-            "All read the same, and everything once",
-            "Some things twice",
-            "Not all the same",
+            "They agree, and each update counts once",
+            "They agree, but some updates count twice",
+            "They disagree",
         ]),
         judge: |now, _, _| {
             let copies = now.ghost.traffic().copies;
             if !all_agree(now) {
                 Judgement::answer(2, format!("{}.", all_read(now)))
             } else if value_is_meant(now.world, now.ghost, Some(S1)).is_some() {
-                Judgement::answer(1, format!("{}: what arrived again counted again.", all_read(now)))
+                Judgement::answer(
+                    1,
+                    format!("{}, which does not match the updates that were made.", all_read(now)),
+                )
             } else {
                 let copies = match copies {
-                    0 => "nothing came a second time".to_owned(),
-                    some => format!("{some} messages came a second time, and changed nothing"),
+                    0 => "No message was duplicated".to_owned(),
+                    _ => format!("The duplicates changed nothing"),
                 };
-                Judgement::answer(0, format!("{}: {copies}.", all_read(now)))
+                Judgement::answer(0, format!("{}. {copies}.", all_read(now)))
             }
         },
     }],
-    answer: "All the same, and nothing has counted twice. A merge keeps what is known already, and of two entries of a counter the \
-             greater: what arrives twice, late or in another order changes nothing. That is idempotence, and it makes at-least-once \
-             delivery safe. Operations needn’t be idempotent; then whoever receives one twice must drop it the second time.",
-    now_try: "With a counter, take the rule “max” away, so that merging adds up: which law breaks, and in how small a history? Then \
-              set the replication to “operation” and take “once” away.",
-    options: &[("duplication", 100)],
+    answer: "The replicas agree, and no update counts twice. A counter has one entry per replica, and a merge takes the maximum of each entry, so a duplicate, late or reordered message does no harm. This idempotence makes at-least-once delivery safe. Operations need not be idempotent, so in operation-based replication the receiver must discard duplicates.",
+    now_try: "With a counter, turn off the “max” rule so that a merge adds the entries. Which property breaks? Then set the replication to “operation” and turn off “once”.",
+    options: &[Options::duplication.is(100)],
     requires: &[],
     opening: started,
     cues: &[
@@ -152,10 +149,10 @@ const DUPLICATES: Run = Run {
             },
             say: |now| {
                 let alone = match replication(now) {
-                    Replication::Operation => "it is on its way to the others",
-                    Replication::State | Replication::Delta => "none knows of the others’",
+                    Replication::Operation => "sends it to the others at once",
+                    Replication::State | Replication::Delta => "has not yet seen the other updates",
                 };
-                format!("Each has taken one update without asking anybody, and {alone}: {}.", each_reads(now))
+                format!("Each replica accepts one update without coordination and {alone}.")
             },
         },
         Cue {
@@ -163,7 +160,7 @@ const DUPLICATES: Run = Run {
             act: nothing,
             say: |now| {
                 let first = now.world.ids().find_map(|id| tells(now, id)).unwrap_or_default();
-                format!("{first}. That is all it has.")
+                format!("{first}. The receiver merges it into its own state, entry by entry.")
             },
         },
         Cue {
@@ -172,7 +169,7 @@ const DUPLICATES: Run = Run {
             say: |now| {
                 let (traffic, updates) = (now.ghost.traffic(), now.ghost.records().len());
                 format!(
-                    "{}. {updates} updates took {} messages, {} of them copied by the network.",
+                    "{}. The {updates} updates took {} messages, of which {} were duplicates.",
                     all_read(now),
                     traffic.messages,
                     traffic.copies
@@ -182,12 +179,12 @@ const DUPLICATES: Run = Run {
     ],
 };
 
-const ADD_AND_REMOVE: Run = Run {
+const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
     id: "add-and-remove",
-    title: "Added and removed at once",
+    title: "A concurrent add and remove",
     questions: &[Question {
         id: "added-and-removed",
-        text: "All have a. S1 removes it, and at the same time S2 adds it once more. Is a in the set in the end?",
+        text: "Every replica has milk in the cart. S1 removes it while S2 adds it again. Is milk in the cart after the replicas sync?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
             let is_in = matches!(now.world.node(S1).process.value(), Value::Elements(elements) if elements.contains(&A));
@@ -195,30 +192,28 @@ const ADD_AND_REMOVE: Run = Run {
                 return Judgement { right: None, because: format!("{}.", all_read(now)) };
             }
             let why = match kind(now) {
-                Kind::TwoPhaseSet => "what was removed once can never come back",
-                Kind::LwwSet => "the later stamp counts, and of equal ones that of the higher replica",
-                _ => "S1 removed only what it had seen, and S2’s addition was news to it",
+                Kind::TwoPhaseSet => "In a 2P-Set, a removed item can never be added again",
+                Kind::LwwSet => "The later timestamp wins, and the replica ID breaks a tie",
+                _ if is_in => "S1 removed only the tag that it had seen, so the addition on S2 survives",
+                _ => "The removal covered every tag of the milk",
             };
-            Judgement::answer(usize::from(!is_in), format!("{}: {why}.", all_read(now)))
+            Judgement::answer(usize::from(!is_in), format!("{}. {why}.", all_read(now)))
         },
     }],
-    answer: "In an OR-Set the addition wins: a removal takes out only the additions that it has seen, and S2’s had a tag of its own that S1 had \
-             not seen. Neither answer is right for every use; what counts is that all replicas give the same.",
-    now_try: "Set the type to “2p-set”: there the removal wins, and a can never come back. Then to “lww-set”, and put S1’s clock \
-              forward at the beginning.",
-    options: &[("type", 5)],
-    requires: &[("type", 3), ("type", 4), ("type", 5)],
-    opening: started,
+    answer: "In an observed-remove set (OR-Set), the addition wins. A removal deletes only the tags that it has seen, and the addition on S2 has a new tag. Neither outcome suits every application; what matters is that all replicas choose the same one.",
+    now_try: "Set the type to “2p-set”, where the removal wins and the milk can never return. Then try “lww-set”, and move S1’s clock forward before the run starts.",
+    options: &[Options::kind.named("or-set")],
+    requires: &[Options::kind.named("2p-set"), Options::kind.named("lww-set"), Options::kind.named("or-set")],
+    opening: |now| agreed(now, 1),
     cues: &[
         Cue { when: started, act: |now| vec![ask(now, S1, Update::Add(A))], say: |_| String::new() },
         Cue {
             when: |now| agreed(now, 1),
             act: |now| vec![ask(now, S1, Update::Remove(A)), ask(now, S2, Update::Add(A))],
             say: |now| {
-                let mut said = format!(
-                    "All had a. Then S1 removed it, and S2, who didn’t know, added it again: {}.",
-                    each_reads(now)
-                );
+                let mut said =
+                    "S1 removes the milk. Concurrently, S2 adds milk again without having seen the removal."
+                        .to_owned();
                 for id in [S1, S2] {
                     if let Some(operation) = tells(now, id) {
                         said.push_str(&format!(" {operation}."));
@@ -231,70 +226,82 @@ const ADD_AND_REMOVE: Run = Run {
             when: told,
             act: nothing,
             say: |now| {
-                let payload = now.world.node(S2).process.payload();
-                format!(
-                    "S2’s payload is {}. That is what decides when it is merged.",
-                    words::payload(payload)
-                )
+                let metadata = match kind(now) {
+                    Kind::TwoPhaseSet => {
+                        "Each replica stores the items that were added and a tombstone for each removal."
+                    }
+                    Kind::LwwSet => {
+                        "Each replica stores a timestamp for the latest addition and removal of an item."
+                    }
+                    _ => {
+                        "Each addition carries a tag that names its replica, and a removal deletes the tags that it has seen."
+                    }
+                };
+                format!("{metadata} A merge compares this metadata, not just the items.")
             },
         },
         Cue {
             when: |now| agreed(now, 3),
             act: nothing,
-            say: |now| format!("{}. All have heard of both.", all_read(now)),
+            say: |now| format!("{}. Every replica has seen both updates.", all_read(now)),
         },
     ],
 };
 
-const SKEWED_CLOCK: Run = Run {
+const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
     id: "skewed-clock",
     title: "A clock that is two seconds fast",
     questions: &[Question {
         id: "fast-clock",
-        text: "S1’s clock is two seconds fast. S1 writes a. When all have read that, S2 writes b over it. What do they read then?",
-        choices: Choices::Answers(&["a", "b", "Both"]),
+        text: "S1’s clock is two seconds fast. It sets the address to 12 Old Street. After that write has synced, S2 changes the address to 7 New Road. Which address do the replicas keep?",
+        choices: Choices::Answers(&["12 Old Street", "7 New Road", "Both"]),
         judge: |now, _, _| {
             let value = now.world.node(S1).process.value();
             let has = |element| matches!(&value, Value::Elements(elements) if elements.contains(&element));
             match (has(A), has(B)) {
-                (true, true) => Judgement::answer(2, "Nothing says which of them replaces the other."),
+                (true, true) => {
+                    Judgement::answer(2, "Neither write replaces the other, so the register keeps both.")
+                }
                 (true, false) => Judgement::answer(
                     0,
-                    "S2’s write bears an earlier time than S1’s, and so it was thrown away.",
+                    "S2 wrote later, but its write has the earlier timestamp, so it was discarded.",
                 ),
-                _ => Judgement::answer(1, "S2 had seen a when it wrote b, so b replaces it."),
+                _ => Judgement::answer(1, "S2 had seen the old address, so its write replaces it."),
             }
         },
     }],
-    answer: "An LWW-register holds a everywhere: S2’s write bears an earlier time than the one it was meant to replace, and is gone for \
-             good. All replicas agree, but on what was overwritten. Last-writer-wins needs stamps that agree with causality, and \
-             clocks alone don’t give them. An MV-register goes by what a write has seen, and there b replaces a.",
-    now_try: "Switch “causal-stamps” on: then S2 stamps b right after a, whatever its clock shows. Or set the type to “mv-register”. \
-              And as it was: how long must S2 wait until its writes count again?",
-    options: &[("type", 6), ("causal-stamps", 0)],
-    requires: &[("type", 6), ("type", 7)],
-    opening: started,
+    answer: "With clock skew, a last-writer-wins (LWW) register keeps the old address. The later write has the earlier timestamp, so it is silently discarded. LWW needs timestamps that respect causality, which physical clocks do not guarantee. A multi-value (MV) register tracks what each write has seen, so it keeps the new address.",
+    now_try: "Turn on “causal-stamps”, so that S2 picks a timestamp later than any it has seen, or set the type to “mv-register”. With the original settings, how long must S2 wait before its writes take effect?",
+    options: &[Options::kind.named("lww-register"), Options::causal_stamps.off()],
+    requires: &[Options::kind.named("lww-register"), Options::kind.named("mv-register")],
+    opening: |now| now.cues_given() > 0,
     cues: &[
+        Cue { when: started, act: |_| vec![Intervention::Skew(S1, 2_000)], say: |_| String::new() },
         Cue {
             when: started,
-            act: |now| vec![Intervention::Skew(S1, 2_000), ask(now, S1, Update::Write(A))],
+            act: |now| vec![ask(now, S1, Update::Write(A))],
             say: |now| {
                 let stamp = match kind(now) {
-                    Kind::MvRegister => "marks it with a dot and no time",
-                    _ => "stamps it with the time of its own clock",
+                    Kind::MvRegister => "gives the write a unique tag instead of a timestamp",
+                    _ => "takes the timestamp from its own clock, which is two seconds fast",
                 };
-                format!("S1 writes a, and {stamp}: {}.", words::payload(now.world.node(S1).process.payload()))
+                format!("S1 writes 12 Old Street and {stamp}.")
             },
         },
         Cue {
             when: |now| agreed(now, 1),
             act: |now| vec![ask(now, S2, Update::Write(B))],
-            say: |now| format!("All had read a. S2 writes b, and right after it reads {}.", reads(now, S2)),
+            say: |now| {
+                format!(
+                    "Every replica has the first address. Now S2 writes 7 New Road, and immediately afterward it reads {}.",
+                    reads(now, S2)
+                )
+            },
         },
         Cue {
             when: |now| agreed(now, 2),
             act: nothing,
-            say: |now| format!("{}. Every replica has seen both writes.", all_read(now)),
+            say: |now| format!("{} after a full round of syncing.", all_read(now)),
         },
     ],
 };
@@ -302,53 +309,58 @@ const SKEWED_CLOCK: Run = Run {
 /// Elements that the set has before one is added.
 const MANY: u32 = 6;
 
-const BYTES: Run = Run {
+const BYTES: ScenarioOf<Crdt> = Scenario {
     id: "bytes",
-    title: "What is sent",
+    title: "The size of a sync message",
     questions: &[Question {
         id: "how-much-is-sent",
-        text: "All have the same six elements, and S2 adds a seventh. What does it send to the others?",
-        choices: Choices::Answers(&["All seven", "Only the new one"]),
+        text: "Every replica has the same six items, and S2 adds a seventh. What does it send to the other replicas?",
+        choices: Choices::Answers(&["All seven items", "Only the new item"]),
         judge: |now, _, _| {
             let traffic = now.ghost.traffic();
             match replication(now) {
                 Replication::State => Judgement::answer(
                     0,
-                    format!("Whoever has something new sends everything: {} bytes so far.", traffic.bytes),
+                    format!(
+                        "State-based replication sends the full state in every round: {} bytes so far.",
+                        traffic.bytes
+                    ),
                 ),
                 Replication::Delta | Replication::Operation => Judgement::answer(
                     1,
                     format!(
-                        "In all, {} bytes were sent. With the whole set each time it would have been {}.",
+                        "The replicas sent {} bytes in total. Sending the full state in every round would have taken {} bytes.",
                         traffic.bytes, traffic.bytes_as_states
                     ),
                 ),
             }
         },
     }],
-    answer: "A delta holds what its receiver has not acknowledged, so its length depends on the update; a state’s length depends on \
-             all updates ever made. And who has acknowledged everything is sent nothing at all. It takes a state that is large \
-             against the update: while a set has one element, a delta and its acknowledgement are longer than the set.",
-    now_try: "Set the replication to “state”, and watch the bytes while nobody writes. Then back to “delta”, and lose an \
-              acknowledgement: what does it cost?",
-    options: &[("type", 2), ("replication", 1)],
-    requires: &[("type", 2), ("type", 3), ("type", 4), ("type", 5)],
-    opening: started,
+    answer: "A delta contains only the changes that its receiver has not acknowledged, so its size depends on the update rather than on the whole set. A replica that is up to date receives nothing. Deltas pay off when the state is large: for a set with one item, a delta and its acknowledgment are larger than the full state.",
+    now_try: "Set the replication to “state”, and watch the byte count grow while no replica writes. Then switch back to “delta” and drop an acknowledgment. What does that cost?",
+    options: &[Options::kind.named("g-set"), Options::replication.named("delta")],
+    requires: &[
+        Options::kind.named("g-set"),
+        Options::kind.named("2p-set"),
+        Options::kind.named("lww-set"),
+        Options::kind.named("or-set"),
+    ],
+    opening: |now| settled(now, 6),
     cues: &[
         Cue {
             when: started,
             act: |_| (1..=MANY).map(|element| add(S1, element)).collect(),
-            say: |now| format!("S1 adds six elements, and reads {}.", reads(now, S1)),
+            say: |_| String::new(),
         },
         Cue {
             when: |now| settled(now, 6),
             act: |_| vec![add(S2, MANY + 1)],
             say: |now| {
                 let rest = match replication(now) {
-                    Replication::State => "every round sends all of them again",
-                    Replication::Delta | Replication::Operation => "everybody has acknowledged them",
+                    Replication::State => "resends them in every round",
+                    Replication::Delta | Replication::Operation => "has acknowledged them",
                 };
-                let mut said = format!("All have the six, and {rest}. Then S2 adds g.");
+                let mut said = format!("Every replica has the six items and {rest}. Now S2 adds soap.");
                 if let Some(operation) = tells(now, S2) {
                     said.push_str(&format!(" {operation}."));
                 }
@@ -361,9 +373,9 @@ const BYTES: Run = Run {
             say: |now| {
                 let whole = Message::State(now.world.node(S2).process.payload().clone()).bytes();
                 let what = match replication(now) {
-                    Replication::State => "Only g in it is new".to_owned(),
+                    Replication::State => "Only the soap is new".to_owned(),
                     Replication::Delta | Replication::Operation => {
-                        format!("The whole set would take {whole}")
+                        format!("The full state would take {whole} bytes")
                     }
                 };
                 format!("{}. {what}.", tells(now, S2).unwrap_or_default())
@@ -374,99 +386,14 @@ const BYTES: Run = Run {
             act: nothing,
             say: |now| {
                 let rest = match replication(now) {
-                    Replication::State => "and every round goes on sending all of them".to_owned(),
+                    Replication::State => "and every further round resends all seven items".to_owned(),
                     Replication::Delta | Replication::Operation => format!(
-                        "acknowledgements included. Had every round sent the whole set to everybody: {} bytes",
+                        "including acknowledgments. Sending the full state in every round would have taken {} bytes",
                         now.ghost.traffic().bytes_as_states
                     ),
                 };
-                format!("All have seven. Sent: {}, {rest}.", sent(now))
+                format!("Every replica has seven items. They sent {}, {rest}.", sent(now))
             },
         },
     ],
 };
-
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: started,
-    cues: &[],
-};
-
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission<Replica, GhostState>] = &[
-    Mission {
-        start: Run {
-            id: "never-agree",
-            title: "Two that never agree",
-            options: &[("type", 6), ("replication", 2), ("tie-break", 0)],
-            ..NEW
-        },
-        task: "One rule is off: of two writes with the same time, the one that arrives last wins. Get replicas to differ for ever.",
-        standing: |now, _, _| {
-            let updates = now.ghost.records().len();
-            let has_heard_all = |&id: &NodeId| knows(now, id) == updates;
-            let informed: Vec<NodeId> = now.world.ids().filter(has_heard_all).collect();
-            let apart = |&[one, other]: &[NodeId; 2]| reads(now, one) != reads(now, other);
-            match informed.iter().map(|&id| [informed[0], id]).find(apart) {
-                Some([one, other]) => Standing::Done {
-                    because: format!(
-                        "{one} reads {}, {other} reads {}, and both have heard of everything. So that is how it stays.",
-                        reads(now, one),
-                        reads(now, other)
-                    ),
-                    evidence: vec![one, other],
-                },
-                None if updates == 0 => Standing::Open("Nobody has written anything yet.".to_owned()),
-                None => Standing::Open(format!("{}.", all_read(now))),
-            }
-        },
-        solution: Solution::Run("seed=0;do=3.60.w1-write-a,w2-write-b"),
-    },
-    Mission {
-        start: Run {
-            id: "later-and-lost",
-            title: "Written later, and lost",
-            options: &[("type", 6), ("causal-stamps", 0)],
-            ..NEW
-        },
-        task: "Here the last write wins, by the replicas’ clocks. Get a write lost that came after the one that wins.",
-        standing: |now, _, _| match now.ghost.lost_writes().find(|(_, was_later)| *was_later) {
-            Some((write, _)) => {
-                let (who, what) = (write.dot.replica, words::does(write.request.update));
-                let because = format!(
-                    "{who} {what} over what it had just read. By the clocks its write is the older one, and so it is gone."
-                );
-                Standing::Done { because, evidence: vec![who] }
-            }
-            None if now.ghost.records().is_empty() => Standing::Open("Nobody has written yet.".to_owned()),
-            None => Standing::Open(format!(
-                "{}. So far no write has lost to one that it had seen.",
-                all_read(now)
-            )),
-        },
-        solution: Solution::Run("seed=0;do=3.60.j1-300,w1-write-a,14.310.w2-write-b"),
-    },
-    Mission {
-        start: Run { id: "same-news", title: "The same news, another number", ..NEW },
-        task: "All rules are on. Get two replicas that have heard of the same updates to read different things.",
-        standing: |now, _, _| {
-            let differ = |&id: &NodeId| strong_eventual_consistency(now.world, now.ghost, Some(id)).is_some();
-            let evidence: Vec<NodeId> = now.world.ids().filter(differ).collect();
-            if !evidence.is_empty() {
-                return Standing::Done { because: format!("{}.", each_reads(now)), evidence };
-            }
-            let heard = if all_agree(now) { "" } else { " Some haven’t heard of everything." };
-            Standing::Open(format!("{}.{heard}", all_read(now)))
-        },
-        solution: Solution::Nobody(
-            "Nobody can. Merging gives the same whatever comes first and however often it comes, and an update only adds to what was \
-             there. So what a replica reads depends on what it has heard of, and on nothing else.",
-        ),
-    },
-];

@@ -1,98 +1,161 @@
-//! Payloads, updates and messages in words.
+//! States, updates and messages in words.
+//!
+//! The protocol knows only numbered elements. Readers see a counter as likes, a set as a shopping cart, and a register as a shipping
+//! address.
 
 use super::context::{Context, Dot};
 use super::counterexample::Move;
 use super::kind::{Effect, Kind, NO_TIE_BREAK, SHARED_TAG, Update};
 use super::message::Message;
 use super::payload::{Element, Half, Of, Payload, Slot, Value, Weight};
-use crate::sim::CommandId;
+use crate::names::{Names, capital};
+use crate::sim::{CommandId, NodeId};
 
-/// An element's name: a letter.
+/// The display names of the replicas.
+pub(super) const NAMES: Names = Names(&[
+    (NodeId(0), "Laptop"),
+    (NodeId(1), "Phone"),
+    (NodeId(2), "Tablet"),
+    (NodeId(3), "Desktop"),
+    (NodeId(4), "Watch"),
+]);
+
+const ITEMS: [&str; 7] = ["milk", "bread", "eggs", "tea", "rice", "jam", "soap"];
+const ADDRESSES: [&str; 3] = ["12 Old Street", "7 New Road", "3 Park Lane"];
+
+/// The letter that stands for an element in links.
 pub fn element(element: Element) -> char {
     char::from(b'`' + element.0.to_le_bytes()[0] % 27)
 }
 
-/// `{a, b}`
+/// An element of a set: an item in the cart.
+pub(super) fn item(Element(number): Element) -> String {
+    ITEMS
+        .get((number as usize).wrapping_sub(1))
+        .map_or_else(|| format!("item {number}"), |&item| item.to_owned())
+}
+
+/// The value of a register: an address.
+pub(super) fn address(Element(number): Element) -> String {
+    let known = ADDRESSES.get((number as usize).wrapping_sub(1));
+    known.map_or_else(|| format!("{number} High Street"), |&address| address.to_owned())
+}
+
+/// An element as a value of this type.
+pub(super) fn name(kind: Kind, element: Element) -> String {
+    if kind.is_register() { address(element) } else { item(element) }
+}
+
+/// A clock reading in milliseconds as a time of day, such as `10:00:02.060`. Every run starts at 10:00.
+pub(super) fn time(milliseconds: u64) -> String {
+    let seconds = milliseconds / 1_000;
+    format!(
+        "{}:{:02}:{:02}.{:03}",
+        10 + seconds / 3_600,
+        seconds / 60 % 60,
+        seconds % 60,
+        milliseconds % 1_000
+    )
+}
+
+/// A counter entry. Only a merge that adds entries reaches the maximum, because it doubles them in every round.
+pub(super) fn count(count: u32) -> String {
+    if count == u32::MAX { "overflow".to_owned() } else { count.to_string() }
+}
+
+/// `{milk, bread}`
 fn braces(pieces: impl IntoIterator<Item = String>) -> String {
     format!("{{{}}}", pieces.into_iter().collect::<Vec<_>>().join(", "))
 }
 
-/// What a client reads: a number, `{a, b}`, or what a register holds.
+/// What a client reads: `3 likes`, `{milk, bread}` or an address.
 pub fn value(kind: Kind, value: &Value) -> String {
-    let names =
-        |elements: &[Element]| elements.iter().map(|&one| element(one).to_string()).collect::<Vec<_>>();
     match value {
-        Value::Number(number @ ..0) => format!("−{}", number.unsigned_abs()),
-        Value::Number(number) => number.to_string(),
-        Value::Elements(elements) if !matches!(kind, Kind::LwwRegister | Kind::MvRegister) => {
-            braces(names(elements))
-        }
-        Value::Elements(elements) if elements.is_empty() => "nothing".to_owned(),
-        Value::Elements(elements) => names(elements).join(" | "),
+        Value::Number(1) => "1 like".to_owned(),
+        Value::Number(number) if *number < 0 => format!("−{} likes", number.unsigned_abs()),
+        Value::Number(number) => format!("{number} likes"),
+        Value::Elements(elements) if !kind.is_register() => braces(elements.iter().copied().map(item)),
+        Value::Elements(elements) if elements.is_empty() => "no address".to_owned(),
+        Value::Elements(elements) => elements.iter().copied().map(address).collect::<Vec<_>>().join(" | "),
     }
 }
 
-/// An update's name, as `(S1:2)`.
+/// What a client reads in a state, or that its counter has overflowed.
+pub(super) fn reading(kind: Kind, payload: &Payload) -> String {
+    if payload.slots().iter().any(|(_, weight)| *weight == Weight::Count(u32::MAX)) {
+        return "an overflow".to_owned();
+    }
+    value(kind, &payload.value(kind))
+}
+
+/// The tag of an update, such as `S1:2`.
 pub fn dot(dot: Dot) -> String {
-    if dot.replica == SHARED_TAG {
-        return format!("(tag of {})", element(Element(dot.number - 1)));
-    }
-    format!("({dot})")
+    if dot.replica == SHARED_TAG { format!("shared:{}", dot.number - 1) } else { dot.to_string() }
 }
 
-/// A context as `{S1:2, S2:1}`; dots after a gap by themselves.
+/// A causal context, such as `{S1:2, S2:1}`. Dots after a gap are listed in parentheses.
 pub fn context(context: &Context) -> String {
-    let covered = context.vector().iter().flat_map(|&last| match last.replica {
-        SHARED_TAG => (1..=last.number).map(|number| dot(Dot { number, ..last })).collect(),
-        _ => vec![last.to_string()],
-    });
-    braces(covered.chain(context.cloud().iter().copied().map(dot)))
+    let covered = context.vector().iter().copied().map(dot);
+    braces(covered.chain(context.cloud().iter().map(|&one| format!("({})", dot(one)))))
 }
 
 fn slot(slot: Slot, weight: Weight) -> String {
     let (sign, removed) = if slot.half == Half::Removed { ("−", "removed ") } else { ("", "") };
     match (slot.of, weight) {
-        (Of::Replica(id), Weight::Count(count)) => format!("{id}: {sign}{count}"),
-        (_, Weight::Count(count)) => format!("{sign}{count}"),
+        (Of::Replica(id), Weight::Count(number)) => format!("{id}: {sign}{}", count(number)),
+        (_, Weight::Count(number)) => format!("{sign}{}", count(number)),
         (Of::Element(one), Weight::Written(stamp, _)) => {
-            format!("{removed}{} at {} ms", element(one), stamp.time)
+            format!("{removed}{} at {}", item(one), time(stamp.time))
         }
         (_, Weight::Written(stamp, one)) if stamp.dot == NO_TIE_BREAK => {
-            format!("{} at {} ms", element(one), stamp.time)
+            format!("{} at {}", address(one), time(stamp.time))
         }
         (_, Weight::Written(stamp, one)) => {
-            format!("{} at {} ms by {}", element(one), stamp.time, stamp.dot.replica)
+            format!("{} at {} by {}", address(one), time(stamp.time), stamp.dot.replica)
         }
-        (Of::Element(one), Weight::Present) => format!("{removed}{}", element(one)),
+        (Of::Element(one), Weight::Present) => format!("{removed}{}", item(one)),
         (Of::Object | Of::Replica(_), Weight::Present) => String::new(),
     }
 }
 
-/// The parts of a payload, one by one: entries of counters, elements with their stamps or dots, and the dots seen.
-pub fn parts(payload: &Payload) -> Vec<String> {
+/// The entries of a state. A tagged element is named only if the type is known, because it can be an item or an address.
+pub(super) fn entries(kind: Option<Kind>, payload: &Payload) -> Vec<String> {
     let slots = payload.slots().iter().map(|&(name, weight)| slot(name, weight));
-    let dots = payload.dots().iter().map(|&(name, one)| format!("{} {}", element(one), dot(name)));
+    let tags = payload.dots().iter().map(|&(tag, one)| match kind {
+        Some(kind) => format!("{} with tag {}", name(kind, one), dot(tag)),
+        None => format!("tag {}", dot(tag)),
+    });
     let seen = Some(payload.context()).filter(|seen| !seen.is_empty());
-    slots.chain(dots).chain(seen.map(|seen| format!("seen {}", context(seen)))).collect()
+    slots.chain(tags).chain(seen.map(|seen| format!("seen {}", context(seen)))).collect()
 }
 
-/// A payload as `{S1: 2, S2: 1}`.
+/// The entries of a state: counts, elements with their timestamps, tags, and the causal context.
+pub fn parts(payload: &Payload) -> Vec<String> {
+    entries(None, payload)
+}
+
+/// A state, such as `{S1: 2, S2: 1}`.
 pub fn payload(payload: &Payload) -> String {
     braces(parts(payload))
 }
 
-/// What can be asked, on a button.
-pub fn update(update: Update) -> String {
-    match update {
-        Update::Increment => "One more".to_owned(),
-        Update::Decrement => "One less".to_owned(),
-        Update::Add(one) => format!("Add {}", element(one)),
-        Update::Remove(one) => format!("Remove {}", element(one)),
-        Update::Write(one) => format!("Write {}", element(one)),
-    }
+/// A state of a known type.
+pub(super) fn state(kind: Kind, payload: &Payload) -> String {
+    braces(entries(Some(kind), payload))
 }
 
-/// What links call it, such as `add-a`.
+/// The label of an update's button.
+pub fn update(update: Update) -> String {
+    capital(match update {
+        Update::Increment => "like".to_owned(),
+        Update::Decrement => "unlike".to_owned(),
+        Update::Add(one) => format!("add {}", item(one)),
+        Update::Remove(one) => format!("remove {}", item(one)),
+        Update::Write(one) => format!("write {}", address(one)),
+    })
+}
+
+/// The name of an update in links, such as `add-a`.
 pub fn command(update: Update) -> CommandId {
     let (verb, one) = match update {
         Update::Increment => return CommandId::new("more"),
@@ -104,54 +167,80 @@ pub fn command(update: Update) -> CommandId {
     CommandId::new(&format!("{verb}-{}", element(one)))
 }
 
-/// What somebody does.
+/// An update as the predicate of a sentence.
 pub fn does(update: Update) -> String {
     match update {
-        Update::Increment => "counts one up".to_owned(),
-        Update::Decrement => "counts one down".to_owned(),
-        Update::Add(one) => format!("adds {}", element(one)),
-        Update::Remove(one) => format!("removes {}", element(one)),
-        Update::Write(one) => format!("writes {}", element(one)),
+        Update::Increment => "adds a like".to_owned(),
+        Update::Decrement => "removes a like".to_owned(),
+        Update::Add(one) => format!("adds {}", item(one)),
+        Update::Remove(one) => format!("removes {}", item(one)),
+        Update::Write(one) => format!("writes {}", address(one)),
     }
 }
 
-/// What an operation does where it arrives.
-fn effect(effect: &Effect) -> String {
-    let dots = |dots: &[Dot]| braces(dots.iter().copied().map(dot));
+/// What an operation does at its receiver.
+pub(super) fn effect(effect: &Effect) -> String {
+    let tags = |dots: &[Dot]| dots.iter().copied().map(dot).collect::<Vec<_>>().join(", ");
     match effect {
-        Effect::Count(Half::Added) => "one more".to_owned(),
-        Effect::Count(Half::Removed) => "one less".to_owned(),
+        Effect::Count(Half::Added) => "+1".to_owned(),
+        Effect::Count(Half::Removed) => "−1".to_owned(),
         Effect::Raise(name, weight) => slot(*name, *weight),
-        Effect::Replace { put: Some((name, one)), out } if out.is_empty() => {
-            format!("put in {} {}", element(*one), dot(*name))
+        Effect::Replace { put: Some((tag, _)), out } if out.is_empty() => format!("add tag {}", dot(*tag)),
+        Effect::Replace { put: Some((tag, _)), out } => {
+            format!("replace tag {} with {}", tags(out), dot(*tag))
         }
-        Effect::Replace { put: Some((name, one)), out } => {
-            format!("put in {} {} for {}", element(*one), dot(*name), dots(out))
-        }
-        Effect::Replace { put: None, out } => format!("take out {}", dots(out)),
-        Effect::Empty(Slot { of: Of::Element(one), .. }) => format!("forget {}", element(*one)),
-        Effect::Empty(_) => "forget".to_owned(),
+        Effect::Replace { put: None, out } => format!("remove tag {}", tags(out)),
+        Effect::Empty(Slot { of: Of::Element(one), .. }) => format!("delete {}", item(*one)),
+        Effect::Empty(_) => "delete".to_owned(),
     }
 }
 
-/// One move of a counterexample's history.
+/// An operation in a few characters.
+pub(super) fn operation_label(operation: &Effect) -> String {
+    match operation {
+        Effect::Raise(slot, weight) => {
+            summary(&Payload { slots: vec![(*slot, *weight)], ..Payload::default() })
+        }
+        Effect::Replace { put: Some((tag, _)), .. } => format!("add tag {}", dot(*tag)),
+        Effect::Replace { out, .. } if out.len() > 1 => format!("remove {} tags", out.len()),
+        _ => effect(operation),
+    }
+}
+
+/// One step of a counterexample.
 pub fn moved(what: Move) -> String {
     match what {
         Move::Update(id, update) => format!("{id} {}", does(update)),
-        Move::Merge { into, from } => format!("{into} merges what {from} has"),
+        Move::Merge { into, from } => format!("{into} merges the state of {from}"),
         Move::Deliver { dot: name, to } => format!("{to} applies operation {}", dot(name)),
     }
 }
 
-/// What a message says, and how long it is.
+/// The contents and the size of a message.
 pub fn message(message: &Message) -> String {
-    let says = match message {
-        Message::State(all) => payload(all),
-        Message::Delta { delta, whole: false, .. } => format!("new: {}", payload(delta)),
-        Message::Delta { delta, .. } => format!("all: {}", payload(delta)),
-        Message::Acknowledge(end) => format!("has all before delta {end}"),
-        Message::Operation(operation) => format!("{}: {}", dot(operation.dot), effect(&operation.body)),
-        Message::Applied(applied) => format!("has applied {}", context(applied)),
+    let contents = match message {
+        Message::State(all) => format!("the state {}", payload(all)),
+        Message::Delta { delta, whole: false, .. } => format!("the delta {}", payload(delta)),
+        Message::Delta { delta, .. } => format!("the full state {}", payload(delta)),
+        Message::Acknowledge(end) => format!("an acknowledgment of all deltas before number {end}"),
+        Message::Operation(operation) => format!("the operation “{}”", effect(&operation.body)),
+        Message::Applied(applied) => format!("an acknowledgment of {}", context(applied)),
     };
-    format!("{says}, {} bytes", message.bytes())
+    format!("{contents} ({} bytes)", message.bytes())
+}
+
+/// The payload of a state or a delta in a few characters.
+pub(super) fn summary(payload: &Payload) -> String {
+    match (payload.slots(), payload.dots()) {
+        ([], []) if payload.context().is_empty() => "empty".to_owned(),
+        ([], []) => "no tags".to_owned(),
+        ([], [(tag, _)]) => format!("tag {}", dot(*tag)),
+        ([], tags) => format!("{} tags", tags.len()),
+        ([(_, Weight::Count(_)), ..], _) => reading(Kind::PnCounter, payload),
+        ([(Slot { of: Of::Element(one), half }, _)], _) => {
+            format!("{}{}", if *half == Half::Removed { "−" } else { "" }, item(*one))
+        }
+        ([(_, Weight::Written(_, one))], _) => address(*one),
+        (slots, _) => format!("{} entries", slots.len()),
+    }
 }

@@ -10,6 +10,11 @@ use crate::sim::{CommandId, EventKind, Intervention, MessageId, NodeId, Tick};
 use crate::view::Html;
 
 const FIGURE: &Entry<Crdt> = &Entry::NEW;
+/// The words that name values and replicas.
+const VALUES: &[&str] = &[
+    "milk", "bread", "eggs", "tea", "rice", "jam", "soap", "Old", "New", "Park", "Street", "Road", "Lane",
+    "like", "likes", "Laptop", "Phone", "Tablet", "Desktop", "Watch",
+];
 
 fn names(option: &str) -> &'static [&'static str] {
     let spec = Crdt::OPTIONS.iter().find(|spec| spec.name == option).unwrap();
@@ -50,10 +55,10 @@ fn broken(run: &DemoRun) -> Option<&'static str> {
 #[test]
 fn every_guided_run_tells_all_of_itself_with_three_hundred_seeds_and_breaks_no_law_but_the_one_it_is_about() {
     let expected = [
-        ("duplicates", "All read 3. ", None),
-        ("add-and-remove", "All read {a}. ", None),
-        ("skewed-clock", "All read a. ", Some("Specification of the type")),
-        ("bytes", "All have seven. ", None),
+        ("duplicates", "All replicas read 3 likes. ", None),
+        ("add-and-remove", "All replicas read {milk}. ", None),
+        ("skewed-clock", "All replicas read 12 Old Street ", Some("Every update counts once")),
+        ("bytes", "Every replica has seven items. ", None),
     ];
     assert_eq!(FIGURE.scenarios().len(), expected.len());
     for (scenario, last, law) in expected {
@@ -78,7 +83,7 @@ fn what_arrives_twice_counts_once_with_every_type_and_every_replication() {
                     run.records().iter().filter(|record| matches!(record.happening, EventKind::Arrival(_)));
                 assert!(arrivals.count() > 6);
                 assert!(
-                    notes(&run).last().unwrap().starts_with("All read "),
+                    notes(&run).last().unwrap().starts_with("All replicas read "),
                     "{kind} by {replication}, seed {seed}"
                 );
                 assert_eq!(broken(&run), None, "{kind} by {replication}, seed {seed}");
@@ -91,9 +96,9 @@ fn what_arrives_twice_counts_once_with_every_type_and_every_replication() {
 fn a_removal_wins_in_a_two_phase_set_and_a_register_of_many_values_forgets_nothing() {
     for seed in 0..50 {
         let run = guided("add-and-remove", vec![text("type", "2p-set")], seed);
-        assert!(notes(&run).last().unwrap().starts_with("All read {}. "), "seed {seed}");
+        assert!(notes(&run).last().unwrap().starts_with("All replicas read {}. "), "seed {seed}");
         let run = guided("skewed-clock", vec![text("type", "mv-register")], seed);
-        assert!(notes(&run).last().unwrap().starts_with("All read b. "), "seed {seed}");
+        assert!(notes(&run).last().unwrap().starts_with("All replicas read 7 New Road "), "seed {seed}");
     }
 }
 
@@ -106,16 +111,12 @@ fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
         let rest = bench.split(after).nth(1).unwrap();
         rest.chars().take_while(char::is_ascii_digit).collect::<String>().parse().unwrap()
     };
-    assert!(number(" messages, ") < number("it would be "), "{bench}");
+    assert!(number(" messages, ") < number("would have taken "), "{bench}");
     let mut shell = Shell::new(FIGURE, "f", settings("skewed-clock", Vec::new(), 3), None).unwrap();
     assert!(!shell.region("bench").as_str().contains("class=\"proof\""), "the answer isn't told beforehand");
     shell.handle("goto:300", "");
     let bench = shell.region("bench").into_string();
     assert!(bench.contains("class=\"proof\""), "{bench}");
-    assert!(
-        bench.contains("</strong> Write b by S2, though it came later and had seen the winner."),
-        "{bench}"
-    );
 }
 
 /// What the page says was sent: messages, bytes, and bytes if whole states were sent; the last only where they are not.
@@ -137,13 +138,13 @@ fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed
             let [_, bytes, as_states] = tally(&run)[..] else { panic!("{kind}, seed {seed}") };
             assert!(bytes < as_states, "{kind}, {replicas} replicas, seed {seed}: {bytes}, {as_states}");
             // What S2 sends says nothing of the six.
-            let told = notes(&run)[2];
-            assert!(told.starts_with("S2 sends “new: {g"), "{kind}, seed {seed}: {told}");
-            assert!(!told.contains("{a") && !told.contains(", f"), "{kind}, seed {seed}: {told}");
+            let told = notes(&run)[1];
+            assert!(told.starts_with("Phone sends the delta {"), "{kind}, seed {seed}: {told}");
+            assert!(!told.contains("milk") && !told.contains("Laptop"), "{kind}, seed {seed}: {told}");
         }
-        notes(&guided("bytes", vec![text("type", kind)], 0))[2].to_owned()
+        notes(&guided("bytes", vec![text("type", kind)], 0))[1].to_owned()
     });
-    assert_eq!(whole[0], "S2 sends “new: {g}, 13 bytes”. The whole set would take 38.");
+    assert_eq!(whole[0], "Phone sends the delta {soap} (13 bytes). The full state would take 38 bytes.");
 }
 
 #[test]
@@ -207,7 +208,7 @@ fn a_scenario_is_played_with_the_types_that_it_speaks_of_and_no_others() {
 
 #[test]
 fn every_cue_that_has_something_to_say_is_heard_with_two_replicas_too() {
-    for (scenario, count) in [("duplicates", 3), ("add-and-remove", 3), ("skewed-clock", 3), ("bytes", 4)] {
+    for (scenario, count) in [("duplicates", 3), ("add-and-remove", 3), ("skewed-clock", 3), ("bytes", 3)] {
         for (replication, folded) in [("state", 0), ("delta", 0), ("operation", 1)] {
             for seed in 0..20 {
                 let options =
@@ -230,23 +231,27 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
             notes(&guided("add-and-remove", options.clone(), seed))
                 .last()
                 .unwrap()
-                .starts_with("All read {a}. ")
+                .starts_with("All replicas read {milk}. ")
         );
         let mut run = FIGURE.open(&settings("add-and-remove", options, seed)).unwrap();
         assert!(run.intervene(run.now(), Intervention::Skew(NodeId(0), 300)));
         while run.cues().0 > run.cues().1 {
             assert!(run.forward());
         }
-        assert!(notes(&run).last().unwrap().starts_with("All read {}. "), "seed {seed}: {:?}", notes(&run));
+        assert!(
+            notes(&run).last().unwrap().starts_with("All replicas read {}. "),
+            "seed {seed}: {:?}",
+            notes(&run)
+        );
 
         // S2’s writes count again two seconds after S1’s, which comes 60 ms after the opening.
         let mut run = guided("skewed-clock", Vec::new(), seed);
-        for (until, value) in [(2_050, "S2: reads a."), (2_070, "S2: reads b.")] {
+        for (until, value) in [(2_050, "Phone: reads 12 Old Street."), (2_070, "Phone: reads 7 New Road.")] {
             while run.next_at().unwrap().0 < until {
                 run.forward();
             }
             assert!(run.intervene(Tick(until), Intervention::Request(NodeId(1), CommandId::new("write-b"))));
-            assert!(run.describe().contains(value), "seed {seed}: {}", run.describe());
+            assert!(run.cluster().describe().contains(value), "seed {seed}: {}", run.cluster().describe());
         }
 
         // Operations that are not dropped the second time count twice.
@@ -285,7 +290,61 @@ fn a_sum_in_place_of_the_greater_entry_breaks_idempotence_and_the_sum_goes_astra
         let mut run = FIGURE.open(&settings("duplicates", options, seed)).unwrap();
         run.seek(60);
         assert_eq!(broken(&run), Some("Idempotent merge"));
-        assert!(!run.describe().contains("S1: reads 3,"), "{}", run.describe());
+        assert!(!run.cluster().describe().contains("Laptop: reads 3 likes"), "{}", run.cluster().describe());
+    }
+}
+
+#[test]
+fn the_last_frame_shows_the_cause_and_the_outcome() {
+    for (scenario, expected) in [
+        (
+            "skewed-clock",
+            &["12 Old Street 10:00:02.060", "7 New Road (struck out) 10:00:00.", "so it is lost"][..],
+        ),
+        ("add-and-remove", &["milk Phone:1", "milk (struck out) Laptop:1", "Last merge", "it survives"]),
+        ("duplicates", &["3 likes, Laptop 1, Phone 1, Tablet 1", "duplicate messages had no effect"]),
+    ] {
+        let scene = guided(scenario, Vec::new(), 7).describe();
+        assert!(expected.iter().all(|text| scene.contains(text)), "{scene}");
+    }
+}
+
+#[test]
+fn the_scene_fits_with_every_type_and_every_replication() {
+    for (kind, replication) in
+        names("type").iter().flat_map(|kind| names("replication").iter().map(move |how| (kind, how)))
+    {
+        for replicas in [3, 5] {
+            let count = ("replicas".to_owned(), Value::Integer(replicas));
+            let run =
+                guided("duplicates", vec![text("type", kind), text("replication", replication), count], 1);
+            assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{kind} by {replication}");
+        }
+    }
+}
+
+#[test]
+fn the_liveness_property_is_unmet_until_every_update_has_spread() {
+    let mut run = guided("duplicates", Vec::new(), 1);
+    let unmet = |run: &DemoRun| run.cluster().liveness(0).unwrap().unmet;
+    assert_eq!(unmet(&run), None);
+    assert!(run.intervene(run.now(), Intervention::Request(NodeId(0), CommandId::USUAL)));
+    assert!(unmet(&run).is_some());
+}
+
+#[test]
+fn a_sum_that_outgrows_the_counter_is_reported_as_an_overflow() {
+    let options = vec![("max".to_owned(), Value::Flag(false))];
+    let mut run = FIGURE.open(&settings("duplicates", options, 1)).unwrap();
+    run.seek(900);
+    assert_eq!(run.cluster().describe().matches("overflow").count(), 3, "{}", run.cluster().describe());
+}
+
+#[test]
+fn a_guided_run_opens_on_the_state_that_its_question_describes() {
+    let opening = |scenario| FIGURE.open(&settings(scenario, Vec::new(), 9)).unwrap().cluster().describe();
+    for scenario in ["add-and-remove", "bytes"] {
+        assert!(!opening(scenario).contains("{}"), "{}", opening(scenario));
     }
 }
 
@@ -299,7 +358,7 @@ fn what_is_offered_can_be_done_by_every_type() {
         for (ask, label) in asks {
             assert!(run.intervene(at, Intervention::Request(id, ask)), "{label}");
             let said = &run.records()[position].sentence;
-            assert!(said.starts_with("S1 ") && !said.contains("refuses"), "{label}: {said}");
+            assert!(said.starts_with("Laptop ") && !said.contains("rejects"), "{label}: {said}");
             run.seek(position);
         }
     }
@@ -320,7 +379,7 @@ fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_
             variants.push(chosen);
         }
     }
-    let folds = Folds { words: &["a", "b", "c", "d", "e", "f", "g", "nothing"], verbatim: &[] };
+    let folds = Folds { words: VALUES, verbatim: &[] };
     compare_notes("what_crdts_tell", "crdt", &folds, &variants);
 }
 
@@ -329,7 +388,7 @@ fn what_it_says_and_shows_was_reviewed() {
     compare(
         "what_crdts_say",
         &["crdt"],
-        &Folds { words: &["a", "b", "c", "d", "e", "f", "g"], verbatim: &[] },
+        &Folds { words: VALUES, verbatim: &["describe", "picture, g aria-label"] },
         &[
             &[],
             &[("type", 0), ("max", 0)],

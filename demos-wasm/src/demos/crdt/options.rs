@@ -1,0 +1,80 @@
+//! The options of the demo `crdt`.
+
+use super::kind::{Breach, Kind, Replication, Rules};
+use crate::figure::OptionSpec;
+use crate::options;
+use crate::options::OptionValue;
+
+/// The names of the types, in the order of [`Kind::ALL`].
+const TYPES: &[&str] =
+    &["g-counter", "pn-counter", "g-set", "2p-set", "lww-set", "or-set", "lww-register", "mv-register"];
+
+impl OptionValue for Kind {
+    fn from_number(number: i64) -> Self {
+        Self::ALL[usize::from_number(number)]
+    }
+}
+
+impl OptionValue for Replication {
+    fn from_number(number: i64) -> Self {
+        Self::ALL[usize::from_number(number)]
+    }
+}
+
+options! {
+    /// The options of the demo.
+    pub(super) struct Options {
+        pub(super) kind: Kind = OptionSpec::choice("type", TYPES, "the replicated data type"),
+        pub(super) replication: Replication = OptionSpec::choice(
+            "replication",
+            &["state", "delta", "operation"],
+            "what replicas send: their full state, only the changes, or each operation",
+        ),
+        pub(super) replicas: u8 = OptionSpec::integer("replicas", (2, 5, 3), "number of replicas"),
+        pub(super) gossip: u64 =
+            OptionSpec::integer("gossip", (50, 2_000, 150), "interval between gossip rounds").with_unit("ms"),
+        pub(super) loss: u8 = OptionSpec::integer("loss", (0, 90, 0), "share of messages that are lost").with_unit("%"),
+        pub(super) duplication: u8 =
+            OptionSpec::integer("duplication", (0, 100, 0), "share of messages that are delivered twice").with_unit("%"),
+        max: bool = OptionSpec::rule("max", "counters: a merge takes the maximum of each entry (off: the sum)"),
+        own_entries: bool =
+            OptionSpec::rule("own-entries", "counters: each replica has its own entry (off: all replicas share one)"),
+        tombstones: bool =
+            OptionSpec::rule("tombstones", "2P-Set and LWW-Set: a removal leaves a tombstone (off: it deletes the entry)"),
+        tags: bool = OptionSpec::rule("tags", "OR-Set: every addition has a unique tag (off: one tag per item)"),
+        context: bool = OptionSpec::rule(
+            "context",
+            "OR-Set and MV-Register: a merge drops tags that either side has removed (off: it takes the union)",
+        ),
+        tie_break: bool = OptionSpec::rule(
+            "tie-break",
+            "LWW: the replica ID breaks timestamp ties (off: the last write to arrive wins, or in a set, the addition)",
+        ),
+        causal_stamps: bool = OptionSpec::rule(
+            "causal-stamps",
+            "LWW: a new timestamp exceeds every timestamp that the replica has seen (off: it is the local clock time)",
+        ),
+        once: bool = OptionSpec::rule("once", "operations: duplicates are discarded (off: they are applied again)"),
+        causal_order: bool =
+            OptionSpec::rule("causal-order", "operations: they are applied in causal order (off: in order of arrival)"),
+    }
+}
+
+impl Options {
+    /// The selected type, without the rules that are turned off.
+    pub(super) fn rules(self) -> Rules {
+        let switches = [
+            (self.max, Breach::SumForMax),
+            (self.own_entries, Breach::OneEntry),
+            (self.tombstones, Breach::NoTombstones),
+            (self.tags, Breach::NoTags),
+            (self.context, Breach::NoContext),
+            (self.tie_break, Breach::TiesByArrival),
+            (self.causal_stamps, Breach::ClockAlone),
+            (self.once, Breach::NoDeduplication),
+            (self.causal_order, Breach::NoCausalOrder),
+        ];
+        let off = switches.into_iter().filter(|(is_on, _)| !is_on);
+        off.fold(Rules::of(self.kind), |rules, (_, breach)| rules.without(breach))
+    }
+}

@@ -1,0 +1,140 @@
+//! The parts of a run's history that the scene shows but no replica stores: the latest merge, and duplicate deliveries.
+
+use std::hash::{Hash, Hasher};
+
+use super::context::Dot;
+use super::kind::{Effect, Request};
+use super::message::Message;
+use super::payload::Payload;
+use super::replica::Replica;
+use crate::sim::{Action, Change, Envelope, MessageId, NodeId, World};
+
+/// What a replica combined with its state.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Input {
+    /// A state or a delta from another replica.
+    State(NodeId, Payload),
+    /// An operation from another replica.
+    Operation(NodeId, Effect),
+    /// A local write that lost to the stored value.
+    LosingWrite(Effect),
+}
+
+/// One merge, with the state before and after it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Merge {
+    pub(super) replica: NodeId,
+    pub(super) before: Payload,
+    pub(super) input: Input,
+    pub(super) after: Payload,
+    /// Whether the input was a second copy of a message.
+    pub(super) is_duplicate: bool,
+}
+
+/// How many duplicate messages a replica has received.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) struct Duplicates {
+    pub(super) received: u32,
+    /// How many of them changed its state.
+    pub(super) effective: u32,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(super) struct Trace {
+    /// The latest merge that changed a replica's state or discarded a write.
+    pub(super) merge: Option<Merge>,
+    /// Indexed by replica.
+    duplicates: Vec<Duplicates>,
+    /// The messages in flight that have a copy.
+    copies: Vec<Twin>,
+}
+
+/// A message in flight that is identical to another.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Twin {
+    id: MessageId,
+    original: MessageId,
+    /// Whether an identical message has been delivered.
+    is_redundant: bool,
+}
+
+/// No invariant reads the trace, so it must not distinguish states in an exhaustive search.
+impl Hash for Trace {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl Trace {
+    pub(super) fn duplicates(&self, replica: NodeId) -> Duplicates {
+        self.duplicates.get(replica.index()).copied().unwrap_or_default()
+    }
+
+    /// Records a step; `world` is the state after it.
+    pub(super) fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
+        match (action, &change.envelope, &change.before) {
+            (Action::Duplicate(id), ..) => change.sent.iter().for_each(|copy| self.note_copy(id, copy.id)),
+            (Action::Lose(id), ..) => self.copies.retain(|twin| twin.id != id),
+            (Action::Deliver(_), Some(envelope), Some(before)) => self.note_delivery(world, envelope, before),
+            (Action::Request(id, _), _, Some(before)) => {
+                self.note_update(id, before, &world.node(id).process, change)
+            }
+            _ => {}
+        }
+    }
+
+    fn note_copy(&mut self, of: MessageId, id: MessageId) {
+        let known = self.copies.iter().find(|twin| twin.id == of).copied();
+        let source = known.unwrap_or(Twin { id: of, original: of, is_redundant: false });
+        self.copies.extend(known.is_none().then_some(source));
+        self.copies.push(Twin { id, ..source });
+    }
+
+    /// Forgets a delivered message, and returns whether a copy of it had arrived before.
+    fn take_twin(&mut self, id: MessageId) -> bool {
+        let Some(place) = self.copies.iter().position(|twin| twin.id == id) else { return false };
+        let delivered = self.copies.remove(place);
+        for twin in self.copies.iter_mut().filter(|twin| twin.original == delivered.original) {
+            twin.is_redundant = true;
+        }
+        delivered.is_redundant
+    }
+
+    fn note_delivery(&mut self, world: &World<Replica>, envelope: &Envelope<Message>, before: &Replica) {
+        let is_duplicate = self.take_twin(envelope.id);
+        let (replica, after) = (envelope.to, &world.node(envelope.to).process);
+        let input = match &envelope.message {
+            Message::State(payload) | Message::Delta { delta: payload, .. } => {
+                Input::State(envelope.from, payload.clone())
+            }
+            Message::Operation(operation) => Input::Operation(operation.dot.replica, operation.body.clone()),
+            Message::Acknowledge(_) | Message::Applied(_) => return,
+        };
+        let has_changed = before.payload() != after.payload();
+        if is_duplicate {
+            self.duplicates.resize(world.nodes().len(), Duplicates::default());
+            self.duplicates[replica.index()].received += 1;
+            self.duplicates[replica.index()].effective += u32::from(has_changed);
+        }
+        if has_changed || before.broadcast().log.applied != after.broadcast().log.applied {
+            let (before, after) = (before.payload().clone(), after.payload().clone());
+            self.merge = Some(Merge { replica, before, input, after, is_duplicate });
+        }
+    }
+
+    fn note_update(&mut self, replica: NodeId, before: &Replica, after: &Replica, change: &Change<Replica>) {
+        let Some(update) = change.command.filter(|_| before.payload() == after.payload()) else { return };
+        let (request, dot) =
+            (Request { update, clock: change.clock }, Dot { replica, number: after.updates() });
+        if let Some(effect @ Effect::Raise(..)) =
+            before.config().rules.prepare(before.payload(), request, dot)
+        {
+            let (before, after) = (before.payload().clone(), after.payload().clone());
+            self.merge = Some(Merge {
+                replica,
+                before,
+                input: Input::LosingWrite(effect),
+                after,
+                is_duplicate: false,
+            });
+        }
+    }
+}
