@@ -5,18 +5,16 @@ use std::rc::Rc;
 use super::document::{Algorithm, Document, Edit, Element, Insertion};
 use super::replica::{Config, Key, Message, Replica, Stroke};
 use super::safety::{GhostState, LAWS};
-use super::{edit, scenarios, tree, words};
+use super::{edit, scenarios, scene, tree, words};
 use crate::demos::crdt::words::context;
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, OptionKind, OptionSpec, Scenario, Typing, Values};
+use crate::figure::{Demo, Frame, Info, Invariant, Liveness, Moment, OptionSpec, ScenarioOf, Typing, Values};
 use crate::lesson::Mission;
-use crate::put;
+use crate::scene::Scene;
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Roster, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use crate::view::{Flag, Html};
-
-/// A guided run.
-pub(super) type Run = Scenario<Replica, GhostState>;
+use crate::{options, put};
 
 /// Editors on one document.
 #[derive(Debug, Clone)]
@@ -25,13 +23,18 @@ pub struct CrdtText {
     link: Link,
 }
 
-const fn integer(
-    name: &'static str,
-    (min, max, default): (i64, i64, i64),
-    unit: &'static str,
-    summary: &'static str,
-) -> OptionSpec {
-    OptionSpec { name, kind: OptionKind::Integer { min, max, default }, unit, summary }
+options! {
+    /// The options of the demo.
+    pub(super) struct Options {
+        replicas: u8 = OptionSpec::integer("replicas", (2, 3, 2), "number of editors, each with its own replica"),
+        latency: u64 = OptionSpec::integer("latency", (1, 500, 20), "minimum one-way message delay").with_unit("ms"),
+        jitter: u64 = OptionSpec::integer("jitter", (0, 500, 10), "maximum additional delay").with_unit("ms"),
+        loss: u8 = OptionSpec::integer("loss", (0, 90, 0), "share of messages that are lost").with_unit("%"),
+        non_interleaving: bool = OptionSpec::rule(
+            "non-interleaving",
+            "order characters with Fugue, which never interleaves concurrently typed words (off: use RGA)",
+        ),
+    }
 }
 
 /// Characters of a text on a line of the diagram.
@@ -43,23 +46,13 @@ impl Demo for CrdtText {
 
     const INFO: Info = Info {
         id: "crdt-text",
-        title: "Text that several people edit at once",
-        summary: "Type in two or three editors of one document, hold back what they send, and compare two algorithms.",
+        title: "Collaborative text editing",
+        summary: "Edit one document in two or three editors, take them offline, and compare how Fugue and RGA merge the edits.",
         source: "Weidner and Kleppmann, The Art of the Fugue, 2023; Roh et al., Replicated abstract data types, 2011",
     };
     const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        integer("replicas", (2, 3, 2), "", "editors, each with a replica of its own"),
-        integer("latency", (1, 500, 20), "ms", "shortest one-way delay of a message"),
-        integer("jitter", (0, 500, 10), "ms", "how much longer a message may take"),
-        integer("loss", (0, 90, 0), "%", "messages lost on the way"),
-        OptionSpec {
-            name: "non-interleaving",
-            kind: OptionKind::Flag { default: true },
-            unit: "",
-            summary: "Fugue’s order, which keeps what was typed in one go together; off: RGA’s",
-        },
-    ];
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const NAMES: &'static [(NodeId, &'static str)] = words::NAMES.0;
     const CARDS: bool = true;
     const MODEL: Model = Model {
         options: &[],
@@ -75,14 +68,12 @@ impl Demo for CrdtText {
     };
 
     fn new(values: &Values) -> Self {
-        let number = |name: &str| u64::try_from(values.get(name)).unwrap_or(0);
-        let algorithm = if values.is_on("non-interleaving") { Algorithm::Fugue } else { Algorithm::Rga };
-        let replicas = u8::try_from(number("replicas")).unwrap_or(2);
-        let (latency, loss) = (number("latency"), u8::try_from(number("loss")).unwrap_or(0));
-        // Longer than there and back, or everything would be sent twice.
-        let patience = 400 + 2 * (latency + number("jitter"));
-        let config = Config { replicas, algorithm, gossip: patience..=patience + 100 };
-        let link = Link::new(latency..=latency + number("jitter")).losing(loss);
+        let Options { replicas, latency, jitter, loss, non_interleaving } = Options::read(values);
+        let algorithm = if non_interleaving { Algorithm::Fugue } else { Algorithm::Rga };
+        // The timeout must exceed a round trip, or every operation would be sent twice.
+        let timeout = 400 + 2 * (latency + jitter);
+        let config = Config { replicas, algorithm, gossip: timeout..=timeout + 100 };
+        let link = Link::new(latency..=latency + jitter).losing(loss);
         Self { config: Rc::new(config), link }
     }
 
@@ -123,22 +114,28 @@ impl Demo for CrdtText {
         let (key, steps, nothing) = match typing {
             Typing::Value { value, caret, is_new } => {
                 let (asks, fits) = edit::typed(replica, value, caret, is_new);
-                let too_long = "A document takes 250 characters, deleted ones too; the rest was left out.";
+                let too_long = "A document holds at most 250 characters, including deleted ones. The rest was not inserted.";
                 return (asks, if fits { "" } else { too_long });
             }
-            Typing::Undo => {
-                (Key::Undo, replica.undoable(), "Nothing was done here that could be taken back.")
-            }
-            Typing::Redo => (Key::Redo, replica.redoable(), "Nothing was taken back here."),
+            Typing::Undo => (Key::Undo, replica.undoable(), "There is nothing to undo in this editor."),
+            Typing::Redo => (Key::Redo, replica.redoable(), "There is nothing to redo in this editor."),
         };
         (vec![edit::ask(Stroke { at: None, key }); steps], if steps == 0 { nothing } else { "" })
+    }
+
+    fn liveness(&self) -> Option<Liveness<Replica, GhostState>> {
+        let unmet = |world: &World<Replica>, ghost: &GhostState, _| {
+            let behind = world.ids().find(|&id| world.node(id).process.count() < ghost.operations())?;
+            Some(format!("{behind} has not applied all {} operations", ghost.operations()))
+        };
+        Some(Liveness::new("every editor applies every operation", 3 * self.config.gossip.end(), unmet))
     }
 
     fn observe(ghost: &mut GhostState, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         ghost.observe(world, action, change);
     }
 
-    fn scenarios() -> &'static [Run] {
+    fn scenarios() -> &'static [ScenarioOf<Self>] {
         scenarios::ALL
     }
 
@@ -159,19 +156,19 @@ impl Demo for CrdtText {
             .stores("typed", typed)
             .stores("deleted", typed - document.visible(Algorithm::Fugue).count())
             .stores("operations", replica.count())
-            .knows("waiting", node.process.broadcast().early.len())
+            .knows("buffered", node.process.broadcast().early.len())
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
             Message::Applied(applied) => {
-                MessageView::new("ack", "").meaning(format!("has applied {}", context(applied)))
+                MessageView::new("ack", "").meaning(format!("an acknowledgment of {}", context(applied)))
             }
             Message::Operation(operation) => match operation.body {
                 Edit::Insert(Insertion { letter, left, .. }) => {
                     let place = left.map_or("at the start".to_owned(), |left| format!("after {left}"));
                     let letter = words::glyph(letter);
-                    MessageView::carries(letter).meaning(format!("“{letter}” {place}"))
+                    MessageView::carries(letter).meaning(format!("insert “{letter}” {place}"))
                 }
                 Edit::Delete(id) => MessageView::carries("⌫").meaning(format!("delete {id}")),
                 Edit::Undo { operation, length } => {
@@ -182,17 +179,8 @@ impl Demo for CrdtText {
         }
     }
 
-    fn picture(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        let of = frame.looking.selected.unwrap_or(NodeId(0));
-        let document = frame.world.node(of).process.document();
-        let algorithm = self.config.algorithm;
-        put!(
-            html,
-            "<div class=\"tree\" role=\"group\" aria-label=\"Tree\"{}>",
-            Flag("tabindex=0", frame.looking.live)
-        );
-        tree::draw(html, document.elements(algorithm), algorithm, of, &self.describe(frame.world));
-        put!(html, "</div>");
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::draw(self.config.algorithm, moment)
     }
 
     fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
@@ -206,7 +194,7 @@ impl Demo for CrdtText {
 
 /// A box to type in, whether it is online, and what the other algorithm would show.
 fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
-    let node = frame.world.node(id);
+    let (node, name) = (frame.world.node(id), words::NAMES.of(id));
     let (replica, links) = (&node.process, frame.looking.scheduler.links());
     let is_online = frame.world.ids().any(|other| other != id && links.get(id, other).up);
     let is_ready = node.up && !frame.looking.scheduler.is_paused(id);
@@ -215,34 +203,34 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
     let heard = others.map(|other| frame.world.node(other).process.applied().prefix(id)).min();
     let unheard = replica.applied().prefix(id).saturating_sub(heard.unwrap_or(0));
     let (verb, label, state) = match (is_ready, is_online) {
-        (false, _) => ("select", "Choose", "is down"),
+        (false, _) => ("select", "Select", "not running"),
         (true, true) => ("isolate", "Go offline", "online"),
         (true, false) => ("rejoin", "Go online", "offline"),
     };
     put!(
         html,
-        "<section class=\"editor {}\" role=\"group\" data-key=\"{}\" aria-label=\"Editor at {}\"><p class=\"bar\"><strong>{}</strong> \
+        "<section class=\"editor {}\" role=\"group\" data-key=\"{}\" aria-label=\"{}’s editor\"><p class=\"bar\"><strong>{}</strong> \
          <span class=\"hint\">{}",
         tree::author(id),
         id,
-        id,
-        id,
+        name,
+        name,
         state
     );
     if unheard > 0 {
-        put!(html, ", {} not heard by all", unheard);
+        put!(html, ", {} unsynced", unheard);
     }
     put!(
         html,
         "</span><button type=\"button\" data-do=\"{}:{}\"{}>{}</button></p>\
-         <textarea rows=\"3\" data-do=\"type:{}\" aria-label=\"Text at {}\" spellcheck=\"false\" autocapitalize=\"off\" \
+         <textarea rows=\"2\" data-do=\"type:{}\" aria-label=\"{}’s text\" spellcheck=\"false\" autocapitalize=\"off\" \
          autocomplete=\"off\"{}{} data-dots=\"",
         verb,
         id.code(),
         Flag("disabled", !frame.looking.live),
         label,
         id.code(),
-        id,
+        name,
         Flag("disabled", !frame.looking.live),
         Flag("readonly", !is_ready)
     );
@@ -263,7 +251,7 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
         "<p class=\"rival{}\"><span class=\"hint\">{} {}</span> ",
         if differs { " apart" } else { "" },
         name,
-        if differs { "would show" } else { "shows the same:" }
+        if differs { "would show:" } else { "shows the same:" }
     );
     html.add(&runs(replica.document(), other));
     put!(html, "</p></section>");
@@ -278,7 +266,13 @@ fn runs(document: &Document, algorithm: Algorithm) -> Html {
         let author = run[0].id.replica;
         let text: String = run.iter().map(|element| element.inserted.letter).collect();
         let text = words::quote(&text, usize::MAX);
-        put!(html, "<span class=\"{}\" title=\"typed at {}\">{}</span>", tree::author(author), author, text);
+        put!(
+            html,
+            "<span class=\"{}\" title=\"typed by {}\">{}</span>",
+            tree::author(author),
+            words::NAMES.of(author),
+            text
+        );
     }
     put!(html, "</span>");
     html

@@ -16,7 +16,7 @@
 //! * [`replica`]: the protocol, a [`Process`](crate::sim::Process) over [`crate::demos::crdt::broadcast`].
 //! * [`edit`]: from what stands in a text box to keys, and keys as numbers in links.
 //! * [`safety`]: what must hold after every step.
-//! * [`tree`]: the picture; [`words`]: operations in words; `scenarios`: the guided runs; [`figure`]: the demo.
+//! * `scene` and [`tree`]: the picture; [`words`]: operations in words; `scenarios`: the guided runs; [`figure`]: the demo.
 //!
 //! # What this leaves out
 //!
@@ -39,6 +39,7 @@ pub mod replica;
 pub mod rga;
 pub mod safety;
 pub mod scenarios;
+mod scene;
 pub mod tree;
 pub mod words;
 

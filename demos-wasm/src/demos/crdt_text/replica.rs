@@ -140,7 +140,7 @@ impl Replica {
 
     /// That, in a phrase.
     pub fn shows(&self) -> String {
-        format!("shows “{}”", quote(&self.text(), 24))
+        format!("sees “{}”", quote(&self.text(), 24))
     }
 
     /// Operations it has applied.
@@ -205,8 +205,8 @@ impl Replica {
         };
         match key {
             _ if edit.is_some() => {}
-            Key::Letter(_) => explain!(effects, "takes no more than {LETTERS_MAX} characters"),
-            Key::Backspace | Key::Delete => explain!(effects, "has nothing to delete there"),
+            Key::Letter(_) => explain!(effects, "has reached the limit of {LETTERS_MAX} characters"),
+            Key::Backspace | Key::Delete => explain!(effects, "has nothing to delete at the cursor"),
             Key::Undo => explain!(effects, "has nothing to undo"),
             Key::Redo => explain!(effects, "has nothing to redo"),
         }
@@ -233,7 +233,7 @@ impl Replica {
         }
         Rc::make_mut(&mut self.document).apply(dot, &edit);
         let operation = self.broadcast.announce(dot, edit);
-        explain!(routine, effects, "{}, and {}", deed(&edit, &self.document), self.shows());
+        explain!(routine, effects, "{} and now {}", deed(&edit, &self.document), self.shows());
         effects.persist(self.disk());
         for other in self.others() {
             effects.send(other, Message::Operation(operation.clone()));
@@ -266,11 +266,15 @@ impl Replica {
                 }
                 let deed = || format!("{author} {}", deed(&edit, &self.document));
                 if is_known {
-                    explain!(routine, effects, "hears again that {}, and ignores it", deed());
+                    explain!(routine, effects, "ignores a duplicate operation ({})", deed());
                 } else if ready.is_empty() {
-                    explain!(effects, "hears too early that {}, and waits for what came before", deed());
+                    explain!(
+                        effects,
+                        "buffers an operation ({}) until the operations that it depends on arrive",
+                        deed()
+                    );
                 } else {
-                    explain!(routine, effects, "hears that {}, and {}", deed(), self.shows());
+                    explain!(routine, effects, "applies an operation ({}) and now {}", deed(), self.shows());
                 }
                 if self.broadcast.acknowledge(self.id, author, &known) || !ready.is_empty() {
                     effects.persist(self.disk());
@@ -278,6 +282,7 @@ impl Replica {
                 effects.send(from, Message::Applied(self.applied().clone()));
             }
             Message::Applied(applied) => {
+                explain!(routine, effects, "receives an acknowledgment from {from}");
                 if self.broadcast.acknowledge(self.id, from, &applied) {
                     effects.persist(self.disk());
                 }
@@ -287,8 +292,8 @@ impl Replica {
 
     fn gossip(&self, effects: &mut Effects<Self>) {
         match self.broadcast.log.kept.len() {
-            0 => explain!(routine, effects, "has nothing to send again"),
-            _ => explain!(routine, effects, "sends again what others have not acknowledged"),
+            0 => explain!(routine, effects, "has no unacknowledged operations"),
+            _ => explain!(routine, effects, "resends the unacknowledged operations"),
         }
         for other in self.others() {
             for operation in self.broadcast.missing(other) {
@@ -319,7 +324,7 @@ impl Process for Replica {
     fn step(&mut self, event: Event<Self>, effects: &mut Effects<Self>) {
         match event {
             Event::Start => {
-                explain!(routine, effects, "opens the document on its disk, and {}", self.shows());
+                explain!(routine, effects, "opens the document and {}", self.shows());
                 effects.set_timer(Timer::Gossip, self.config.gossip.clone());
             }
             Event::Timeout(Timer::Gossip) => self.gossip(effects),

@@ -42,6 +42,10 @@ fn elements(replica: &Replica) -> &[Element] {
     replica.document().elements(replica.config().algorithm)
 }
 
+/// Renamed to [`GhostState`].
+#[deprecated = "renamed to `GhostState`"]
+pub type Witness = GhostState;
+
 impl GhostState {
     /// Takes note of a step; `world` is as it is after it.
     pub fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
@@ -114,6 +118,11 @@ impl GhostState {
         split(elements(replica), self, false).or_else(|| split(elements(replica), self, true))
     }
 
+    /// Whether concurrently typed words are interleaved in this order of characters.
+    pub(super) fn is_interleaved(&self, elements: &[Element]) -> bool {
+        [true, false].into_iter().any(|is_backwards| split(elements, self, is_backwards).is_some())
+    }
+
     /// Whether, after so many operations, more than one replica has done something, and none knew what another did.
     pub fn worked_apart(&self, operations: usize) -> bool {
         let since = self.announced.get(operations..).unwrap_or_default();
@@ -164,7 +173,7 @@ pub const LAWS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "Convergence",
-            meaning: "replicas that the same operations have reached show the same text",
+            meaning: "replicas that have received the same operations show the same text",
             source: "Shapiro et al., SSS 2011, definition 2",
         },
         broken: converges,
@@ -172,7 +181,7 @@ pub const LAWS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "Completeness",
-            meaning: "the text is what was typed and not deleted, each character once; what is undone doesn’t count",
+            meaning: "the text contains exactly the characters that were typed and not deleted, ignoring undone operations",
             source: "Attiya et al., PODC 2016, the strong list specification; Yu, Elvinger, Ignat, OPODIS 2019",
         },
         broken: nothing_lost,
@@ -180,7 +189,7 @@ pub const LAWS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "List order",
-            meaning: "two characters, once placed, stand in the same order everywhere and for ever",
+            meaning: "any two characters keep the same relative order on every replica",
             source: "Attiya et al., PODC 2016, the strong list specification",
         },
         broken: one_order,
@@ -188,7 +197,7 @@ pub const LAWS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "Forward non-interleaving",
-            meaning: "between a character and the one it was typed after stands nothing that knew of neither",
+            meaning: "text typed from left to right is never split by a concurrent insertion",
             source: "after Weidner and Kleppmann 2023",
         },
         broken: forwards,
@@ -196,7 +205,7 @@ pub const LAWS: &[Invariant<Replica, GhostState>] = &[
     Invariant {
         info: InvariantInfo {
             name: "Backward non-interleaving",
-            meaning: "where two characters were typed after the same one, the second right before the first, nothing that knew of neither stands between them",
+            meaning: "text typed from right to left at one position is never split by a concurrent insertion",
             source: "after Weidner and Kleppmann 2023",
         },
         broken: backwards,
@@ -208,7 +217,7 @@ fn converges(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> 
     let other = another(world, at, |id, there| {
         *reached == ghost.reached[id.index()] && here.document() != there.document()
     })?;
-    Some(format!("the same operations have reached {} and {other}, and they differ", at?))
+    Some(format!("{} and {other} have received the same operations but have different documents", at?))
 }
 
 fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
@@ -227,12 +236,12 @@ fn nothing_lost(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) 
         })
     };
     (elements(here).len() != typed().count() || !typed().all(is_there))
-        .then(|| format!("{} shows what nobody typed, or not what was typed", here.id()))
+        .then(|| format!("the text that {} sees does not match what was typed", here.id()))
 }
 
 fn one_order(world: &World<Replica>, ghost: &GhostState, at: Option<NodeId>) -> Option<String> {
     if let Some(id) = ghost.reordered {
-        return Some(format!("{id} put characters in another order than before"));
+        return Some(format!("{id} reordered existing characters"));
     }
     let here = changed(world, ghost, at)?;
     let other = another(world, at, |_, there| !keeps_order(elements(here), elements(there)))?;
@@ -262,7 +271,7 @@ fn split(elements: &[Element], ghost: &GhostState, is_backwards: bool) -> Option
         if let Some(stranger) = between.iter().find(is_stranger) {
             let [stranger, first, last] = [stranger, first, last].map(|it| it.inserted.letter);
             return Some(format!(
-                "“{stranger}” stands between “{first}” and “{last}” and was typed without knowledge of either"
+                "the concurrently typed “{stranger}” appears between “{first}” and “{last}”"
             ));
         }
     }

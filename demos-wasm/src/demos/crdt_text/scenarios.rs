@@ -5,17 +5,12 @@
 
 use super::document::Algorithm;
 use super::edit;
-use super::figure::Run;
+use super::figure::{CrdtText, Options};
 use super::replica::{Key, Replica, Stroke};
-use super::safety::GhostState;
 use super::words::quote;
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Mission, Solution, Standing};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{Groups, Intervention, NodeId};
-
-type Now<'a> = figure::Now<'a, Replica, GhostState>;
-type Cue = figure::Cue<Replica, GhostState>;
-type Question = lesson::Question<Replica, GhostState>;
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -39,52 +34,52 @@ const STORIES: [Story; 4] = [
         base: "Hi !",
         typed: &[(S1, 3, "Ann"), (S2, 3, "Bob")],
         said: [
-            "Both are offline, and typing before the “!”. Nobody waits for anybody: a replica takes what is typed at once.",
-            "S1 shows “①”, S2 shows “②”. Neither knows of the other’s name, so the two are concurrent.",
-            "S1 shows “①”, S2 shows “②”. An operation says after which character it was typed, never at which number, so it finds its place in a text that has changed meanwhile.",
+            "Both editors go offline and type before the “!”. Each replica applies its own edits immediately.",
+            "S1 sees “①” and S2 sees “②”. Neither has received the other’s edits, so the edits are concurrent.",
+            "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so it still applies after the text has changed.",
         ],
     },
     Story {
         base: "Buy:",
         typed: &[(S1, 4, "a"), (S1, 4, "e"), (S1, 4, "t"), (S2, 4, "m"), (S2, 4, "a"), (S2, 4, "j")],
         said: [
-            "Offline, both put the caret after the colon for every letter, so each new letter stands before the last.",
-            "S1 shows “①”, S2 shows “②”. In the tree each letter of the word hangs to the left of the one typed before.‖S1 shows “①”, S2 shows “②”. In the tree each letter hangs on the colon, which is all that RGA notes of its place.",
-            "The same operations, in two orders: “Ⓕ” is Fugue’s, “Ⓡ” is RGA’s. Either is the same on every replica.",
+            "Both editors go offline and type each letter directly after the colon, so every new letter appears before the previous one.",
+            "S1 sees “①” and S2 sees “②”. In Fugue’s tree, each letter is a left child of the previous one, so a word forms one branch.‖S1 sees “①” and S2 sees “②”. In RGA’s tree, every letter is a child of the colon, so nothing holds a word together.",
+            "From the same operations, Fugue produces “Ⓕ” and RGA produces “Ⓡ”. RGA sorts the children of the colon by timestamp, which interleaves the words.",
         ],
     },
     Story {
         base: "cat",
         typed: &[(S1, 2, "⌫"), (S2, 2, "r")],
         said: [
-            "Both are offline. S1 is deleting the “a”, and S2 is typing an “r” right after it.",
-            "S1 shows “①”, S2 shows “②”. In the tree of S1 the “a” is still there, struck through.",
-            "S1 shows “①”, S2 shows “②”. Each did what it was told: the “a” is gone, the “r” is there.",
+            "Both editors go offline. S1 deletes the “a”, and S2 types an “r” after it.",
+            "S1 sees “①” and S2 sees “②”. The deleted “a” stays in S1’s tree as a tombstone.",
+            "S1 sees “①” and S2 sees “②”. Both edits took effect: the “a” is deleted, and the “r” follows its tombstone.",
         ],
     },
     Story {
         base: "boook",
         typed: &[(S1, 2, "⌫"), (S2, 2, "⌫")],
         said: [
-            "Both are offline, and pressing backspace after the first “o”.",
-            "S1 shows “①”, S2 shows “②”. Two operations, one character.",
-            "S1 shows “①”, S2 shows “②”. The second deletion of the same character changed nothing.",
+            "Both editors go offline and delete the first “o”.",
+            "S1 sees “①” and S2 sees “②”. The two deletions refer to the same character.",
+            "S1 sees “①” and S2 sees “②”. The second deletion of the same character changed nothing.",
         ],
     },
 ];
 
 /// All of them.
-pub(super) const ALL: &[Run] = &[
-    Run {
+pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
+    Scenario {
         id: "two-words",
-        title: "Two words at the same place",
+        title: "Two words at the same position",
         questions: &[Question {
             id: "two-names",
-            text: "Both are offline, and each writes a name before the “!”. What do they read when they are online again?",
+            text: "S1 and S2 go offline, and each types their own name before the “!”. What do they see after they reconnect?",
             choices: Choices::Answers(&[
-                "The name that was written last",
+                "Only the name that was typed last",
                 "Both names, one after the other",
-                "The letters of both, mixed",
+                "The letters of both, interleaved",
             ]),
             judge: |now, _, _| {
                 let text = replica(now, S1).text();
@@ -100,38 +95,38 @@ pub(super) const ALL: &[Run] = &[
                 )
             },
         }],
-        answer: "Both names stay in one piece, and the text is the same everywhere. Which one comes first is decided by ids, not by who wrote first: nobody can know that.",
-        now_try: "Type in the boxes yourself. Go offline, write in both at the same place, go online again.",
+        answer: "Both names stay intact, and every replica has the same text. Character IDs decide which name comes first, because concurrent edits have no order of their own.",
+        now_try: "Go offline, type at the same position in both editors, and then go online again.",
         options: &[],
         requires: &[],
         opening: is_open,
         cues: &Course::<0>::CUES,
     },
-    Run {
+    Scenario {
         id: "from-the-top",
-        title: "Two lists written from the top",
+        title: "Two words typed backward",
         questions: &[Question {
             id: "mixed-letters",
-            text: "Both are offline. S1 writes “tea” after the colon and S2 “jam”, each from the last letter to the first. What do they read afterwards?",
-            choices: Choices::Answers(&["Two whole words", "The letters of both, mixed"]),
+            text: "S1 and S2 go offline. After the colon, S1 types “tea” and S2 types “jam”, each starting with the last letter. What do they see after they reconnect?",
+            choices: Choices::Answers(&["Two whole words", "The letters of both, interleaved"]),
             judge: |now, _, _| {
                 let text = replica(now, S1).text();
                 Judgement::answer(usize::from(!(text.contains("tea") && text.contains("jam"))), shown(now))
             },
         }],
-        answer: "Fugue notes for each letter which one it was typed before, and so each word stays whole. RGA knows only that every letter came right after the colon, and shuffles the two words. Both converge; convergence says nothing about what was meant.",
-        now_try: "Under “Rules”, see both side by side, or have a counterexample found without “non-interleaving”.",
+        answer: "Fugue can attach a letter to the character on its right, so each word stays in one branch. RGA records only that every letter was typed after the colon, so it interleaves the words. Both algorithms converge, but convergence does not guarantee that the authors’ intent is preserved.",
+        now_try: "In the Lab, turn off “non-interleaving” to edit with RGA, and type two words from left to right. Does RGA interleave those too?",
         options: &[],
         requires: &[],
         opening: is_open,
         cues: &Course::<1>::CUES,
     },
-    Run {
+    Scenario {
         id: "after-deleted",
         title: "Insert after a deleted character",
         questions: &[Question {
             id: "place-is-gone",
-            text: "S1 deletes the “a” of “cat”. At the same time S2 types an “r” after that “a”. What do both read?",
+            text: "S1 deletes the “a” of “cat”. Concurrently, S2 types an “r” after that “a”. What do they see after they sync?",
             choices: Choices::Answers(&["cart", "crt", "ct"]),
             judge: |now, _, _| {
                 let text = replica(now, S1).text();
@@ -139,27 +134,27 @@ pub(super) const ALL: &[Run] = &[
                 Judgement::answer(place, shown(now))
             },
         }],
-        answer: "The “r” goes where the deleted letter was. That letter is only marked as deleted: it leaves a tombstone, to which others can still refer.",
-        now_try: "Delete everything, and look at the tree. What would a replica need to know before it may forget a tombstone?",
+        answer: "The “r” appears where the deleted letter was. A deleted character stays in the tree as a tombstone, so concurrent operations can still refer to it.",
+        now_try: "Delete all the text and look at the tree. What would a replica need to know before it could discard a tombstone?",
         options: &[],
         requires: &[],
         opening: is_open,
         cues: &Course::<2>::CUES,
     },
-    Run {
+    Scenario {
         id: "both-delete",
         title: "Both delete the same letter",
         questions: &[Question {
             id: "same-letter",
-            text: "Both read “boook” and delete the first “o”, each on their own. What do they read afterwards?",
+            text: "S1 and S2 both see “boook” and concurrently delete the first “o”. What do they see after they sync?",
             choices: Choices::Answers(&["book", "bok"]),
             judge: |now, _, _| {
                 let letters = replica(now, S1).text().chars().count();
                 Judgement::answer(usize::from(letters < 4), shown(now))
             },
         }],
-        answer: "One letter is gone, not two: a deletion names the character by its id, and the second one finds it gone already. Had they picked different ones, both would be gone. What they meant, one letter less, is nowhere in the operations.",
-        now_try: "Type “boook” anew, go offline, and delete the first “o” in one box and the last in the other. Go online: what is left?",
+        answer: "Only one letter is deleted. A deletion identifies its character by ID, so the second deletion has no effect. If the editors had chosen different letters, both would be deleted, because operations do not record intent.",
+        now_try: "Type “boook” again and go offline. Delete the first “o” in one editor and the last “o” in the other. What remains after you go online?",
         options: &[],
         requires: &[],
         opening: is_open,
@@ -168,25 +163,30 @@ pub(super) const ALL: &[Run] = &[
 ];
 
 /// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission<Replica, GhostState>] = &[
+pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
     Mission {
-        start: Run {
-            id: "shuffled",
-            title: "Two words, shuffled",
-            options: &[("non-interleaving", 0)],
+        start: Scenario {
+            options: &[Options::non_interleaving.off()],
             opening: |now| is_untouched(now, "Buy:"),
             cues: &[Cue { when: has_started, act: |_| press(&[(S1, 0, "Buy:")]), say: |_| String::new() }],
-            ..NEW
+            ..Scenario::new("shuffled", "Interleave two words")
         },
-        task: "Let S1 and S2 each write a word at the same place, and get the letters of both mixed.",
+        task: "The editors use RGA. Type a word in each of them at the same position so that the letters end up interleaved.",
         standing: |now, _, _| {
             let shuffled = |id| Some((id, now.ghost.shuffled(replica(now, id))?));
             match now.world.ids().find_map(shuffled) {
                 Some((id, how)) => Standing::Done {
-                    because: format!("{id} reads “{}”: {how}.", quote(&replica(now, id).text(), 40)),
+                    because: format!("{id} sees “{}”: {how}.", quote(&replica(now, id).text(), 40)),
                     evidence: vec![id],
                 },
-                None => Standing::Open(shown(now)),
+                None if now.ghost.worked_apart("Buy:".len()) => Standing::Open(format!(
+                    "{} RGA interleaves concurrent words only if they were typed from right to left.",
+                    shown(now)
+                )),
+                None => Standing::Open(format!(
+                    "{} The edits must be concurrent, so go offline before you type.",
+                    shown(now)
+                )),
             }
         },
         solution: Solution::Run(
@@ -194,24 +194,22 @@ pub(super) const MISSIONS: &[Mission<Replica, GhostState>] = &[
         ),
     },
     Mission {
-        start: Run {
-            id: "nobody-wrote-it",
-            title: "A word that nobody wrote",
+        start: Scenario {
             opening: |now| is_untouched(now, "cat"),
             cues: &[Cue { when: has_started, act: |_| press(&[(S1, 0, "cat")]), say: |_| String::new() }],
-            ..NEW
+            ..Scenario::new("nobody-wrote-it", "A word that neither editor typed")
         },
-        task: "Both read “cat”. Make both read “art”, and let neither know what the other one does.",
+        task: "Both editors show “cat”. Change it to “art” with concurrent edits, so that each editor makes only part of the change.",
         standing: |now, _, _| {
             let is_there = now.world.ids().all(|id| replica(now, id).text() == "art");
             match (is_there, now.ghost.worked_apart("cat".len())) {
                 (true, true) => Standing::Done {
-                    because: "Each did a part of it, and neither had seen that word before they met."
+                    because: "Each editor made part of the change without seeing the other’s edits."
                         .to_owned(),
                     evidence: vec![S1, S2],
                 },
                 (true, false) => Standing::Open(
-                    "Both read “art”, but whoever finished it knew what was there already.".to_owned(),
+                    "Both see “art”, but the edits were not concurrent. Start again, go offline, and make one edit in each editor.".to_owned(),
                 ),
                 (false, _) => Standing::Open(shown(now)),
             }
@@ -220,23 +218,11 @@ pub(super) const MISSIONS: &[Mission<Replica, GhostState>] = &[
     },
 ];
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: is_open,
-    cues: &[],
-};
-
 /// The cues of a story.
 struct Course<const STORY: usize>;
 
 impl<const STORY: usize> Course<STORY> {
-    const CUES: [Cue; 5] = [
+    const CUES: [CueOf<CrdtText>; 5] = [
         Cue { when: has_started, act: |_| press(&[(S1, 0, STORIES[STORY].base)]), say: |_| String::new() },
         Cue {
             when: |now| is_untouched(now, STORIES[STORY].base),
@@ -249,18 +235,18 @@ impl<const STORY: usize> Course<STORY> {
     ];
 }
 
-const MEET: &str = "The links are mended. Each replica sends what others have not acknowledged.";
+const MEET: &str = "Both editors go back online and send their unacknowledged operations.";
 
 /// What they read in the end.
-fn shown(now: &Now<'_>) -> String {
+fn shown(now: &NowOf<'_, CrdtText>) -> String {
     let (first, second) = (replica(now, S1).text(), replica(now, S2).text());
     if first == second {
-        return format!("Both read “{}”.", quote(&first, 40));
+        return format!("Both see “{}”.", quote(&first, 40));
     }
-    format!("S1 reads “{}”, and S2 “{}”.", quote(&first, 40), quote(&second, 40))
+    format!("S1 sees “{}” and S2 sees “{}”.", quote(&first, 40), quote(&second, 40))
 }
 
-fn replica<'a>(now: &'a Now<'_>, id: NodeId) -> &'a Replica {
+fn replica<'a>(now: &'a NowOf<'_, CrdtText>, id: NodeId) -> &'a Replica {
     &now.world.node(id).process
 }
 
@@ -278,7 +264,7 @@ fn press(typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
 }
 
 /// Everybody works for themselves.
-fn offline(now: &Now<'_>, typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
+fn offline(now: &NowOf<'_, CrdtText>, typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> {
     let mut groups = Groups::default();
     for place in 1..now.world.roster().servers {
         groups = groups.with(usize::from(place), place);
@@ -289,38 +275,38 @@ fn offline(now: &Now<'_>, typed: &[(NodeId, usize, &str)]) -> Vec<Intervention> 
 }
 
 /// The links are mended, and nobody waits for a timer.
-fn online(now: &Now<'_>) -> Vec<Intervention> {
+fn online(now: &NowOf<'_, CrdtText>) -> Vec<Intervention> {
     let mut deeds = vec![Intervention::Heal];
     deeds.extend(now.world.ids().map(|id| Intervention::Hurry(id, None)));
     deeds
 }
 
-fn nothing(_: &Now<'_>) -> Vec<Intervention> {
+fn nothing(_: &NowOf<'_, CrdtText>) -> Vec<Intervention> {
     Vec::new()
 }
 
-fn has_started(now: &Now<'_>) -> bool {
+fn has_started(now: &NowOf<'_, CrdtText>) -> bool {
     now.world.nodes().iter().all(|node| node.timers().next().is_some())
 }
 
-fn has_sunk_in(now: &Now<'_>) -> bool {
+fn has_sunk_in(now: &NowOf<'_, CrdtText>) -> bool {
     now.since_cue() >= 30
 }
 
 /// All who are up have applied everything that was ever announced.
-fn is_everywhere(now: &Now<'_>) -> bool {
+fn is_everywhere(now: &NowOf<'_, CrdtText>) -> bool {
     let operations = now.ghost.operations();
     now.world.nodes().iter().all(|node| !node.up || node.process.count() >= operations)
 }
 
 /// The opening picture: everybody has the text to start from. Acknowledgements are still under way, so that the first cue can
 /// wait for what the reader does.
-fn is_open(now: &Now<'_>) -> bool {
+fn is_open(now: &NowOf<'_, CrdtText>) -> bool {
     now.ghost.operations() > 0 && is_everywhere(now)
 }
 
 /// Everybody has the text to start from, and nobody has touched it. Once a reader types, the run is theirs.
-fn is_untouched(now: &Now<'_>, text: &str) -> bool {
+fn is_untouched(now: &NowOf<'_, CrdtText>, text: &str) -> bool {
     let first = replica(now, S1);
     // Who cuts a link at the beginning loses the acknowledgements.
     let is_acknowledged = first.broadcast().log.kept.is_empty();
@@ -329,7 +315,7 @@ fn is_untouched(now: &Now<'_>, text: &str) -> bool {
 }
 
 /// What is said, with texts where it has marks.
-fn tell(now: &Now<'_>, words: &str) -> String {
+fn tell(now: &NowOf<'_, CrdtText>, words: &str) -> String {
     let mut told = String::new();
     for letter in words.chars() {
         let text = match letter {

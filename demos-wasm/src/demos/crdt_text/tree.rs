@@ -1,27 +1,42 @@
-//! The tree: every character a box, in the order of the text from left to right, below the one it hangs on.
+//! The tree of a document: boxes in text order from left to right, each below its parent.
 //!
-//! A run typed forwards is a chain, drawn as one row of boxes. Deleted characters stay, struck through.
+//! Characters that one author typed from left to right share a box. Deleted characters stay as struck-out tombstones. If the boxes don't
+//! fit, the tree shows those around the latest insertion.
+
+use std::ops::Range;
 
 use super::document::{Algorithm, Element, Side, find};
-use super::words::glyph;
+use super::words::{glyph, quote};
 use crate::demos::crdt::Dot;
-use crate::put;
+use crate::scene::{Align, Diagram, Item, Text, Tone};
 use crate::sim::NodeId;
-use crate::view::Html;
 
-/// Width of a box, and of a column.
-const COLUMN: usize = 25;
-/// Height of a box.
-const BOX: usize = 30;
-/// From one row to the next.
-const ROW: usize = 54;
-/// Where the first column begins: the start of the text stands before it.
-const LEFT: usize = 34;
-const TOP: usize = 26;
-/// The picture is never narrower, nor lower.
-const SMALLEST: (usize, usize) = (350, 200);
+/// The width of a tree.
+pub(super) const WIDTH: i64 = 176;
+/// The height of a tree, including the timestamps below its last row.
+pub(super) const HEIGHT: i64 = 104;
+const ROW_HEIGHT: i64 = 27;
+const BOX_HEIGHT: i64 = 20;
+const GAP: i64 = 2;
+/// The room for the ellipsis on either side of a window.
+const ELLIPSIS: i64 = 12;
+/// The most characters that a box shows.
+const LABEL_MAX: usize = 6;
 
-/// What a character hangs on; none for the start of the text.
+/// Consecutive characters in one box.
+struct Run {
+    characters: Range<usize>,
+    /// The index of the parent run; `None` at the top level.
+    parent: Option<usize>,
+    label: Text,
+}
+
+impl Run {
+    fn width(&self) -> i64 {
+        (self.label.width() + 10).max(17)
+    }
+}
+
 fn parent(element: &Element, algorithm: Algorithm) -> (Option<Dot>, Side) {
     match algorithm {
         Algorithm::Fugue => (element.inserted.parent, element.inserted.side),
@@ -29,96 +44,118 @@ fn parent(element: &Element, algorithm: Algorithm) -> (Option<Dot>, Side) {
     }
 }
 
-/// A character in the picture.
-struct Mark {
-    row: usize,
-    /// The place of what it hangs on.
-    parent: Option<usize>,
-    /// It stands right behind its parent, typed by the same hand.
-    is_continued: bool,
+fn runs(elements: &[Element], algorithm: Algorithm) -> Vec<Run> {
+    let parents: Vec<Option<usize>> = elements
+        .iter()
+        .map(|element| parent(element, algorithm).0.and_then(|id| find(elements, id)))
+        .collect();
+    // A box ends where the tree branches, so that an edge always attaches to the first or the last character of a box.
+    let continues = |place: usize| {
+        let (previous, element) = (&elements[place - 1], &elements[place]);
+        parents[place] == Some(place - 1)
+            && (previous.id.replica, previous.is_deleted) == (element.id.replica, element.is_deleted)
+            && !parents[place + 1..].contains(&Some(place - 1))
+            && !parents[..place].contains(&Some(place))
+    };
+    let starts: Vec<usize> = (0..elements.len()).filter(|&place| place == 0 || !continues(place)).collect();
+    let ends = starts.iter().copied().skip(1).chain([elements.len()]);
+    let run = |(&start, end): (&usize, usize)| {
+        let text: String =
+            elements[start..end].iter().map(|element| glyph(element.inserted.letter)).collect();
+        let parent = parents[start].map(|place| starts.partition_point(|&start| start <= place) - 1);
+        Run { characters: start..end, parent, label: Text::new(quote(&text, LABEL_MAX)).bold() }
+    };
+    starts.iter().zip(ends).map(run).collect()
 }
 
-fn marks(elements: &[Element], algorithm: Algorithm) -> Vec<Mark> {
-    let mut marks: Vec<Mark> = Vec::new();
-    for (place, element) in elements.iter().enumerate() {
-        let (above, side) = parent(element, algorithm);
-        let above = above.and_then(|id| find(elements, id));
-        let is_continued = side == Side::Right
-            && above
-                .is_some_and(|above| above + 1 == place && elements[above].id.replica == element.id.replica);
-        marks.push(Mark { row: 0, parent: above, is_continued });
+/// The runs that fit, starting from the one at `focus`.
+fn window(runs: &[Run], focus: usize) -> Range<usize> {
+    let width = |range: Range<usize>| runs[range].iter().map(|run| run.width() + GAP).sum::<i64>();
+    if width(0..runs.len()) <= WIDTH {
+        return 0..runs.len();
     }
-    for place in 0..marks.len() {
-        let (mut row, mut at) = (0, Some(place));
-        while let Some(mark) = at.and_then(|at| marks.get(at)) {
-            row += usize::from(!mark.is_continued);
-            at = mark.parent;
+    let mut shown = focus..focus + 1;
+    loop {
+        let left = shown.start.checked_sub(1).map(|start| start..shown.end);
+        let right = (shown.end < runs.len()).then(|| shown.start..shown.end + 1);
+        let wider = if shown.len() % 2 == 1 { [left, right] } else { [right, left] };
+        match wider.into_iter().flatten().find(|range| width(range.clone()) <= WIDTH - 2 * ELLIPSIS) {
+            Some(range) => shown = range,
+            None => return shown,
         }
-        marks[place].row = row;
     }
-    marks
 }
 
-/// Classes of authors: a colour and a kind of line.
+/// The CSS class of an author.
 pub(super) fn author(id: NodeId) -> &'static str {
     ["by-1", "by-2", "by-3"].get(id.index()).copied().unwrap_or("by-3")
 }
 
-/// Draws it. `title` says what is seen.
-pub(super) fn draw(html: &mut Html, elements: &[Element], algorithm: Algorithm, of: NodeId, title: &str) {
-    let marks = marks(elements, algorithm);
-    let rows = marks.iter().map(|mark| mark.row).max().unwrap_or(0);
-    let width = (LEFT + COLUMN * (elements.len() + 1)).max(SMALLEST.0);
-    let height = (TOP + ROW * rows + BOX + 14).max(SMALLEST.1);
-    put!(
-        html,
-        "<svg class=\"demo-tree\" viewBox=\"0 0 {} {}\" width=\"{}\" height=\"{}\" role=\"img\" aria-label=\"{}\">\
-         <text class=\"title\" x=\"{}\" y=\"20\">The tree at {}</text><g class=\"edges\">",
-        width,
-        height,
-        width,
-        height,
-        title,
-        LEFT,
-        of
-    );
-    let x = |place: usize| LEFT + COLUMN * place + COLUMN / 2;
-    let y = |row: usize| TOP + ROW * row;
-    for (place, mark) in marks.iter().enumerate() {
-        if mark.is_continued {
-            continue;
+/// The color of an author.
+pub(super) fn tone(id: NodeId) -> Tone {
+    Tone::Group(u32::from(id.number()))
+}
+
+/// Draws the tree with its top left corner at `(left, top)`.
+pub(super) fn draw(
+    diagram: &mut Diagram,
+    (left, top): (i64, i64),
+    elements: &[Element],
+    algorithm: Algorithm,
+) {
+    let runs = runs(elements, algorithm);
+    let latest = |run: &Run| elements[run.characters.end - 1].inserted.time;
+    let Some(focus) = (0..runs.len()).max_by_key(|&index| latest(&runs[index])) else { return };
+    let shown = window(&runs, focus);
+    let shown_parent = |index: usize| runs[index].parent.filter(|parent| shown.contains(parent));
+    let depth = |index| {
+        std::iter::successors(shown_parent(index), |&parent| shown_parent(parent))
+            .fold(0, |depth, _| depth + 1)
+    };
+    let deepest: i64 = shown.clone().map(depth).max().unwrap_or(0);
+    let timestamps = if algorithm == Algorithm::Rga { 16 } else { 0 };
+    let pitch =
+        ((HEIGHT - BOX_HEIGHT - timestamps) / deepest.max(1)).min(if deepest > 1 { ROW_HEIGHT } else { 46 });
+    let width = |range: Range<usize>| runs[range].iter().map(|run| run.width() + GAP).sum::<i64>();
+    let start = left + (WIDTH - width(shown.clone())) / 2;
+    let center = |index: usize| {
+        (
+            start + width(shown.start..index) + runs[index].width() / 2,
+            top + BOX_HEIGHT / 2 + pitch * depth(index),
+        )
+    };
+    for index in shown.clone() {
+        let (run, (x, y)) = (&runs[index], center(index));
+        let first = &elements[run.characters.start];
+        if let Some(parent) = shown_parent(index) {
+            let (parent_x, parent_y) = center(parent);
+            let edge = (runs[parent].width() / 2 - 8) * (x - parent_x).signum();
+            diagram.line(
+                (parent_x + edge, parent_y + BOX_HEIGHT / 2),
+                (x, y - BOX_HEIGHT / 2),
+                tone(first.id.replica),
+                false,
+            );
         }
-        let (from, above) = mark.parent.map_or((16, y(0)), |above| (x(above), y(marks[above].row) + BOX / 2));
-        put!(
-            html,
-            "<line data-key=\"{}\" x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>",
-            place,
-            from,
-            above,
-            x(place),
-            y(mark.row) - BOX / 2
-        );
+        let item = Item::new(run.label.clone()).tone(tone(first.id.replica));
+        let item = match (first.is_deleted, first.id.replica.index()) {
+            (true, _) => item.discarded(),
+            (false, 1) => item.filled(),
+            (false, 2) => item.dashed(),
+            (false, _) => item,
+        };
+        diagram.item((x, y), Some(run.width()), item);
+        let timestamp = Text::muted(first.inserted.time.to_string());
+        let has_sibling = runs.iter().filter(|other| other.parent == run.parent).count() > 1;
+        if algorithm == Algorithm::Rga && has_sibling && timestamp.width() <= run.width() {
+            diagram.text((x, y + BOX_HEIGHT - 1), Align::Center, timestamp);
+        }
     }
-    put!(html, "</g><circle class=\"root\" cx=\"16\" cy=\"{}\" r=\"6\"/>", y(0));
-    for (element, (place, mark)) in elements.iter().zip(marks.iter().enumerate()) {
-        put!(
-            html,
-            "<g class=\"node {}{}\" data-key=\"{}\" transform=\"translate({} {})\">\
-             <rect x=\"-12\" y=\"-15\" width=\"24\" height=\"30\" rx=\"4\"/><text y=\"6\">{}</text>",
-            author(element.id.replica),
-            if element.is_deleted { " deleted" } else { "" },
-            element.id,
-            x(place),
-            y(mark.row),
-            glyph(element.inserted.letter)
-        );
-        if element.is_deleted {
-            put!(html, "<path d=\"M-10 9 10 -9\"/>");
+    for (is_cut, x, align) in
+        [(shown.start > 0, left, Align::Start), (shown.end < runs.len(), left + WIDTH, Align::End)]
+    {
+        if is_cut {
+            diagram.text((x, top + HEIGHT / 2), align, Text::muted("…"));
         }
-        if !mark.is_continued {
-            put!(html, "<text class=\"who\" y=\"27\">{}</text>", element.id.replica);
-        }
-        put!(html, "</g>");
     }
-    put!(html, "</svg>");
 }

@@ -2,6 +2,11 @@
 
 use super::document::{Document, Edit};
 use crate::demos::crdt::Dot;
+use crate::names::Names;
+use crate::sim::NodeId;
+
+/// The display names of the editors.
+pub(super) const NAMES: Names = Names(&[(NodeId(0), "Ann"), (NodeId(1), "Bob"), (NodeId(2), "Cleo")]);
 
 /// A character as it is drawn.
 pub(super) fn glyph(letter: char) -> char {
@@ -17,7 +22,12 @@ pub(super) fn quote(text: &str, most: usize) -> String {
     let left_out = text.chars().count().saturating_sub(most);
     let ellipsis = if left_out > 0 { "…" } else { "" };
     let line = text.chars().skip(left_out).map(|letter| if letter == '\n' { '↵' } else { letter });
-    ellipsis.chars().chain(line).collect()
+    let line: String = ellipsis.chars().chain(line).collect();
+    // A word joiner keeps a typed “S1” from being replaced by an editor's name.
+    NAMES
+        .0
+        .iter()
+        .fold(line, |line, (id, _)| line.replace(&id.to_string(), &format!("S\u{2060}{}", id.number())))
 }
 
 /// What an undo of this length does.

@@ -1,10 +1,12 @@
 //! The guided runs: how they end, with many seeds.
 
 use crate::demos::crdt_text::figure::CrdtText;
+use crate::demos::crdt_text::{Key, Stroke, edit};
 use crate::demos::find_run;
-use crate::demos::text_snapshots::{Folds, compare, compare_notes, one_by_one};
+use crate::demos::text_snapshots::{Folds, below, compare, compare_notes, one_by_one};
 use crate::figure::{Demo, Settings, Value};
 use crate::shell::Shell;
+use crate::sim::{CommandId, Generator, Intervention, NodeId};
 
 /// What the replicas show at the end of a guided run: Fugue's order and RGA's, replica by replica.
 fn end(scenario: &str, seed: u64, options: &[(&str, Value)]) -> Vec<String> {
@@ -90,6 +92,27 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
 }
 
 #[test]
+fn the_trees_fit_whatever_is_typed() {
+    let mut run = find_run("crdt-text").unwrap().open(&Settings::default()).unwrap();
+    let mut random = Generator::new(1);
+    for letter in "WWWWWWWWWW S1 typed 😀 at many positions, mmmm".chars() {
+        let at = Some(below(&mut random, 12)).filter(|at| *at < 6);
+        let request = edit::ask(Stroke { at, key: Key::Letter(letter) });
+        assert!(run.intervene(run.now(), Intervention::Request(NodeId(u8::from(letter > 'm')), request)));
+        run.seek(run.position() + below(&mut random, 4));
+        assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{}", run.describe());
+    }
+}
+
+#[test]
+fn the_liveness_property_is_unmet_until_an_edit_has_spread() {
+    let mut run = find_run("crdt-text").unwrap().open(&Settings::default()).unwrap();
+    assert_eq!(run.cluster().liveness(0).unwrap().unmet, None);
+    assert!(run.intervene(run.now(), Intervention::Request(NodeId(0), CommandId::USUAL)));
+    assert!(run.cluster().liveness(0).unwrap().unmet.is_some());
+}
+
+#[test]
 fn every_scenario_can_be_played_with_every_rule() {
     assert!(CrdtText::scenarios().iter().all(|scenario| scenario.requires.is_empty()));
 }
@@ -142,7 +165,12 @@ fn every_guided_run_comes_to_its_end_and_what_it_tells_was_reviewed_whatever_is_
             ]);
         }
     }
-    compare_notes("what_text_tells", "crdt-text", &Folds { words: &[], verbatim: &[] }, &variants);
+    compare_notes(
+        "what_text_tells",
+        "crdt-text",
+        &Folds { words: &["Ann", "Bob", "Cleo"], verbatim: &[] },
+        &variants,
+    );
 }
 
 #[test]
@@ -150,7 +178,18 @@ fn what_it_says_and_shows_was_reviewed() {
     compare(
         "what_text_says",
         &["crdt-text"],
-        &Folds { words: &[], verbatim: &["bench, text", "state, text", "picture, text", "lane", "mark"] },
+        &Folds {
+            words: &["Ann", "Bob", "Cleo"],
+            verbatim: &[
+                "bench, text",
+                "state, text",
+                "picture, text",
+                "picture, g aria-label",
+                "describe",
+                "lane",
+                "mark",
+            ],
+        },
         &[&[], &[("replicas", 3), ("loss", 20)], &[("non-interleaving", 0)]],
     );
 }

@@ -195,7 +195,7 @@ fn three_letters_are_enough_to_be_interleaved_by_rga() {
     let message = torment.world.flights().iter().find(|flight| flight.from == NodeId(1)).unwrap().id;
     let (law, evidence) = torment.apply(Action::Deliver(message)).unwrap_err();
     assert_eq!(law, "Backward non-interleaving");
-    assert_eq!(evidence, "“X” stands between “a” and “c” and was typed without knowledge of either");
+    assert_eq!(evidence, "the concurrently typed “X” appears between “a” and “c”");
     assert_eq!(torment.world.node(NodeId(0)).process.text(), "aXc");
 }
 

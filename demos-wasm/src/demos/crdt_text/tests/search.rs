@@ -35,7 +35,7 @@ fn the_shortest_breach_of_rga_is_three_letters_and_a_delivery() {
     let (phase, _, found) = check(false, 3);
     assert_eq!(phase, Phase::Found);
     let found = found.unwrap();
-    assert!(found.evidence.contains("was typed without knowledge of either"), "{}", found.evidence);
+    assert!(found.evidence.contains("the concurrently typed"), "{}", found.evidence);
     let asked = found.deeds.iter().filter(|deed| matches!(deed.what, crate::sim::Intervention::Request(..)));
     assert_eq!(asked.count(), 3);
 }

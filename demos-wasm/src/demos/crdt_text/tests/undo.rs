@@ -261,20 +261,19 @@ fn an_undo_is_told_with_what_it_is_of() {
         }
     }
     let told = run.records()[start..].iter().map(|record| record.sentence.as_str());
-    let told: Vec<&str> =
-        told.filter(|told| !told.contains("has applied") && !told.contains("again")).collect();
+    let told: Vec<&str> = told.filter(|told| !told.contains("acknowledg")).collect();
     assert_eq!(
         told,
         [
-            "S1 deletes “H”, and shows “i !”.",
-            "S2 hears that S1 deletes “H”, and shows “i !”.",
-            "S1 undoes the deletion of “H”, and shows “Hi !”.",
-            "S2 hears that S1 undoes the deletion of “H”, and shows “Hi !”.",
-            "S1 redoes the deletion of “H”, and shows “i !”.",
-            "S2 hears that S1 redoes the deletion of “H”, and shows “i !”.",
-            "S2 has nothing to undo.",
-            "S2 has nothing to redo.",
-            "S2 has nothing to delete there.",
+            "Ann deletes “H” and now sees “i !”.",
+            "Bob applies an operation (Ann deletes “H”) and now sees “i !”.",
+            "Ann undoes the deletion of “H” and now sees “Hi !”.",
+            "Bob applies an operation (Ann undoes the deletion of “H”) and now sees “Hi !”.",
+            "Ann redoes the deletion of “H” and now sees “i !”.",
+            "Bob applies an operation (Ann redoes the deletion of “H”) and now sees “i !”.",
+            "Bob has nothing to undo.",
+            "Bob has nothing to redo.",
+            "Bob has nothing to delete at the cursor.",
         ]
     );
 }
