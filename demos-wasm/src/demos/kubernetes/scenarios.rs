@@ -78,18 +78,18 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
     questions: &[
         Question {
             id: "when-elsewhere",
-            text: "A shop’s payment service runs in a pod on node 1. A network partition isolates node 1. When does Kubernetes start a \
-                   replacement on another node?",
+            text: "A shop’s payment service runs in a pod on node 1. A network partition isolates node 1. How long until Kubernetes starts \
+                   a replacement on another node?",
             choices: Choices::Line(&[
-                "Within a minute",
-                "After 1 to 2 minutes",
-                "After 2 to 3 minutes",
-                "After 3 to 4 minutes",
-                "After 4 to 5 minutes",
-                "After 5 to 6 minutes",
-                "After 6 to 7 minutes",
-                "After more than 7 minutes",
-                "Not until node 1 is back",
+                "Under 1 min",
+                "1–2 min",
+                "2–3 min",
+                "3–4 min",
+                "4–5 min",
+                "5–6 min",
+                "6–7 min",
+                "Over 7 min",
+                "Until node 1 is back",
             ]),
             judge: |now, past, _| {
                 let replacement = now.ghost.shifts.iter().find(|shift| shift.machine != FIRST);
