@@ -6,7 +6,7 @@ use crate::figure::Moment;
 use crate::parts::store::{Revision, Version};
 use crate::scene::{Card, Fact, Grid, GridRow, Item, Network, OutageKind, Scene, Text, Tone, duration};
 use crate::sim::world::place_of;
-use crate::sim::{Change, NodeId, World};
+use crate::sim::{Change, Intervention, NodeId, World};
 
 /// The store handled a client’s write. Numbers: the price, and the revision that it created, or 0 if it was rejected.
 const WRITE: &str = "write";
@@ -54,7 +54,7 @@ pub(super) fn scene(moment: &Moment<'_, Etcd>) -> Scene {
         ])
         .link_all(&[STORE], &[DESKS[0], DESKS[1], SHOP])
         .tier_gap(56)
-        .keep_messages(2);
+        .keep_messages(0);
     Scene::new()
         .with(network)
         .with(revisions(moment, server, watcher))
@@ -97,6 +97,7 @@ fn client(moment: &Moment<'_, Etcd>, server: &Server, id: NodeId) -> Card {
         let item = Item::new(format!("€{}→{}", write.number(0) - 1, write.number(0)));
         card = card.item(match write.number(1) {
             0 => item.right("conflict").discarded(),
+            _ if is_lost_update(moment, write) => item.right("stale").tone(Tone::Bad),
             revision => item.right(format!("rev {revision}")),
         });
     }
@@ -115,10 +116,33 @@ fn client(moment: &Moment<'_, Etcd>, server: &Server, id: NodeId) -> Card {
     card.button(RAISE, "+€1").button(OPEN, "Register")
 }
 
+/// Whether a write succeeded although the price that it was based on had already been replaced.
+fn is_lost_update(moment: &Moment<'_, Etcd>, write: &Fact) -> bool {
+    let previous = moment.log.facts_of(WRITE).rfind(|other| other.step < write.step && other.number(1) > 0);
+    previous.is_some_and(|previous| previous.number(0) + 1 != write.number(0))
+}
+
+/// The shop’s role, or whether it is or has been partitioned from the store.
+fn connection(moment: &Moment<'_, Etcd>) -> Text {
+    let mut interventions = moment.log.interventions().iter();
+    let was_partitioned = interventions.any(|event| {
+        matches!(event.what, Intervention::Partition(groups) if groups.of(SHOP.index()) != groups.of(STORE.index()))
+    });
+    match (moment.log.is_connected(SHOP, STORE), was_partitioned) {
+        (false, _) => Text::new("offline").tone(Tone::Bad),
+        (true, true) => Text::new("was offline").tone(Tone::Warn),
+        (true, false) => Text::new("watcher"),
+    }
+}
+
 fn shop(moment: &Moment<'_, Etcd>, server: &Server, shop: &Shop) -> Card {
-    let is_stale = shop.next > Revision::NONE && price(&shop.heard) != price(server.store.versions());
+    let value = |versions| price(versions).map(|(price, _)| price);
+    let is_stale = shop.next > Revision::NONE && value(&shop.heard) != value(server.store.versions());
     let (label, tone) = if is_stale { ("stale", Tone::Warn) } else { ("shows", Tone::Neutral) };
-    let card = Card::node(SHOP).badge("watcher").tone(tone).row(label, euros(&shop.heard).large().tone(tone));
+    let card = Card::node(SHOP)
+        .badge(connection(moment))
+        .tone(tone)
+        .row(label, euros(&shop.heard).large().tone(tone));
     let mut recent = moment.log.facts().iter().rev().filter(|fact| fact.node == SHOP);
     match (recent.next(), recent.next()) {
         (Some(last), _) if last.kind == FAILED => {

@@ -37,6 +37,7 @@ pub(super) fn scene(moment: &Moment<'_, ZooKeeper>) -> Scene {
         .tier([Card::node(SERVER).badge(format!("open sessions: {}", server.clients.len()))])
         .tier(cards(below))
         .link_all(&[SERVER], &clients)
+        .tier_gap(if above.is_empty() { 64 } else { 40 })
         .keep_messages(0);
     Scene::new().with(queue(moment, server)).with(network).conclusion(conclusion(moment))
 }
