@@ -120,7 +120,7 @@ const CRASH: ScenarioOf<LeaderElection> = Scenario {
         wait(
             |now| now.since_cue() > 100,
             |_| {
-                "The others don’t know yet. They can only wait for a timeout or for the lease to expire."
+                "Nothing announces a crash. The others find out only when a timeout or the lease expires."
                     .to_owned()
             },
         ),

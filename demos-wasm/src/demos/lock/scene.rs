@@ -190,7 +190,7 @@ fn storage_track(moment: &Moment<'_, Lock>) -> Track {
     let log = &moment.log;
     let track = Track::node(FILE, FILE.to_string());
     let rejected = log.facts_of(REJECTED).map(|fact| (fact, format!("token {} rejected", fact.number(0))));
-    let erased = log.facts_of(ERASED).map(|fact| (fact, format!("{} lost", fact.text)));
+    let erased = log.facts_of(ERASED).map(|fact| (fact, format!("write erases {}", fact.text)));
     rejected
         .chain(erased)
         .fold(track, |track, (fact, label)| track.mark(fact.at.0, Text::new(label).tone(Tone::Bad)))

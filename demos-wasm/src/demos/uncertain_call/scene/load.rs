@@ -40,15 +40,17 @@ fn queue_card(moment: &Moment<'_, UncertainCall>) -> Card {
     let queue = queue(moment.world);
     let is_awaited =
         |buyer| shop(moment.world).is_some_and(|shop| shop.waits_for().any(|other| other == buyer));
-    let (head, rest) = queue.split_at(queue.len().min(5));
+    let head = &queue[..queue.len().min(5)];
+    // The rest includes requests that have yet to arrive, or that a paused service has yet to read.
+    let rest = backlog(moment.world) - head.len();
     let requests = head.iter().map(|request| {
         let item = Item::new(request.buyer.to_string());
         if is_awaited(request.buyer) { item } else { item.discarded() }
     });
-    let more = (!rest.is_empty()).then(|| Item::new(Text::muted(format!("+{}", rest.len()))).dashed());
-    let empty = queue.is_empty().then(|| Item::new(Text::muted("empty")).dashed());
+    let more = (rest > 0).then(|| Item::new(Text::muted(format!("+{rest}"))).dashed());
+    let empty = (head.len() + rest == 0).then(|| Item::new(Text::muted("empty")).dashed());
     Card::titled("Payment’s queue")
-        .badge("struck out: the shop has stopped waiting")
+        .badge("struck out: no longer awaited")
         .chips(requests.chain(more).chain(empty))
 }
 

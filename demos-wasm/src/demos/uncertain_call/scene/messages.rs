@@ -6,7 +6,7 @@ use crate::demos::uncertain_call::node::{BUYER, Buyer, Node, PAYMENT, PRICE, Rul
 use crate::demos::uncertain_call::truth::{paid, shop};
 use crate::figure::Moment;
 use crate::order::in_order;
-use crate::scene::{Card, Item, Network, Scene, Sequence, Text, Tone};
+use crate::scene::{Card, Fact, Item, Network, Scene, Sequence, Text, Tone};
 use crate::sim::CommandId;
 
 /// How many orders, charges and keys a card lists.
@@ -33,6 +33,9 @@ fn sequence(rules: Rules, moment: &Moment<'_, UncertainCall>) -> Sequence {
             ORDERED => (format!("new order{key}"), Tone::Muted),
             RETRIED => (format!("timeout: retry{key}"), Tone::Warn),
             FAILED => ("timeout: give up".to_owned(), Tone::Bad),
+            CHARGED if rules.ids && was_charged_before(moment, fact) => {
+                ("key forgotten: charges again".to_owned(), Tone::Bad)
+            }
             CHARGED => (format!("charges €{PRICE}"), Tone::Neutral),
             DEDUPLICATED => ("known key: no charge".to_owned(), Tone::Good),
             _ => continue,
@@ -40,6 +43,11 @@ fn sequence(rules: Rules, moment: &Moment<'_, UncertainCall>) -> Sequence {
         sequence = sequence.note(fact.step, fact.node, Text::new(words).tone(tone).bold());
     }
     sequence
+}
+
+/// Whether Payment had already applied a request with the same key.
+fn was_charged_before(moment: &Moment<'_, UncertainCall>, charge: &Fact) -> bool {
+    moment.log.facts_of(CHARGED).any(|earlier| earlier.step < charge.step && earlier.text == charge.text)
 }
 
 fn orders(moment: &Moment<'_, UncertainCall>) -> Card {
