@@ -287,13 +287,13 @@ impl Walker<'_> {
             Some(address) => self.link_to(address, tag.attribute("title"), &span),
             // It only imports components, and those are told where they stand.
             None if tag.name == "script" && tag.attribute("setup").is_some() => {}
-            None if html::is_unseen(&tag.name) => {}
+            None if html::is_document_structure(&tag.name) => {}
             None => {
                 let message = format!("`<{}>` is left out", tag.name);
-                let problem = refusal(span.clone(), &message, html::family(&tag.name));
+                let problem = refusal(span.clone(), &message, html::diagnostic_group(&tag.name));
                 let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
                 // A script there only serves components, which are told where they stand.
-                let is_look = html::is_look(tag)
+                let is_look = html::is_presentation(tag)
                     || tag.name == "script" && (self.options.dialect.has_components || has_other_way);
                 self.body.problems.push(if is_look { problem.note() } else { problem });
             }
@@ -402,8 +402,8 @@ impl Walker<'_> {
         // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
             let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
-            let problem = refusal(span.clone(), &message, html::family(attribute));
-            self.body.problems.push(if html::does_something(attribute) { problem } else { problem.note() });
+            let problem = refusal(span.clone(), &message, html::diagnostic_group(attribute));
+            self.body.problems.push(if html::has_behavior(attribute) { problem } else { problem.note() });
         }
         if classes.contains(&"mxgraph") {
             let problem =
@@ -439,7 +439,7 @@ impl Walker<'_> {
     /// An element with files of its own, which are links like any other.
     fn media(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
         let mut attributes = Vec::new();
-        for (name, value) in html::harmless(tag).0 {
+        for (name, value) in html::allowed_attributes(tag).0 {
             let value = match name {
                 "src" | "poster" => Value::Files(vec![(self.link(&value, "", true, span), String::new())]),
                 "srcset" => {

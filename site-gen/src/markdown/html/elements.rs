@@ -1,0 +1,253 @@
+//! What the sanitizer knows about each HTML element.
+
+use super::Tag;
+
+/// What the sanitizer does with an element.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::markdown) enum Verdict {
+    /// Known and harmless.
+    Keep,
+    /// Known, but can run script, take over the page or send data.
+    Drop,
+    /// Known, but useless without script: only its content is kept.
+    Unwrap,
+    /// Not HTML: a placeholder such as `<node-name>`.
+    Text,
+}
+
+/// The allowlist of elements.
+const KEPT: &[&str] = &[
+    "a",
+    "abbr",
+    "acronym",
+    "address",
+    "area",
+    "article",
+    "aside",
+    "audio",
+    "b",
+    "bdi",
+    "bdo",
+    "big",
+    "blockquote",
+    "br",
+    "caption",
+    "center",
+    "cite",
+    "code",
+    "col",
+    "colgroup",
+    "data",
+    "dd",
+    "del",
+    "details",
+    "dfn",
+    "dir",
+    "div",
+    "dl",
+    "dt",
+    "em",
+    "fieldset",
+    "figcaption",
+    "figure",
+    "font",
+    "footer",
+    "h1",
+    "h2",
+    "h3",
+    "h4",
+    "h5",
+    "h6",
+    "header",
+    "hgroup",
+    "hr",
+    "i",
+    "img",
+    "ins",
+    "kbd",
+    "label",
+    "legend",
+    "li",
+    "map",
+    "mark",
+    "menu",
+    "meter",
+    "nav",
+    "nobr",
+    "ol",
+    "output",
+    "p",
+    "picture",
+    "pre",
+    "progress",
+    "q",
+    "rp",
+    "rt",
+    "ruby",
+    "s",
+    "samp",
+    "search",
+    "section",
+    "small",
+    "source",
+    "span",
+    "strike",
+    "strong",
+    "sub",
+    "summary",
+    "sup",
+    "table",
+    "tbody",
+    "td",
+    "tfoot",
+    "th",
+    "thead",
+    "time",
+    "tr",
+    "track",
+    "tt",
+    "u",
+    "ul",
+    "var",
+    "video",
+    "wbr",
+];
+
+/// Elements that are removed and reported.
+const DROPPED: &[&str] = &[
+    "applet",
+    "base",
+    "body",
+    "embed",
+    "form",
+    "frame",
+    "frameset",
+    "head",
+    "html",
+    "iframe",
+    "input",
+    "link",
+    "math",
+    "meta",
+    "noframes",
+    "object",
+    "option",
+    "plaintext",
+    "script",
+    "select",
+    "style",
+    "svg",
+    "template",
+    "textarea",
+    "title",
+    "xmp",
+];
+
+/// Elements that are replaced by their content.
+const UNWRAPPED: &[&str] = &[
+    "basefont", "blink", "button", "canvas", "datalist", "dialog", "main", "marquee", "noscript", "optgroup",
+    "slot",
+];
+
+/// Elements that have no content and no end tag.
+const VOID: &[&str] =
+    &["area", "br", "col", "hr", "img", "input", "link", "meta", "source", "track", "wbr", "embed", "base"];
+
+/// Removed elements whose content is removed with them.
+const OPAQUE: &[&str] =
+    &["script", "style", "textarea", "template", "iframe", "object", "svg", "math", "title", "select", "xmp"];
+
+/// Elements whose end tag may be omitted.
+const END_OPTIONAL: &[&str] =
+    &["p", "li", "dt", "dd", "td", "th", "tr", "tbody", "thead", "tfoot", "rt", "rp"];
+
+/// Classifies an element by its lowercase name.
+pub(in crate::markdown) fn verdict(name: &str) -> Verdict {
+    if KEPT.contains(&name) {
+        Verdict::Keep
+    } else if DROPPED.contains(&name) {
+        Verdict::Drop
+    } else if UNWRAPPED.contains(&name) {
+        Verdict::Unwrap
+    } else {
+        Verdict::Text
+    }
+}
+
+/// Whether an element only structures a whole document.
+pub(in crate::markdown) fn is_document_structure(name: &str) -> bool {
+    matches!(name, "body" | "head" | "html")
+}
+
+/// Whether a removed element is only presentation: a style, page metadata or an icon.
+pub(in crate::markdown) fn is_presentation(tag: &Tag<'_>) -> bool {
+    const ICON_MAX: f32 = 48.0;
+    let is_small = |size: &str| {
+        size.ends_with("em") || size.trim_end_matches("px").parse().is_ok_and(|size: f32| size <= ICON_MAX)
+    };
+    let mut drawn = tag.attribute("viewbox").unwrap_or_default().split(' ').skip(2).peekable();
+    let is_icon = tag.attribute("aria-hidden").is_some()
+        || tag.attribute("height").map_or_else(|| drawn.peek().is_some() && drawn.all(is_small), is_small)
+            && tag.attribute("width").is_none_or(is_small);
+    match tag.name.as_str() {
+        "style" | "link" | "meta" | "title" | "base" => true,
+        "svg" => is_icon,
+        // These scripts restyle content that is rendered anyway, or collect analytics.
+        "script" => {
+            let address = tag.attribute("src").unwrap_or_default().to_lowercase();
+            ["analytics", "buttons.js", "gtag", "katex", "mathjax", "mermaid", "polyfill", "widgets.js"]
+                .iter()
+                .any(|name| address.contains(name))
+        }
+        // Radio buttons implement tabs and collapsible sections without script.
+        "input" => matches!(tag.attribute("type"), Some("radio" | "hidden")),
+        _ => false,
+    }
+}
+
+/// The group under which a removed element or attribute is reported; `None` if it is reported by itself.
+pub(in crate::markdown) fn diagnostic_group(name: &str) -> Option<&'static str> {
+    match name {
+        "style" | "link" => Some("styles"),
+        _ if name == "script" || name.starts_with("on") => Some("scripts and forms"),
+        "meta" | "title" | "base" => Some("tags for a page's head"),
+        "form" | "input" | "option" | "select" | "textarea" => Some("scripts and forms"),
+        _ if DROPPED.contains(&name) => None,
+        _ => Some("such attributes"),
+    }
+}
+
+/// Whether an element is one of `h1` to `h6`.
+pub(in crate::markdown) fn is_heading(name: &str) -> bool {
+    matches!(name.as_bytes(), [b'h', b'1'..=b'6'])
+}
+
+/// Whether an element has no content and no end tag.
+pub(in crate::markdown) fn is_void(name: &str) -> bool {
+    VOID.contains(&name)
+}
+
+/// Whether removing an element also removes its content.
+pub(in crate::markdown) fn is_opaque(name: &str) -> bool {
+    OPAQUE.contains(&name)
+}
+
+/// Whether an element’s end tag may be omitted.
+pub(in crate::markdown) fn end_is_optional(name: &str) -> bool {
+    END_OPTIONAL.contains(&name)
+}
+
+/// Whether a start tag implicitly closes an open element.
+pub(in crate::markdown) fn ends(beginning: &str, open: &str) -> bool {
+    match beginning {
+        "li" | "p" => open == beginning,
+        _ if is_heading(beginning) => is_heading(open),
+        "dt" | "dd" => matches!(open, "dt" | "dd"),
+        "rt" | "rp" => matches!(open, "rt" | "rp"),
+        "td" | "th" => matches!(open, "td" | "th"),
+        "table" => matches!(open, "table" | "tr" | "thead" | "tbody" | "tfoot"),
+        "tr" => matches!(open, "td" | "th" | "tr"),
+        "thead" | "tbody" | "tfoot" => matches!(open, "td" | "th" | "tr" | "thead" | "tbody" | "tfoot"),
+        _ => false,
+    }
+}

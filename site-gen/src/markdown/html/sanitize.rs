@@ -1,0 +1,182 @@
+//! The allowlist of attributes and URL schemes.
+
+use super::{Tag, unescaped};
+use crate::markdown::authors_id;
+
+/// The allowlist of attributes.
+const ATTRIBUTES: &[&str] = &[
+    "id",
+    "class",
+    "title",
+    "lang",
+    "dir",
+    "href",
+    "src",
+    "srcset",
+    "alt",
+    "width",
+    "height",
+    "align",
+    "open",
+    "start",
+    "reversed",
+    "value",
+    "colspan",
+    "rowspan",
+    "scope",
+    "cite",
+    "datetime",
+    "controls",
+    "loop",
+    "muted",
+    "poster",
+    "kind",
+    "srclang",
+    "label",
+    "media",
+    "type",
+    "role",
+    "loading",
+    "hidden",
+    "translate",
+    "bgcolor",
+    "border",
+    "cellpadding",
+    "cellspacing",
+    "color",
+    "coords",
+    "face",
+    "for",
+    "headers",
+    "high",
+    "low",
+    "max",
+    "min",
+    "nowrap",
+    "optimum",
+    "playsinline",
+    "preload",
+    "shape",
+    "size",
+    "span",
+    "usemap",
+    "valign",
+];
+
+/// Attributes that are removed without a diagnostic, because they change nothing visible.
+const IGNORED: &[&str] = &[
+    "allow",
+    "allowfullscreen",
+    "clear",
+    "crossorigin",
+    "decoding",
+    "download",
+    "draggable",
+    "fetchpriority",
+    "frameborder",
+    "hreflang",
+    "hspace",
+    "itemprop",
+    "key",
+    "markdown",
+    "referrerpolicy",
+    "rel",
+    "sizes",
+    "slot",
+    "spellcheck",
+    "summary",
+    "tabindex",
+    "target",
+    "vspace",
+    "xmlns",
+];
+
+/// Serializes a start tag with its allowed attributes. Also returns the names of the removed ones.
+pub(in crate::markdown) fn clean(tag: &Tag<'_>) -> (String, Vec<String>) {
+    let mut html = format!("<{}", tag.name);
+    let (kept, refused) = allowed_attributes(tag);
+    for (name, value) in kept {
+        html.push(' ');
+        html.push_str(name);
+        if !value.is_empty() || is_url_attribute(name) || name == "alt" {
+            html.push_str("=\"");
+            // Character references stay as written.
+            html.push_str(&value.replace('"', "&quot;").replace('<', "&lt;"));
+            html.push('"');
+        }
+    }
+    html.push('>');
+    (html, refused)
+}
+
+/// Splits a tag’s attributes into the allowed ones and the names of those to report.
+pub(in crate::markdown) fn allowed_attributes<'a>(tag: &'a Tag<'a>) -> (Vec<(&'a str, String)>, Vec<String>) {
+    let mut kept = Vec::new();
+    let mut refused = Vec::new();
+    // On GitHub, `name` is a link target, except on these elements.
+    let is_place = !matches!(tag.name.as_str(), "details" | "img" | "map");
+    for (name, value) in &tag.attributes {
+        // Our scripts find elements by id and `data-` attributes, and a `name` can shadow a property of `document`.
+        let (name, value) = match (tag.name.as_str(), name.as_str()) {
+            (_, "name") if is_place && tag.attribute("id").is_some() => continue,
+            (_, "id" | "name") if is_place || name == "id" => ("id", authors_id(value)),
+            // On other elements the URL has no effect and would not be checked.
+            (element, "src") if !matches!(element, "img" | "video" | "audio" | "source" | "track") => {
+                continue;
+            }
+            (element, "href") if !matches!(element, "a" | "area") => continue,
+            // The Content Security Policy forbids `style`, but allows `align`.
+            ("div" | "p" | "td" | "th", "style") if let Some(side) = alignment(value) => {
+                ("align", side.to_owned())
+            }
+            // React's name for it.
+            (_, "classname") => ("class", (*value).to_owned()),
+            (_, name) => (name, (*value).to_owned()),
+        };
+        // As in browsers, the first of duplicate attributes wins.
+        if kept.iter().any(|(other, _)| *other == name) {
+            continue;
+        }
+        let is_word = |name: &str| name.bytes().all(|byte| byte.is_ascii_lowercase());
+        let known = ATTRIBUTES.contains(&name)
+            || name.strip_prefix("aria-").is_some_and(is_word)
+            || (tag.name == "details" && name == "name");
+        if known && (!is_url_attribute(name) || is_harmless_address(&unescaped(&value))) {
+            kept.push((name, value));
+        } else if !IGNORED.contains(&name) && !name.starts_with("data-") {
+            refused.push(name.to_owned());
+        }
+    }
+    (kept, refused)
+}
+
+/// Whether a removed attribute was a URL, an event handler or misquoted text.
+pub(in crate::markdown) fn has_behavior(attribute: &str) -> bool {
+    is_url_attribute(attribute) || attribute == ":src"
+        // After a missing quote, the following text is parsed as attributes.
+        || attribute.contains(['<', '(', ';'])
+        || attribute.starts_with("on") && !attribute.starts_with("onmouse")
+}
+
+/// Whether an attribute’s value is a URL.
+fn is_url_attribute(name: &str) -> bool {
+    matches!(name, "href" | "src" | "srcset" | "cite" | "poster")
+}
+
+/// Whether following a URL cannot run script.
+pub(crate) fn is_harmless_address(address: &str) -> bool {
+    // Browsers ignore whitespace and control characters in a scheme, and a character reference can hide any letter.
+    let squeezed: String =
+        address.chars().filter(|c| !c.is_whitespace() && !c.is_control()).collect::<String>().to_lowercase();
+    let before_path = squeezed.split(['/', '?', '#']).next().unwrap_or_default();
+    let scheme = before_path.split_once(':').map(|(scheme, _)| scheme);
+    let is_image = squeezed.starts_with("data:image/") && !squeezed.starts_with("data:image/svg");
+    let hides = before_path.contains('&') || before_path.contains("%3a");
+    is_image || (!hides && !matches!(scheme, Some("javascript" | "vbscript" | "data" | "file")))
+}
+
+/// The alignment in a `style` that sets nothing but `text-align`.
+fn alignment(style: &str) -> Option<&str> {
+    let side = style.trim().strip_prefix("text-align:")?.trim_matches([' ', ';']);
+    matches!(side, "left" | "center" | "right").then_some(side)
+}

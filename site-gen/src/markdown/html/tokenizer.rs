@@ -1,0 +1,153 @@
+//! Splits raw HTML into tokens.
+//!
+//! `html5gum` implements the tokenizer of the HTML standard, so a tag, an attribute or a comment ends exactly where it
+//! does in a browser. This module adds one rule for prose: something that only resembles a tag, such as `<me@host>` or
+//! a tag without its `>`, is text. The sanitizer escapes text, so a browser never sees a tag there either.
+
+use std::ops::Range;
+
+use html5gum::emitters::callback::{CallbackEmitter, CallbackEvent};
+use html5gum::{Span, Tokenizer};
+
+/// One token of raw HTML.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::markdown) enum Token<'a> {
+    /// Text between tags, as written.
+    Text(&'a str),
+    /// A comment, a processing instruction or a declaration.
+    Comment,
+    /// A start tag.
+    Open(Tag<'a>),
+    /// An end tag's name, in lowercase.
+    Close(String),
+}
+
+/// A start tag.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::markdown) struct Tag<'a> {
+    /// The element's name, in lowercase.
+    pub(in crate::markdown) name: String,
+    /// The attributes in source order. Names are in lowercase; values keep their character references.
+    pub(in crate::markdown) attributes: Vec<(String, &'a str)>,
+    /// The whole tag, as written.
+    pub(in crate::markdown) source: &'a str,
+}
+
+impl Tag<'_> {
+    /// Whether the tag has the `markdown` attribute of Python-Markdown and kramdown.
+    pub(in crate::markdown) fn holds_markdown(&self) -> bool {
+        self.attribute("markdown").is_some_and(|value| value != "0")
+    }
+
+    /// The value of the first attribute with this name.
+    pub(in crate::markdown) fn attribute(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|(key, _)| key == name).map(|(_, value)| *value)
+    }
+}
+
+/// An unterminated tag is read to the end of the input. After this many passes over the input, the rest is text.
+const MAX_RESCANS: usize = 50;
+
+/// Splits `html` into tokens, each with its byte range. The ranges cover the input without gaps.
+pub(in crate::markdown) fn tokens(html: &str) -> Vec<(Token<'_>, Range<usize>)> {
+    let mut tokens = Vec::new();
+    let (mut at, mut text_start, mut rescanned) = (0, 0, 0);
+    while let Some(start) = html[at..].find('<').map(|found| at + found) {
+        at = start + 1;
+        if !starts_markup(&html[start..]) {
+            continue;
+        }
+        let Some((token, length)) = first_token(&html[start..]) else {
+            rescanned += html.len() - start;
+            if rescanned / MAX_RESCANS > html.len() {
+                break;
+            }
+            continue;
+        };
+        if text_start < start {
+            tokens.push((Token::Text(&html[text_start..start]), text_start..start));
+        }
+        at = start + length;
+        tokens.push((token, start..at));
+        text_start = at;
+    }
+    if text_start < html.len() {
+        tokens.push((Token::Text(&html[text_start..]), text_start..html.len()));
+    }
+    tokens
+}
+
+/// Whether the `<` that `html` starts with opens a comment or a tag with a plausible name.
+fn starts_markup(html: &str) -> bool {
+    let name = html[1..].strip_prefix('/').unwrap_or(&html[1..]);
+    let after_name = name.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
+    html[1..].starts_with(['!', '?'])
+        || name.starts_with(|first: char| first.is_ascii_alphabetic())
+            && after_name.starts_with(|next: char| matches!(next, '>' | '/') || next.is_ascii_whitespace())
+}
+
+/// An event of the library, without references to its buffers.
+enum Event {
+    TagName(String),
+    AttributeName(String),
+    AttributeValue,
+    StartTagEnd,
+    EndTag(String),
+    Comment,
+}
+
+/// Runs the standard tokenizer lazily over `html`.
+fn events(html: &str) -> impl Iterator<Item = (Event, Range<usize>)> {
+    let emitter = CallbackEmitter::new(|event: CallbackEvent<'_>, span: Span<usize>| {
+        let owned = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+        let event = match event {
+            CallbackEvent::OpenStartTag { name } => Event::TagName(owned(name)),
+            CallbackEvent::AttributeName { name } => Event::AttributeName(owned(name)),
+            CallbackEvent::AttributeValue { .. } => Event::AttributeValue,
+            CallbackEvent::CloseStartTag { .. } => Event::StartTagEnd,
+            CallbackEvent::EndTag { name } => Event::EndTag(owned(name)),
+            CallbackEvent::Comment { .. }
+            | CallbackEvent::Doctype { .. }
+            | CallbackEvent::ProcessingInstruction { .. } => Event::Comment,
+            CallbackEvent::String { .. } | CallbackEvent::Error(_) => return None,
+        };
+        Some((event, span.start..span.end))
+    });
+    Tokenizer::new_with_emitter(html, emitter).flatten()
+}
+
+/// The tag or comment that `html` starts with, and its length in bytes. `None` if the input ends inside it.
+fn first_token(html: &str) -> Option<(Token<'_>, usize)> {
+    let (mut name, mut attributes) = (String::new(), Vec::new());
+    for (event, span) in events(html) {
+        match event {
+            Event::TagName(tag_name) => name = tag_name,
+            Event::AttributeName(name) => attributes.push((name, "")),
+            Event::AttributeValue => attributes.last_mut()?.1 = html.get(span)?,
+            Event::StartTagEnd => {
+                return Some((
+                    Token::Open(Tag { name, attributes, source: html.get(..span.end)? }),
+                    span.end,
+                ));
+            }
+            Event::EndTag(name) => return Some((Token::Close(name), span.end)),
+            Event::Comment => return Some((Token::Comment, html.ceil_char_boundary(span.end))),
+        }
+    }
+    None
+}
+
+/// Decodes the character references in an attribute value.
+pub(in crate::markdown) fn unescaped(value: &str) -> String {
+    let entities = [
+        ("&quot;", "\""),
+        ("&#39;", "'"),
+        ("&lt;", "<"),
+        ("&gt;", ">"),
+        ("&#x2F;", "/"),
+        ("&#x3D;", "="),
+        ("&#38;", "&amp;"),
+        ("&amp;", "&"),
+    ];
+    entities.iter().fold(value.to_owned(), |value, (entity, character)| value.replace(entity, character))
+}
