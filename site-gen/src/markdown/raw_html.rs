@@ -9,7 +9,7 @@ use super::admonitions::{self, BoxKind};
 use super::body::{Walker, words};
 use super::html::{self, Tag, Token, Verdict};
 use super::mapped_text::Stretched;
-use super::prepare::{self, Box};
+use super::prepare::{self, Marker};
 use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, foreign};
 
 /// What a box of another dialect is called among open elements.
@@ -122,7 +122,7 @@ impl Walker<'_> {
             Token::Text(text) if is_block && self.is_markdown() => self.markdown_line(text, span.start),
             Token::Text(text) => {
                 self.body.words += words(text);
-                self.tell_macro(text, &span);
+                self.report_macro(text, &span);
                 self.piece(Piece::Html(text.replace('<', "&lt;")));
             }
             Token::Open(tag) => self.open_tag(&tag, span, is_block),
@@ -163,12 +163,12 @@ impl Walker<'_> {
         let boxes = self.boxes;
         match boxes.get(number) {
             None => {}
-            Some((Box::Start { kind, title, title_at }, _)) => {
+            Some((Marker::Start { kind, title, title_at }, _)) => {
                 let end = self.box_start(kind, title, *title_at);
                 let name = if *kind == BoxKind::CodeTabs { CODE_TABS } else { BOX };
                 self.html.open.push(Open { name: name.to_owned(), depth: self.html.depth, span, end });
             }
-            Some((Box::End, _)) => {
+            Some((Marker::End, _)) => {
                 let depth = self.html.depth;
                 let opened =
                     self.html.open.iter().rposition(|open| open.depth == depth && open.name.starts_with(BOX));

@@ -1,4 +1,3 @@
-
 use super::*;
 
 fn tag(html: &str) -> Tag<'_> {

@@ -2,10 +2,20 @@
 
 use std::ops::Range;
 
-use super::Writer;
 use super::lines::{blank, closing_run, continued};
+use super::scanner::Scanner;
 
-impl Writer<'_> {
+/// The `<details>` elements around the current line.
+#[derive(Default)]
+pub(super) struct Details {
+    /// How many are open.
+    pub(super) depth: usize,
+    /// Whether a blank line must come next.
+    pub(super) needs_blank_line: bool,
+}
+
+impl Scanner<'_> {
+    /// Copies a line in or around `<details>`, adding blank lines next to its tags.
     pub(super) fn details_line(&mut self, end: usize, prefix: &str) {
         let start = self.at;
         let line = &self.prepared.source[start..end];
@@ -14,7 +24,7 @@ impl Writer<'_> {
             let gap_before =
                 line[at..range.start].trim_start_matches(|c: char| c == '>' || c.is_whitespace());
             let is_first = at == 0 && range.start <= prefix.len();
-            if tag == Tag::DetailsEnd && is_first && !self.last_was_blank {
+            if tag == Tag::DetailsEnd && is_first && !self.layout.last_was_blank {
                 self.insert(&blank(prefix));
             }
             self.copy(start + range.start);
@@ -24,8 +34,8 @@ impl Writer<'_> {
             self.copy(start + range.end);
             at = range.end;
             match tag {
-                Tag::Details => self.details += 1,
-                Tag::DetailsEnd => self.details = self.details.saturating_sub(1),
+                Tag::Details => self.details.depth += 1,
+                Tag::DetailsEnd => self.details.depth = self.details.depth.saturating_sub(1),
                 Tag::SummaryEnd => {}
             }
             let following = line[at..].trim();
@@ -33,7 +43,7 @@ impl Writer<'_> {
             if !following.is_empty() && !runs_on && !following.starts_with("</details") {
                 self.insert(&format!("\n{}{}", blank(prefix), continued(prefix)));
             }
-            self.owes_blank = following.is_empty();
+            self.details.needs_blank_line = following.is_empty();
         }
         self.text(end, false);
     }

@@ -1,49 +1,69 @@
-//! Lines that stand for other text: a file, or the code that a shortcode holds.
+//! Lines that include another file.
 
 use std::ops::Range;
 
 use foldhash::HashSet;
 
-use super::lines::{blank, column, continued, opens_fence, outdented};
-use super::{Box, Prepared, State, Writer};
-use crate::markdown::include::{
-    DEFINITIONS, Include, LIST_EDGES, fenced, folder_of, import, imported, include, listed,
-};
-use crate::markdown::shortcode::{self, Pane, Shortcode};
-use crate::markdown::{DEPTH_MAX, Problem, attributes, foreign};
+use super::lines::continued;
+use super::scanner::{Scanner, State};
+use super::{Marker, Prepared};
+use crate::markdown::include::{DEFINITIONS, Included, LIST_EDGES, folder_of, import, include, listed};
+use crate::markdown::shortcode::Shortcode;
+use crate::markdown::{Problem, attributes};
 
-/// The most bytes that a page may bring in.
-const BROUGHT_MAX: usize = 1 << 20;
+/// The most bytes that includes may add to a page.
+const MAX_INSERTED_BYTES: usize = 1 << 20;
 
-/// And the most that it may take them from.
-const READ_MAX: usize = 16 << 20;
+/// The most bytes of included files that are searched for those parts.
+const MAX_READ_BYTES: usize = 16 << 20;
 
-impl<'a> Writer<'a> {
-    /// Puts the text of another file in the place of a line that asks for it, in a block of code as it is. False where the line
-    /// stays.
-    pub(super) fn brings_in(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+/// The files that a page may include, and how much of its limits it has used.
+pub(super) struct Includes<'a> {
+    files: &'a Included,
+    /// The prefix of the keys in `files` for the file being scanned; empty for the page itself.
+    scope: String,
+    /// The bytes that includes have added.
+    inserted: usize,
+    /// The bytes of included files that were searched.
+    read: usize,
+    /// Whether the scanner is in a list of file names, between two `--8<--` lines.
+    is_in_file_list: bool,
+}
+
+impl<'a> Includes<'a> {
+    /// The state at the start of a page.
+    pub(super) fn new(files: &'a Included) -> Self {
+        Self { files, scope: String::new(), inserted: 0, read: 0, is_in_file_list: false }
+    }
+}
+
+impl<'a> Scanner<'a> {
+    /// Replaces an include directive with the file’s text. Inside a fence, the text is inserted verbatim.
+    pub(super) fn expand_include(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let switches = LIST_EDGES.contains(&content) && self.prepared.dialect.syntax().snippets;
-        // A semicolon keeps a file of the list out.
-        if switches || self.lists_files && content.starts_with(';') {
-            self.lists_files ^= switches;
+        // A semicolon comments out an entry of the list.
+        if switches || self.includes.is_in_file_list && content.starts_with(';') {
+            self.includes.is_in_file_list ^= switches;
             self.at = end;
             return true;
         }
         let asked = include(content)
-            .or_else(|| listed(content).filter(|_| self.lists_files))
+            .or_else(|| listed(content).filter(|_| self.includes.is_in_file_list))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
-            .filter(|asked| self.is_sure_call(content) || self.file(asked.file).is_some());
-        let asked = asked.map(|asked| (asked, end)).or_else(|| self.uses_import(self.at + prefix.len()));
+            .filter(|asked| self.is_certain_include(content) || self.file(asked.file).is_some());
+        let asked =
+            asked.map(|asked| (asked, end)).or_else(|| self.imported_component(self.at + prefix.len()));
         let Some((include, end)) = asked else { return false };
         let place = self.at + prefix.len()..end;
         let file = self.file(include.file);
-        self.read += file.map_or(0, String::len);
+        self.includes.read += file.map_or(0, String::len);
         let text = file
-            .filter(|_| self.read <= READ_MAX && self.brought <= BROUGHT_MAX)
+            .filter(|_| self.includes.read <= MAX_READ_BYTES && self.includes.inserted <= MAX_INSERTED_BYTES)
             .and_then(|file| include.text(file));
-        self.brought += text.as_ref().map_or(0, |text| text.len() + prefix.len() * text.lines().count());
+        self.includes.inserted +=
+            text.as_ref().map_or(0, |text| text.len() + prefix.len() * text.lines().count());
         let problem = match text {
-            _ if self.brought > BROUGHT_MAX || self.read > READ_MAX => {
+            _ if self.includes.inserted > MAX_INSERTED_BYTES || self.includes.read > MAX_READ_BYTES => {
                 "this page brings in more than a megabyte, and here it ends".to_owned()
             }
             Some(text) => {
@@ -52,13 +72,16 @@ impl<'a> Writer<'a> {
                     .map(|title| text.replacen('\n', &format!(" title=\"{title}\"\n"), 1))
                     .unwrap_or(text);
                 let text = if self.state == State::Markdown {
-                    self.markdown_of(include.file, &text, &place)
+                    self.prepare_included(include.file, &text, &place)
                 } else {
                     text
                 };
                 let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
                 self.prepared.parts.extend(
-                    self.included.get(&folder_of(include.file)).map(|folder| (self.at, folder.as_str())),
+                    self.includes
+                        .files
+                        .get(&folder_of(include.file))
+                        .map(|folder| (self.at, folder.as_str())),
                 );
                 self.insert(&format!("{prefix}{text}\n"));
                 self.at = end;
@@ -89,9 +112,9 @@ impl<'a> Writer<'a> {
         false
     }
 
-    /// Whether a line asks for a file even if there is none. A link stays a link then, a theme's shortcode may look elsewhere and is
-    /// told by its name, and in code a comment or a statement of Jinja is an example.
-    fn is_sure_call(&self, content: &str) -> bool {
+    /// Whether a line is an include even if its file is missing. Otherwise a link stays a link, a shortcode is reported
+    /// by its name, and a comment or Jinja statement in code is an example.
+    fn is_certain_include(&self, content: &str) -> bool {
         let is_text = self.state == State::Markdown;
         match content {
             _ if content.starts_with("<!--") => is_text,
@@ -100,33 +123,13 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// The text of a file, by its name in what is being read.
+    /// The text of a file, by the name that the file being scanned uses for it.
     fn file(&self, name: &str) -> Option<&'a String> {
-        self.included.get(&format!("{}{name}", self.scope))
+        self.includes.files.get(&format!("{}{name}", self.includes.scope))
     }
 
-    /// The imported file that whole lines show from an offset on, and where they end: `<Part />`, `<Code code={name} />` or
-    /// `<CodeBlock>{name}</CodeBlock>`.
-    fn uses_import(&self, start: usize) -> Option<(Include<'a>, usize)> {
-        const USE_MAX: usize = 512;
-        let rest = &self.prepared.source[start..];
-        let tag = rest
-            .strip_prefix('<')
-            .filter(|_| self.state == State::Markdown && !self.prepared.imports.is_empty())?;
-        let name = tag.split(|c: char| !c.is_alphanumeric() && c != '_').next()?;
-        let mut length = foreign::component(rest)?;
-        if name == "CodeBlock" && !rest[..length].ends_with("/>") {
-            length = rest[..rest.floor_char_boundary(USE_MAX)].find("</CodeBlock>")? + "</CodeBlock>".len();
-        }
-        let behind = rest[length..].split_inclusive('\n').next().unwrap_or_default();
-        let names = if matches!(name, "Code" | "CodeBlock") { &rest[..length] } else { name };
-        let mut names = names.split(['{', '}', '(', ')']).filter(|_| behind.trim().is_empty());
-        let include = names.find_map(|name| imported(self.prepared.imports.get(name.trim())?))?;
-        Some((include, start + length + behind.len()))
-    }
-
-    /// The Markdown of another file as CommonMark. Its boxes get numbers of their own; what it loses is told at the line that asks for it.
-    fn markdown_of(&mut self, file: &str, text: &str, place: &Range<usize>) -> String {
+    /// Prepares an included Markdown file. Its problems are reported at `place`, the include directive.
+    fn prepare_included(&mut self, file: &str, text: &str, place: &Range<usize>) -> String {
         let behind_front_matter = text
             .strip_prefix("---\n")
             .filter(|rest| {
@@ -145,10 +148,11 @@ impl<'a> Writer<'a> {
             filled: self.prepared.filled.clone(),
             ..Prepared::of(text, is_mdx, false, dialect)
         };
-        let (scope, brought, read) = (format!("{}{file}\n", self.scope), self.brought, self.read);
-        let mut inner = Writer { scope, brought, read, ..Writer::new(prepared, 0, self.included) };
+        let scope = format!("{}{file}\n", self.includes.scope);
+        let mut inner =
+            Scanner::new(prepared, 0, Includes { scope, is_in_file_list: false, ..self.includes });
         inner.read_all();
-        (self.brought, self.read) = (inner.brought, inner.read);
+        (self.includes.inserted, self.includes.read) = (inner.includes.inserted, inner.includes.read);
         let prepared = inner.finish();
         (self.prepared.boxes, self.prepared.filled) = (prepared.boxes, prepared.filled);
         self.prepared.is_incomplete |= prepared.is_incomplete;
@@ -161,84 +165,22 @@ impl<'a> Writer<'a> {
             },
         ));
         for new in &mut self.prepared.boxes[known..] {
-            if let (Box::Start { title_at, .. }, _) = new {
+            if let (Marker::Start { title_at, .. }, _) = new {
                 *title_at = self.at;
             }
         }
         prepared.text
     }
 
-    /// Makes a block of code of a shortcode that holds one.
-    pub(super) fn holds_code(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let rest = &self.prepared.source[end..];
-        let found = Shortcode::at(content)
-            .filter(|first| first.written == content && prefix.len() < DEPTH_MAX)
-            .and_then(|first| {
-                let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
-                // Then it only lays out blocks of code.
-                (!rest[..length].trim_start().starts_with("```")).then_some(())?;
-                // Then the end is that one's.
-                let mut inner =
-                    rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
-                inner.all(|inner| inner.name != first.name).then_some(())?;
-                Some((
-                    label,
-                    rest[..length].trim_end(),
-                    length + Shortcode::at(&rest[length..])?.written.len(),
-                ))
-            });
-        let Some((label, code, length)) = found else { return false };
-        self.tell_shortcode(end..end + code.len());
-        // Or HTML on the line before would take it in.
-        self.insert(&blank(prefix));
-        self.insert_code(prefix, label, code, self.margin + prefix.len());
-        self.at = end + length;
-        true
-    }
-
-    /// Makes a block of code of what the tab holds that has just begun, if that is code.
-    pub(super) fn tab_of_code(&mut self, prefix: &str, tab: &Shortcode<'_>, title: &str) {
-        let pane = self.open.last().map_or(&Pane::Silent, |open| &open.pane);
-        let Some(label) = tab.tab_language(pane, title).filter(|_| prefix.len() < DEPTH_MAX) else { return };
-        let rest = &self.prepared.source[self.at..];
-        let Some(length) = shortcode::end(rest, tab.name) else { return };
-        let code = rest[..length].trim_end().trim_start_matches(['\r', '\n']);
-        let first = code.trim_start().lines().next().unwrap_or_default();
-        // Then it has its code in a block, or from a file.
-        if first.is_empty() || opens_fence(first).is_some() || include(first).is_some() {
-            return;
-        }
-        self.tell_shortcode(self.at..self.at + length);
-        let margin = code.lines().filter(|line| !line.trim().is_empty()).map(column).min();
-        self.insert_code(&continued(prefix), &label, code, margin.unwrap_or_default());
-        self.at += length;
-    }
-
-    /// Adds the definitions of links that the project has for all its pages.
+    /// Appends the link definitions that the project shares between all pages.
     pub(super) fn append_definitions(&mut self) {
-        if let Some(lines) = self.included.get(DEFINITIONS).filter(|_| self.state == State::Markdown) {
+        if let Some(lines) = self.includes.files.get(DEFINITIONS).filter(|_| self.state == State::Markdown) {
             self.insert(&format!("\n\n{lines}"));
         }
     }
-
-    /// Puts in a block of code, without the columns of its margin.
-    fn insert_code(&mut self, prefix: &str, label: &str, code: &str, margin: usize) {
-        let (mut filled, mut at) = (String::new(), 0);
-        for (start, value) in self.prepared.filled_in(code) {
-            filled.extend([&code[at..start], &value.text]);
-            at = start + value.length;
-        }
-        let code = filled + &code[at..];
-        let lines = code.lines().map(|line| line[outdented(line, margin)..].to_owned() + "\n");
-        let block = fenced(label, &lines.collect::<String>());
-        self.insert(&format!(
-            "{prefix}{}\n",
-            block.trim_end().replace('\n', &format!("\n{}", continued(prefix)))
-        ));
-    }
 }
 
-/// What a line calls the code that it brings in.
+/// The title that an include directive gives its code block.
 fn caption(line: &str) -> Option<&str> {
     let linked = || Some(line.strip_prefix('[')?.split_once("](")?.0);
     attributes::value(line, "title")

@@ -1,12 +1,12 @@
 //! Lines that other tools read as they are meant, and CommonMark doesn't.
 
-use super::Writer;
 use super::lines::{continued, is_definition};
+use super::scanner::Scanner;
 use crate::markdown::Problem;
 
-impl Writer<'_> {
-    /// Mends such a line. False where the rest of it is still to be read.
-    pub(super) fn is_forgiven(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+impl Scanner<'_> {
+    /// Rewrites such a line as CommonMark. Returns false if the rest of the line is still to be copied.
+    pub(super) fn lenient_line(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         // The rule under a table's head.
         if content.contains('\t') && is_rule(content) {
             self.insert(&format!("{prefix}{}\n", content.replace('\t', " ")));

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::State;
+use super::scanner::State;
 
 /// By how much Python-Markdown's authors indent what a box holds.
 pub(super) const INDENTATION: usize = 4;

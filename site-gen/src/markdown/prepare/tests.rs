@@ -44,7 +44,7 @@ fn boxed(text: &str) -> String {
     let prepared = prepare(Prepared::of(text, false, false, Dialect::default()), 0, &included, "");
     let mut shown = prepared.text.clone();
     for (number, (meaning, _)) in prepared.boxes.iter().enumerate() {
-        let sign = if *meaning == Box::End { "]" } else { "[" };
+        let sign = if *meaning == Marker::End { "]" } else { "[" };
         shown = shown.replace(&format!("{MARK}{number}-->"), sign);
     }
     shown
@@ -117,8 +117,8 @@ fn every_offset_leads_back_to_the_same_character() {
     let included = Included::new();
     let prepared = prepare(Prepared::of(original, false, false, Dialect::default()), 13, &included, "");
     let written = |offset: usize| {
-        let stretch = prepared.stretches.iter().rfind(|stretch| stretch.text <= offset);
-        stretch.is_some_and(|stretch| stretch.is_written)
+        let segment = prepared.segments.iter().rfind(|segment| segment.text <= offset);
+        segment.is_some_and(|segment| segment.is_written)
     };
     for (offset, character) in prepared.text.char_indices().filter(|(offset, _)| written(*offset)) {
         let back = prepared.original(offset);

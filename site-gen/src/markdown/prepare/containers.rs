@@ -1,56 +1,100 @@
-//! Where boxes begin and end. Which lines begin one is in `boxes`.
+//! Where containers (admonitions, collapsible sections and tabs) start and end. `admonitions` recognizes their opening lines.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use super::lines::{INDENTATION, closes_fence, column, continued, opens_fence, prefix_length};
-use super::{Box, MARK, Open, Prepared, State, Writer};
+use super::scanner::{Scanner, State};
+use super::{MARK, Marker, Prepared};
 use crate::base::javascript;
 use crate::markdown::admonitions::{self, BoxKind, End, Opening};
 use crate::markdown::shortcode::{Pane, Shortcode};
 use crate::markdown::{AlertKind, DEPTH_MAX, Problem};
 
-impl<'a> Writer<'a> {
-    pub(super) fn begins_box(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+/// The containers around the current line.
+pub(super) struct Containers {
+    /// The open containers, outermost first.
+    pub(super) open: Vec<Open>,
+    /// The offset of the last line that can close a `:::` block.
+    last_end: usize,
+    /// The result of [`spare_ends`], computed on first use.
+    spare_ends: OnceCell<Vec<(usize, usize)>>,
+}
+
+impl Containers {
+    /// The state at the start of a file.
+    pub(super) fn new(source: &str) -> Self {
+        Self { open: Vec::new(), last_end: last_end(source), spare_ends: OnceCell::new() }
+    }
+}
+
+/// An open container.
+pub(super) struct Open {
+    pub(super) end: End,
+    /// The column of its opening line.
+    column: usize,
+    /// The indentation that an enclosing list requires of its lines.
+    pub(super) indent: usize,
+    /// Its opening line.
+    place: Range<usize>,
+    /// Whether a reader can see where it ends.
+    has_visible_end: bool,
+    /// Whether it is `:::tabs`.
+    holds_tabs: bool,
+    /// The labels of its tabs, by value.
+    labels: BTreeMap<String, String>,
+    /// How the content of its tabs is interpreted.
+    pub(super) pane: Pane,
+}
+
+impl<'a> Scanner<'a> {
+    /// Replaces a line that opens a container with a marker.
+    pub(super) fn open_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let Some(Opening { kind, title, end: ends }) = admonitions::opening(content)
             .or_else(|| self.next_tab(prefix, content))
-            .or_else(|| self.unknown_box(content))
+            .or_else(|| self.unknown_container(content))
         else {
             return false;
         };
-        if self.open.len() >= DEPTH_MAX || (ends == End::Indented && prefix.contains('>')) {
+        if self.containers.open.len() >= DEPTH_MAX || (ends == End::Indented && prefix.contains('>')) {
             return false;
         }
         let shortcode = Shortcode::at(content);
-        // A theme may have one of this name that holds nothing.
+        // A theme may define a shortcode of this name that has no content.
         if shortcode.as_ref().is_some_and(|shortcode| !self.prepared.has_end(shortcode.name)) {
             return false;
         }
         let place = self.at + prefix.len()..self.at + prefix.len() + content.len();
         let (kind, end) =
             if ends == End::Line("///") { self.with_options(kind, end, prefix) } else { (kind, end) };
-        let is_seen = !matches!(kind, BoxKind::Group | BoxKind::CodeTabs);
+        let has_visible_end = !matches!(kind, BoxKind::Group | BoxKind::CodeTabs);
         let title_at = place.start + content.rfind(title).unwrap_or(0);
         let is_untitled = matches!(kind, BoxKind::Fold(..)) && title.is_empty();
         let (title, title_at, end) =
             self.summary(end).filter(|_| is_untitled).unwrap_or((title, title_at, end));
-        let label =
-            self.open.last_mut().filter(|_| kind == BoxKind::Tab).and_then(|tabs| tabs.labels.remove(title));
+        let label = self
+            .containers
+            .open
+            .last_mut()
+            .filter(|_| kind == BoxKind::Tab)
+            .and_then(|tabs| tabs.labels.remove(title));
         let mut shown = label.unwrap_or_else(|| title.to_owned());
         if let (Some(id), BoxKind::Alert(_, name) | BoxKind::Fold(name, _)) =
             (id(&self.prepared.source[place.start..end]), &kind)
         {
             shown = format!("{}[](){{#{id}}}", if shown.is_empty() { name } else { &shown });
         }
-        self.mark(end, prefix, Box::Start { kind, title: shown, title_at });
+        self.mark(end, prefix, Marker::Start { kind, title: shown, title_at });
         if let Some(shortcode) = &shortcode {
-            self.tab_of_code(prefix, shortcode, title);
+            self.code_tab(prefix, shortcode, title);
         }
         let column = column(prefix).max(prefix.len()) + self.indentation();
-        self.open.push(Open {
+        self.containers.open.push(Open {
             end: ends,
             column,
             indent: prefix.len(),
-            is_seen,
+            has_visible_end,
             place,
             holds_tabs: content.trim_start_matches([':', ' ']).starts_with("tabs"),
             labels: labels(content),
@@ -59,7 +103,7 @@ impl<'a> Writer<'a> {
         true
     }
 
-    /// The title that a fold has on the line at an offset, where that title begins, and where the line ends.
+    /// Reads a `<summary>` line at offset `start`. Returns its text, the offset of the text, and the end of the line.
     fn summary(&self, start: usize) -> Option<(&'a str, usize, usize)> {
         let line = self.prepared.source[start..].split_inclusive('\n').next()?;
         let (tag, rest) =
@@ -67,10 +111,10 @@ impl<'a> Writer<'a> {
         Some((rest.rsplit_once("</")?.0, start + tag.len() + 1, start + line.len()))
     }
 
-    /// A box of Zensical with the options that are indented right under its line, and where those end.
+    /// Applies the options indented below a `///` line. Returns the new kind and the end of the options.
     fn with_options(&self, mut kind: BoxKind, mut end: usize, prefix: &str) -> (BoxKind, usize) {
         let lines = self.prepared.source[end..].split_inclusive('\n');
-        for line in lines.take_while(|line| column(line) >= self.margin + prefix.len() + INDENTATION) {
+        for line in lines.take_while(|line| column(line) >= self.layout.margin + prefix.len() + INDENTATION) {
             let Some((key, value)) = line.trim().split_once(':').filter(|(key, _)| !key.contains(' ')) else {
                 break;
             };
@@ -86,37 +130,42 @@ impl<'a> Writer<'a> {
         (kind, end)
     }
 
-    /// Whether a line is the end of the fence that the innermost box began as.
-    pub(super) fn ends_fenced_box(&self, content: &str) -> bool {
-        let first = self.open.last().and_then(|open| opens_fence(&self.prepared.source[open.place.clone()]));
+    /// Whether a line closes the fence that opened the innermost container.
+    pub(super) fn closes_fenced_container(&self, content: &str) -> bool {
+        let first = self
+            .containers
+            .open
+            .last()
+            .and_then(|open| opens_fence(&self.prepared.source[open.place.clone()]));
         matches!(first, Some(State::Fence { mark, length }) if closes_fence(content, mark, length))
     }
 
-    /// `== Title` in `:::tabs`, which ends the tab before it.
+    /// Recognizes `== Title` inside `:::tabs`, and closes the previous tab.
     fn next_tab<'b>(&mut self, prefix: &str, content: &'b str) -> Option<Opening<'b>> {
         let title = content.strip_prefix("==")?.trim_start_matches('=').strip_prefix(' ')?;
         // A group of code blocks needs no end before the next tab.
-        if let [.., tab, group] = &self.open[..]
+        if let [.., tab, group] = &self.containers.open[..]
             && tab.end == End::NextTab
             && self.prepared.source[group.place.clone()].ends_with("code-group")
         {
-            self.open.pop();
+            self.containers.open.pop();
             self.insert_end(prefix);
         }
-        self.open.last().filter(|open| open.holds_tabs || open.end == End::NextTab)?;
-        if self.open.pop_if(|open| open.end == End::NextTab).is_some() {
+        self.containers.open.last().filter(|open| open.holds_tabs || open.end == End::NextTab)?;
+        if self.containers.open.pop_if(|open| open.end == End::NextTab).is_some() {
             self.insert_end(prefix);
         }
         Some(Opening { kind: BoxKind::Tab, title, end: End::NextTab })
     }
 
-    /// Leaves only the name of `::: package.Class`, from which plugins of MkDocs write a reference. Its options are indented under it.
-    pub(super) fn asks_for_reference(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+    /// Replaces a mkdocstrings directive, `::: package.Class` and its indented options, with the name.
+    pub(super) fn api_reference(&mut self, end: usize, prefix: &str, content: &str) -> bool {
         let Some(name) = content.trim_start_matches(['#', ' ']).strip_prefix("::: ") else { return false };
         let is_name = name.starts_with(char::is_alphabetic)
             && name.chars().all(|c| c.is_alphanumeric() || "._-".contains(c));
         if !is_name
-            || !name.contains('.') && (self.at < self.last_end || admonitions::opening(content).is_some())
+            || !name.contains('.')
+                && (self.at < self.containers.last_end || admonitions::opening(content).is_some())
         {
             return false;
         }
@@ -129,27 +178,27 @@ impl<'a> Writer<'a> {
         self.prepared.is_incomplete = true;
         self.insert(&format!("`{name}`\n"));
         let lines = self.prepared.source[end..].split_inclusive('\n');
-        let options = lines.take_while(|line| column(line) > self.margin + prefix.len());
+        let options = lines.take_while(|line| column(line) > self.layout.margin + prefix.len());
         self.at = end + options.map(str::len).sum::<usize>();
         true
     }
 
-    /// A `:::` block of a name that only the author's own tool knows.
-    fn unknown_box<'b>(&mut self, content: &'b str) -> Option<Opening<'b>> {
+    /// Recognizes a `:::` block with an unknown name.
+    fn unknown_container<'b>(&mut self, content: &'b str) -> Option<Opening<'b>> {
         let name = content.strip_prefix(":::")?.trim_start_matches(':').trim();
         let is_name = name.starts_with(|first: char| first.is_alphabetic() || matches!(first, '{' | '.'));
-        (is_name && self.at < self.last_end).then(|| {
+        (is_name && self.at < self.containers.last_end).then(|| {
             let place = self.at..self.at + 1;
             let (name, behind) =
                 name.split_at(name.find([' ', '{', '[']).filter(|end| *end > 0).unwrap_or(name.len()));
             let title = behind.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
             let problem = Problem::warning("unsupported", place, format!("no box is called `{name}`"));
             let problem = problem.hint("what it holds is shown, in a plain one where it has a title");
-            let is_slip = admonitions::look(name.trim_end_matches('s')).is_some();
-            // An element with a class only lays out.
+            let is_typo = admonitions::look(name.trim_end_matches('s')).is_some();
+            // An element with a class only affects layout.
             let is_element = matches!(name, "div" | "section");
             if !is_element {
-                self.prepared.problems.push(if is_slip { problem } else { problem.note() });
+                self.prepared.problems.push(if is_typo { problem } else { problem.note() });
             }
             match title.is_empty() || title.contains('=') || is_element {
                 true => Opening { kind: BoxKind::Group, title: "", end: End::Line(":::") },
@@ -162,49 +211,52 @@ impl<'a> Writer<'a> {
         })
     }
 
-    pub(super) fn ends_box(&mut self, end: usize, prefix: &str, content: &str) -> bool {
-        let Some(ended) = self.open.iter().rposition(|open| admonitions::closes(content, &open.end)) else {
+    /// Replaces a line that closes a container with a marker.
+    pub(super) fn close_container(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        let Some(ended) =
+            self.containers.open.iter().rposition(|open| admonitions::closes(content, &open.end))
+        else {
             return false;
         };
-        // Whoever forgot an inner one meant both.
-        for _ in ended + 1..self.open.len() {
+        // Closing an outer container also closes the inner ones.
+        for _ in ended + 1..self.containers.open.len() {
             self.insert_end(prefix);
         }
         let is_colons = |open: &Open| open.end == End::Line(":::");
-        let has_colons = is_colons(&self.open[ended]);
-        self.open.truncate(ended);
-        self.mark(end, prefix, Box::End);
-        // To VitePress and Docusaurus one line ends the outer boxes, too. So it does here, unless they have ends of their own.
+        let has_colons = is_colons(&self.containers.open[ended]);
+        self.containers.open.truncate(ended);
+        self.mark(end, prefix, Marker::End);
+        // As in VitePress and Docusaurus, one line also closes the outer containers, unless they have their own closing lines.
         while has_colons
-            && self.open.last().is_some_and(|open| is_colons(open) || open.end == End::NextTab)
-            && self.open.iter().filter(|open| is_colons(open)).count() > self.spare_ends()
+            && self.containers.open.last().is_some_and(|open| is_colons(open) || open.end == End::NextTab)
+            && self.containers.open.iter().filter(|open| is_colons(open)).count() > self.spare_ends()
         {
-            self.open.pop();
+            self.containers.open.pop();
             self.insert_end(prefix);
         }
         true
     }
 
-    /// How many of the lines `:::` that are still to come end a box that has begun already.
+    /// How many of the remaining `:::` lines close a container that is already open.
     fn spare_ends(&self) -> usize {
-        let ends = self.spare_ends.get_or_init(|| spare_ends(self.prepared.source));
+        let ends = self.containers.spare_ends.get_or_init(|| spare_ends(self.prepared.source));
         ends.get(ends.partition_point(|(start, _)| *start < self.at)).map_or(0, |(_, spare)| *spare)
     }
 
-    /// Ends the boxes that a line isn't indented enough for.
-    pub(super) fn leave(&mut self, column: usize) {
+    /// Closes the indented containers that a line at `column` is outside of.
+    pub(super) fn close_indented_containers(&mut self, column: usize) {
         let is_left = |open: &Open| open.end == End::Indented && column < open.column + INDENTATION;
-        while let Some(left) = self.open.iter().position(is_left) {
-            while self.open.len() > left {
-                let open = self.open.pop();
+        while let Some(left) = self.containers.open.iter().position(is_left) {
+            while self.containers.open.len() > left {
+                let open = self.containers.open.pop();
                 let column = open.map_or(0, |open| open.column.saturating_sub(self.indentation()));
                 self.insert_end(&" ".repeat(column));
             }
         }
     }
 
-    /// Puts a mark in the place of a line.
-    fn mark(&mut self, end: usize, prefix: &str, meaning: Box) {
+    /// Replaces the current line with a marker.
+    fn mark(&mut self, end: usize, prefix: &str, meaning: Marker) {
         self.copy(self.at + prefix.len());
         let number = self.prepared.boxes.len();
         let words = self.prepared.source[self.at..end].trim_end().to_owned();
@@ -213,31 +265,33 @@ impl<'a> Writer<'a> {
         self.at = end;
     }
 
+    /// Inserts an end marker that has no line of its own in the source.
     fn insert_end(&mut self, prefix: &str) {
         let number = self.prepared.boxes.len();
-        self.prepared.boxes.push((Box::End, String::new()));
+        self.prepared.boxes.push((Marker::End, String::new()));
         self.insert(&format!("{}{MARK}{number}-->\n", continued(prefix)));
     }
 
+    /// Closes and reports whatever is still open at the end of the file.
     pub(super) fn finish(mut self) -> Prepared<'a> {
-        if !self.prepared.text.ends_with('\n') && !self.open.is_empty() {
+        if !self.prepared.text.ends_with('\n') && !self.containers.open.is_empty() {
             self.insert("\n");
         }
-        // Inside a fence that nobody has closed, the ends of its boxes would be code.
-        let mut is_told = false;
+        // Inside an unclosed fence, the end markers would be code.
+        let mut is_reported = false;
         if let State::Fence { mark, length } = self.state
-            && !self.open.is_empty()
+            && !self.containers.open.is_empty()
         {
             let problem = Problem::warning(
                 "unbalanced-tag",
-                self.fence_line.clone(),
+                self.fences.opening.clone(),
                 "this fence is never closed".to_owned(),
             );
             self.prepared.problems.push(problem.hint(&format!("close it with {length} signs or more")));
-            is_told = true;
-            self.insert(&format!("{}{}\n", self.fence_prefix, String::from(mark).repeat(length)));
+            is_reported = true;
+            self.insert(&format!("{}{}\n", self.fences.prefix, String::from(mark).repeat(length)));
         }
-        while let Some(open) = self.open.pop() {
+        while let Some(open) = self.containers.open.pop() {
             let prefix = " ".repeat(open.column.saturating_sub(self.indentation()));
             self.insert_end(&prefix);
             if !matches!(open.end, End::Indented | End::NextTab) {
@@ -253,10 +307,11 @@ impl<'a> Writer<'a> {
                     End::Line(signs) => (*signs).to_owned(),
                     End::Indented | End::NextTab => String::new(),
                 };
-                // Every tool ends it with the page, or with its item of a list. That was meant, unless it takes in a section.
-                let takes_in = open.is_seen && self.prepared.source[open.place.end..].contains("\n#");
-                let is_advice = is_told || open.column > 0 || !takes_in;
-                is_told |= !is_advice;
+                // Every generator closes it at the end of the page or list item. That is harmless unless it absorbs a section.
+                let contains_section =
+                    open.has_visible_end && self.prepared.source[open.place.end..].contains("\n#");
+                let is_advice = is_reported || open.column > 0 || !contains_section;
+                is_reported |= !is_advice;
                 let problem = problem.hint(&format!("close it with a line `{end}`"));
                 self.prepared.problems.push(Problem { is_advice, ..problem });
             }
@@ -265,7 +320,7 @@ impl<'a> Writer<'a> {
     }
 }
 
-/// The id in the lines that begin a box: `{#id}`, or `attrs: {id: name}`.
+/// The id in a container’s opening lines: `{#id}` or `attrs: {id: name}`.
 fn id(lines: &str) -> Option<&str> {
     let rest = ["{#", "{ #", "{id: ", "{ id: "].iter().find_map(|start| Some(lines.rsplit_once(start)?.1))?;
     rest.trim_start_matches(['"', '\''])
@@ -274,15 +329,15 @@ fn id(lines: &str) -> Option<&str> {
         .filter(|id| !id.is_empty() && !lines.starts_with("{{"))
 }
 
-/// Those of Docusaurus' `<Tabs values={[{ value: "a", label: "A" }]}>`.
+/// The labels in `<Tabs values={[{ value: "a", label: "A" }]}>`, by value.
 fn labels(tag: &str) -> BTreeMap<String, String> {
     let values = javascript::parse(tag.split_once("values=").unwrap_or_default().1);
     let said = |tab, key| javascript::text(tab, key).map(str::to_owned);
     javascript::objects(&values).filter_map(|tab| said(tab, "value").zip(said(tab, "label"))).collect()
 }
 
-/// Where the last line begins that ends `:::` blocks; 0 for none.
-pub(super) fn last_end(source: &str) -> usize {
+/// The offset of the last line that closes `:::` blocks, or 0.
+fn last_end(source: &str) -> usize {
     let mut lines = source.rmatch_indices("\n:::").map(|(at, _)| at + 1);
     lines
         .find(|at| {
@@ -291,7 +346,7 @@ pub(super) fn last_end(source: &str) -> usize {
         .unwrap_or(0)
 }
 
-/// Where each line with `:::` begins, and how many ends there are from there on for boxes that begin before it.
+/// The offset of each `:::` line, and how many later lines close containers that were opened before it.
 fn spare_ends(source: &str) -> Vec<(usize, usize)> {
     let (mut lines, mut at, mut fence) = (Vec::new(), 0, None);
     for line in source.split_inclusive('\n') {

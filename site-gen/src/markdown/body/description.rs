@@ -1,0 +1,44 @@
+//! A page’s default description: the start of its first real paragraph.
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::events::contents;
+use crate::markdown::metadata::Located;
+use crate::markdown::{attributes, name};
+
+/// The maximum length of a description, in characters.
+const MAX_LENGTH: usize = 180;
+
+/// The first top-level paragraph that is more than a link or a few words; empty if there is none.
+pub(super) fn description(events: &[Located]) -> String {
+    let mut depth = 0usize;
+    for (index, (event, _)) in events.iter().enumerate() {
+        match event {
+            Event::Start(Tag::Paragraph) if depth == 0 => {
+                let inside = contents(&events[index..]);
+                let is_link =
+                    matches!(inside, [(Event::Start(Tag::Link { .. }), _), _, (Event::End(TagEnd::Link), _)]);
+                let text = name(inside.iter().map(|(event, _)| event));
+                let text = attributes::without_icons(&text).unwrap_or(text);
+                if text.trim().len() > 20 && !is_link {
+                    return shortened(text.trim());
+                }
+                depth += 1;
+            }
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+    }
+    String::new()
+}
+
+/// Truncates a text at a word boundary.
+fn shortened(text: &str) -> String {
+    if text.chars().count() <= MAX_LENGTH {
+        return text.to_owned();
+    }
+    let cut: String = text.chars().take(MAX_LENGTH).collect();
+    let whole_words = cut.rsplit_once(' ').map_or(cut.as_str(), |(words, _)| words);
+    format!("{}…", whole_words.trim_end_matches([',', ';', ':', '.', '—', ' ']))
+}

@@ -1,0 +1,56 @@
+//! The stream of parser events that the walker consumes.
+
+use std::ops::Range;
+
+use pulldown_cmark::Event;
+
+use crate::markdown::emphasis::unhinged;
+use crate::markdown::marks::with_marks;
+use crate::markdown::metadata::Located;
+use crate::markdown::{Dialect, literal_chars};
+
+/// Parses `markdown`, merging adjacent text events. `place` maps a range of it to the source file.
+pub(super) fn events(
+    markdown: &str,
+    dialect: Dialect,
+    place: impl Fn(Range<usize>) -> Range<usize>,
+) -> Vec<Located> {
+    let mut events: Vec<Located> = Vec::new();
+    let read = literal_chars::events(markdown, dialect).into_iter();
+    let mut read = read.map(|(event, range)| (unhinged(event), place(range))).peekable();
+    while let Some((mut event, mut range)) = read.next() {
+        // The parser splits text at every character that could have been markup.
+        if let Event::Text(text) = &mut event {
+            let mut rest = String::new();
+            // A backslash before `_` only prevents emphasis.
+            while let Some((Event::Text(more), next)) = read.next_if(|(event, next)| {
+                let Event::Text(more) = event else { return false };
+                next.start == range.end || more.starts_with('_') && next.start == range.end + 1
+            }) {
+                rest.push_str(&more);
+                range.end = next.end;
+            }
+            if !rest.is_empty() {
+                *text = format!("{text}{rest}").into();
+            }
+        }
+        events.push((event, range));
+    }
+    with_marks(events, dialect)
+}
+
+/// The events between the first one, which is a start event, and its matching end.
+pub(super) fn contents(events: &[Located]) -> &[Located] {
+    let mut depth = 0usize;
+    for (index, (event, _)) in events.iter().enumerate() {
+        match event {
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth -= 1,
+            _ => {}
+        }
+        if depth == 0 {
+            return &events[1.min(index)..index];
+        }
+    }
+    &events[1.min(events.len())..]
+}

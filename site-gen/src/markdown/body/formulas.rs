@@ -1,0 +1,74 @@
+//! Formulas.
+
+use std::ops::Range;
+
+use pulldown_cmark::Event;
+
+use super::Walker;
+use crate::markdown::macros::Macros;
+use crate::markdown::metadata::Located;
+use crate::markdown::{Piece, Problem, math, name};
+
+impl Walker<'_> {
+    /// Adds what is between two dollar signs: a formula, or the text between two prices.
+    pub(super) fn inline_math(&mut self, tex: &str, span: &Range<usize>) {
+        let behind = self.source.get(span.end..).unwrap_or_default();
+        if math::is_marked(tex) || math::is_formula(tex, behind, self.options.dialect) {
+            return self.math(tex.trim_matches('`'), false, span);
+        }
+        self.piece(Piece::Markdown(Event::Text("$".into())));
+        self.inline_fragment(tex, span.start + 1);
+        self.piece(Piece::Markdown(Event::Text("$".into())));
+    }
+
+    /// Adds a formula. If it is invalid, reports it and adds its source.
+    pub(super) fn math(&mut self, tex: &str, is_block: bool, span: &Range<usize>) {
+        if tex.trim().is_empty() {
+            let written = self.written(span).to_owned();
+            return self.piece(Piece::Markdown(Event::Text(written.into())));
+        }
+        match math::mathml(tex, is_block, self.macros.get_or_insert_with(|| Macros::new(self.definitions))) {
+            Ok(mathml) if mathml.is_empty() => {}
+            Ok(mathml) => self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block }),
+            // With no TeX command, in a project without formulas, this is probably a shell variable.
+            Err(_)
+                if !is_block
+                    && !self.options.dialect.has_formulas
+                    && tex.starts_with('{')
+                    && !tex.contains('\\') =>
+            {
+                self.piece(Piece::Markdown(Event::Text(format!("${tex}$").into())));
+            }
+            Err(message) => {
+                let hint = match message.contains("Unknown command") {
+                    true => {
+                        "its source is shown; `\\newcommand` defines it, on the page or in `macros.tex` beside `site.toml`"
+                    }
+                    false => "its source is shown",
+                };
+                self.body.problems.push(
+                    Problem::warning("math", span.clone(), format!("this formula can't be read: {message}"))
+                        .hint(hint),
+                );
+                self.piece(Piece::Markdown(Event::Code(tex.trim().to_owned().into())));
+            }
+        }
+    }
+
+    /// A heading’s text with its formulas in plain characters, for outlines and titles.
+    pub(super) fn text_with_plain_formulas(&mut self, inside: &[Located]) -> String {
+        let events = inside.iter().map(|(event, span)| {
+            let Event::InlineMath(tex) = event else { return event.clone() };
+            let behind = self.source.get(span.end..).unwrap_or_default();
+            if !math::is_marked(tex) && !math::is_formula(tex, behind, self.options.dialect) {
+                return Event::Text(format!("${tex}$").into());
+            }
+            let (tex, macros) =
+                (tex.trim_matches('`'), self.macros.get_or_insert_with(|| Macros::new(self.definitions)));
+            Event::Text(
+                math::mathml(tex, false, macros).map_or(tex.to_owned(), |mathml| math::plain(&mathml)).into(),
+            )
+        });
+        name(&events.collect::<Vec<_>>())
+    }
+}

@@ -1,0 +1,57 @@
+//! Markdown that the main parse doesn't see, such as container titles and text inside raw HTML.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use super::Walker;
+use super::events::events;
+use crate::markdown::link_definition;
+
+impl Walker<'_> {
+    /// Parses `text` as blocks and adds the result. `place` maps a range of it to the source file.
+    pub(in crate::markdown) fn fragment(&mut self, text: &str, place: impl Fn(Range<usize>) -> Range<usize>) {
+        let events = events(text, self.options.dialect, place);
+        self.walk(&events);
+    }
+
+    /// Parses `text`, which starts at `offset` in the source file, as inline content and adds the result.
+    pub(in crate::markdown) fn inline_fragment(&mut self, text: &str, offset: usize) {
+        // A leading period keeps the text from starting a list or heading. It is removed below.
+        let guarded = format!(".{text}{}", self.definitions_for(text));
+        // Included text has no range in the source file.
+        let first = &text[..text.ceil_char_boundary(1)];
+        let room = if self.written(&(offset..offset + first.len())) == first { text.len() } else { 0 };
+        let in_file = |at: usize| offset + at.saturating_sub(1).min(room);
+        let mut events =
+            events(&guarded, self.options.dialect, |range| in_file(range.start)..in_file(range.end));
+        events.retain(|(event, _)| {
+            !matches!(event, Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
+        });
+        if let Some((Event::Text(first), _)) = events.first_mut() {
+            *first = first.strip_prefix('.').unwrap_or(first).to_owned().into();
+        }
+        self.walk(&events);
+    }
+
+    /// The definitions of the reference links that a fragment uses, to append to it.
+    fn definitions_for(&self, text: &str) -> String {
+        const DEFINITION_MAX: usize = 512;
+        let names = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0.to_lowercase()));
+        let lines = names.collect::<BTreeSet<_>>().into_iter().filter_map(|name| {
+            let defined = self.defined.get_or_init(|| {
+                let lines =
+                    self.source.lines().rev().map(str::trim).filter(|line| line.len() <= DEFINITION_MAX);
+                let named = lines.filter_map(|line| {
+                    let (name, address) = link_definition(line)?;
+                    (!name.starts_with('^') && !address.is_empty() && !address.contains([' ', '<']))
+                        .then_some((name, line))
+                });
+                named.collect()
+            });
+            defined.get(&name).map(|line| format!("\n\n{line}"))
+        });
+        lines.collect()
+    }
+}

@@ -1,0 +1,101 @@
+//! The title, the headings, and other link targets.
+
+use std::ops::Range;
+
+use foldhash::HashSet;
+use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
+
+use super::Walker;
+use super::events::contents;
+use crate::markdown::metadata::Located;
+use crate::markdown::{Heading, Piece, attributes, authors_id, name, plain_text, slug};
+
+/// The events of the H1 that is the page’s title. If the page `has_title` already, only a leading H1 counts.
+pub(super) fn title_events(events: &[Located], has_title: bool) -> Option<Range<usize>> {
+    let is_h1 =
+        |event: &Event<'_>| matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }));
+    let start = events.iter().position(|(event, _)| is_h1(event))?;
+    let is_first = || {
+        let mut before = events[..start].iter();
+        !before.any(|(event, _)| matches!(event, Event::Start(tag) if *tag != Tag::HtmlBlock))
+    };
+    (!has_title || is_first()).then(|| start..start + contents(&events[start..]).len() + 2)
+}
+
+impl Walker<'_> {
+    /// Records the heading that is the page’s title.
+    pub(super) fn title(&mut self, events: &[Located]) {
+        let Some((Event::Start(tag), span)) = events.first() else { return };
+        let inside = &self.heading_content(tag, contents(events), span);
+        self.body.title_id = self.heading(tag, inside, span.clone());
+        self.body.title_pieces = self.apart(inside);
+    }
+
+    /// A heading’s content, with any trailing braces restored that the parser mistook for attributes.
+    pub(super) fn heading_content(
+        &self,
+        tag: &Tag<'_>,
+        inside: &[Located],
+        span: &Range<usize>,
+    ) -> Vec<Located> {
+        let mut inside = inside.to_vec();
+        let Tag::Heading { id: None, classes, attrs, .. } = tag else { return inside };
+        if classes.is_empty() && !attrs.is_empty() && attrs.iter().all(|(_, value)| value.is_none()) {
+            let written = self.written(span).lines().next().unwrap_or_default();
+            if let Some(start) = written.rfind('{') {
+                let braces = written[start..].trim_end().trim_end_matches('#').trim_end();
+                let place = span.start + start..span.start + start + braces.len();
+                inside.push((Event::Text(format!(" {braces}").into()), place));
+            }
+        }
+        inside
+    }
+
+    /// Records a heading and returns its id.
+    pub(super) fn heading(&mut self, tag: &Tag<'_>, inside: &[Located], span: Range<usize>) -> String {
+        let Tag::Heading { level, id: explicit_id, .. } = tag else { return String::new() };
+        let level = *level as u8;
+        let text = name(inside.iter().map(|(event, _)| event));
+        let text = attributes::without_icons(&text).unwrap_or(text);
+        let id = match explicit_id.as_deref().filter(|id| !id.is_empty()) {
+            Some(id) => self.slugs.said(id),
+            None => self.slugs.next(&text),
+        };
+        let has_formula = inside.iter().any(|(event, _)| matches!(event, Event::InlineMath(_)));
+        let text = if has_formula { self.text_with_plain_formulas(inside) } else { text };
+        let heading = Heading { level, text: text.trim().to_owned(), id: id.clone(), span };
+        self.body.headings.push(heading);
+        id
+    }
+
+    /// Adds a link target. The empty link in `[](){#id}` only carries the id, and is removed.
+    pub(super) fn anchor(&mut self, id: &str) {
+        if let [.., Piece::LinkStart(_), Piece::LinkEnd] = self.body.pieces[..] {
+            self.body.pieces.truncate(self.body.pieces.len() - 2);
+        }
+        let id = self.slugs.said(id);
+        self.piece(Piece::Html(format!("<span id=\"{id}\"></span>")));
+        self.body.ids.push(id);
+    }
+
+    /// Gives tabs and defined terms the ids that MkDocs and mdBook use, unless a heading has the same id.
+    pub(super) fn name_tabs_and_terms(&mut self) {
+        let pieces = std::mem::take(&mut self.body.pieces);
+        let mut taken: HashSet<String> = self.body.ids.iter().cloned().collect();
+        for (place, piece) in pieces.iter().enumerate() {
+            self.piece(piece.clone());
+            if !matches!(piece, Piece::TabStart | Piece::Markdown(Event::Start(Tag::DefinitionListTitle))) {
+                continue;
+            }
+            let words = pieces[place + 1..].iter().map_while(|piece| match piece {
+                Piece::Markdown(Event::End(TagEnd::DefinitionListTitle)) => None,
+                Piece::Markdown(event) => Some(event),
+                _ => None,
+            });
+            let id = authors_id(&slug(&plain_text(words)));
+            if !id.is_empty() && !self.slugs.has(&id) && taken.insert(id.clone()) {
+                self.anchor(&id);
+            }
+        }
+    }
+}

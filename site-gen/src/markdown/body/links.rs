@@ -1,0 +1,44 @@
+//! Links and images.
+
+use std::ops::Range;
+
+use super::Walker;
+use crate::markdown::metadata::Located;
+use crate::markdown::{Link, Problem, foreign};
+
+impl Walker<'_> {
+    /// Records a link or image whose source is the range `whole`, and returns its index.
+    pub(in crate::markdown) fn link(
+        &mut self,
+        destination: &str,
+        title: &str,
+        is_image: bool,
+        whole: &Range<usize>,
+    ) -> usize {
+        let [start, end] = [whole.start, whole.end].map(|at| self.source.floor_char_boundary(at));
+        let whole = &(start..end.max(start));
+        let written = self.written(whole);
+        let span =
+            written.rfind(destination).filter(|_| !destination.is_empty()).map_or(whole.clone(), |found| {
+                let start = whole.start + found;
+                start..start + destination.len()
+            });
+        if destination.contains("{{") && !self.is_raw(whole.start) {
+            self.body.problems.push(foreign::unfilled("{{ … }}", span.clone()));
+        }
+        let folder =
+            self.parts.get(&whole.start).filter(|_| whole.is_empty()).map(|folder| (*folder).to_owned());
+        let link =
+            Link { destination: destination.to_owned(), title: title.to_owned(), is_image, span, folder };
+        self.body.links.push(link);
+        self.body.links.len() - 1
+    }
+
+    /// Reports a reference link without a definition, and adds its text.
+    pub(super) fn undefined_link(&mut self, inside: &[Located], span: &Range<usize>) {
+        let message = "a link `[…][name]` names what only another tool can find: only its text is shown";
+        let problem = Problem::warning("unsupported", span.clone(), message.to_owned());
+        self.body.problems.push(problem.hint("say on the page where it leads: `[name]: address`"));
+        self.walk(inside);
+    }
+}

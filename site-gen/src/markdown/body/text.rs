@@ -1,0 +1,101 @@
+//! Plain text: attribute lists, bare URLs, emoji and unexpanded macros.
+
+use std::ops::Range;
+
+use pulldown_cmark::Event;
+
+use super::Walker;
+use crate::base::language::is_ideograph;
+use crate::markdown::metadata::Located;
+use crate::markdown::{Piece, attributes, foreign};
+
+impl Walker<'_> {
+    /// Adds text, applying a leading attribute list and turning bare URLs into links.
+    pub(super) fn text(&mut self, text: &str, span: &Range<usize>) {
+        let follows_element = matches!(
+            self.body.pieces.last(),
+            Some(Piece::Image { .. } | Piece::LinkEnd | Piece::Markdown(Event::Code(_) | Event::End(_)))
+        );
+        let is_own_line =
+            self.body.pieces.last() == Some(&Piece::Markdown(Event::SoftBreak)) && attributes::is_line(text);
+        // VitePress allows a space before an attribute list that ends the line.
+        let text = Some(text.trim_start())
+            .filter(|list| follows_element && attributes::is_line(list))
+            .unwrap_or(text);
+        let taken = if follows_element || is_own_line { attributes::length(text) } else { 0 };
+        if let Some(Piece::Image { attributes, .. }) = self.body.pieces.last_mut().filter(|_| taken > 0)
+            && attributes.is_empty()
+        {
+            *attributes = attributes::sizes(&text[..taken]);
+        }
+        if let Some(id) = attributes::id(&text[..taken]) {
+            self.anchor(id);
+        }
+        // A table cell has its attribute list at the end.
+        let last = text.rfind(" {:").filter(|at| *at >= taken && attributes::is_line(&text[at + 1..]));
+        let is_in_cell =
+            || self.source.get(span.end..).is_some_and(|rest| rest.trim_start_matches(' ').starts_with('|'));
+        let text = &text[..last.filter(|_| is_in_cell()).unwrap_or(text.len())];
+        let without_icons = attributes::without_icons(&text[taken..]);
+        if without_icons.is_some() {
+            self.body.problems.push(foreign::icon(span.clone()));
+        }
+        let text = without_icons.as_deref().unwrap_or(&text[taken..]);
+        if self.links > 0 || self.is_inside("a") {
+            return self.plain(text);
+        }
+        let mut at = 0;
+        for (range, address) in attributes::addresses(text) {
+            self.plain(&text[at..range.start]);
+            let link = self.link(&address, "", false, span);
+            self.piece(Piece::LinkStart(link));
+            // Typography must not change the dashes in a URL.
+            self.piece(Piece::Address(text[range.clone()].to_owned()));
+            self.piece(Piece::LinkEnd);
+            at = range.end;
+        }
+        self.plain(&text[at..]);
+    }
+
+    /// Adds text, replacing emoji shortcodes.
+    pub(super) fn plain(&mut self, text: &str) {
+        if !text.is_empty() {
+            self.piece(Piece::Markdown(Event::Text(attributes::with_emoji(text).into())));
+        }
+    }
+
+    /// Whether a soft break is between two ideographs, where it must not become a space.
+    pub(super) fn is_break_between_ideographs(&self, events: &[Located]) -> bool {
+        let before = match self.body.pieces.last() {
+            Some(Piece::Markdown(Event::Text(text))) => text.chars().next_back(),
+            _ => None,
+        };
+        let after = match events.get(1) {
+            Some((Event::Text(text), _)) => text.chars().next(),
+            _ => None,
+        };
+        before.is_some_and(is_ideograph) && after.is_some_and(is_ideograph)
+    }
+
+    /// Reports the first unexpanded macro in a text.
+    pub(in crate::markdown) fn report_macro(&mut self, text: &str, span: &Range<usize>) {
+        let Some((found, kind)) = self.options.dialect.first_macro(text) else { return };
+        if self.is_raw(span.start) || self.is_verbatim() {
+            return;
+        }
+        self.body.is_incomplete |= found == text.trim();
+        let start = span.start + self.written(span).find(found).unwrap_or(0);
+        let problem = foreign::unfilled(kind, start..start + found.len());
+        // `<SOME_NAME>` is just as often a placeholder for the reader.
+        self.body.problems.push(if found.starts_with('<') { problem.note() } else { problem });
+    }
+
+    /// Whether an offset is between `{% raw %}` and `{% endraw %}`, where braces are literal.
+    pub(super) fn is_raw(&self, at: usize) -> bool {
+        let edges = self.raw_edges.get_or_init(|| {
+            let starts = self.source.match_indices("{%").map(|(start, _)| start);
+            starts.filter(|start| foreign::raw_edge(&self.source[*start..]).is_some()).collect()
+        });
+        edges.partition_point(|edge| *edge <= at) % 2 == 1
+    }
+}

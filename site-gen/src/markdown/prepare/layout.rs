@@ -1,0 +1,85 @@
+//! Tracks lists and indentation, to decide whether an indented line is code, list content or just nested markup.
+
+use super::lines::{INDENTATION, continued, is_definition};
+use super::scanner::{Scanner, State};
+use crate::markdown::admonitions::End;
+
+/// The block structure around the current line.
+#[derive(Default)]
+pub(super) struct Layout {
+    /// Whether indented lines may belong to a list.
+    pub(super) is_in_list: bool,
+    /// The number of containers around that list.
+    list_containers: usize,
+    /// The columns that are removed from each line. In MDX, nested components are indented like code.
+    pub(super) margin: usize,
+    /// The end of the outermost open shortcode. Up to there, lines are indented as in MDX.
+    pub(super) shortcode_end: usize,
+    /// The prefix for the later parts of a source line that is split into several logical lines.
+    pub(super) line_prefix: String,
+    pub(super) last_was_blank: bool,
+    /// Whether a line has started with a tag since the last blank line. Indented lines below it are not code.
+    pub(super) is_in_html: bool,
+}
+
+impl Layout {
+    /// The state at the start of a file.
+    pub(super) fn new() -> Self {
+        Self { last_was_blank: true, ..Self::default() }
+    }
+}
+
+impl Scanner<'_> {
+    /// Updates the list state after a line. `containers` is the number that were open before the line.
+    pub(super) fn track_list(
+        &mut self,
+        prefix: &str,
+        content: &str,
+        is_shortcode_item: bool,
+        containers: usize,
+    ) {
+        self.layout.line_prefix = continued(prefix);
+        let is_item = prefix.contains(|mark: char| !mark.is_whitespace() && mark != '>')
+            || is_definition(content)
+            || is_shortcode_item;
+        if is_item {
+            self.layout.list_containers = containers;
+        }
+        // A lazy continuation line belongs to the item above it, whatever its indentation.
+        let is_lazy = !self.layout.last_was_blank
+            && !self.is_nested()
+            && content.starts_with(|c: char| c.is_alphanumeric() || "`[(\"".contains(c))
+            && self.state == State::Markdown;
+        self.layout.is_in_list =
+            is_item || self.layout.is_in_list && (is_lazy || prefix.starts_with([' ', '\t']));
+    }
+
+    /// Whether indentation here only shows nesting, and never starts a code block.
+    pub(super) fn is_nested(&self) -> bool {
+        let is_inside = self.details.depth > 0
+            || self.fences.mdx_wrapper.is_some()
+            || self.containers.open.iter().any(|open| matches!(open.end, End::Named(_)));
+        self.prepared.is_mdx && (is_inside || !self.prepared.is_loose) || self.at < self.layout.shortcode_end
+    }
+
+    /// Updates the margin for a line that starts at `column`, and returns it.
+    pub(super) fn update_margin(&mut self, column: usize) -> usize {
+        let indent = self.containers.open.last().map_or(0, |open| open.indent);
+        let is_in_item = self.layout.is_in_list
+            && self.layout.list_containers >= self.containers.open.len()
+            && column > self.layout.margin + indent;
+        if !self.is_nested() {
+            self.layout.margin = self.indentation();
+        } else if self.state == State::Markdown && !is_in_item {
+            self.layout.margin = column.saturating_sub(indent);
+            self.layout.list_containers =
+                self.layout.list_containers.min(self.containers.open.len().saturating_sub(1));
+        }
+        self.layout.margin
+    }
+
+    /// The columns of indentation that the open containers require.
+    pub(super) fn indentation(&self) -> usize {
+        INDENTATION * self.containers.open.iter().filter(|open| open.end == End::Indented).count()
+    }
+}

@@ -1,0 +1,261 @@
+//! The line scanner. It copies the source to the prepared text, and offers each line to the syntax extensions.
+
+use std::ops::Range;
+
+use super::code_fences::Fences;
+use super::containers::Containers;
+use super::details::Details;
+use super::includes::Includes;
+use super::layout::Layout;
+use super::lines::{INDENTATION, blank, closes_fence, column, opens_fence, outdented, prefix_length};
+use super::{Prepared, Segment, mdx};
+use crate::markdown::admonitions::{self, End};
+use crate::markdown::shortcode::{self, Shortcode};
+use crate::markdown::{Problem, emphasis, foreign};
+
+/// The kind of block that the scanner is in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Markdown,
+    Fence {
+        mark: char,
+        length: usize,
+    },
+    /// A comment or a script, up to this end marker.
+    Until(&'static str),
+}
+
+/// Rewrites one file. Each extension keeps its state in one field and its methods in one module.
+///
+/// The methods that handle a line take the offset of its `end`, its `prefix` (indentation, quote and list markers) and
+/// the `content` after the prefix. Those that return a `bool` return whether they consumed the line.
+pub(super) struct Scanner<'a> {
+    /// The input, and the output so far.
+    pub(super) prepared: Prepared<'a>,
+    /// The offset of the first unread byte of the source.
+    pub(super) at: usize,
+    pub(super) state: State,
+    pub(super) layout: Layout,
+    pub(super) fences: Fences,
+    pub(super) containers: Containers,
+    pub(super) details: Details,
+    pub(super) includes: Includes<'a>,
+}
+
+impl<'a> Scanner<'a> {
+    /// Creates a scanner that starts at byte `start` of the source.
+    pub(super) fn new(mut prepared: Prepared<'a>, start: usize, includes: Includes<'a>) -> Self {
+        if prepared.is_mdx {
+            prepared.imports.extend(mdx::imported_files(prepared.source));
+        }
+        Self {
+            containers: Containers::new(prepared.source),
+            prepared,
+            at: start,
+            state: State::Markdown,
+            layout: Layout::new(),
+            fences: Fences::default(),
+            details: Details::default(),
+            includes,
+        }
+    }
+
+    /// Scans the rest of the source.
+    pub(super) fn read_all(&mut self) {
+        while self.at < self.prepared.source.len() {
+            self.line(self.next_end());
+            if self.at < self.prepared.source.len() && !self.prepared.text.ends_with('\n') {
+                self.insert("\n");
+            }
+        }
+    }
+
+    /// The end of the next logical line. A container’s tag may span several lines, or share one with its content.
+    fn next_end(&self) -> usize {
+        let source = self.prepared.source;
+        let line_end = |from: usize| source[from..].find('\n').map_or(source.len(), |end| from + end + 1);
+        let end = line_end(self.at);
+        let line = &source[self.at..end];
+        let is_code = column(line) >= INDENTATION && !self.layout.is_in_list && !self.is_nested();
+        if self.state != State::Markdown || is_code {
+            return end;
+        }
+        let start = end - line.trim_start().len();
+        let length = match line.trim_start().starts_with('<') {
+            true => foreign::component(&source[start..]),
+            false => Shortcode::at(&source[start..]).map(|shortcode| shortcode.written.len()),
+        };
+        if let Some(length) = length.filter(|_| start < end)
+            && admonitions::opening(&source[start..start + length]).is_some()
+        {
+            let behind = start + length;
+            let end = line_end(behind);
+            return if source[behind..end].trim().is_empty() { end } else { behind };
+        }
+        let Some(End::Named(name)) = self.containers.open.last().map(|open| &open.end) else { return end };
+        let closed = shortcode::end(line, name).or_else(|| line.find(&format!("</{name}>")));
+        let Some(at) = closed else { return end };
+        if !line[..at].trim().is_empty() {
+            return self.at + at;
+        }
+        let behind =
+            at + Shortcode::at(&line[at..]).map_or(name.len() + "</>".len(), |end| end.written.len());
+        if line.get(behind..).is_none_or(|rest| rest.trim().is_empty()) { end } else { self.at + behind }
+    }
+
+    /// Copies the source up to offset `end`.
+    pub(super) fn copy(&mut self, end: usize) {
+        if end <= self.at {
+            return;
+        }
+        let (text, source) = (self.prepared.text.len(), self.at);
+        let continues = |last: &Segment| {
+            last.is_written && source - last.source == text - last.text && source >= last.source
+        };
+        if !self.prepared.segments.last().is_some_and(continues) {
+            self.prepared.segments.push(Segment { text, source, is_written: true });
+        }
+        self.prepared.text.push_str(&self.prepared.source[self.at..end]);
+        self.at = end;
+    }
+
+    /// Appends generated text, which maps to the current offset in the source.
+    pub(super) fn insert(&mut self, inserted: &str) {
+        let text = self.prepared.text.len();
+        self.prepared.segments.push(Segment { text, source: self.at, is_written: false });
+        self.prepared.text.push_str(inserted);
+    }
+
+    /// Handles one logical line.
+    fn line(&mut self, end: usize) {
+        let line = &self.prepared.source[self.at..end];
+        if line.trim().is_empty() {
+            self.copy(end);
+            (self.layout.last_was_blank, self.details.needs_blank_line, self.layout.is_in_html) =
+                (true, false, false);
+            return;
+        }
+        let is_whole = self.at == 0 || self.prepared.source[..self.at].ends_with('\n');
+        if is_whole {
+            if self.state == State::Markdown {
+                self.close_indented_containers(column(line));
+            }
+            let margin = self.update_margin(column(line));
+            self.at += outdented(line, margin);
+        } else {
+            self.at += outdented(line, usize::MAX);
+            self.insert(&self.layout.line_prefix.clone());
+        }
+        let line = &self.prepared.source[self.at..end];
+        let (prefix, rest) = line.split_at(prefix_length(line));
+        let content = rest.trim_end();
+        match self.state {
+            State::Fence { mark, length } => {
+                if !self.expand_include(end, prefix, content) {
+                    self.code_line(end, prefix, content, closes_fence(content, mark, length));
+                }
+            }
+            State::Until(last) => {
+                if content.contains(last) {
+                    self.state = State::Markdown;
+                }
+                self.copy(end);
+            }
+            State::Markdown => {
+                if self.details.needs_blank_line && !content.starts_with("<summary") {
+                    self.insert(&blank(prefix));
+                }
+                self.details.needs_blank_line = false;
+                let is_shortcode_item = self.track_shortcode(self.at + prefix.len());
+                if self.toggle_mdx_wrapper(content) {
+                    self.insert(&blank(prefix));
+                    (self.at, self.layout.last_was_blank) = (end, true);
+                    return;
+                }
+                let containers = self.containers.open.len();
+                if !self.expand_include(end, prefix, content) {
+                    self.markdown_line(end, prefix, content);
+                }
+                if is_whole {
+                    self.track_list(prefix, content, is_shortcode_item, containers);
+                }
+            }
+        }
+        self.layout.last_was_blank = false;
+    }
+
+    /// Offers a line of Markdown to each extension in turn, and copies it as text if none consumes it.
+    fn markdown_line(&mut self, end: usize, prefix: &str, content: &str) {
+        // Four columns of indentation start a code block, except in a list and in MDX.
+        let is_code = column(prefix) >= INDENTATION && !self.layout.is_in_list && !self.is_nested();
+        if let Some(fence) = opens_fence(content) {
+            let is_container = self.closes_fenced_container(content)
+                && self.close_container(end, prefix, content)
+                || !is_code && self.open_container(end, prefix, content);
+            if !is_container {
+                if !is_code && self.tag_above().is_some() {
+                    self.insert(&blank(prefix));
+                }
+                self.open_fence(fence, end, prefix, content);
+            }
+            return;
+        }
+        if self.open_raw_block(end, content, is_code) {
+            return;
+        }
+        if !is_code && self.is_lenient() && self.begins_block(prefix, content) {
+            self.insert("\n");
+        }
+        if !is_code
+            && (self.api_reference(end, prefix, content)
+                || self.lenient_line(end, prefix, content)
+                || self.code_shortcode(end, prefix, content)
+                || self.open_container(end, prefix, content)
+                || self.close_container(end, prefix, content))
+        {
+            return;
+        }
+        if self.details.depth > 0 || content.starts_with("<details") {
+            return self.details_line(end, prefix);
+        }
+        self.layout.is_in_html |= !is_code && content.starts_with('<');
+        self.text(end, is_code && !self.layout.is_in_html);
+    }
+
+    /// Copies a line of text, rewriting the inline syntax of other generators.
+    pub(super) fn text(&mut self, mut end: usize, is_code: bool) {
+        self.text_of_line(end, is_code);
+        // After a tag or shortcode that spans lines, the sentence continues on its last line.
+        let source = self.prepared.source;
+        while self.at > end && !source[..self.at].ends_with('\n') && !self.prepared.text.ends_with('\n') {
+            end = source[self.at..].find('\n').map_or(source.len(), |end| self.at + end + 1);
+            self.layout.last_was_blank = false;
+            self.text_of_line(end, false);
+        }
+    }
+
+    /// Applies the inline rewrites that start before offset `end`.
+    fn text_of_line(&mut self, end: usize, is_code: bool) {
+        let line = &self.prepared.source[self.at..end];
+        let mut changes = if is_code { Vec::new() } else { emphasis::hinges(line) };
+        if !is_code {
+            let start = self.at;
+            let is_first = self.layout.last_was_blank;
+            let (foreign, problems) = foreign::changes(&self.prepared, start..end, is_first);
+            let place = |range: Range<usize>| start + range.start..start + range.end;
+            self.prepared.problems.extend(
+                problems.into_iter().map(|problem| Problem { span: place(problem.span.clone()), ..problem }),
+            );
+            changes.retain(|(hinge, _)| !foreign.iter().any(|(range, _)| range.contains(&hinge.start)));
+            changes.extend(foreign);
+            changes.sort_by_key(|(range, _)| range.start);
+        }
+        let start = self.at;
+        for (range, inserted) in changes {
+            self.copy(start + range.start);
+            self.insert(&inserted);
+            self.at = self.at.max(start + range.end);
+        }
+        self.copy(end);
+    }
+}

@@ -1,0 +1,103 @@
+//! Shortcodes that span lines or contain code.
+
+use std::ops::Range;
+
+use super::lines::{blank, column, continued, opens_fence, outdented};
+use super::scanner::Scanner;
+use crate::markdown::include::{fenced, include};
+use crate::markdown::shortcode::{self, Pane, Shortcode};
+use crate::markdown::{DEPTH_MAX, Problem};
+
+impl Scanner<'_> {
+    /// Records where the shortcode at offset `start` ends, if there is one. Returns whether it becomes a list item.
+    pub(super) fn track_shortcode(&mut self, start: usize) -> bool {
+        let rest = &self.prepared.source[start..];
+        let Some(shortcode) = Shortcode::at(rest) else { return false };
+        if let Some(length) = shortcode::end(rest, shortcode.name) {
+            self.layout.shortcode_end = self.layout.shortcode_end.max(start + length);
+        }
+        shortcode.is_item()
+    }
+
+    /// Reports the first shortcode in a range of code, in projects whose generator would expand it.
+    pub(super) fn report_shortcode_in_code(&mut self, code: Range<usize>) {
+        let text = &self.prepared.source[code.clone()];
+        if !self.prepared.dialect.has_shortcodes {
+            return;
+        }
+        let mut calls = text
+            .match_indices("{{")
+            .filter(|(at, _)| text[at + 2..].starts_with(['<', '%']) && !text[at + 3..].starts_with("/*"));
+        if let Some((at, _)) = calls.find(|(at, _)| self.prepared.filled(&text[*at..]).is_none()) {
+            let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
+            let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
+            let name =
+                Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name.trim_start_matches('/'));
+            self.prepared
+                .problems
+                .push(problem.hint("write what it should say").one_of(&format!("uses of `{name}`")));
+        }
+    }
+
+    /// Converts a shortcode that contains code, such as `highlight`, to a fence.
+    pub(super) fn code_shortcode(&mut self, end: usize, prefix: &str, content: &str) -> bool {
+        let rest = &self.prepared.source[end..];
+        let found = Shortcode::at(content)
+            .filter(|first| first.written == content && prefix.len() < DEPTH_MAX)
+            .and_then(|first| {
+                let (label, length) = (first.language()?, shortcode::end(rest, first.name)?);
+                // A shortcode around fences only arranges them.
+                (!rest[..length].trim_start().starts_with("```")).then_some(())?;
+                // With a nested shortcode of the same name, the end tag belongs to that one.
+                let mut inner =
+                    rest[..length].match_indices("{{").filter_map(|(at, _)| Shortcode::at(&rest[at..]));
+                inner.all(|inner| inner.name != first.name).then_some(())?;
+                Some((
+                    label,
+                    rest[..length].trim_end(),
+                    length + Shortcode::at(&rest[length..])?.written.len(),
+                ))
+            });
+        let Some((label, code, length)) = found else { return false };
+        self.report_shortcode_in_code(end..end + code.len());
+        // Otherwise an HTML block on the previous line would absorb the fence.
+        self.insert(&blank(prefix));
+        self.insert_code(prefix, label, code, self.layout.margin + prefix.len());
+        self.at = end + length;
+        true
+    }
+
+    /// Converts the content of the tab that was just opened to a fence, if it is code.
+    pub(super) fn code_tab(&mut self, prefix: &str, tab: &Shortcode<'_>, title: &str) {
+        let pane = self.containers.open.last().map_or(&Pane::Silent, |open| &open.pane);
+        let Some(label) = tab.tab_language(pane, title).filter(|_| prefix.len() < DEPTH_MAX) else { return };
+        let rest = &self.prepared.source[self.at..];
+        let Some(length) = shortcode::end(rest, tab.name) else { return };
+        let code = rest[..length].trim_end().trim_start_matches(['\r', '\n']);
+        let first = code.trim_start().lines().next().unwrap_or_default();
+        // The code is already fenced, or comes from a file.
+        if first.is_empty() || opens_fence(first).is_some() || include(first).is_some() {
+            return;
+        }
+        self.report_shortcode_in_code(self.at..self.at + length);
+        let margin = code.lines().filter(|line| !line.trim().is_empty()).map(column).min();
+        self.insert_code(&continued(prefix), &label, code, margin.unwrap_or_default());
+        self.at += length;
+    }
+
+    /// Inserts a fence, removing `margin` columns from each line of `code`.
+    fn insert_code(&mut self, prefix: &str, label: &str, code: &str, margin: usize) {
+        let (mut filled, mut at) = (String::new(), 0);
+        for (start, value) in self.prepared.filled_in(code) {
+            filled.extend([&code[at..start], &value.text]);
+            at = start + value.length;
+        }
+        let code = filled + &code[at..];
+        let lines = code.lines().map(|line| line[outdented(line, margin)..].to_owned() + "\n");
+        let block = fenced(label, &lines.collect::<String>());
+        self.insert(&format!(
+            "{prefix}{}\n",
+            block.trim_end().replace('\n', &format!("\n{}", continued(prefix)))
+        ));
+    }
+}
