@@ -1,18 +1,20 @@
 //! What a template gets, as `ARCHITECTURE.md` lists it.
 
+mod listing;
+mod whole_track;
+
 use std::collections::BTreeMap;
 
 use demos::editor::DemoEntry;
 use demos::figure::{Info, Settings};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashSet;
 use serde::Serialize;
 use tera::{Context, Value};
 
 use super::assets::AssetUrls;
 use super::body::Sheet;
 use super::navigation::Navigation;
-use super::outline::{self, Entry};
-use super::single_page::Move;
+use super::outline;
 use super::text::escaped;
 use super::tokens::Tokens;
 use super::{demo, markdown, site_files};
@@ -23,7 +25,7 @@ use crate::demos::Bundle;
 use crate::markdown::{Asked, DemoFence, Document, Piece};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
-use crate::site::{Listed, Page, PageIndex, PageKind, Site, Target, relative_url};
+use crate::site::{Page, PageIndex, PageKind, Site, Target, relative_url};
 
 /// No inline script or style, nothing from elsewhere.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; \
@@ -76,16 +78,6 @@ struct Translation {
 struct LinkTo<'a> {
     title: &'a str,
     url: String,
-}
-
-#[derive(Debug, Serialize)]
-struct Child<'a> {
-    title: &'a str,
-    url: String,
-    kind: PageKind,
-    minutes: usize,
-    description: String,
-    metadata: BTreeMap<&'a str, &'a str>,
 }
 
 /// A question of a track, or a mission of one of its demos: what a reader can be offered again.
@@ -160,20 +152,6 @@ impl Shared<'_> {
         context
     }
 
-    /// Where a track's modules stand on one page; none for any other page, for a track of fewer than two, and where
-    /// the author has a page of that address.
-    #[must_use]
-    pub(super) fn whole_url(&self, track: &Page) -> Option<String> {
-        if !self.config.one_page || self.modules(track).count() < 2 {
-            return None;
-        }
-        let folder = if track.folder.is_empty() { String::new() } else { format!("{}/", track.folder) };
-        let url = format!("{folder}all/index.html");
-        let is_taken =
-            self.site.pages.iter().any(|page| page.url == url) || self.site.files.contains_key(&url);
-        (!is_taken).then_some(url)
-    }
-
     /// The modules of a track, in reading order.
     fn modules(&self, track: &Page) -> impl Iterator<Item = (&Page, &Document)> {
         let folder = self.site.folders.get(&track.folder).filter(|_| track.kind == PageKind::Track);
@@ -182,70 +160,6 @@ impl Shared<'_> {
         pages
             .filter(|page| page.kind == PageKind::Module)
             .filter_map(|page| Some((page, page.document.as_deref()?)))
-    }
-
-    /// The context of a page with all modules of a track.
-    #[must_use]
-    pub(super) fn whole(&self, index: PageIndex, url: &str) -> Context {
-        let track = &self.site.pages[index];
-        let page = Page { url: url.to_owned(), kind: PageKind::Page, document: None, ..track.clone() };
-        let prefixes: HashMap<&str, String> = (1..)
-            .zip(self.modules(track))
-            .map(|(number, (module, _))| (module.url.as_str(), format!("c{number}")))
-            .collect();
-        // Once on the page, whichever module shows the first demo.
-        let mut demo_style = self.demo_style();
-        let mut contents = Vec::new();
-        let mut chapters = Vec::new();
-        for (module, document) in self.modules(track) {
-            let prefix = &prefixes[module.url.as_str()];
-            let moved = Move { from: &module.url, to: url, prefix, prefixes: &prefixes };
-            let text = document.pieces();
-            let demo_style = demo_style.take_if(|_| has_demo(module));
-            let sheet = Sheet { demo_style, ..self.sheet(module, document) };
-            let metadata = self.metadata(module, |html| moved.html(html));
-            let title_id = &document.title_id;
-            let title_id = if title_id.is_empty() { String::new() } else { moved.id(title_id) };
-            chapters.push(object(vec![
-                ("id", Value::from(prefix.as_str())),
-                ("title", Value::from(module.title.as_str())),
-                ("title_id", Value::from(title_id)),
-                ("metadata", Value::from(metadata)),
-                ("minutes", Value::from(module.minutes())),
-                ("html", Value::safe_string(&moved.html(&sheet.html(&text)))),
-            ]));
-            let mut children = outline::outline(document, self.config, &module.language);
-            children.retain(|entry| entry.level == 2);
-            for entry in &mut children {
-                entry.id = moved.id(&entry.id);
-                entry.children.clear();
-            }
-            contents.push(Entry { level: 1, text: module.title.clone(), id: prefix.clone(), children });
-        }
-        let mut context = self.any(url, &page.root(), self.site.language(track));
-        let has_demo = self.modules(track).any(|(module, _)| has_demo(module));
-        context.insert_value(
-            "page",
-            object(vec![
-                ("title", Value::from(page.title.as_str())),
-                ("description", Value::from(self.description(track))),
-                ("url", Value::from(url)),
-                ("key", Value::from(url)),
-                ("canonical", Value::none()),
-                ("toc", Value::from_serializable(&contents)),
-                ("kind", Value::from("whole")),
-                ("edit_url", Value::none()),
-                ("markdown", Value::none()),
-                ("has_demo", Value::from(has_demo)),
-                ("has_formula", Value::from(self.modules(track).any(|(module, _)| has_formula(module)))),
-            ]),
-        );
-        let above = LinkTo { title: &track.title, url: relative_url(url, &track.url) };
-        let ancestors = self.site.ancestors(track).into_iter().map(|index| self.link(&page, index));
-        context.insert("breadcrumbs", &ancestors.chain([above]).collect::<Vec<_>>());
-        context.insert_value("chapters", Value::from(chapters));
-        context.insert_value("nav", Value::safe_string(&self.navigation.html(self.site, &page, index)));
-        context
     }
 
     /// A page's metadata; `html` has the last word on its values.
@@ -507,69 +421,6 @@ impl Shared<'_> {
             }
         }
         offers
-    }
-
-    fn children(&self, page: &Page) -> Vec<Child<'_>> {
-        let folder = self.site.folders.get(&page.folder).filter(|_| page.is_index());
-        let children = folder.into_iter().flat_map(|folder| &folder.children).map(|index| {
-            let child = &self.site.pages[*index];
-            let document = child.document.as_ref();
-            let metadata = document.into_iter().flat_map(|document| &document.metadata);
-            Child {
-                title: &child.title,
-                url: relative_url(&page.url, &child.url),
-                kind: child.kind,
-                minutes: child.minutes(),
-                description: self.description(child),
-                metadata: metadata.map(|field| (field.label.as_str(), field.value.as_str())).collect(),
-            }
-        });
-        children.collect()
-    }
-
-    /// The body of an index that nobody wrote: what lies in its folder.
-    fn listing(&self, page: &Page) -> String {
-        let mut html = match page.introduction.as_str() {
-            "" => String::new(),
-            _ => format!("<p>{}</p>\n", escaped(&self.description(page))),
-        };
-        html.push_str("<ul class=\"listing\">\n");
-        if let Some(written) = self.written_listing(page) {
-            return html + &written + "</ul>\n";
-        }
-        for child in self.children(page) {
-            html.push_str(&format!("<li><a href=\"{}\">{}</a>", escaped(&child.url), escaped(child.title)));
-            if !child.description.is_empty() {
-                html.push_str(&format!("<p>{}</p>", escaped(&child.description)));
-            }
-            html.push_str("</li>\n");
-        }
-        html + "</ul>\n"
-    }
-
-    /// The items of that list on a first page, where the author wrote a navigation: its two outermost levels.
-    fn written_listing(&self, page: &Page) -> Option<String> {
-        let site = self.site;
-        let listed = site.listed(page);
-        if listed.is_empty() || !page.is_index() || page.folder != site.home(&page.folder) {
-            return None;
-        }
-        // What has no page of its own leads to its first one.
-        let link = |group: &[Listed]| {
-            let to = &site.pages[group.iter().find_map(|entry| entry.page)?];
-            let name = group[0].page.map_or(&group[0].name, |_| to.label.as_ref().unwrap_or(&to.title));
-            Some(format!("<a href=\"{}\">{}</a>", escaped(&relative_url(&page.url, &to.url)), escaped(name)))
-        };
-        let items = listed.chunk_by(|_, next| next.depth > 0).filter_map(|group| {
-            let below: Vec<_> = group[1..].chunk_by(|_, next| next.depth > 1).filter_map(link).collect();
-            let about = match group[0].page.filter(|_| below.is_empty()) {
-                Some(own) => escaped(&self.description(&site.pages[own])),
-                None => below.join(" · "),
-            };
-            let about = if about.is_empty() { about } else { format!("<p>{about}</p>") };
-            Some(format!("<li>{}{about}</li>\n", link(group)?))
-        });
-        Some(items.collect())
     }
 }
 

@@ -1,0 +1,86 @@
+//! The list of a folder's pages on its index page.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::Shared;
+use crate::render::text::escaped;
+use crate::site::{Listed, Page, PageKind, relative_url};
+
+/// An entry of the template variable `children`.
+#[derive(Debug, Serialize)]
+pub(super) struct Child<'a> {
+    title: &'a str,
+    url: String,
+    kind: PageKind,
+    minutes: usize,
+    description: String,
+    metadata: BTreeMap<&'a str, &'a str>,
+}
+
+impl Shared<'_> {
+    /// The pages in an index page’s folder; empty for any other page.
+    pub(super) fn children(&self, page: &Page) -> Vec<Child<'_>> {
+        let folder = self.site.folders.get(&page.folder).filter(|_| page.is_index());
+        let children = folder.into_iter().flat_map(|folder| &folder.children).map(|index| {
+            let child = &self.site.pages[*index];
+            let document = child.document.as_ref();
+            let metadata = document.into_iter().flat_map(|document| &document.metadata);
+            Child {
+                title: &child.title,
+                url: relative_url(&page.url, &child.url),
+                kind: child.kind,
+                minutes: child.minutes(),
+                description: self.description(child),
+                metadata: metadata.map(|field| (field.label.as_str(), field.value.as_str())).collect(),
+            }
+        });
+        children.collect()
+    }
+
+    /// The HTML list of the pages in a folder.
+    pub(super) fn listing(&self, page: &Page) -> String {
+        let mut html = match page.introduction.as_str() {
+            "" => String::new(),
+            _ => format!("<p>{}</p>\n", escaped(&self.description(page))),
+        };
+        html.push_str("<ul class=\"listing\">\n");
+        if let Some(written) = self.written_listing(page) {
+            return html + &written + "</ul>\n";
+        }
+        for child in self.children(page) {
+            html.push_str(&format!("<li><a href=\"{}\">{}</a>", escaped(&child.url), escaped(child.title)));
+            if !child.description.is_empty() {
+                html.push_str(&format!("<p>{}</p>", escaped(&child.description)));
+            }
+            html.push_str("</li>\n");
+        }
+        html + "</ul>\n"
+    }
+
+    /// The items of that list on a home page with an explicit navigation: its top two levels.
+    pub(super) fn written_listing(&self, page: &Page) -> Option<String> {
+        let site = self.site;
+        let listed = site.listed(page);
+        if listed.is_empty() || !page.is_index() || page.folder != site.home(&page.folder) {
+            return None;
+        }
+        // A group without a page of its own links to its first page.
+        let link = |group: &[Listed]| {
+            let to = &site.pages[group.iter().find_map(|entry| entry.page)?];
+            let name = group[0].page.map_or(&group[0].name, |_| to.label.as_ref().unwrap_or(&to.title));
+            Some(format!("<a href=\"{}\">{}</a>", escaped(&relative_url(&page.url, &to.url)), escaped(name)))
+        };
+        let items = listed.chunk_by(|_, next| next.depth > 0).filter_map(|group| {
+            let below: Vec<_> = group[1..].chunk_by(|_, next| next.depth > 1).filter_map(link).collect();
+            let about = match group[0].page.filter(|_| below.is_empty()) {
+                Some(own) => escaped(&self.description(&site.pages[own])),
+                None => below.join(" · "),
+            };
+            let about = if about.is_empty() { about } else { format!("<p>{about}</p>") };
+            Some(format!("<li>{}{about}</li>\n", link(group)?))
+        });
+        Some(items.collect())
+    }
+}
