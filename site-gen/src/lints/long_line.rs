@@ -1,17 +1,23 @@
-//! `long-line`: the lines of a code block are too long to be highlighted.
+//! `long-line`: a line of code is too long to be highlighted.
 
 use crate::Diagnostic;
-use crate::render::highlight;
+use crate::render::highlight::{self, MAX_LINE};
 use crate::site::Site;
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let documents = site.pages.iter().filter_map(|page| page.document.as_ref());
     let fences = documents.flat_map(|document| document.fences.iter().map(move |fence| (document, fence)));
-    let long = fences.filter(|(_, fence)| !fence.label.is_empty() && highlight::is_too_long(fence.code()));
-    let told = long.map(|(document, fence)| {
-        let message = "the lines of this block are too long to be highlighted".to_owned();
-        let diagnostic = document.warning("long-line", fence.label_span.clone(), message);
-        diagnostic.hint("it is shown as plain text; break them, or say `text`")
+    let notes = fences.filter_map(|(document, fence)| {
+        let offset = highlight::first_skipped_line(&fence.label, fence.code())?;
+        let start = fence.in_file(&(offset..offset)).start.min(fence.span.end);
+        let warning = document.warning("long-line", start..start, String::new());
+        let message =
+            format!("the code in line {} is too long to be highlighted", warning.place.as_ref()?.line);
+        // `check` raises a note with a place to a warning. No text is lost here, so this must not fail `--strict`.
+        let note = Diagnostic { message, place: None, ..warning }.note().one_of("long lines of code");
+        Some(note.hint(format!(
+            "it is shown as plain text; keep lines under {MAX_LINE} bytes, or label the block `text`"
+        )))
     });
-    told.collect()
+    notes.collect()
 }

@@ -1,5 +1,6 @@
 //! Source code → HTML with a class for each kind of token, no styles. The result depends on label and text alone.
 
+mod budget;
 mod lines;
 
 use std::collections::BTreeMap;
@@ -8,6 +9,8 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 use foldhash::HashMap;
 use syntect::parsing::{Scope, SyntaxReference, SyntaxSet};
 
+use self::budget::Condensed;
+pub(crate) use self::budget::MAX_LINE;
 pub(super) use self::lines::forget;
 use super::text::{escaped_text as escaped, push_escaped};
 use crate::base::diagnostic::nearest;
@@ -121,27 +124,34 @@ pub fn nearest_label(label: &str) -> Option<String> {
     nearest(label, names.chain(ALIASES.iter().map(|(alias, _)| *alias))).map(str::to_lowercase)
 }
 
-/// The most work for a block, as the sum of the squares of its long lines' bytes: a grammar looks through the rest of a line for
-/// each of its words. This much takes about a second.
-const WORK_MAX: usize = 200_000_000;
-/// A line is long from here on.
-const LONG_LINE: usize = 250;
-
-/// Whether the lines of a block are so long that highlighting them would take seconds: it is shown as plain text.
+/// Whether a block has a line that is too long to highlight. Such a line is shown as plain text.
 #[must_use]
 pub fn is_too_long(code: &str) -> bool {
-    if code.len() <= WORK_MAX.isqrt() {
-        return false;
+    first_long_line(code).is_some()
+}
+
+/// The byte offset of the first such line.
+fn first_long_line(code: &str) -> Option<usize> {
+    let mut offset = 0;
+    for line in code.split_inclusive('\n') {
+        if line.len() > MAX_LINE && Condensed::new(line).is_none() {
+            return Some(offset);
+        }
+        offset += line.len();
     }
-    let lengths = code.split('\n').map(str::len).filter(|length| *length > LONG_LINE);
-    lengths.map(|length| length.saturating_mul(length)).fold(0, usize::saturating_add) > WORK_MAX
+    None
+}
+
+/// The byte offset of the first line that is left plain although `label` names a language.
+pub(crate) fn first_skipped_line(label: &str, code: &str) -> Option<usize> {
+    first_long_line(code).filter(|_| !is_plain(label) && syntax(label).is_some())
 }
 
 /// The code as HTML: escaped, tokens in `<span class="k">`, neighbours of one class in one span.
 #[must_use]
 pub fn highlight(label: &str, code: &str) -> String {
     match syntax(label) {
-        Some(syntax) if !is_plain(label) && !is_too_long(code) => tokens(syntax, code),
+        Some(syntax) if !is_plain(label) => tokens(syntax, code),
         _ => escaped(code),
     }
 }
@@ -251,10 +261,13 @@ mod tests {
     }
 
     #[test]
-    fn a_line_without_end_is_shown_plain() {
-        let line = |bytes: usize| format!("echo {} | base64 -d\n", "QUJD".repeat(bytes / 4));
-        assert!(highlight("bash", &line(4_000)).contains("<span"));
-        assert_eq!(highlight("bash", &line(40_000)), line(40_000));
+    fn a_line_is_plain_only_if_it_is_too_long_without_its_runs() {
+        assert!(
+            highlight("bash", &format!("echo {} | base64 -d\n", "QUJD".repeat(10_000))).contains("<span")
+        );
+        let line = "echo a; ".repeat(100);
+        assert!(is_too_long(&line));
+        assert_eq!(highlight("bash", &line), line);
         assert!(!is_too_long(&"let x = 1;\n".repeat(100_000)));
     }
 

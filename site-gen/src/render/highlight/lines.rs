@@ -11,6 +11,7 @@ use foldhash::HashMap;
 use foldhash::fast::FixedState;
 use syntect::parsing::{ParseState, Scope, ScopeStack, SyntaxReference};
 
+use super::budget::Condensed;
 use super::{SCOPES, SYNTAXES};
 
 /// Bytes of a line that is remembered, at most: long ones seldom come again.
@@ -42,13 +43,17 @@ impl State {
     /// Reads a line.
     fn line(&mut self, line: &str) -> Vec<Run> {
         let mut runs = Runs::default();
-        // A grammar that fails leaves its line plain: the code itself must not be lost.
-        let Ok(changes) = self.parse.parse_line(line, &SYNTAXES) else {
+        // A line that is too long, or that the grammar fails on, stays plain.
+        let parsed = Condensed::new(line).and_then(|condensed| {
+            Some((self.parse.parse_line(condensed.text(), &SYNTAXES).ok()?, condensed))
+        });
+        let Some((changes, condensed)) = parsed else {
             runs.add(line, None);
             return runs.runs;
         };
         let mut read = 0;
         for (offset, change) in changes {
+            let offset = condensed.original_offset(offset);
             if offset > read {
                 runs.add(&line[read..offset], class(&self.scopes));
                 read = offset;
