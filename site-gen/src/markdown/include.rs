@@ -30,7 +30,7 @@ pub(crate) struct Include<'a> {
     /// The file, as its author names it.
     pub(crate) file: &'a str,
     /// A part of it: its name, a first and a last line, or stretches as in `ln[1:3,7` and `ln:1-3,7`; empty for all.
-    part: &'a str,
+    pub(super) part: &'a str,
     /// Whether it stands for a block of code, and not only for what is in one.
     pub(super) is_block: bool,
 }

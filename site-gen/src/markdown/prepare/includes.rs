@@ -7,33 +7,119 @@ use foldhash::HashSet;
 use super::lines::continued;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
-use crate::markdown::include::{DEFINITIONS, Included, LIST_EDGES, folder_of, import, include, listed};
+use crate::markdown::include::{
+    DEFINITIONS, Include, Included, LIST_EDGES, folder_of, import, include, listed,
+};
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::{Problem, attributes};
 
 /// The most bytes that includes may add to a page.
 const MAX_INSERTED_BYTES: usize = 1 << 20;
 
-/// The most bytes of included files that are searched for those parts.
-const MAX_READ_BYTES: usize = 16 << 20;
+/// The most include directives that are followed for a page, at all levels.
+const MAX_DIRECTIVES: usize = 10_000;
+
+/// The levels of nested includes that the project loads.
+const MAX_DEPTH: usize = 5;
+
+/// Selecting parts of files may read this many times the bytes that may be added.
+const READ_FACTOR: usize = 16;
+
+/// Reading a line costs at least as much as this many bytes.
+const LINE_COST: usize = 16;
+
+/// What a page that exceeds a limit may add, beyond one copy of each file.
+const REDUCED_ALLOWANCE: usize = 32 << 10;
 
 /// The files that a page may include, and how much of its limits it has used.
 pub(super) struct Includes<'a> {
     files: &'a Included,
     /// The prefix of the keys in `files` for the file being scanned; empty for the page itself.
     scope: String,
-    /// The bytes that includes have added.
-    inserted: usize,
-    /// The bytes of included files that were searched.
-    read: usize,
+    /// The includes that led to the file being scanned, outermost first.
+    ancestors: Vec<Identity<'a>>,
+    budget: Budget,
     /// Whether the scanner is in a list of file names, between two `--8<--` lines.
     is_in_file_list: bool,
+}
+
+/// Identifies a part of a file, whatever relative path it was named by.
+#[derive(Clone, PartialEq)]
+struct Identity<'a> {
+    folder: Option<&'a String>,
+    part: String,
+    text: &'a str,
+}
+
+/// The work that a page's includes have caused.
+#[derive(Clone, Copy, Default)]
+struct Budget {
+    max_inserted: usize,
+    inserted: usize,
+    read: usize,
+    directives: usize,
+}
+
+impl Budget {
+    fn is_exceeded(self) -> bool {
+        self.inserted > self.max_inserted
+            || self.read > READ_FACTOR * self.max_inserted
+            || self.directives > MAX_DIRECTIVES
+    }
+}
+
+/// Why an include directive wasn't followed.
+enum Refusal {
+    OverLimit,
+    TooDeep,
+    Cycle,
+    NoFile,
+    NoPart,
+}
+
+impl Refusal {
+    fn problem(self, file: &str, place: Range<usize>) -> Problem {
+        let (message, hint) = match self {
+            Self::OverLimit => (
+                "the includes of this page exceed the limit of 1 MiB or 10,000 directives; the rest is left out".to_owned(),
+                "include less, or split the page",
+            ),
+            Self::TooDeep => (format!("`{file}` is nested more than {MAX_DEPTH} levels deep"), "include it from a file closer to the page"),
+            Self::Cycle => (format!("`{file}` includes itself"), "remove one include of the cycle"),
+            Self::NoPart => (format!("`{file}` has no part of this name"), "name a part that the file has"),
+            Self::NoFile => (
+                format!("`{file}` can't be brought in: it is missing, hidden, or outside the project"),
+                if file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) {
+                    "what has a dot before its name may be a secret, and is never read: move it, or rename it"
+                } else if file.starts_with("../") {
+                    "to reach above the project's folder, run from there with `--content`"
+                } else {
+                    "if a program writes it, run that first"
+                },
+            ),
+        };
+        Problem::warning("unsupported", place, message).one_of("files that aren't brought in").hint(hint)
+    }
 }
 
 impl<'a> Includes<'a> {
     /// The state at the start of a page.
     pub(super) fn new(files: &'a Included) -> Self {
-        Self { files, scope: String::new(), inserted: 0, read: 0, is_in_file_list: false }
+        let budget = Budget { max_inserted: MAX_INSERTED_BYTES, ..Budget::default() };
+        Self { files, scope: String::new(), ancestors: Vec::new(), budget, is_in_file_list: false }
+    }
+
+    /// If the page has exceeded a limit, the state for scanning it again with a budget in proportion to its files.
+    ///
+    /// The page is incomplete either way, and this keeps a few files that include each other many times from costing
+    /// as much as a megabyte of Markdown.
+    pub(super) fn for_retry(&self) -> Option<Self> {
+        self.budget.is_exceeded().then(|| {
+            let distinct: HashSet<&String> = self.files.values().collect();
+            let bytes: usize = distinct.into_iter().map(String::len).sum();
+            let max_inserted = MAX_INSERTED_BYTES.min(bytes + REDUCED_ALLOWANCE);
+            Self { budget: Budget { max_inserted, ..Budget::default() }, ..Self::new(self.files) }
+        })
     }
 }
 
@@ -55,61 +141,56 @@ impl<'a> Scanner<'a> {
             asked.map(|asked| (asked, end)).or_else(|| self.imported_component(self.at + prefix.len()));
         let Some((include, end)) = asked else { return false };
         let place = self.at + prefix.len()..end;
-        let file = self.file(include.file);
-        self.includes.read += file.map_or(0, String::len);
-        let text = file
-            .filter(|_| self.includes.read <= MAX_READ_BYTES && self.includes.inserted <= MAX_INSERTED_BYTES)
-            .and_then(|file| include.text(file));
-        self.includes.inserted +=
-            text.as_ref().map_or(0, |text| text.len() + prefix.len() * text.lines().count());
-        let problem = match text {
-            _ if self.includes.inserted > MAX_INSERTED_BYTES || self.includes.read > MAX_READ_BYTES => {
-                "this page brings in more than a megabyte, and here it ends".to_owned()
-            }
-            Some(text) => {
-                let title = caption(&self.prepared.source[place.clone()]).filter(|_| include.is_block);
-                let text = title
-                    .map(|title| text.replacen('\n', &format!(" title=\"{title}\"\n"), 1))
-                    .unwrap_or(text);
-                let text = if self.state == State::Markdown {
-                    self.prepare_included(include.file, &text, &place)
-                } else {
-                    text
-                };
+        match self.included_text(&include, prefix, &place) {
+            Ok(text) => {
                 let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
-                self.prepared.parts.extend(
-                    self.includes
-                        .files
-                        .get(&folder_of(include.file))
-                        .map(|folder| (self.at, folder.as_str())),
-                );
+                let folder = self.includes.files.get(&folder_of(include.file));
+                self.prepared.parts.extend(folder.map(|folder| (self.at, folder.as_str())));
                 self.insert(&format!("{prefix}{text}\n"));
-                self.at = end;
-                return true;
             }
-            None if file.is_some() => format!("`{}` has no part of this name", include.file),
-            None => format!(
-                "`{}` can't be brought in: it is missing, hidden, or outside the project",
-                include.file
-            ),
-        };
-        let problem = Problem::warning("unsupported", place, problem).one_of("files that aren't brought in");
-        let hint = match file {
-            Some(_) => "bring in less, or a part that the file has",
-            None if include.file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) => {
-                "what has a dot before its name may be a secret, and is never read: move it, or rename it"
+            Err(refusal) => {
+                self.prepared.problems.push(refusal.problem(include.file, place));
+                // In a fence, the directive stays visible.
+                if self.state != State::Markdown {
+                    return false;
+                }
             }
-            None if include.file.starts_with("../") => {
-                "to reach above the project's folder, run from there with `--content`"
-            }
-            None => "if a program writes it, run that first",
-        };
-        self.prepared.problems.push(problem.hint(hint));
-        if self.state == State::Markdown {
-            self.at = end;
-            return true;
         }
-        false
+        self.at = end;
+        true
+    }
+
+    /// The text that replaces the directive at `place`, which is charged to the page's budget.
+    fn included_text(
+        &mut self,
+        include: &Include<'_>,
+        prefix: &str,
+        place: &Range<usize>,
+    ) -> Result<String, Refusal> {
+        if self.includes.budget.is_exceeded() {
+            return Err(Refusal::OverLimit);
+        }
+        self.includes.budget.directives += 1;
+        let is_too_deep = self.includes.ancestors.len() >= MAX_DEPTH;
+        let file =
+            self.file(include.file).ok_or(if is_too_deep { Refusal::TooDeep } else { Refusal::NoFile })?;
+        let folder = self.includes.files.get(&folder_of(&format!("{}{}", self.includes.scope, include.file)));
+        let identity = Identity { folder, part: include.part.to_owned(), text: file };
+        let is_markdown = self.state == State::Markdown;
+        if is_markdown && !include.is_block && self.includes.ancestors.contains(&identity) {
+            return Err(Refusal::Cycle);
+        }
+        let budget = &mut self.includes.budget;
+        budget.read += file.len().max(LINE_COST * memchr::memchr_iter(b'\n', file.as_bytes()).count());
+        let mut text = include.text(file).ok_or(Refusal::NoPart)?;
+        budget.inserted += text.len() + prefix.len() * text.lines().count();
+        if budget.is_exceeded() {
+            return Err(Refusal::OverLimit);
+        }
+        if let Some(title) = caption(&self.prepared.source[place.clone()]).filter(|_| include.is_block) {
+            text = text.replacen('\n', &format!(" title=\"{title}\"\n"), 1);
+        }
+        Ok(if is_markdown { self.prepare_included(include.file, identity, &text, place) } else { text })
     }
 
     /// Whether a line is an include even if its file is missing. Otherwise a link stays a link, a shortcode is reported
@@ -129,7 +210,13 @@ impl<'a> Scanner<'a> {
     }
 
     /// Prepares an included Markdown file. Its problems are reported at `place`, the include directive.
-    fn prepare_included(&mut self, file: &str, text: &str, place: &Range<usize>) -> String {
+    fn prepare_included(
+        &mut self,
+        file: &str,
+        identity: Identity<'a>,
+        text: &str,
+        place: &Range<usize>,
+    ) -> String {
         let behind_front_matter = text
             .strip_prefix("---\n")
             .filter(|rest| {
@@ -149,10 +236,11 @@ impl<'a> Scanner<'a> {
             ..Prepared::of(text, is_mdx, false, dialect)
         };
         let scope = format!("{}{file}\n", self.includes.scope);
+        let ancestors = [&self.includes.ancestors[..], &[identity]].concat();
         let mut inner =
-            Scanner::new(prepared, 0, Includes { scope, is_in_file_list: false, ..self.includes });
+            Scanner::new(prepared, 0, Includes { scope, ancestors, is_in_file_list: false, ..self.includes });
         inner.read_all();
-        (self.includes.inserted, self.includes.read) = (inner.includes.inserted, inner.includes.read);
+        self.includes.budget = inner.includes.budget;
         let prepared = inner.finish();
         (self.prepared.boxes, self.prepared.filled) = (prepared.boxes, prepared.filled);
         self.prepared.is_incomplete |= prepared.is_incomplete;

@@ -34,7 +34,7 @@ use super::include::{Included, MACROS};
 use super::{Dialect, FrontMatter, Problem};
 
 /// The text to parse, and the way back to the original.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Prepared<'a> {
     /// The file as it is.
     pub(super) source: &'a str,
@@ -170,17 +170,21 @@ pub(super) fn prepare<'a>(
     included: &'a Included,
     opening: &str,
 ) -> Prepared<'a> {
-    let text = String::with_capacity((page.source.len() - start) * 65 / 64);
     let macros = included.get(MACROS).map_or("", String::as_str);
-    let mut scanner = Scanner::new(
-        Prepared { text, macros, values: Some(included), ..page },
-        start,
-        Includes::new(included),
-    );
-    if !opening.is_empty() {
-        scanner.insert(opening);
+    let scan = |includes| {
+        let text = String::with_capacity((page.source.len() - start) * 65 / 64);
+        let mut scanner =
+            Scanner::new(Prepared { text, macros, values: Some(included), ..page.clone() }, start, includes);
+        if !opening.is_empty() {
+            scanner.insert(opening);
+        }
+        scanner.read_all();
+        scanner
+    };
+    let mut scanner = scan(Includes::new(included));
+    if let Some(includes) = scanner.includes.for_retry() {
+        scanner = scan(includes);
     }
-    scanner.read_all();
     scanner.append_definitions();
     scanner.finish()
 }
