@@ -4,20 +4,24 @@ use std::ops::Range;
 
 use pulldown_cmark::Event;
 
+use super::tables::dropped_cells;
 use crate::markdown::emphasis::unhinged;
 use crate::markdown::marks::with_marks;
 use crate::markdown::metadata::Located;
-use crate::markdown::{Dialect, literal_chars};
+use crate::markdown::{Dialect, Problem, literal_chars};
 
 /// Parses `markdown`, merging adjacent text events. `place` maps a range of it to the source file.
+/// Text that the parser drops is reported in `problems`.
 pub(super) fn events(
     markdown: &str,
     dialect: Dialect,
     place: impl Fn(Range<usize>) -> Range<usize>,
+    problems: &mut Vec<Problem>,
 ) -> Vec<Located> {
     let mut events: Vec<Located> = Vec::new();
-    let read = literal_chars::events(markdown, dialect).into_iter();
-    let mut read = read.map(|(event, range)| (unhinged(event), place(range))).peekable();
+    let read = literal_chars::events(markdown, dialect);
+    problems.extend(dropped_cells(markdown, &read, &place));
+    let mut read = read.into_iter().map(|(event, range)| (unhinged(event), place(range))).peekable();
     while let Some((mut event, mut range)) = read.next() {
         // The parser splits text at every character that could have been markup.
         if let Event::Text(text) = &mut event {

@@ -12,7 +12,7 @@ use crate::markdown::link_definition;
 impl Walker<'_> {
     /// Parses `text` as blocks and adds the result. `place` maps a range of it to the source file.
     pub(in crate::markdown) fn fragment(&mut self, text: &str, place: impl Fn(Range<usize>) -> Range<usize>) {
-        let events = events(text, self.options.dialect, place);
+        let events = events(text, self.options.dialect, place, &mut self.body.problems);
         self.walk(&events);
     }
 
@@ -24,8 +24,12 @@ impl Walker<'_> {
         let first = &text[..text.ceil_char_boundary(1)];
         let room = if self.written(&(offset..offset + first.len())) == first { text.len() } else { 0 };
         let in_file = |at: usize| offset + at.saturating_sub(1).min(room);
-        let mut events =
-            events(&guarded, self.options.dialect, |range| in_file(range.start)..in_file(range.end));
+        let mut events = events(
+            &guarded,
+            self.options.dialect,
+            |range| in_file(range.start)..in_file(range.end),
+            &mut self.body.problems,
+        );
         events.retain(|(event, _)| {
             !matches!(event, Event::Start(Tag::Paragraph) | Event::End(TagEnd::Paragraph))
         });

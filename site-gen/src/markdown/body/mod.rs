@@ -57,7 +57,9 @@ impl Body {
     ///
     /// `has_title` says that the page is called something already: then only a first heading at its very beginning is its title.
     pub(super) fn parse(prepared: &Prepared<'_>, options: ParseOptions, has_title: bool) -> Self {
-        let mut events = events(&prepared.text, options.dialect, |range| prepared.original_range(&range));
+        let mut walker = Walker::new(prepared, options);
+        let place = |range| prepared.original_range(&range);
+        let mut events = events(&prepared.text, options.dialect, place, &mut walker.body.problems);
         for (event, _) in &mut events {
             if let Event::Text(text) | Event::Code(text) = event {
                 prepare::unmark(text, &prepared.boxes);
@@ -73,7 +75,6 @@ impl Body {
         {
             events.drain(..3);
         }
-        let mut walker = Walker::new(prepared, options);
         let title = title_events(&events, has_title);
         let after_title = title.as_ref().map_or(0, |title| title.end);
         if let Some(title) = title.clone() {

@@ -1,8 +1,11 @@
 //! Tables.
 
+use std::ops::Range;
+
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::markdown::metadata::Located;
+use crate::markdown::{Problem, attributes};
 
 /// A table’s accessible name: the text of its header cells.
 pub(super) fn table_label(inside: &[Located]) -> String {
@@ -21,4 +24,38 @@ pub(super) fn table_label(inside: &[Located]) -> String {
     }
     cells.retain(|cell| !cell.trim().is_empty());
     cells.join(", ")
+}
+
+/// Reports the cells that GFM drops from rows that are longer than the header.
+///
+/// The ranges of `events` refer to `markdown`; `place` maps them to the source file.
+pub(super) fn dropped_cells(
+    markdown: &str,
+    events: &[Located],
+    place: impl Fn(Range<usize>) -> Range<usize>,
+) -> Vec<Problem> {
+    const SHOWN_MAX: usize = 40;
+    let problems = events.windows(2).filter_map(|pair| {
+        let [(Event::End(TagEnd::TableCell), cell), (Event::End(TagEnd::TableRow), row)] = pair else {
+            return None;
+        };
+        let rest = markdown.get(cell.end..row.end)?;
+        let dropped = rest.trim_matches(|c: char| c == '|' || c.is_whitespace());
+        let is_comment = dropped
+            .strip_prefix("<!--")
+            .is_some_and(|rest| rest.split_once("-->").is_some_and(|(_, after)| after.is_empty()));
+        if dropped.is_empty() || is_comment || attributes::is_line(dropped) {
+            return None;
+        }
+        let start = cell.end + rest.find(dropped)?;
+        let shown = &dropped[..dropped.floor_char_boundary(SHOWN_MAX)];
+        let message = format!("this row has more cells than the table's header: `{shown}` is left out");
+        let problem = Problem::warning("unsupported", place(start..start + dropped.len()), message);
+        Some(
+            problem
+                .one_of("rows with too many cells")
+                .hint("write a pipe inside a cell as `\\|`, even in code, or add a column"),
+        )
+    });
+    problems.collect()
 }

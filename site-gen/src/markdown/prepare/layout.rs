@@ -20,6 +20,8 @@ pub(super) struct Layout {
     pub(super) last_was_blank: bool,
     /// Whether a line has started with a tag since the last blank line. Indented lines below it are not code.
     pub(super) is_in_html: bool,
+    /// Whether the last line of text was a table row.
+    pub(super) is_in_table: bool,
 }
 
 impl Layout {

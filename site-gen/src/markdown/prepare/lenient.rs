@@ -53,7 +53,8 @@ impl Scanner<'_> {
     }
 }
 
-fn is_rule(line: &str) -> bool {
+/// Whether a line is the delimiter row of a table.
+pub(super) fn is_rule(line: &str) -> bool {
     line.contains('|') && line.contains('-') && line.chars().all(|c| "|-: \t".contains(c))
 }
 

@@ -15,6 +15,7 @@ mod lines;
 mod mdx;
 mod scanner;
 mod shortcodes;
+mod tables;
 #[cfg(test)]
 mod tests;
 

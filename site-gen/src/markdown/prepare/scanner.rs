@@ -240,6 +240,7 @@ impl<'a> Scanner<'a> {
         let mut changes = if is_code { Vec::new() } else { emphasis::hinges(line) };
         if !is_code {
             let start = self.at;
+            changes.extend(self.escape_pipes_in_code(end));
             let is_first = self.layout.last_was_blank;
             let (foreign, problems) = foreign::changes(&self.prepared, start..end, is_first);
             let place = |range: Range<usize>| start + range.start..start + range.end;
