@@ -1,16 +1,18 @@
 //! TeX → MathML, which browsers draw by themselves.
 
-use std::sync::LazyLock;
+use math_core::{LatexToMathML, MathDisplay};
 
-use math_core::{LatexToMathML, MathCoreConfig, MathDisplay};
-
-use super::Dialect;
 use super::html::{self, Token};
 use super::macros::Macros;
+use super::{Dialect, equations};
 use crate::base::guard::tried_on_stack;
 
-static CONVERTER: LazyLock<Option<LatexToMathML>> =
-    LazyLock::new(|| LatexToMathML::new(MathCoreConfig::default()).ok());
+/// Converts the formulas of one page, whose macros and equation numbers carry over from one formula to the next.
+#[derive(Debug)]
+pub(super) struct Converter {
+    macros: Macros,
+    library: LatexToMathML,
+}
 
 /// The most bytes of a formula.
 const LONGEST: usize = 10_000;
@@ -39,23 +41,34 @@ const STYLES: [(&str, &str); 12] = [
     ("font-variant-caps", "m-caps"),
 ];
 
-/// A formula as MathML, or what is wrong with it. One that only defines macros is empty.
-pub(super) fn mathml(tex: &str, is_block: bool, macros: &mut Macros) -> Result<String, String> {
-    let expanded =
-        (tex.len() <= LONGEST).then(|| macros.expanded(tex)).flatten().filter(|tex| tex.len() <= LONGEST);
-    let tex =
-        expanded.ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros have no end"))?;
-    if tex.trim().is_empty() {
-        return Ok(String::new());
+impl Converter {
+    /// Creates a converter with the site's macro definitions.
+    pub(super) fn new(definitions: &str) -> Self {
+        Self { macros: Macros::new(definitions), library: LatexToMathML::default() }
     }
-    let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
-    let convert = || {
-        let converted = CONVERTER.as_ref()?.convert_with_local_state(tex.trim(), display);
-        Some(converted.map(|result| result.mathml).map_err(|error| error.to_string()))
-    };
-    let converted = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert).flatten();
-    let mathml = converted.ok_or("the converter fails on it")??;
-    rewritten(&mathml).ok_or_else(|| "it holds markup, a label or an address that no formula may".to_owned())
+
+    /// Converts a formula to MathML, or returns an error message. A formula that only defines macros gives an empty string.
+    pub(super) fn mathml(&mut self, tex: &str, is_block: bool) -> Result<String, String> {
+        let expanded = (tex.len() <= LONGEST)
+            .then(|| self.macros.expanded(tex))
+            .flatten()
+            .filter(|tex| tex.len() <= LONGEST);
+        let tex = expanded
+            .ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros have no end"))?;
+        if tex.trim().is_empty() {
+            return Ok(String::new());
+        }
+        let tex = equations::normalize(&tex, is_block);
+        let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
+        let convert = || {
+            let converted = self.library.convert_with_global_state(tex.trim(), display);
+            converted.map(|result| result.mathml).map_err(|error| error.to_string())
+        };
+        let mathml = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert)
+            .ok_or("the converter fails on it")??;
+        rewritten(&mathml)
+            .ok_or_else(|| "it holds markup, a label or an address that no formula may".to_owned())
+    }
 }
 
 /// With every tag spelled anew, if it is a formula and nothing else. The library writes the names of operators, labels and addresses

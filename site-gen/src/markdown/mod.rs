@@ -12,6 +12,7 @@ mod demo_fence;
 mod dialect;
 mod duration;
 mod emphasis;
+mod equations;
 mod fence;
 mod foreign;
 mod front_matter;

@@ -5,11 +5,29 @@ use std::ops::Range;
 use pulldown_cmark::Event;
 
 use super::Walker;
-use crate::markdown::macros::Macros;
+use crate::markdown::math::Converter;
 use crate::markdown::metadata::Located;
 use crate::markdown::{Piece, Problem, math, name};
 
 impl Walker<'_> {
+    fn converter(&mut self) -> &mut Converter {
+        self.converter.get_or_insert_with(|| Converter::new(self.definitions))
+    }
+
+    /// Fills in the equation references of the finished page, and reports those without a target.
+    pub(super) fn resolve_equation_references(&mut self) {
+        let metadata = self.body.metadata.iter_mut().flat_map(|field| &mut field.pieces);
+        for piece in self.body.pieces.iter_mut().chain(&mut self.body.title_pieces).chain(metadata) {
+            if let Piece::Math { mathml, .. } = piece {
+                self.labels.resolve(mathml);
+            }
+        }
+        self.body.problems.extend(self.labels.undefined().map(|(label, span)| {
+            Problem::warning("math", span, format!("no equation on this page has the label `{label}`"))
+                .hint("add `\\label{…}` to a numbered equation; references don't reach other pages")
+        }));
+    }
+
     /// Adds what is between two dollar signs: a formula, or the text between two prices.
     pub(super) fn inline_math(&mut self, tex: &str, span: &Range<usize>) {
         let behind = self.source.get(span.end..).unwrap_or_default();
@@ -27,9 +45,12 @@ impl Walker<'_> {
             let written = self.written(span).to_owned();
             return self.piece(Piece::Markdown(Event::Text(written.into())));
         }
-        match math::mathml(tex, is_block, self.macros.get_or_insert_with(|| Macros::new(self.definitions))) {
+        match self.converter().mathml(tex, is_block) {
             Ok(mathml) if mathml.is_empty() => {}
-            Ok(mathml) => self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block }),
+            Ok(mathml) => {
+                self.body.ids.extend(self.labels.record(&mathml, span));
+                self.piece(Piece::Math { tex: tex.trim().to_owned(), mathml, is_block });
+            }
             // With no TeX command, in a project without formulas, this is probably a shell variable.
             Err(_)
                 if !is_block
@@ -63,10 +84,12 @@ impl Walker<'_> {
             if !math::is_marked(tex) && !math::is_formula(tex, behind, self.options.dialect) {
                 return Event::Text(format!("${tex}$").into());
             }
-            let (tex, macros) =
-                (tex.trim_matches('`'), self.macros.get_or_insert_with(|| Macros::new(self.definitions)));
+            let tex = tex.trim_matches('`');
             Event::Text(
-                math::mathml(tex, false, macros).map_or(tex.to_owned(), |mathml| math::plain(&mathml)).into(),
+                self.converter()
+                    .mathml(tex, false)
+                    .map_or(tex.to_owned(), |mathml| math::plain(&mathml))
+                    .into(),
             )
         });
         name(&events.collect::<Vec<_>>())

@@ -24,9 +24,10 @@ use self::events::{contents, events};
 use self::headings::title_events;
 use self::tables::table_label;
 pub use self::word_count::words;
+use super::equations::Labels;
 use super::foreign::GAP;
-use super::macros::Macros;
 use super::mapped_text::Stretched;
+use super::math::Converter;
 use super::metadata::{self, Located, RawField};
 use super::prepare::{self, Prepared};
 use super::raw_html::RawHtml;
@@ -122,9 +123,11 @@ pub(super) struct Walker<'a> {
     parts: &'a BTreeMap<usize, &'a str>,
     /// Whether components are part of the text.
     pub(super) is_mdx: bool,
-    /// The site's macros as they are written, and all that the page has from its first formula on.
+    /// The site's TeX macro definitions.
     definitions: &'a str,
-    macros: Option<Macros>,
+    /// Created for the first formula.
+    converter: Option<Converter>,
+    labels: Labels,
     pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
     /// How many links are open.
@@ -148,7 +151,8 @@ impl<'a> Walker<'a> {
             body: Body::default(),
             html: RawHtml::default(),
             definitions: prepared.macros,
-            macros: None,
+            converter: None,
+            labels: Labels::default(),
             slugs: Slugs::default(),
             quotes: Vec::new(),
             links: 0,
@@ -336,6 +340,7 @@ impl<'a> Walker<'a> {
 
     fn finish(mut self) -> Body {
         self.close_html();
+        self.resolve_equation_references();
         self.name_raw_headings();
         if self.options.dialect.syntax().tab_and_term_ids {
             self.name_tabs_and_terms();

@@ -7,7 +7,7 @@ use pulldown_cmark::Event;
 use super::Walker;
 use crate::base::language::is_ideograph;
 use crate::markdown::metadata::Located;
-use crate::markdown::{Piece, attributes, foreign};
+use crate::markdown::{Piece, attributes, equations, foreign};
 
 impl Walker<'_> {
     /// Adds text, applying a leading attribute list and turning bare URLs into links.
@@ -44,6 +44,19 @@ impl Walker<'_> {
         if self.links > 0 || self.is_inside("a") {
             return self.plain(text);
         }
+        let mut at = 0;
+        if self.options.dialect.has_formulas {
+            for reference in equations::references_in(text) {
+                self.text_with_urls(&text[at..reference.start], span);
+                at = reference.end;
+                self.math(&text[reference], false, span);
+            }
+        }
+        self.text_with_urls(&text[at..], span);
+    }
+
+    /// Adds text, turning bare URLs into links.
+    fn text_with_urls(&mut self, text: &str, span: &Range<usize>) {
         let mut at = 0;
         for (range, address) in attributes::addresses(text) {
             self.plain(&text[at..range.start]);

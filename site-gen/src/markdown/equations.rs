@@ -1,0 +1,152 @@
+//! Equation numbers, tags and references.
+//!
+//! The converter numbers the rows of `equation`, `align`, `gather` and `multline`, and accepts `\tag` and `\label` only
+//! there. This module rewrites the other forms that MathJax and KaTeX accept, and resolves references once the whole
+//! page is known, so that they can point forward.
+
+use std::ops::Range;
+
+use foldhash::HashMap;
+use percent_encoding::percent_decode_str;
+
+/// The commands that refer to a label, the prefix that marks their target until it is resolved, and the characters around the number.
+const REFERENCES: [(&str, &str, [&str; 2]); 2] =
+    [(r"\eqref", "EQREF-", ["(", ")"]), (r"\ref", "REF-", ["", ""])];
+
+/// The environments in which each row can have its own number.
+const MULTI_ROW: [&str; 4] = ["align", "alignat", "gather", "multline"];
+
+/// The range and the argument of each use of `command{…}` in `tex`.
+fn uses<'a>(tex: &'a str, command: &str) -> Vec<(Range<usize>, &'a str)> {
+    let (mut found, mut at) = (Vec::new(), 0);
+    while let Some(start) = tex[at..].find(command).map(|offset| at + offset) {
+        at = start + command.len();
+        let Some(rest) = tex[at..].trim_start().strip_prefix('{') else { continue };
+        let mut depth = 1;
+        let is_end = |character| {
+            depth += i32::from(character == '{') - i32::from(character == '}');
+            depth == 0
+        };
+        let Some(length) = rest.find(is_end) else { break };
+        at = tex.len() - rest.len() + length + 1;
+        found.push((start..at, &rest[..length]));
+    }
+    found
+}
+
+/// Replaces each use of `command{…}` by a function of its argument.
+fn replace_uses(tex: &str, command: &str, replacement: impl Fn(&str) -> String) -> String {
+    let (mut replaced, mut at) = (String::new(), 0);
+    for (range, argument) in uses(tex, command) {
+        replaced.extend([&tex[at..range.start], &replacement(argument)]);
+        at = range.end;
+    }
+    replaced + &tex[at..]
+}
+
+/// The ranges of the references in some prose, which MathJax typesets without dollar signs.
+pub(super) fn references_in(text: &str) -> Vec<Range<usize>> {
+    let mut ranges: Vec<_> =
+        REFERENCES.iter().flat_map(|(command, ..)| uses(text, command)).map(|(range, _)| range).collect();
+    ranges.sort_by_key(|range| range.start);
+    ranges.dedup_by(|next, previous| next.start < previous.end);
+    ranges
+}
+
+/// Rewrites the tags, labels and references of a formula for the converter.
+pub(super) fn normalize(tex: &str, is_block: bool) -> String {
+    let tex = REFERENCES.iter().rev().fold(tex.to_owned(), |tex, (command, prefix, _)| {
+        // A placeholder keeps a rewritten `\ref` from being rewritten again as an `\eqref`.
+        replace_uses(&tex, command, |label| format!("\\REFERENCE {{{prefix}{label}}}"))
+    });
+    let tex = tex.replace(r"\REFERENCE ", r"\eqref");
+    let environments = uses(&tex, r"\begin");
+    if environments.iter().any(|(_, name)| MULTI_ROW.contains(&name.trim_end_matches('*'))) {
+        return tex;
+    }
+    let (tags, labels) = (uses(&tex, r"\tag"), uses(&tex, r"\label"));
+    let is_unnumbered = tex.contains(r"\nonumber") || tex.contains(r"\notag");
+    if tags.is_empty() && labels.is_empty() && !is_unnumbered {
+        return tex;
+    }
+    // One formula has room for one number. Any others become text where they are.
+    let tag = tags.first().filter(|_| tags.len() == 1 && is_block).map(|(_, tag)| format!("\\tag{{{tag}}}"));
+    let body = replace_uses(&tex, r"\tag", |own| {
+        if tag.is_some() { String::new() } else { format!("\\qquad\\text{{({own})}}") }
+    });
+    let mut body = replace_uses(&body, r"\label", |_| String::new());
+    for command in [
+        r"\nonumber",
+        r"\notag",
+        r"\begin{equation}",
+        r"\end{equation}",
+        r"\begin{equation*}",
+        r"\end{equation*}",
+    ] {
+        body = body.replace(command, " ");
+    }
+    let is_starred = environments.iter().any(|(_, name)| *name == "equation*");
+    if tag.is_none() && (!tags.is_empty() || !is_block || is_unnumbered || is_starred) {
+        return body;
+    }
+    let label = labels.first().map(|(_, label)| format!("\\label{{{label}}}"));
+    format!(
+        "\\begin{{equation}}{body}\n{}{}\\end{{equation}}",
+        tag.unwrap_or_default(),
+        label.unwrap_or_default()
+    )
+}
+
+/// The labeled equations of a page, and the references to them.
+#[derive(Debug, Default)]
+pub(super) struct Labels {
+    /// The number of each label's equation, as HTML. Labels are percent-encoded.
+    numbers: HashMap<String, String>,
+    /// Each referenced label, and the range of the formula in the source file.
+    references: Vec<(String, Range<usize>)>,
+}
+
+impl Labels {
+    /// Records the labels and references in a converted formula. Returns the ids that it defines.
+    pub(super) fn record(&mut self, mathml: &str, span: &Range<usize>) -> Vec<String> {
+        for (_, prefix, _) in REFERENCES {
+            let start = format!("<a href=\"#{prefix}");
+            let labels = mathml.split(&start).skip(1).filter_map(|rest| rest.split('"').next());
+            self.references.extend(labels.map(|label| (label.to_owned(), span.clone())));
+        }
+        let labeled = mathml.split(" id=\"").skip(1).filter_map(|rest| {
+            let (id, rest) = rest.split_once("\"><mtext>(")?;
+            self.numbers.entry(id.to_owned()).or_insert(rest.split_once(")</mtext>")?.0.to_owned());
+            Some(id.to_owned())
+        });
+        labeled.collect()
+    }
+
+    /// The references to labels that the page doesn't define.
+    pub(super) fn undefined(&self) -> impl Iterator<Item = (String, Range<usize>)> {
+        let undefined = self.references.iter().filter(|(label, _)| !self.numbers.contains_key(label));
+        undefined
+            .map(|(label, span)| (percent_decode_str(label).decode_utf8_lossy().into_owned(), span.clone()))
+    }
+
+    /// Fills in the references of a converted formula.
+    pub(super) fn resolve(&self, mathml: &mut String) {
+        if self.references.is_empty() {
+            return;
+        }
+        for (_, prefix, [open, close]) in REFERENCES {
+            let start = format!("<a href=\"#{prefix}");
+            let mut parts = mathml.split(&start);
+            let mut resolved = parts.next().unwrap_or_default().to_owned();
+            for part in parts {
+                let label = part.split('"').next().unwrap_or_default();
+                resolved += &match self.numbers.get(label) {
+                    Some(number) => format!("<a href=\"#{label}\">{open}{number}{close}</a>"),
+                    None => format!("{open}??{close}"),
+                };
+                resolved += part.split_once("</a>").map_or("", |(_, rest)| rest);
+            }
+            *mathml = resolved;
+        }
+    }
+}
