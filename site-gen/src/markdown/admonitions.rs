@@ -275,7 +275,7 @@ pub(super) fn arguments(text: &str) -> Vec<(&str, &str)> {
         let key_end = rest.find(['=', '"', '`', ' ']).filter(|end| rest[*end..].starts_with('='));
         let (key, value) = key_end.map_or(("", rest), |end| (rest[..end].trim(), &rest[end + 1..]));
         let quote = value.chars().next().filter(|first| matches!(first, '"' | '`' | '\''));
-        let (value, behind) = match quote.and_then(|quote| value[1..].split_once(quote)) {
+        let (value, behind) = match quote.and_then(|quote| split_at_closing_quote(&value[1..], quote)) {
             Some(parts) => parts,
             None => value.split_once(char::is_whitespace).unwrap_or((value, "")),
         };
@@ -283,6 +283,12 @@ pub(super) fn arguments(text: &str) -> Vec<(&str, &str)> {
         rest = behind.trim_start();
     }
     arguments
+}
+
+/// Splits at the quote that ends a value. An escaped quote keeps its backslash, which Markdown removes.
+fn split_at_closing_quote(text: &str, quote: char) -> Option<(&str, &str)> {
+    let unescaped = text.match_indices(quote).find(|(at, _)| quote == '`' || !text[..*at].ends_with('\\'));
+    unescaped.map(|(at, _)| (&text[..at], &text[at + 1..])).or_else(|| text.split_once(quote))
 }
 
 #[cfg(test)]

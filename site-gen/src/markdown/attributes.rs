@@ -54,16 +54,11 @@ fn quoted_words(text: &str) -> Vec<&str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-/// The width and height in a list of attributes, as HTML has them.
-pub(super) fn sizes(list: &str) -> String {
+/// The `name=value` pairs of an attribute list, without quotes.
+pub(super) fn pairs(list: &str) -> Vec<(&str, &str)> {
     let words = quoted_words(list.trim_matches(['{', '}', ':', ' ']));
-    let sizes = ["width", "height"].into_iter().filter_map(|name| {
-        let value = words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))?;
-        let digits = value.trim_matches('"').trim_end_matches("px");
-        let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-        is_number.then(|| format!(" {name}=\"{digits}\""))
-    });
-    sizes.collect()
+    let pairs = words.into_iter().filter_map(|word| word.split_once('='));
+    pairs.map(|(name, value)| (name, value.trim_matches(['"', '\'']))).collect()
 }
 
 /// The title of a code block: `js [config.js]`, `js title="config.js"`.
@@ -185,8 +180,7 @@ mod tests {
         for text in ["{a}", "{}", "{ x, y }", "{% raw %}", "{{ x }}", "(a)", "{1=2"] {
             assert_eq!(length(text), 0, "{text}");
         }
-        assert_eq!(sizes("{ width=\"300\" height=20px align=left }"), " width=\"300\" height=\"20\"");
-        assert_eq!(sizes("{ height=1 height=2 }"), " height=\"1\"");
+        assert_eq!(pairs("{ width=\"3 0\" .a height='2' }"), [("width", "3 0"), ("height", "2")]);
     }
 
     #[test]

@@ -18,6 +18,7 @@ mod foreign;
 mod front_matter;
 mod hero;
 mod html;
+mod image_layout;
 mod include;
 mod literal_chars;
 mod macros;

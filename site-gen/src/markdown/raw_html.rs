@@ -8,6 +8,7 @@ use pulldown_cmark::Event;
 use super::admonitions::{self, BoxKind};
 use super::body::{Walker, words};
 use super::html::{self, Tag, Token, Verdict};
+use super::image_layout::ImageLayout;
 use super::mapped_text::Stretched;
 use super::prepare::{self, Marker};
 use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, foreign};
@@ -329,7 +330,9 @@ impl Walker<'_> {
         if self.html.open.len() >= DEPTH_MAX {
             return self.piece(Piece::Markdown(Event::Text(tag.source.to_owned().into())));
         }
-        let (written, refused) = html::clean(tag);
+        let (written, mut refused) = html::clean(tag);
+        // `image` converts the style, and reports what it can't.
+        refused.retain(|name| tag.name != "img" || name != "style");
         let classes: Vec<&str> = tag.attribute("class").unwrap_or_default().split_whitespace().collect();
         self.tell_dress(tag, &refused, &classes, &span);
         self.body.ids.extend(tag.attribute("id").or_else(|| tag.attribute("name")).map(authors_id));
@@ -348,17 +351,7 @@ impl Walker<'_> {
                 self.piece(Piece::LinkStart(link));
                 end = vec![Piece::LinkEnd];
             }
-            ("img", Some(address)) => {
-                let link = self.link_of(tag, address, &span);
-                let alternative = tag.attribute("alt").unwrap_or_default().to_owned();
-                let sizes = ["width", "height"].into_iter().filter_map(|name| {
-                    let digits = tag.attribute(name)?.trim_end_matches("px");
-                    let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-                    is_number.then(|| format!(" {name}=\"{digits}\""))
-                });
-                let attributes = sizes.collect();
-                self.piece(Piece::Image { link, alternative, attributes });
-            }
+            ("img", Some(address)) => self.image(tag, address, &span),
             ("video" | "audio", _) if self.links_to_film(tag, &span) => return,
             ("video" | "audio" | "source" | "track", _) => self.media(tag, &span),
             // Style sheets lay a summary out with its marker: its words have to be one thing.
@@ -430,8 +423,23 @@ impl Walker<'_> {
         true
     }
 
-    /// The link of an `<a>` or an `<img>`.
+    /// Adds an `<img>`.
+    fn image(&mut self, tag: &Tag<'_>, address: &str, span: &Range<usize>) {
+        let link = self.link_of(tag, address, span);
+        let alternative = html::unescaped(tag.attribute("alt").unwrap_or_default());
+        let attributes: Vec<_> = tag.attributes.iter().map(|(name, value)| (name.as_str(), *value)).collect();
+        let layout = ImageLayout::read(&attributes);
+        self.body.problems.extend(layout.problem(span));
+        self.piece(Piece::Image { link, alternative, attributes: layout.attributes() });
+    }
+
+    /// Records the link of an `<a>` or an `<img>`. The renderer writes a new tag for it, so its id gets an element of its own.
     fn link_of(&mut self, tag: &Tag<'_>, address: &str, span: &Range<usize>) -> usize {
+        let id = tag.attribute("id").or_else(|| tag.attribute("name").filter(|_| tag.name == "a"));
+        if let Some(id) = id.filter(|id| !id.is_empty()) {
+            let anchor = Tag { name: "span".to_owned(), attributes: vec![("id".to_owned(), id)], source: "" };
+            self.piece(Piece::Html(html::clean(&anchor).0 + "</span>"));
+        }
         let title = html::unescaped(tag.attribute("title").unwrap_or_default());
         self.link(&html::unescaped(address), &title, tag.name == "img", span)
     }

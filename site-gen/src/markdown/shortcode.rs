@@ -154,12 +154,7 @@ impl<'a> Shortcode<'a> {
             "ref" | "relref" | "absurl" | "relurl" => self.said(&["", "path"]).map(str::to_owned),
             // A part of a name, which only the theme can complete.
             "imgproc" if self.said(&[""]).is_some_and(|name| !name.contains('.')) => None,
-            "figure" | "img" | "image" | "imgproc" => {
-                let alternative = self.said(&["alt", "caption", "title"]).unwrap_or_default();
-                let caption =
-                    self.said(&["caption", "title"]).map_or(String::new(), |words| format!("<br>{words}"));
-                Some(format!("![{alternative}](<{}>){caption}", self.said(&["src", "link", ""])?))
-            }
+            "figure" | "img" | "image" | "imgproc" => self.figure(),
             _ if let Some(file) = self.said(&["src", ""]).filter(|file| is_picture(file.as_ref())) => {
                 Some(format!("![{}](<{file}>)", self.said(&["alt", "caption", "title"]).unwrap_or_default()))
             }
@@ -174,6 +169,32 @@ impl<'a> Shortcode<'a> {
             _ if self.said(&["image"]).is_some() => None,
             _ => self.said(&["text", "link", "href"]).map(|_| self.words()).filter(|words| !words.is_empty()),
         }
+    }
+
+    /// Hugo's `figure` as Markdown: an image, optionally linked, above its title, caption and attribution.
+    fn figure(&self) -> Option<String> {
+        let argument = |key: &str| self.said(&[key]).filter(|value| !value.is_empty());
+        let linked =
+            |text: &str, url: Option<&str>| url.map_or(text.to_owned(), |url| format!("[{text}](<{url}>)"));
+        let mut alternative = self.said(&["alt", "caption", "title"]).unwrap_or_default().to_owned();
+        if alternative.matches('[').count() != alternative.matches(']').count() {
+            alternative = alternative.replace('[', "&#91;").replace(']', "&#93;");
+        }
+        let mut image = format!("![{alternative}](<{}>)", self.said(&["src", "link", ""])?);
+        let sizes = ["width", "height"].into_iter().filter_map(|key| {
+            argument(key)
+                .filter(|size| !size.contains(['"', '{', '}']))
+                .map(|size| format!(" {key}=\"{size}\""))
+        });
+        let sizes: String = sizes.collect();
+        if !sizes.is_empty() {
+            image += &format!("{{{sizes} }}");
+        }
+        let anchor = argument("id").map(|id| format!("<span id=\"{}\"></span>", id.replace('"', "&quot;")));
+        let image = anchor.unwrap_or_default() + &linked(&image, argument("src").and(argument("link")));
+        let attribution = argument("attr").map(|text| linked(text, argument("attrlink")));
+        let lines = [Some(image.as_str()), argument("title"), argument("caption"), attribution.as_deref()];
+        Some(lines.into_iter().flatten().collect::<Vec<_>>().join("<br>"))
     }
 
     /// A link or a formula that `text` begins with and ends on the same line: its bytes, and the same as Markdown.

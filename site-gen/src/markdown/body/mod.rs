@@ -32,7 +32,10 @@ use super::metadata::{self, Located, RawField};
 use super::prepare::{self, Prepared};
 use super::raw_html::RawHtml;
 use super::slug::Slugs;
-use super::{Fence, Field, Heading, Link, ParseOptions, Piece, Problem, attributes, plain_text, shortcode};
+use super::{
+    Fence, Field, Heading, Link, ParseOptions, Piece, Problem, attributes, image_layout, plain_text,
+    shortcode,
+};
 
 /// Everything a page's Markdown holds.
 #[derive(Debug, Default)]
@@ -258,6 +261,7 @@ impl<'a> Walker<'a> {
             }
             Tag::Image { dest_url, title, .. } => {
                 let alternative = plain_text(inside.iter().map(|(event, _)| event));
+                self.body.problems.extend(image_layout::size_in_text(&alternative, title, span));
                 let link = self.link(dest_url, title, true, span);
                 self.piece(Piece::Image { link, alternative, attributes: String::new() });
             }

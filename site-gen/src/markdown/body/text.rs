@@ -6,6 +6,7 @@ use pulldown_cmark::Event;
 
 use super::Walker;
 use crate::base::language::is_ideograph;
+use crate::markdown::image_layout::{self, ImageLayout};
 use crate::markdown::metadata::Located;
 use crate::markdown::{Piece, attributes, equations, foreign};
 
@@ -26,11 +27,14 @@ impl Walker<'_> {
         if let Some(Piece::Image { attributes, .. }) = self.body.pieces.last_mut().filter(|_| taken > 0)
             && attributes.is_empty()
         {
-            *attributes = attributes::sizes(&text[..taken]);
+            let layout = ImageLayout::read(&attributes::pairs(&text[..taken]));
+            *attributes = layout.attributes();
+            self.body.problems.extend(layout.problem(span));
         }
         if let Some(id) = attributes::id(&text[..taken]) {
             self.anchor(id);
         }
+        self.body.problems.extend(image_layout::size_after_url(text, span));
         // A table cell has its attribute list at the end.
         let last = text.rfind(" {:").filter(|at| *at >= taken && attributes::is_line(&text[at + 1..]));
         let is_in_cell =

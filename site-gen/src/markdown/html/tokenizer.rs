@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use html5gum::emitters::callback::{CallbackEmitter, CallbackEvent};
-use html5gum::{Span, Tokenizer};
+use html5gum::{Span, State, Tokenizer};
 
 /// One token of raw HTML.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -90,20 +90,21 @@ fn starts_markup(html: &str) -> bool {
 enum Event {
     TagName(String),
     AttributeName(String),
-    AttributeValue,
+    /// The value with its character references decoded.
+    AttributeValue(String),
     StartTagEnd,
     EndTag(String),
     Comment,
 }
 
-/// Runs the standard tokenizer lazily over `html`.
-fn events(html: &str) -> impl Iterator<Item = (Event, Range<usize>)> {
+/// Runs the standard tokenizer lazily over `html`, starting in `state`.
+fn events(html: &str, state: State) -> impl Iterator<Item = (Event, Range<usize>)> {
     let emitter = CallbackEmitter::new(|event: CallbackEvent<'_>, span: Span<usize>| {
         let owned = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let event = match event {
             CallbackEvent::OpenStartTag { name } => Event::TagName(owned(name)),
             CallbackEvent::AttributeName { name } => Event::AttributeName(owned(name)),
-            CallbackEvent::AttributeValue { .. } => Event::AttributeValue,
+            CallbackEvent::AttributeValue { value } => Event::AttributeValue(owned(value)),
             CallbackEvent::CloseStartTag { .. } => Event::StartTagEnd,
             CallbackEvent::EndTag { name } => Event::EndTag(owned(name)),
             CallbackEvent::Comment { .. }
@@ -113,17 +114,19 @@ fn events(html: &str) -> impl Iterator<Item = (Event, Range<usize>)> {
         };
         Some((event, span.start..span.end))
     });
-    Tokenizer::new_with_emitter(html, emitter).flatten()
+    let mut tokenizer = Tokenizer::new_with_emitter(html, emitter);
+    tokenizer.set_state(state);
+    tokenizer.flatten()
 }
 
 /// The tag or comment that `html` starts with, and its length in bytes. `None` if the input ends inside it.
 fn first_token(html: &str) -> Option<(Token<'_>, usize)> {
     let (mut name, mut attributes) = (String::new(), Vec::new());
-    for (event, span) in events(html) {
+    for (event, span) in events(html, State::Data) {
         match event {
             Event::TagName(tag_name) => name = tag_name,
             Event::AttributeName(name) => attributes.push((name, "")),
-            Event::AttributeValue => attributes.last_mut()?.1 = html.get(span)?,
+            Event::AttributeValue(_) => attributes.last_mut()?.1 = html.get(span)?,
             Event::StartTagEnd => {
                 return Some((
                     Token::Open(Tag { name, attributes, source: html.get(..span.end)? }),
@@ -137,17 +140,15 @@ fn first_token(html: &str) -> Option<(Token<'_>, usize)> {
     None
 }
 
-/// Decodes the character references in an attribute value.
+/// Decodes the character references in an attribute value, as a browser does.
 pub(in crate::markdown) fn unescaped(value: &str) -> String {
-    let entities = [
-        ("&quot;", "\""),
-        ("&#39;", "'"),
-        ("&lt;", "<"),
-        ("&gt;", ">"),
-        ("&#x2F;", "/"),
-        ("&#x3D;", "="),
-        ("&#38;", "&amp;"),
-        ("&amp;", "&"),
-    ];
-    entities.iter().fold(value.to_owned(), |value, (entity, character)| value.replace(entity, character))
+    if !value.contains('&') {
+        return value.to_owned();
+    }
+    let tag = format!("<a b=\"{}\">", value.replace('"', "&quot;"));
+    let decoded = events(&tag, State::Data).find_map(|(event, _)| match event {
+        Event::AttributeValue(decoded) => Some(decoded),
+        _ => None,
+    });
+    decoded.unwrap_or_default()
 }
