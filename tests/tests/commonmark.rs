@@ -95,7 +95,7 @@ fn every_example_is_rendered_as_specified_or_differs_for_a_named_reason() {
     let mut wrong = Vec::new();
     for example in &examples {
         let number = example.number;
-        let found = normal(without_our_additions(tokens(&pages[&number]), &links(example)));
+        let found = normal(without_our_additions(without_wrappers(tokens(&pages[&number])), &links(example)));
         let expected = normal(tokens(&example.html));
         match (found == expected, reason(number)) {
             (true, Some((reason, _))) => wrong.push(format!("{number} no longer differs: {reason}\n")),
@@ -109,6 +109,20 @@ fn every_example_is_rendered_as_specified_or_differs_for_a_named_reason() {
         }
     }
     assert!(wrong.is_empty(), "{} examples:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+/// Removes the `<div data-flow>` elements that place bare text in the page's grid.
+fn without_wrappers(mut tokens: Vec<Token>) -> Vec<Token> {
+    let mut open = Vec::new();
+    tokens.retain(|token| match token {
+        Token::Open(name, attributes) if name == "div" => {
+            open.push(attributes.contains_key("data-flow"));
+            !attributes.contains_key("data-flow")
+        }
+        Token::Close(name) if name == "div" => open.pop() != Some(true),
+        _ => true,
+    });
+    tokens
 }
 
 fn shown(tokens: &[Token]) -> String {

@@ -251,3 +251,10 @@ pub(in crate::markdown) fn ends(beginning: &str, open: &str) -> bool {
         _ => false,
     }
 }
+
+/// Whether an element is laid out within a line of text.
+pub(in crate::markdown) fn is_phrasing(name: &str) -> bool {
+    const PHRASING: &str = "a abbr acronym b bdi bdo big br cite code data del dfn em font i img ins kbd label mark meter \
+        nobr output picture progress q ruby s samp small span strike strong sub sup time tt u var wbr";
+    PHRASING.split(' ').any(|known| known == name)
+}

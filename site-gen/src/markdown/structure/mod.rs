@@ -1,10 +1,11 @@
 //! What a track's authors mean by their headings and shapes: sections by family, questions with answers, footnotes.
 //!
-//! A pass over finished [`Piece`]s that only adds marks between them. Pieces are never changed, moved or dropped (footnotes
+//! A pass over finished [`Piece`]s that only adds marks and wrappers between them. Pieces are never changed, moved or dropped (footnotes
 //! apart, which belong at the end), so that a page without any of these shapes comes out as it went in.
 
 mod blocks;
 mod family;
+mod layout;
 mod notes;
 mod quiz;
 mod reading_path;
@@ -56,6 +57,7 @@ pub enum Mark {
 #[must_use]
 pub(super) fn structured(pieces: Vec<Piece>, headings: &[Heading]) -> Vec<Piece> {
     let (pieces, notes) = notes::apart(pieces);
+    let pieces = layout::wrap_for_grid(pieces);
     let mut weaver = Weaver::default();
     sections(&pieces, headings, &mut weaver);
     let mut woven = weaver.woven(pieces);
