@@ -58,12 +58,6 @@
 
   const follows = (element, other) => element.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING;
 
-  const openAround = (mark) => {
-    for (let around = mark.closest('details'); around; around = around.parentElement.closest('details')) {
-      around.open = true;
-    }
-  };
-
   const go = (to) => {
     marks[at]?.classList.remove('here');
     at = (to + marks.length) % marks.length;
@@ -72,7 +66,7 @@
   };
   const step = (by) => {
     go(at + by);
-    openAround(marks[at]);
+    globalThis.bookReveal?.(marks[at]);
     marks[at].scrollIntoView({ block: 'center' });
   };
 
@@ -86,7 +80,7 @@
       (mark) => (heading.contains(mark) || follows(heading, mark)) && !(next && (next.contains(mark) || follows(next, mark))),
     );
     const body = inside.filter((mark) => !heading.contains(mark));
-    if (body.length > 0 && body.every((mark) => mark.closest('details:not([open])'))) openAround(body[0]);
+    if (body.length > 0 && body.every((mark) => mark.closest('details:not([open]), .tabs > :not(:checked) + label + .tab'))) globalThis.bookReveal?.(body[0]);
     const first = inside[0] ?? marks.find((mark) => follows(heading, mark)) ?? marks[0];
     go(marks.indexOf(first));
   };

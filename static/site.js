@@ -41,6 +41,35 @@ globalThis.bookSay = (english, values = {}) => {
     if (event.key === 'theme') show(event.newValue ?? 'auto');
   });
 
+  // Opens the tabs and collapsible sections around an element. Returns whether any was closed.
+  globalThis.bookReveal = (element) => {
+    let wasHidden = false;
+    for (let around = element; around; around = around.parentElement) {
+      // A tab is a radio button, its label and its content, in that order.
+      const label = around.matches('.tabs > .tab') ? around.previousElementSibling : around;
+      const radio = label?.matches('.tabs > label') && label.control;
+      if (radio && !radio.checked) wasHidden = radio.checked = true;
+      if (around !== element && around.matches('details:not([open])')) wasHidden = around.open = true;
+    }
+    return wasHidden;
+  };
+  const revealTarget = () => {
+    let id = location.hash.slice(1);
+    try {
+      if (!document.getElementById(id)) id = decodeURIComponent(id);
+    } catch {
+      // A malformed fragment has no target.
+    }
+    const target = document.getElementById(id);
+    if (target && bookReveal(target)) target.scrollIntoView();
+  };
+  revealTarget();
+  addEventListener('hashchange', revealTarget);
+  // A link to the current fragment fires no `hashchange`.
+  addEventListener('click', (event) => {
+    if (event.target.closest?.('a')?.href === location.href) revealTarget();
+  });
+
   // The navigation starts where the reader is.
   const nav = document.getElementById('_nav');
   const reveal = () => {
@@ -181,11 +210,25 @@ globalThis.bookSay = (english, values = {}) => {
     document.querySelector(`.neighbours a[rel="${rel}"]`)?.click();
   });
 
+  // Paper can't scroll. The print styles shrink wide formulas and tables, using their widths in ems.
+  const measureForPrint = () => {
+    const boxes = all('.prose :is(.formula > math, .table > table)');
+    root.classList.add('measuring');
+    const widths = boxes.map((box) => box.scrollWidth / parseFloat(getComputedStyle(box).fontSize));
+    root.classList.remove('measuring');
+    boxes.forEach((box, index) => {
+      if (box.matches('table')) box.classList.toggle('fits', widths[index] <= 44);
+      else box.style.setProperty('--ems', widths[index] + 1);
+    });
+  };
+  matchMedia('print').addEventListener('change', (event) => event.matches && measureForPrint());
+
   // A printed page can't be opened: open the answers for it, and close them again after.
   let opened = [];
   addEventListener('beforeprint', () => {
     opened = all('.prose details:not([open], .diagram-text, .demo-stage details)');
     for (const details of opened) details.open = true;
+    measureForPrint();
   });
   addEventListener('afterprint', () => {
     for (const details of opened) details.open = false;
