@@ -140,7 +140,7 @@ pub(super) fn plain(mathml: &str) -> String {
                 }
                 _ => {}
             },
-            Token::Comment => {}
+            Token::Comment | Token::RawText(_) => {}
         }
     }
     // U+2061 stands behind the name of a function.

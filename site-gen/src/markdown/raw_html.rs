@@ -86,7 +86,7 @@ impl Walker<'_> {
             Token::Close(name) if self.html.components.contains(name) => Some("p"),
             Token::Close(name) => Some(name.as_str()),
             Token::Text(text) if text.trim().is_empty() => None,
-            Token::Text(_) | Token::Comment => Some("p"),
+            Token::Text(_) | Token::RawText(_) | Token::Comment => Some("p"),
         });
         if is_block && first_tag.is_some_and(|name| html::verdict(name) == Verdict::Text) {
             // A line that begins with a placeholder is prose; escaped, it is parsed as such.
@@ -115,19 +115,29 @@ impl Walker<'_> {
         }
         let span = raw.in_file(&range);
         match token {
-            Token::Comment => {
-                if let Some(number) = prepare::mark(&raw.text[range]) {
-                    self.mark(number, span);
-                }
-            }
+            Token::Comment => self.comment(&raw.text[range], span),
+            Token::RawText(text) if self.options.trust_raw_html => self.piece(Piece::Html(text.to_owned())),
             Token::Text(text) if is_block && self.is_markdown() => self.markdown_line(text, span.start),
-            Token::Text(text) => {
+            Token::Text(text) | Token::RawText(text) => {
                 self.body.words += words(text);
                 self.report_macro(text, &span);
                 self.piece(Piece::Html(text.replace('<', "&lt;")));
             }
             Token::Open(tag) => self.open_tag(&tag, span, is_block),
             Token::Close(name) => self.close_tag(&name, &raw.text[range], span),
+        }
+    }
+
+    /// Handles a comment, which may be the marker of a container.
+    fn comment(&mut self, comment: &str, span: Range<usize>) {
+        if let Some(number) = prepare::mark(comment) {
+            self.mark(number, span);
+        } else if comment.starts_with("<!--") && !comment.ends_with("-->") && !comment.ends_with("--!>") {
+            let message = "this comment is never closed, so it hides the text after it".to_owned();
+            let problem = Problem::warning("unbalanced-tag", span, message).hint("close it with `-->`");
+            // Within one paragraph, it hides only what was meant to be hidden.
+            let hides_more = comment.trim_end().lines().any(|line| line.trim().is_empty());
+            self.body.problems.push(if hides_more { problem } else { problem.advice() });
         }
     }
 
@@ -263,7 +273,11 @@ impl Walker<'_> {
             || has_value && self.options.dialect.has_components && html::verdict(&tag.name) == Verdict::Text;
         let is_sure =
             self.is_mdx || self.options.dialect.has_components && tag.source.contains(char::is_lowercase);
-        is_custom || is_capital && (is_sure || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
+        let is_placeholder = || tag.is_bare() && !self.has_end_tag(&tag.name);
+        is_custom
+            || is_capital
+                && !is_placeholder()
+                && (is_sure || !tag.attributes.is_empty() || tag.source.ends_with("/>"))
     }
 
     /// What a component says in its attributes is shown, as far as it says something.
@@ -299,7 +313,9 @@ impl Walker<'_> {
                 self.body.problems.push(if is_look { problem.note() } else { problem });
             }
         }
-        if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") {
+        // Without an end tag it is a placeholder such as `<title>`, and the text after it is prose.
+        let has_content = || matches!(tag.name.as_str(), "script" | "style") || self.has_end_tag(&tag.name);
+        if html::is_opaque(&tag.name) && !tag.source.ends_with("/>") && has_content() {
             self.html.swallowing = Some(tag.name.clone());
         }
     }

@@ -86,7 +86,7 @@ impl Prepared<'_> {
             end = at + filled.length;
             // In code, the tags of a shortcode only colour it.
             let texts = html::tokens(&filled.text).into_iter().filter_map(|(token, _)| match token {
-                Token::Text(text) => Some(html::unescaped(text)),
+                Token::Text(text) | Token::RawText(text) => Some(html::unescaped(text)),
                 _ => None,
             });
             let text = if filled.is_markup { texts.collect() } else { filled.text.clone() };

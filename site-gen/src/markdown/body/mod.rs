@@ -33,7 +33,7 @@ use super::prepare::{self, Prepared};
 use super::raw_html::RawHtml;
 use super::slug::Slugs;
 use super::{
-    Fence, Field, Heading, Link, ParseOptions, Piece, Problem, attributes, image_layout, plain_text,
+    Fence, Field, Heading, Link, ParseOptions, Piece, Problem, attributes, html, image_layout, plain_text,
     shortcode,
 };
 
@@ -133,6 +133,9 @@ pub(super) struct Walker<'a> {
     labels: Labels,
     pub(super) slugs: Slugs,
     quotes: Vec<Quote>,
+    /// The prepared text, and the names of its end tags, computed on first use.
+    text: &'a str,
+    end_tags: OnceCell<HashSet<String>>,
     /// How many links are open.
     links: usize,
     /// Labels of the footnotes so far, in lower case.
@@ -158,6 +161,8 @@ impl<'a> Walker<'a> {
             labels: Labels::default(),
             slugs: Slugs::default(),
             quotes: Vec::new(),
+            text: &prepared.text,
+            end_tags: OnceCell::new(),
             links: 0,
             notes: HashSet::default(),
             raw_edges: OnceCell::new(),
@@ -336,6 +341,11 @@ impl<'a> Walker<'a> {
     /// What the author wrote in a range; nothing for what another file has brought in.
     pub(super) fn written(&self, range: &Range<usize>) -> &'a str {
         self.source.get(range.clone()).unwrap_or_default()
+    }
+
+    /// Whether the page, with its includes, has an end tag with this lowercase name.
+    pub(super) fn has_end_tag(&self, name: &str) -> bool {
+        self.end_tags.get_or_init(|| html::end_tag_names(self.text)).contains(name)
     }
 
     pub(super) fn piece(&mut self, piece: Piece) {

@@ -63,6 +63,8 @@ impl<'a> Found<'a> {
                 self.member(start..end, tag, member);
                 return Some(end);
             }
+            // `List<String>`
+            Some((Token::Open(tag), _)) if tag.is_bare() && !self.page.has_end_tag(&tag.name) => return None,
             Some((Token::Open(tag), _)) if let Some((length, link)) = link(tag, &self.text[end..]) => {
                 self.change(start..end + length, link);
                 return Some(end + length);

@@ -114,7 +114,10 @@ impl Found<'_> {
         }
         let is_program = match self.page.is_loose {
             true => line.starts_with("export const ") || import(line).is_some(),
-            false => line.starts_with("import ") || line.starts_with("export "),
+            false => {
+                (line.starts_with("import ") || line.starts_with("export "))
+                    && line.contains(['"', '\'', '{', '=', '(', '*', ';'])
+            }
         };
         if is_mdx && self.is_first && is_program {
             return self.change(0..program(self.text), String::new());

@@ -12,4 +12,4 @@ pub(super) use self::elements::{
 };
 pub(crate) use self::sanitize::is_harmless_address;
 pub(super) use self::sanitize::{allowed_attributes, clean, has_behavior};
-pub(super) use self::tokenizer::{Tag, Token, tokens, unescaped};
+pub(super) use self::tokenizer::{Tag, Token, end_tag_names, tokens, unescaped};

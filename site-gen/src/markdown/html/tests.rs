@@ -13,7 +13,7 @@ fn tags_comments_and_text_are_distinguished() {
     let names: Vec<String> = tokens(html)
         .into_iter()
         .map(|(token, _)| match token {
-            Token::Text(text) => format!("'{text}'"),
+            Token::Text(text) | Token::RawText(text) => format!("'{text}'"),
             Token::Comment => "comment".to_owned(),
             Token::Open(tag) => tag.name,
             Token::Close(name) => format!("/{name}"),

@@ -6,14 +6,17 @@
 
 use std::ops::Range;
 
+use foldhash::HashSet;
 use html5gum::emitters::callback::{CallbackEmitter, CallbackEvent};
-use html5gum::{Span, State, Tokenizer};
+use html5gum::{Span, Tokenizer};
 
 /// One token of raw HTML.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::markdown) enum Token<'a> {
     /// Text between tags, as written.
     Text(&'a str),
+    /// The content of an element such as `<script>`, in which nothing but its end tag is markup.
+    RawText(&'a str),
     /// A comment, a processing instruction or a declaration.
     Comment,
     /// A start tag.
@@ -37,6 +40,11 @@ impl Tag<'_> {
     /// Whether the tag has the `markdown` attribute of Python-Markdown and kramdown.
     pub(in crate::markdown) fn holds_markdown(&self) -> bool {
         self.attribute("markdown").is_some_and(|value| value != "0")
+    }
+
+    /// Whether the tag has no attribute values and doesn't close itself, like the placeholder `<Your Name>`.
+    pub(in crate::markdown) fn is_bare(&self) -> bool {
+        !self.source.ends_with("/>") && !self.source.contains('=')
     }
 
     /// The value of the first attribute with this name.
@@ -68,13 +76,34 @@ pub(in crate::markdown) fn tokens(html: &str) -> Vec<(Token<'_>, Range<usize>)> 
             tokens.push((Token::Text(&html[text_start..start]), text_start..start));
         }
         at = start + length;
+        let raw_text = match &token {
+            Token::Open(tag) => raw_text_length(tag, &html[start..], &mut rescanned),
+            _ => 0,
+        };
         tokens.push((token, start..at));
+        if raw_text > 0 {
+            tokens.push((Token::RawText(&html[at..at + raw_text]), at..at + raw_text));
+            at += raw_text;
+        }
         text_start = at;
     }
     if text_start < html.len() {
         tokens.push((Token::Text(&html[text_start..]), text_start..html.len()));
     }
     tokens
+}
+
+/// The length of the content of a raw text element. `html` starts with its tag. 0 for any other, or if it has no end tag.
+fn raw_text_length(tag: &Tag<'_>, html: &str, rescanned: &mut usize) -> usize {
+    let is_raw_text =
+        matches!(tag.name.as_str(), "script" | "style" | "textarea" | "title" | "xmp" | "iframe");
+    if !is_raw_text || tag.source.ends_with("/>") || *rescanned / MAX_RESCANS > html.len() {
+        return 0;
+    }
+    let end =
+        events(html, true).find_map(|(event, span)| matches!(event, Event::EndTag(_)).then_some(span.start));
+    *rescanned += if end.is_none() { html.len() } else { 0 };
+    end.filter(|end| html.is_char_boundary(*end)).map_or(0, |end| end.saturating_sub(tag.source.len()))
 }
 
 /// Whether the `<` that `html` starts with opens a comment or a tag with a plausible name.
@@ -97,9 +126,9 @@ enum Event {
     Comment,
 }
 
-/// Runs the standard tokenizer lazily over `html`, starting in `state`.
-fn events(html: &str, state: State) -> impl Iterator<Item = (Event, Range<usize>)> {
-    let emitter = CallbackEmitter::new(|event: CallbackEvent<'_>, span: Span<usize>| {
+/// Runs the standard tokenizer lazily over `html`. With `has_raw_text`, tags such as `<script>` switch its state.
+fn events(html: &str, has_raw_text: bool) -> impl Iterator<Item = (Event, Range<usize>)> {
+    let mut emitter = CallbackEmitter::new(|event: CallbackEvent<'_>, span: Span<usize>| {
         let owned = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let event = match event {
             CallbackEvent::OpenStartTag { name } => Event::TagName(owned(name)),
@@ -114,15 +143,14 @@ fn events(html: &str, state: State) -> impl Iterator<Item = (Event, Range<usize>
         };
         Some((event, span.start..span.end))
     });
-    let mut tokenizer = Tokenizer::new_with_emitter(html, emitter);
-    tokenizer.set_state(state);
-    tokenizer.flatten()
+    emitter.naively_switch_states(has_raw_text);
+    Tokenizer::new_with_emitter(html, emitter).flatten()
 }
 
 /// The tag or comment that `html` starts with, and its length in bytes. `None` if the input ends inside it.
 fn first_token(html: &str) -> Option<(Token<'_>, usize)> {
     let (mut name, mut attributes) = (String::new(), Vec::new());
-    for (event, span) in events(html, State::Data) {
+    for (event, span) in events(html, false) {
         match event {
             Event::TagName(tag_name) => name = tag_name,
             Event::AttributeName(name) => attributes.push((name, "")),
@@ -146,9 +174,18 @@ pub(in crate::markdown) fn unescaped(value: &str) -> String {
         return value.to_owned();
     }
     let tag = format!("<a b=\"{}\">", value.replace('"', "&quot;"));
-    let decoded = events(&tag, State::Data).find_map(|(event, _)| match event {
+    let decoded = events(&tag, false).find_map(|(event, _)| match event {
         Event::AttributeValue(decoded) => Some(decoded),
         _ => None,
     });
     decoded.unwrap_or_default()
+}
+
+/// The lowercase names of the end tags in a text.
+pub(in crate::markdown) fn end_tag_names(text: &str) -> HashSet<String> {
+    let names = text
+        .split("</")
+        .skip(1)
+        .filter_map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c)).next());
+    names.map(str::to_ascii_lowercase).collect()
 }

@@ -32,7 +32,7 @@ pub(super) use self::mdx::imports;
 use self::scanner::Scanner;
 use super::admonitions::BoxKind;
 use super::include::{Included, MACROS};
-use super::{Dialect, FrontMatter, Problem};
+use super::{Dialect, FrontMatter, Problem, html};
 
 /// The text to parse, and the way back to the original.
 #[derive(Debug, Clone, Default)]
@@ -59,6 +59,8 @@ pub(super) struct Prepared<'a> {
     pub(super) values: Option<&'a Included>,
     /// The shortcodes that have an end somewhere, once one has asked.
     pub(super) ended: OnceCell<HashSet<String>>,
+    /// The names of the end tags in the source, computed on first use.
+    pub(super) end_tags: OnceCell<HashSet<String>>,
     /// The bytes of the values that were put in so far.
     pub(super) filled: Cell<usize>,
     /// Where the last shortcode begins that ends a comment, once a comment has asked.
@@ -139,6 +141,11 @@ impl<'a> Prepared<'a> {
                 .collect()
         });
         ended.contains(name)
+    }
+
+    /// Whether the source has an end tag with this lowercase name.
+    pub(super) fn has_end_tag(&self, name: &str) -> bool {
+        self.end_tags.get_or_init(|| html::end_tag_names(self.source)).contains(name)
     }
 
     /// The original offset of an offset in `text`; inside an insertion, where it was made.

@@ -117,7 +117,7 @@ fn token_change(token: &Token<'_>) -> isize {
     match token {
         Token::Open(tag) if !html::is_void(&tag.name) => 1,
         Token::Close(_) => -1,
-        Token::Open(_) | Token::Text(_) | Token::Comment => 0,
+        Token::Open(_) | Token::Text(_) | Token::RawText(_) | Token::Comment => 0,
     }
 }
 
