@@ -7,7 +7,8 @@
 use std::ops::Range;
 
 use foldhash::HashMap;
-use percent_encoding::percent_decode_str;
+
+use super::authors_id;
 
 /// The commands that refer to a label, the prefix that marks their target until it is resolved, and the characters around the number.
 const REFERENCES: [(&str, &str, [&str; 2]); 2] =
@@ -53,13 +54,55 @@ pub(super) fn references_in(text: &str) -> Vec<Range<usize>> {
     ranges
 }
 
-/// Rewrites the tags, labels and references of a formula for the converter.
-pub(super) fn normalize(tex: &str, is_block: bool) -> String {
-    let tex = REFERENCES.iter().rev().fold(tex.to_owned(), |tex, (command, prefix, _)| {
-        // A placeholder keeps a rewritten `\ref` from being rewritten again as an `\eqref`.
-        replace_uses(&tex, command, |label| format!("\\REFERENCE {{{prefix}{label}}}"))
+/// Delimits encoded text.
+const ENCODED: &str = "ZQZ";
+
+/// Encodes text as letters and digits. The converter accepts few other characters in tags and labels.
+fn encode(text: &str) -> String {
+    let hex: String = text.bytes().map(|byte| format!("{byte:02x}")).collect();
+    format!("{ENCODED}{hex}{ENCODED}")
+}
+
+/// Restores the encoded tags and labels in a converted formula, escaped for HTML.
+pub(super) fn decode(mathml: String) -> String {
+    if !mathml.contains(ENCODED) {
+        return mathml;
+    }
+    let decoded = |hex: &str| {
+        let bytes = (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok());
+        let text = String::from_utf8(bytes.collect::<Option<_>>()?).ok()?.replace(char::is_control, " ");
+        Some(text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;"))
+    };
+    let (mut restored, mut rest) = (String::new(), mathml.as_str());
+    while let Some((before, after)) = rest.split_once(ENCODED) {
+        let found = after.split_once(ENCODED).and_then(|(hex, after)| Some((decoded(hex)?, after)));
+        let (text, after) = found.unwrap_or((ENCODED.to_owned(), after));
+        restored.extend([before, &text]);
+        rest = after;
+    }
+    restored + rest
+}
+
+/// The id of the equation with this label.
+fn id_of(label: &str) -> String {
+    authors_id(&label.trim().replace(|c: char| !c.is_alphanumeric() && !":._-".contains(c), "-"))
+}
+
+/// Rewrites the tags, labels and references of a formula for the converter. `to_text` renders a tag that contains TeX.
+pub(super) fn normalize(tex: &str, is_block: bool, to_text: impl Fn(&str) -> Option<String>) -> String {
+    let tex = REFERENCES.iter().fold(tex.to_owned(), |tex, (command, prefix, _)| {
+        replace_uses(&tex, command, |label| format!("\\eqref{{{prefix}{}}}", encode(&id_of(label))))
     });
-    let tex = tex.replace(r"\REFERENCE ", r"\eqref");
+    let tex = replace_uses(&tex, r"\label", |label| format!("\\label{{{}}}", encode(&id_of(label))));
+    let tex = replace_uses(&tex, r"\tag", |tag| {
+        let rendered = tag.contains(['\\', '$']).then(|| to_text(&tag.replace('$', ""))).flatten();
+        format!("\\tag{{{}}}", encode(rendered.as_deref().unwrap_or(tag)))
+    });
+    with_numbered_environment(tex, is_block)
+}
+
+/// Moves the tag and label of a formula without numbered rows into an `equation` around it.
+fn with_numbered_environment(tex: String, is_block: bool) -> String {
     let environments = uses(&tex, r"\begin");
     if environments.iter().any(|(_, name)| MULTI_ROW.contains(&name.trim_end_matches('*'))) {
         return tex;
@@ -100,7 +143,7 @@ pub(super) fn normalize(tex: &str, is_block: bool) -> String {
 /// The labeled equations of a page, and the references to them.
 #[derive(Debug, Default)]
 pub(super) struct Labels {
-    /// The number of each label's equation, as HTML. Labels are percent-encoded.
+    /// The number of each label's equation, as HTML, by the equation's id.
     numbers: HashMap<String, String>,
     /// Each referenced label, and the range of the formula in the source file.
     references: Vec<(String, Range<usize>)>,
@@ -125,8 +168,7 @@ impl Labels {
     /// The references to labels that the page doesn't define.
     pub(super) fn undefined(&self) -> impl Iterator<Item = (String, Range<usize>)> {
         let undefined = self.references.iter().filter(|(label, _)| !self.numbers.contains_key(label));
-        undefined
-            .map(|(label, span)| (percent_decode_str(label).decode_utf8_lossy().into_owned(), span.clone()))
+        undefined.cloned()
     }
 
     /// Fills in the references of a converted formula.

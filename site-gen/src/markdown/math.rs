@@ -58,15 +58,19 @@ impl Converter {
         if tex.trim().is_empty() {
             return Ok(String::new());
         }
-        let tex = equations::normalize(&tex, is_block);
         let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
         let convert = || {
+            let tex = equations::normalize(&tex, is_block, |tag| {
+                let converted = self.library.convert_with_local_state(tag, MathDisplay::Inline).ok()?;
+                Some(plain(&converted.mathml))
+            });
             let converted = self.library.convert_with_global_state(tex.trim(), display);
             converted.map(|result| result.mathml).map_err(|error| error.to_string())
         };
         let mathml = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert)
             .ok_or("the converter fails on it")??;
         rewritten(&mathml)
+            .map(equations::decode)
             .ok_or_else(|| "it holds markup, a label or an address that no formula may".to_owned())
     }
 }
