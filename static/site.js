@@ -214,11 +214,15 @@ globalThis.bookSay = (english, values = {}) => {
   const measureForPrint = () => {
     const boxes = all('.prose :is(.formula > math, .table > table)');
     root.classList.add('measuring');
-    const widths = boxes.map((box) => box.scrollWidth / parseFloat(getComputedStyle(box).fontSize));
+    const ems = (element) => element.scrollWidth / parseFloat(getComputedStyle(element).fontSize);
+    const widths = boxes.map((box) => ({ whole: ems(box), part: Math.max(0, ...[...box.children].map(ems)) }));
     root.classList.remove('measuring');
     boxes.forEach((box, index) => {
-      if (box.matches('table')) box.classList.toggle('fits', widths[index] <= 44);
-      else box.style.setProperty('--ems', widths[index] + 1);
+      const { whole, part } = widths[index];
+      if (box.matches('table')) return box.classList.toggle('fits', whole <= 44);
+      // A formula that would become too small to read wraps between its terms.
+      const wraps = box.classList.toggle('wraps', whole > 50 && box.children.length > 1);
+      box.style.setProperty('--ems', (wraps ? part : whole) + 1);
     });
   };
   matchMedia('print').addEventListener('change', (event) => event.matches && measureForPrint());
