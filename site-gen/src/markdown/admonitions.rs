@@ -132,9 +132,13 @@ fn indented(line: &str) -> Option<Opening<'_>> {
     let is_known = || look(rest.split([' ', '"']).next().unwrap_or_default()).is_some();
     let rest = (rest.starts_with([' ', '\t', '"']) || is_known()).then(|| rest.trim())?;
     let quoted = rest.split_once('"').and_then(|(_, title)| Some(title.rsplit_once('"')?.0));
-    let title = quoted.unwrap_or_default();
+    // With words after the closing quote, the quotes are part of the title.
+    let has_more =
+        rest.rsplit_once('"').is_some_and(|(_, after)| after.trim_start().starts_with(char::is_alphanumeric));
+    let title =
+        rest.find('"').filter(|_| has_more).map(|start| &rest[start..]).or(quoted).unwrap_or_default();
     if matches!(signs, "===" | "===+" | "===!") {
-        return quoted.map(|title| Opening { kind: BoxKind::Tab, title, end: End::Indented });
+        return quoted.map(|_| Opening { kind: BoxKind::Tab, title, end: End::Indented });
     }
     let mut names = rest.split('"').next()?.split_whitespace();
     let first = names.clone().next().filter(|name| name.starts_with(|c: char| c.is_ascii_alphabetic()));
@@ -161,13 +165,24 @@ fn fenced<'a>(line: &'a str, signs: &'static str) -> Option<Opening<'a>> {
     let mut title = behind.trim_start_matches('}').trim().trim_start_matches('|').trim();
     // What stands in braces at the end is for a style sheet.
     let mut is_open = false;
-    if let Some((before, attributes)) = title.rsplit_once('{').filter(|_| title.ends_with('}')) {
+    if let Some((before, attributes)) = title.rsplit_once('{').filter(|_| title.ends_with('}'))
+        && (before.is_empty() || attributes.contains(['.', '#', '=', ':']) || attributes.contains("open"))
+    {
         is_open = attributes.trim_end_matches('}').split_whitespace().any(|word| word == "open");
         title = before.trim();
     }
     let title = title.strip_prefix('[').and_then(|title| title.strip_suffix(']')).unwrap_or(title).trim();
     let kind = match named(name)? {
         BoxKind::Fold(name, _) => BoxKind::Fold(name, is_open),
+        // A group has no place for a title, so it becomes a plain admonition. Some groups take options there instead.
+        BoxKind::Group
+            if signs == ":::"
+                && name != "tabs"
+                && title.starts_with(char::is_alphabetic)
+                && !title.contains('=') =>
+        {
+            BoxKind::Alert(AlertKind::Note, String::new())
+        }
         kind => kind,
     };
     // All of it stands on one line.

@@ -10,7 +10,7 @@ use super::{MARK, Marker, Prepared};
 use crate::base::javascript;
 use crate::markdown::admonitions::{self, BoxKind, End, Opening};
 use crate::markdown::shortcode::{Pane, Shortcode};
-use crate::markdown::{AlertKind, DEPTH_MAX, Problem};
+use crate::markdown::{AlertKind, DEPTH_MAX, Problem, attributes};
 
 /// The containers around the current line.
 pub(super) struct Containers {
@@ -80,6 +80,11 @@ impl<'a> Scanner<'a> {
             .filter(|_| kind == BoxKind::Tab)
             .and_then(|tabs| tabs.labels.remove(title));
         let mut shown = label.unwrap_or_else(|| title.to_owned());
+        if let Some(description) = attributes::value(content, " description")
+            .filter(|text| content.starts_with("<Card") && !text.starts_with('{'))
+        {
+            shown = if shown.is_empty() { description.to_owned() } else { format!("{shown}: {description}") };
+        }
         if let (Some(id), BoxKind::Alert(_, name) | BoxKind::Fold(name, _)) =
             (id(&self.prepared.source[place.start..end]), &kind)
         {
@@ -103,12 +108,15 @@ impl<'a> Scanner<'a> {
         true
     }
 
-    /// Reads a `<summary>` line at offset `start`. Returns its text, the offset of the text, and the end of the line.
+    /// Reads a `<summary>` line at offset `start`. Returns its text, the offset of the text, and where to continue.
     fn summary(&self, start: usize) -> Option<(&'a str, usize, usize)> {
         let line = self.prepared.source[start..].split_inclusive('\n').next()?;
         let (tag, rest) =
             line.split_once('>').filter(|(tag, _)| tag.ends_with("summary") || tag.ends_with("summary\""))?;
-        Some((rest.rsplit_once("</")?.0, start + tag.len() + 1, start + line.len()))
+        let text_length = rest.find("</summary").or_else(|| rest.rfind("</"))?;
+        let after = rest[text_length..].split_once('>').map_or("", |(_, after)| after);
+        let unread = if after.trim().is_empty() { 0 } else { after.len() };
+        Some((&rest[..text_length], start + tag.len() + 1, start + line.len() - unread))
     }
 
     /// Applies the options indented below a `///` line. Returns the new kind and the end of the options.
