@@ -27,6 +27,7 @@ mod generator_bad_input;
 mod generator_dialects;
 mod generator_markdown;
 mod generator_site;
+mod markdown_features;
 mod search;
 mod site;
 

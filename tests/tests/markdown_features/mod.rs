@@ -1,0 +1,94 @@
+//! How pages are rendered: images, equations, tables, text around HTML, and the limits on work.
+
+mod browser;
+mod equations;
+mod images;
+mod limits;
+mod no_silent_loss;
+mod tables;
+mod text;
+
+use std::fs;
+
+use site_gen::{BuildOptions, DemoMode, Generated, Silent, generate};
+
+/// A file's path and text.
+type File<'a> = (&'a str, &'a str);
+
+const PLAIN: File<'_> = ("site.toml", "");
+const MKDOCS: File<'_> =
+    ("mkdocs.yml", "site_name: Site\ndocs_dir: content\nmarkdown_extensions: [pymdownx.arithmatex]\n");
+const HUGO: File<'_> = ("hugo.toml", "title = 'Site'\n");
+const MDBOOK: File<'_> = ("book.toml", "[book]\nsrc = 'content'\n");
+const DOCUSAURUS: File<'_> = ("docusaurus.config.js", "");
+const VITEPRESS: File<'_> = ("content/.vitepress/config.js", "export default {}\n");
+
+/// Builds a project with the default theme.
+fn build_themed(files: &[File<'_>]) -> Generated {
+    let root = tempfile::tempdir().unwrap();
+    for (name, text) in files {
+        let path = root.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    let options = BuildOptions {
+        demos: DemoMode::None,
+        config_required: false,
+        theme: Some(root.path().join("theme")).filter(|theme| theme.is_dir()),
+        ..BuildOptions::new(root.path().join("site.toml"))
+    };
+    generate(&options, &Silent).unwrap()
+}
+
+/// Builds a project whose pages consist of their title and body.
+fn build(files: &[File<'_>]) -> Generated {
+    let template = ("theme/templates/page.html", "{{ page.title_html | safe }}|{{ page.html | safe }}");
+    build_themed(&[files, &[template]].concat())
+}
+
+fn html_of(site: &Generated, page: &str) -> String {
+    String::from_utf8(site.output.files[&format!("{page}/index.html")].to_vec()).unwrap()
+}
+
+/// A rendered page and the diagnostics of its build.
+#[derive(Debug)]
+struct Page {
+    html: String,
+    /// Each diagnostic as `LINE: MESSAGE`.
+    diagnostics: Vec<String>,
+}
+
+impl Page {
+    /// Builds `markdown` as the page `page.md`, beside other files.
+    fn build(others: &[File<'_>], markdown: &str) -> Self {
+        let site = build(&[others, &[("content/page.md", markdown), ("content/a.png", "")]].concat());
+        let diagnostics = site.report.diagnostics.iter().map(|diagnostic| {
+            format!("{}: {}", diagnostic.place.as_ref().map_or(0, |place| place.line), diagnostic.message)
+        });
+        Self { html: html_of(&site, "page"), diagnostics: diagnostics.collect() }
+    }
+
+    /// Asserts that the HTML contains these parts, in this order.
+    #[track_caller]
+    fn has(&self, parts: &[&str]) -> &Self {
+        let mut rest = self.html.as_str();
+        for part in parts {
+            rest = rest.split_once(part).unwrap_or_else(|| panic!("no {part} in {self:?}")).1;
+        }
+        self
+    }
+
+    #[track_caller]
+    fn lacks(&self, part: &str) -> &Self {
+        assert!(!self.html.contains(part), "{part} in {self:?}");
+        self
+    }
+
+    /// Asserts that there is one diagnostic for each part, and no other.
+    #[track_caller]
+    fn reports(&self, parts: &[&str]) -> &Self {
+        let matches = self.diagnostics.iter().zip(parts).all(|(found, part)| found.contains(part));
+        assert!(matches && self.diagnostics.len() == parts.len(), "expected {parts:?}: {self:?}");
+        self
+    }
+}

@@ -1,0 +1,21 @@
+//! Text next to raw HTML.
+
+use super::{PLAIN, Page, VITEPRESS};
+
+#[test]
+fn a_placeholder_that_resembles_a_component_is_text() {
+    Page::build(&[PLAIN], "Dear <Your Name>, hello.").has(&["&lt;Your Name&gt;"]);
+    Page::build(&[VITEPRESS], "A List<String> of names.").has(&["List&lt;String&gt;"]);
+}
+
+#[test]
+fn an_unclosed_comment_is_reported() {
+    Page::build(&[PLAIN], "Text.\n\n<!-- note ->\n\nMore.").reports(&["3: this comment is never closed"]);
+}
+
+#[test]
+fn a_script_ends_at_its_end_tag_whatever_it_contains() {
+    let text = "<div><script>if (a <b && c) d('<!--')</script>After</div>";
+    Page::build(&[PLAIN], text).has(&["After"]).lacks("&&").reports(&["`<script>` is left out"]);
+    Page::build(&[("site.toml", "trust_raw_html = true")], text).has(&[text]);
+}
