@@ -8,7 +8,7 @@ use super::lines::continued;
 use super::scanner::{Scanner, State};
 use super::{Marker, Prepared};
 use crate::markdown::include::{
-    DEFINITIONS, Include, Included, LIST_EDGES, folder_of, import, include, listed,
+    DEFINITIONS, Include, Included, LIST_EDGES, folder_of, import, include, includes, listed,
 };
 use crate::markdown::shortcode::Shortcode;
 use crate::markdown::{Problem, attributes};
@@ -39,6 +39,7 @@ pub(super) struct Includes<'a> {
     /// The includes that led to the file being scanned, outermost first.
     ancestors: Vec<Identity<'a>>,
     budget: Budget,
+    pass: Pass,
     /// Whether the scanner is in a list of file names, between two `--8<--` lines.
     is_in_file_list: bool,
 }
@@ -102,24 +103,35 @@ impl Refusal {
     }
 }
 
+/// How far a scan of a page follows its includes.
+///
+/// A page whose includes exceed a limit is incomplete in any case, so it gets only a budget in proportion to its files.
+/// That keeps a few files that include each other many times from costing as much as a megabyte of Markdown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Pass {
+    /// Up to the size of the distinct files plus [`REDUCED_ALLOWANCE`]. Nearly every page needs no more.
+    Proportional,
+    /// Up to the limits, only to find out whether they are exceeded. Files without includes are counted, but not scanned.
+    DryRun,
+    /// Up to the limits.
+    Full,
+}
+
 impl<'a> Includes<'a> {
     /// The state at the start of a page.
-    pub(super) fn new(files: &'a Included) -> Self {
-        let budget = Budget { max_inserted: MAX_INSERTED_BYTES, ..Budget::default() };
-        Self { files, scope: String::new(), ancestors: Vec::new(), budget, is_in_file_list: false }
+    pub(super) fn new(files: &'a Included, pass: Pass) -> Self {
+        let mut budget = Budget { max_inserted: MAX_INSERTED_BYTES, ..Budget::default() };
+        if pass == Pass::Proportional {
+            let distinct: HashSet<&String> = files.values().collect();
+            let bytes: usize = distinct.into_iter().map(String::len).sum();
+            budget.max_inserted = MAX_INSERTED_BYTES.min(bytes + REDUCED_ALLOWANCE);
+        }
+        Self { files, scope: String::new(), ancestors: Vec::new(), budget, pass, is_in_file_list: false }
     }
 
-    /// If the page has exceeded a limit, the state for scanning it again with a budget in proportion to its files.
-    ///
-    /// The page is incomplete either way, and this keeps a few files that include each other many times from costing
-    /// as much as a megabyte of Markdown.
-    pub(super) fn for_retry(&self) -> Option<Self> {
-        self.budget.is_exceeded().then(|| {
-            let distinct: HashSet<&String> = self.files.values().collect();
-            let bytes: usize = distinct.into_iter().map(String::len).sum();
-            let max_inserted = MAX_INSERTED_BYTES.min(bytes + REDUCED_ALLOWANCE);
-            Self { budget: Budget { max_inserted, ..Budget::default() }, ..Self::new(self.files) }
-        })
+    /// Whether the scan has left out an include for lack of budget.
+    pub(super) fn is_over_budget(&self) -> bool {
+        self.budget.is_exceeded()
     }
 }
 
@@ -186,6 +198,9 @@ impl<'a> Scanner<'a> {
         budget.inserted += text.len() + prefix.len() * text.lines().count();
         if budget.is_exceeded() {
             return Err(Refusal::OverLimit);
+        }
+        if self.includes.pass == Pass::DryRun && includes(&text).next().is_none() {
+            return Ok(String::new());
         }
         if let Some(title) = caption(&self.prepared.source[place.clone()]).filter(|_| include.is_block) {
             text = text.replacen('\n', &format!(" title=\"{title}\"\n"), 1);

@@ -26,7 +26,7 @@ use std::ops::Range;
 use foldhash::HashSet;
 use pulldown_cmark::CowStr;
 
-use self::includes::Includes;
+use self::includes::{Includes, Pass};
 pub(super) use self::lines::code_spans;
 pub(super) use self::mdx::imports;
 use self::scanner::Scanner;
@@ -179,7 +179,8 @@ pub(super) fn prepare<'a>(
     opening: &str,
 ) -> Prepared<'a> {
     let macros = included.get(MACROS).map_or("", String::as_str);
-    let scan = |includes| {
+    let scan = |pass| {
+        let includes = Includes::new(included, pass);
         let text = String::with_capacity((page.source.len() - start) * 65 / 64);
         let mut scanner =
             Scanner::new(Prepared { text, macros, values: Some(included), ..page.clone() }, start, includes);
@@ -189,9 +190,9 @@ pub(super) fn prepare<'a>(
         scanner.read_all();
         scanner
     };
-    let mut scanner = scan(Includes::new(included));
-    if let Some(includes) = scanner.includes.for_retry() {
-        scanner = scan(includes);
+    let mut scanner = scan(Pass::Proportional);
+    if scanner.includes.is_over_budget() && !scan(Pass::DryRun).includes.is_over_budget() {
+        scanner = scan(Pass::Full);
     }
     scanner.append_definitions();
     scanner.finish()
