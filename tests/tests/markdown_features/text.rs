@@ -9,6 +9,12 @@ fn a_placeholder_that_resembles_a_component_is_text() {
 }
 
 #[test]
+fn a_sentence_is_not_an_mdx_statement() {
+    let text = "import A from 'a'\n\nexport default A\n\nimport duties are high";
+    Page::build(&[PLAIN], text).has(&["import duties are high"]).lacks("export");
+}
+
+#[test]
 fn an_unclosed_comment_is_reported() {
     Page::build(&[PLAIN], "Text.\n\n<!-- note ->\n\nMore.").reports(&["3: this comment is never closed"]);
 }

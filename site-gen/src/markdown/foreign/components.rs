@@ -57,6 +57,7 @@ impl<'a> Found<'a> {
             }
             return Some(end);
         }
+        let has_props = tag.contains(['=', '{']);
         let (html, member) = without_member(&html);
         let words = match html::tokens(&html).first() {
             Some((Token::Open(tag), _)) if !member.is_empty() => {
@@ -64,7 +65,11 @@ impl<'a> Found<'a> {
                 return Some(end);
             }
             // `List<String>`
-            Some((Token::Open(tag), _)) if tag.is_bare() && !self.page.has_end_tag(&tag.name) => return None,
+            Some((Token::Open(tag), _))
+                if !has_props && tag.is_bare() && !self.page.has_end_tag(&tag.name) =>
+            {
+                return None;
+            }
             Some((Token::Open(tag), _)) if let Some((length, link)) = link(tag, &self.text[end..]) => {
                 self.change(start..end + length, link);
                 return Some(end + length);

@@ -114,10 +114,7 @@ impl Found<'_> {
         }
         let is_program = match self.page.is_loose {
             true => line.starts_with("export const ") || import(line).is_some(),
-            false => {
-                (line.starts_with("import ") || line.starts_with("export "))
-                    && line.contains(['"', '\'', '{', '=', '(', '*', ';'])
-            }
+            false => is_statement(line),
         };
         if is_mdx && self.is_first && is_program {
             return self.change(0..program(self.text), String::new());
@@ -311,6 +308,12 @@ impl Found<'_> {
         self.problems.push(Problem::warning("unsupported", range.clone(), message).hint(hint));
         self.changes.push((range, String::new()));
     }
+}
+
+/// Whether a line starts an `import` or `export` statement, and not a sentence with the same first word.
+fn is_statement(line: &str) -> bool {
+    (line.starts_with("import ") || line.starts_with("export "))
+        && (line.contains(['"', '\'', '{', '=', '(', '*', ';']) || line.starts_with("export default"))
 }
 
 /// A text in which neither Markdown nor HTML finds markup.
