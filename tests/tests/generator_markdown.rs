@@ -54,6 +54,8 @@ fn without_pictures(html: &str) -> String {
         let (_, end) = after[story..].split_once("</details>").expect("the story's end");
         short +=
             &format!("{before}<div class=\"demo-stage\">…</div><details class=\"demo-story\">…</details>");
+        let (_, end) = end.split_once("</figcaption>").expect("a caption after the story");
+        short += "<figcaption>…</figcaption>";
         rest = end;
     }
     short += rest;
