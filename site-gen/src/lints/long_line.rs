@@ -10,11 +10,8 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let notes = fences.filter_map(|(document, fence)| {
         let offset = highlight::first_skipped_line(&fence.label, fence.code())?;
         let start = fence.in_file(&(offset..offset)).start.min(fence.span.end);
-        let warning = document.warning("long-line", start..start, String::new());
-        let message =
-            format!("the code in line {} is too long to be highlighted", warning.place.as_ref()?.line);
-        // `check` raises a note with a place to a warning. No text is lost here, so this must not fail `--strict`.
-        let note = Diagnostic { message, place: None, ..warning }.note().one_of("long lines of code");
+        let message = "this line is too long to be highlighted".to_owned();
+        let note = document.warning("long-line", start..start, message).note().one_of("long lines of code");
         Some(note.hint(format!(
             "it is shown as plain text; keep lines under {MAX_LINE} bytes, or label the block `text`"
         )))

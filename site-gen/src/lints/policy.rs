@@ -13,17 +13,16 @@ use crate::site::{Site, is_non_documentation, published_at};
 use crate::{Diagnostic, Severity};
 
 /// Rules whose findings are all matters of taste.
-const ADVICE: [RuleId; 6] = [
+const ADVICE: [RuleId; 5] = [
     RuleId::DuplicateHeading,
     RuleId::ImageAlternative,
-    RuleId::LongLine,
     RuleId::OrphanPage,
     RuleId::SkippedLevel,
     RuleId::UnknownLanguage,
 ];
 
 /// Rules whose notes are caused by a change in the generator, not in the site. They never become warnings by default.
-const UPGRADE_NOTES: [RuleId; 2] = [RuleId::PromisedTime, RuleId::SavedRun];
+const UPGRADE_NOTES: [RuleId; 3] = [RuleId::LongLine, RuleId::PromisedTime, RuleId::SavedRun];
 
 /// The diagnostics of a build, by what their file names are relative to.
 #[derive(Debug, Default)]

@@ -62,7 +62,7 @@ fn only_the_line_that_is_too_long_loses_its_highlighting() {
     assert_eq!((html.matches(&long).count(), html.matches(">let</span>").count()), (2, 2), "{html}");
     let [note] = &site.report.diagnostics[..] else { panic!("{:?}", site.report.diagnostics) };
     assert_eq!((note.rule, note.severity), ("long-line", Severity::Note));
-    assert!(note.message.contains("line 3 "), "{}", note.message);
+    assert_eq!(note.place.as_ref().map(|place| place.line), Some(3));
 }
 
 #[test]
