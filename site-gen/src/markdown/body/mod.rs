@@ -51,7 +51,7 @@ pub(super) struct Body {
     pub(super) ids: Vec<String>,
     pub(super) summaries: Vec<Range<usize>>,
     pub(super) words: usize,
-    /// Whether a macro stands by itself, and so may stand for whole sections.
+    /// Whether a paragraph is only a macro, which may generate whole sections.
     pub(super) is_incomplete: bool,
     pub(super) problems: Vec<Problem>,
 }
@@ -59,7 +59,7 @@ pub(super) struct Body {
 impl Body {
     /// Reads prepared Markdown.
     ///
-    /// `has_title` says that the page is called something already: then only a first heading at its very beginning is its title.
+    /// If the page `has_title` already, only an H1 at its very start is taken as the title.
     pub(super) fn parse(prepared: &Prepared<'_>, options: ParseOptions, has_title: bool) -> Self {
         let mut walker = Walker::new(prepared, options);
         let place = |range| prepared.original_range(&range);
@@ -88,7 +88,7 @@ impl Body {
         let mut taken: Vec<Range<usize>> = title.into_iter().collect();
         if let Some((fields, range)) = metadata {
             walker.body.metadata = fields.into_iter().map(|field| walker.field(field)).collect();
-            // A rule that parted the metadata from the text has nothing left to part.
+            // A rule that separated the metadata from the text is no longer needed.
             let is_rule = matches!(events.get(range.end), Some((Event::Rule, _)));
             taken.push(range.start..range.end + usize::from(is_rule));
         }
@@ -109,7 +109,7 @@ impl Body {
     }
 }
 
-/// What an open quote is.
+/// The kind of an open block quote.
 enum Quote {
     Plain,
     Alert,
@@ -120,7 +120,7 @@ pub(super) struct Walker<'a> {
     pub(super) options: ParseOptions,
     pub(super) body: Body,
     pub(super) html: RawHtml,
-    /// What the marks in the text stand for.
+    /// The markers in the prepared text.
     pub(super) boxes: &'a [(prepare::Marker, String)],
     /// As in [`Prepared`].
     parts: &'a BTreeMap<usize, &'a str>,
@@ -140,9 +140,9 @@ pub(super) struct Walker<'a> {
     links: usize,
     /// Labels of the footnotes so far, in lower case.
     notes: HashSet<String>,
-    /// Where each `{% raw %}` and each of their ends stands, once a macro has asked.
+    /// The offsets of `{% raw %}` and `{% endraw %}`, computed on first use.
     raw_edges: OnceCell<Vec<usize>>,
-    /// The lines that define links, by their names in lower case, once a fragment has asked.
+    /// The link definitions, by lowercase label, computed on first use.
     defined: OnceCell<HashMap<String, &'a str>>,
 }
 
@@ -184,7 +184,7 @@ impl<'a> Walker<'a> {
         Field { label: field.label, value, pieces, span }
     }
 
-    /// The pieces of some events, kept out of the body.
+    /// Converts events to pieces without adding them to the body.
     fn apart(&mut self, events: &[Located]) -> Vec<Piece> {
         let before = std::mem::take(&mut self.body.pieces);
         self.html.enter();
@@ -201,7 +201,7 @@ impl<'a> Walker<'a> {
         }
     }
 
-    /// Takes the first event, with as many as belong to it. Returns how many were taken.
+    /// Handles the first event and any that belong to it. Returns how many were consumed.
     fn step(&mut self, events: &[Located]) -> usize {
         let (event, span) = &events[0];
         if self.html.is_swallowing()
@@ -242,7 +242,7 @@ impl<'a> Walker<'a> {
     }
 
     fn start(&mut self, tag: &Tag<'static>, events: &[Located], span: &Range<usize>) -> usize {
-        // What can lie in itself a thousand times is walked, and not looked through each time.
+        // Elements that can nest deeply are not searched for their end, which would take quadratic time.
         let is_walked = matches!(
             tag,
             Tag::BlockQuote(_) | Tag::List(_) | Tag::Item | Tag::Emphasis | Tag::Strong | Tag::Strikethrough
@@ -259,7 +259,7 @@ impl<'a> Walker<'a> {
                 }
                 self.raw_html(&raw.within(span), true);
             }
-            // Nobody knows where it leads, and that is told already.
+            // The URL has a part that only another tool knows, which is already reported.
             Tag::Link { dest_url, .. } if dest_url.contains(GAP) => self.walk(inside),
             Tag::Image { dest_url, .. } if dest_url.contains(GAP) => {
                 self.plain(&plain_text(inside.iter().map(|(event, _)| event)));
@@ -338,7 +338,7 @@ impl<'a> Walker<'a> {
         self.piece(piece);
     }
 
-    /// What the author wrote in a range; nothing for what another file has brought in.
+    /// The source text in a range; empty for included text.
     pub(super) fn written(&self, range: &Range<usize>) -> &'a str {
         self.source.get(range.clone()).unwrap_or_default()
     }

@@ -34,57 +34,57 @@ use super::admonitions::BoxKind;
 use super::include::{Included, MACROS};
 use super::{Dialect, FrontMatter, Problem, html};
 
-/// The text to parse, and the way back to the original.
+/// A page as CommonMark, with a map back to its source.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Prepared<'a> {
-    /// The file as it is.
+    /// The source file.
     pub(super) source: &'a str,
-    /// The Markdown as CommonMark has it.
+    /// The prepared text.
     pub(super) text: String,
-    /// What the marks in it stand for, by number, and the author's words in whose place they are.
+    /// The markers in the text, by number, each with the source line that it replaces.
     pub(super) boxes: Vec<(Marker, String)>,
     /// Whether components and expressions are part of the text.
     pub(super) is_mdx: bool,
-    /// Whether it is read as MDX only because every page of its tool may have components. Braces and indented code then stay.
+    /// Whether the page is MDX only because its generator allows components everywhere. Braces and indented code are then kept.
     pub(super) is_loose: bool,
-    /// The texts that MDX exports, by their names, once a line has asked.
+    /// The string constants that the page exports, computed on first use.
     pub(super) constants: OnceCell<BTreeMap<String, String>>,
     /// Whether the pages of its folder are listed under it.
     pub(super) lists_pages: bool,
     /// The syntax that the project has switched on.
     pub(super) dialect: Dialect,
-    /// What stands above the page, whose values its text may ask for.
+    /// The front matter, whose values the text may refer to.
     pub(super) front_matter: Option<&'a FrontMatter>,
-    /// Those that the project has for it, among what it brings in.
+    /// The values that the project provides, stored with the included files.
     pub(super) values: Option<&'a Included>,
-    /// The shortcodes that have an end somewhere, once one has asked.
+    /// The names of the shortcodes that have a closing tag, computed on first use.
     pub(super) ended: OnceCell<HashSet<String>>,
     /// The names of the end tags in the source, computed on first use.
     pub(super) end_tags: OnceCell<HashSet<String>>,
-    /// The bytes of the values that were put in so far.
+    /// The bytes of all values substituted so far.
     pub(super) filled: Cell<usize>,
-    /// Where the last shortcode begins that ends a comment, once a comment has asked.
+    /// The offset of the last closing `comment` shortcode, computed on first use.
     pub(super) last_comment_end: OnceCell<Option<usize>>,
     /// The site's macros for formulas.
     pub(super) macros: &'a str,
     /// The files that MDX imports, by the names that it gives them.
     pub(super) imports: BTreeMap<&'a str, &'a str>,
-    /// The folders of the Markdown that was brought in, by the offset of the line that asked for it.
+    /// The folder of each included Markdown file, by the offset of its directive.
     pub(super) parts: BTreeMap<usize, &'a str>,
-    /// Whether it asks another tool to write sections.
+    /// Whether the page asks another tool to generate sections.
     pub(super) is_incomplete: bool,
-    /// What was found wrong.
+    /// The problems found.
     pub(super) problems: Vec<Problem>,
-    /// Where the text changes between what the author wrote and what was put in.
+    /// The source map, ordered by offset in `text`.
     segments: Vec<Segment>,
 }
 
-/// What a mark stands for.
+/// The meaning of a marker comment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Marker {
-    /// A box begins; its title is Markdown at an offset of the file.
+    /// A container starts. Its title is Markdown at offset `title_at` of the source.
     Start { kind: BoxKind, title: String, title_at: usize },
-    /// The innermost one ends.
+    /// The innermost container ends.
     End,
 }
 
@@ -92,19 +92,19 @@ pub(super) enum Marker {
 struct Segment {
     text: usize,
     source: usize,
-    /// Whether the author's words begin here, and not ours.
+    /// Whether the segment is copied from the source, and not generated.
     is_written: bool,
 }
 
-/// How a mark begins: no author writes a control character into a comment.
+/// The start of a marker. Authors don't write control characters in comments.
 const MARK: &str = "<!--\u{1}";
 
-/// The number of the box that a comment marks.
+/// The number of a marker comment; `None` for any other comment.
 pub(super) fn mark(comment: &str) -> Option<usize> {
     comment.strip_prefix(MARK)?.strip_suffix("-->")?.parse().ok()
 }
 
-/// Puts the author's words back into a text, where what looked like a box is code.
+/// Restores the source lines of markers that turned out to be inside code.
 pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Marker, String)]) {
     if !text.contains(MARK) {
         return;
@@ -123,7 +123,7 @@ pub(super) fn unmark(text: &mut CowStr<'static>, boxes: &[(Marker, String)]) {
 }
 
 impl<'a> Prepared<'a> {
-    /// A page that is still to be prepared.
+    /// Describes a page that is yet to be prepared.
     pub(super) fn of(source: &'a str, is_mdx: bool, lists_pages: bool, dialect: Dialect) -> Self {
         let is_loose = !is_mdx && dialect.has_components;
         Self { source, is_mdx: is_mdx || is_loose, is_loose, lists_pages, dialect, ..Self::default() }
@@ -171,7 +171,7 @@ impl<'a> Prepared<'a> {
     }
 }
 
-/// Prepares the Markdown that begins at `start` of a page, which has its source and says how that is read.
+/// Prepares the Markdown from byte `start` of a page. `opening` is inserted before it.
 pub(super) fn prepare<'a>(
     page: Prepared<'a>,
     start: usize,
