@@ -122,9 +122,10 @@ fn is_size(text: &str) -> bool {
 
 /// Reports a size in an image's alternative text (Obsidian) or title (Docsify).
 pub(super) fn size_in_text(alternative: &str, title: &str, span: &Range<usize>) -> Option<Problem> {
-    let obsidian = alternative.rfind('|').map(|at| &alternative[at..]).filter(|size| is_size(&size[1..]));
-    let docsify = || title.split(' ').find(|word| word.starts_with(":size="));
-    obsidian.or_else(docsify).map(|size| ignored(size, span))
+    let in_alternative =
+        alternative.rfind('|').map(|at| &alternative[at..]).filter(|size| is_size(&size[1..]));
+    let in_title = || title.split(' ').find(|word| word.starts_with(":size="));
+    in_alternative.or_else(in_title).map(|size| ignored(size, span))
 }
 
 /// Reports `![alt](a.png =200x)`, which CommonMark reads as text.

@@ -29,7 +29,7 @@ fn pipes(line: &str) -> (Vec<usize>, Vec<usize>) {
     let spans = if line.contains('|') { code_spans(line) } else { Vec::new() };
     let unescaped = line.match_indices('|').map(|(at, _)| at).filter(|at| !line[..*at].ends_with('\\'));
     unescaped.partition(|at| {
-        !spans.get(spans.partition_point(|span| span.end <= *at)).is_some_and(|span| span.contains(at))
+        spans.get(spans.partition_point(|span| span.end <= *at)).is_none_or(|span| !span.contains(at))
     })
 }
 
