@@ -7,13 +7,15 @@
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 pub mod votes;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use crate::{choices, options};
@@ -73,6 +75,11 @@ const INVARIANTS: [Invariant<Node, Votes>; 3] = [
         |_, votes, _| votes.broken_promise(),
     ),
 ];
+
+/// The request to propose a value.
+fn request(value: Value) -> CommandId {
+    CommandId::new(&value.to_string())
+}
 
 /// Describes a server that is still proposing, or that has not learned the result.
 fn unfinished(world: &World<Node>, _: &Votes, _: u64) -> Option<String> {
@@ -138,7 +145,7 @@ impl Demo for Paxos {
     }
 
     fn asks(&self, _: &World<Node>, _: NodeId) -> Vec<(CommandId, String)> {
-        VALUES.map(|value| (CommandId::new(&value.to_string()), format!("Propose {}", name(value)))).to_vec()
+        VALUES.map(|value| (request(value), format!("Propose {}", name(value)))).to_vec()
     }
 
     fn command(&self, _: NodeId, ask: CommandId, _: u32) -> Option<Command> {
@@ -153,7 +160,7 @@ impl Demo for Paxos {
     /// With a fixed retry delay, competing proposers can preempt each other forever: the livelock of §2.4.
     fn liveness(&self) -> Option<Liveness<Node, Votes>> {
         let claim = "every proposal completes and every server learns the chosen value";
-        let propose = |_: &World<Node>| vec![Intervention::Request(NodeId(0), CommandId::new("a"))];
+        let propose = |_: &World<Node>| vec![Intervention::Request(NodeId(0), request('a'))];
         self.rules.backoff.then(|| Liveness::new(claim, 10_000, unfinished).after(propose))
     }
 
@@ -167,6 +174,14 @@ impl Demo for Paxos {
 
     fn missions() -> &'static [Mission<Node, Votes>] {
         scenarios::MISSIONS
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(moment)
+    }
+
+    fn facts(&self, world: &World<Node>, _: &Votes, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        scene::facts(world, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -98,12 +98,12 @@ pub struct Rules {
 
 /// An attempt to get a value chosen.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-struct Attempt {
-    ballot: Ballot,
-    value: Value,
+pub(super) struct Attempt {
+    pub(super) ballot: Ballot,
+    pub(super) value: Value,
     /// The highest ballot in which anybody had accepted something.
     highest: Option<(Ballot, Value)>,
-    promises: BTreeSet<NodeId>,
+    pub(super) promises: BTreeSet<NodeId>,
     votes: BTreeSet<NodeId>,
 }
 
@@ -117,7 +117,7 @@ pub struct Node {
     pub chosen: Option<Value>,
     /// What it was asked to propose, until something is chosen.
     requested: Option<Value>,
-    attempt: Option<Attempt>,
+    pub(super) attempt: Option<Attempt>,
     /// The highest round that anybody has refused it for.
     latest_round: u32,
 }

@@ -224,7 +224,7 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
         id: "accepted-by-one",
         text: "S1 crashes when it is the only server that has accepted Ann. Then S2 proposes Ben. Which \
                value is chosen?",
-        choices: Choices::Answers(&["a", "b", "Both"]),
+        choices: Choices::Answers(&["Ann", "Ben", "Both"]),
         judge: which_value,
     }],
     answer: "Only a minority accepted Ann, so Ann was never chosen, and none of the promises that S2 \
@@ -235,7 +235,10 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
         A_IS_CHOSEN,
         Cue {
             when: |now| accepted(now, S1).is_some(),
-            act: |_| vec![Intervention::Cut(S1, S2), Intervention::Cut(S1, S3), Intervention::Crash(S1)],
+            act: |now| {
+                let cuts = now.world.servers().filter(|&id| id != S1).map(|id| Intervention::Cut(S1, id));
+                cuts.chain([Intervention::Crash(S1)]).collect()
+            },
             say: |_| {
                 "S1 has accepted its own proposal. Its accept requests to the others are lost, and it \
                  crashes."
@@ -253,7 +256,7 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
             say: |_| "Ben is chosen. S1 restarts and proposes Ann again.".to_owned(),
         },
         Cue {
-            when: quiet,
+            when: |now| quiet(now) && now.world.node(S1).process.requested().is_none(),
             act: |_| Vec::new(),
             say: |now| match now.ghost.two_values() {
                 None => "Ben was accepted in a higher ballot than Ann, so S1 had to adopt Ben.".to_owned(),

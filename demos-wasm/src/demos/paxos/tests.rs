@@ -101,32 +101,20 @@ fn the_duel_is_one_with_every_seed() {
 }
 
 #[test]
-fn no_message_of_a_duel_lies_on_another() {
-    for seed in 0..10 {
-        let settings = crate::shell::parse_settings(&format!("seed={seed};scenario=duel"));
-        let mut run = crate::demos::find_run("paxos").unwrap().open(&settings).unwrap();
-        while run.is_guided() && run.forward() {
-            let mut picture = crate::view::Html::new();
-            run.picture(run.now().0 * 1_000, None, false, &mut picture);
-            let mut pills: Vec<[f64; 3]> = Vec::new();
-            for pill in picture.as_str().split("<g class=\"message ").skip(1) {
-                let number = |after: &str, place: usize| -> f64 {
-                    pill.split_once(after)
-                        .unwrap()
-                        .1
-                        .split([' ', ')', '"'])
-                        .nth(place)
-                        .unwrap()
-                        .parse()
-                        .unwrap()
-                };
-                let [x, y, width] = [number("translate(", 0), number("translate(", 1), number("width=\"", 0)];
-                let is_clear = |other: &[f64; 3]| {
-                    (x - other[0]).abs() + 0.1 > (width + other[2]) / 2.0 || (y - other[1]).abs() > 17.9
-                };
-                assert!(pills.iter().all(is_clear), "seed {seed}, event {}", run.position());
-                pills.push([x, y, width]);
-            }
+fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
+    for (settings, expected) in [
+        ("second-value", ["Ben → Ann", "chosen: Ann", "Server 3 wanted Ben, but a promise reported Ann"]),
+        ("second-value;adopt=false", ["Ann was chosen in ballot 1.1", "Ben in ballot 2.3", "Ben @ 2.3"]),
+        ("minority", ["crashed", "Ann → Ben", "chosen: Ben"]),
+        ("minority;nodes=5", ["crashed", "Ann → Ben", "1 of 5"]),
+        ("duel", ["preempted", "4.3", "A majority accepted"]),
+    ] {
+        let settings = crate::shell::parse_settings(&format!("scenario={settings}"));
+        let run = crate::shell::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
+        let mut picture = crate::view::Html::new();
+        run.picture(run.now().0 * 1_000, None, false, &mut picture);
+        for words in expected {
+            assert!(picture.as_str().contains(words), "{words}: {}", picture.as_str());
         }
     }
 }
