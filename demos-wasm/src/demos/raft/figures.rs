@@ -11,11 +11,14 @@ use super::message::Message;
 use super::options::{self, Start};
 use super::safety::GhostState;
 use super::server::Server;
-use super::{asks, invariants, liveness, scenarios, view};
+use super::{asks, invariants, liveness, scenarios, scene, view};
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, MissionOf, OptionSpec, Scenario, ScenarioOf, Values};
+use crate::figure::{
+    Demo, Info, Invariant, Liveness, MissionOf, Moment, OptionSpec, Scenario, ScenarioOf, Values,
+};
 use crate::lesson::Mission;
 use crate::narration;
+use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node, NodeId, TimerId, World};
 use crate::view::diagram::Lane;
 use crate::view::node_view::{MessageView, NodeView};
@@ -72,7 +75,7 @@ pub struct RaftDemo<S> {
 }
 
 /// The place of [`Timer::Election`](super::member::Timer::Election) among a member's timers.
-const ELECTION: TimerId = TimerId(0);
+pub(super) const ELECTION: TimerId = TimerId(0);
 
 /// Two elections and a heartbeat; a request and a crash. With all rules in force Raft's writes are durable, and what is lost might
 /// as well stay under way. Without `vote-durable`, and where a rule is about two requests or a retry, there is nothing to find here.
@@ -386,21 +389,29 @@ impl<S: Subject> Demo for RaftDemo<S> {
         }
     }
 
-    fn describe(&self, world: &World<Member>) -> String {
-        view::describe(world)
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        let cluster = scene::Cluster { world: moment.world, ghost: moment.ghost, events: moment.log };
+        if S::MEMBERSHIP {
+            scene::membership(cluster)
+        } else if self.clients > 0 {
+            scene::replication(cluster, self.figure_7)
+        } else {
+            scene::election(cluster)
+        }
+    }
+
+    fn facts(
+        &self,
+        world: &World<Member>,
+        ghost: &GhostState,
+        action: Action,
+        change: &Change<Member>,
+    ) -> Vec<Fact> {
+        scene::facts(world, ghost, action, change)
     }
 
     fn view(node: &Node<Member>) -> NodeView {
         view::node(node, S::MEMBERSHIP)
-    }
-
-    fn view_after_step(ghost: &GhostState, node: &Node<Member>) -> NodeView {
-        match node.process.server() {
-            Some(server) if ghost.erased().server == Some(server.id) => {
-                view::with_erased(Self::view(node), ghost.erased(), server.log())
-            }
-            Some(_) | None => Self::view(node),
-        }
     }
 
     fn lane(node: &Node<Member>) -> Lane {

@@ -83,6 +83,7 @@ pub mod reads;
 mod replication;
 pub mod safety;
 mod scenarios;
+mod scene;
 pub mod server;
 pub mod snapshot;
 pub mod store;

@@ -163,6 +163,10 @@ impl Erased {
     }
 }
 
+/// Renamed to [`GhostState`].
+#[deprecated = "renamed to `GhostState`"]
+pub type Witness = GhostState;
+
 /// What the properties need to remember: they speak of the whole past, not of one instant. Clones share it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct GhostState {

@@ -3,28 +3,15 @@
 use super::asks::X;
 use super::client::Client;
 use super::configuration::Servers;
-use super::log::{Entry, Log, LogIndex, Payload, count};
+use super::log::{Entry, LogIndex, Payload, count};
 use super::member::{Disk, Member};
 use super::message::{Agreement, Entries, Message};
-use super::safety::{Erased, acting_leader};
 use super::server::{Persistent, Role, Server};
 use super::store::{Operation, key_name, told};
 use crate::check::linearizability::{Kind, Outcome};
-use crate::sim::{Node, World};
+use crate::sim::Node;
 use crate::view::diagram::Lane;
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
-use crate::view::nodes;
-
-/// The cluster in a sentence or two.
-pub(super) fn describe(world: &World<Member>) -> String {
-    let (all, up) = (world.servers().count(), world.servers().filter(|&id| world.is_up(id)).count());
-    let latest = world.nodes().iter().filter_map(|node| node.process.server()).map(Server::term).max();
-    let lead = match acting_leader(world).and_then(|id| world.node(id).process.server()) {
-        Some(leader) => format!("{} is the leader of term {}", leader.id, leader.term()),
-        None => format!("there is no leader, and the latest term is {}", latest.unwrap_or_default()),
-    };
-    format!("{up} of {all} servers are up, and {lead}. {}", nodes::under_way(world))
-}
 
 /// A node; of a server also the members that it goes by, where they can change.
 pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
@@ -77,7 +64,7 @@ fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
         .knows("commit", commit_index)
 }
 
-fn role(server: &Server) -> (Look, &'static str) {
+pub(super) fn role(server: &Server) -> (Look, &'static str) {
     let configuration = server.configuration;
     match server.role {
         Role::Leader(_) => (Look::Leading, "leader"),
@@ -130,17 +117,6 @@ fn block(index: LogIndex, entry: &Entry, state: BlockState, standing: &str) -> B
         words: format!("index {index}: {} from term {}, {standing}", entry.payload, entry.term),
         group: entry.term.0.saturating_sub(1),
     }
-}
-
-/// Puts the entries that a server has just erased before what took their place.
-pub(super) fn with_erased(mut view: NodeView, erased: &Erased, log: &Log) -> NodeView {
-    let snapshots = usize::from(log.snapshot().is_some());
-    let place = (snapshots + erased.first.previous().since(log.base_index())).min(view.log.len());
-    let gone = erased.entries.iter().zip(0..);
-    let gone =
-        gone.map(|(entry, after)| block(erased.first.plus(after), entry, BlockState::Erased, "overwritten"));
-    view.log.splice(place..place, gone);
-    view
 }
 
 /// A short label for an entry, such as `x=3` or `no-op`.

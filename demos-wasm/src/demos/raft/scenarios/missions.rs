@@ -227,7 +227,7 @@ const ONE_TERM: MissionOf<Raft> = Mission {
         }
     },
     solution: Solution::Nobody(
-        "This is impossible. A leader needs votes from a majority, and any two majorities have a server in \
+        "A leader needs votes from a majority, and any two majorities have a server in \
          common. That server has only one vote per term.",
     ),
 };

@@ -5,7 +5,7 @@ use crate::demos::raft::figures::{RaftElection, RaftLog, RaftMembership};
 use crate::demos::text_snapshots::{Folds, compare};
 use crate::figure::{Demo, Entry as Registered, Figure, OptionKind, REGISTRY, Settings, Value, Values};
 use crate::run::DemoRun;
-use crate::sim::{Intervention, NodeId, Record, Tick, Weight};
+use crate::sim::{Intervention, NodeId, Tick};
 use crate::view::Html;
 
 fn play(scenario: &str, seed: u64, options: &[(&str, Value)]) -> DemoRun {
@@ -289,7 +289,8 @@ fn what_raft_says_and_shows_was_reviewed() {
     compare(
         "what_raft_says",
         &["raft-election", "raft-log", "raft-membership"],
-        &Folds::NONE,
+        // A description lists the whole cluster, so almost every state has its own. `scenes` tests their parts.
+        &Folds { verbatim: &["describe"], ..Folds::NONE },
         &[
             &[],
             &[("pre-vote", 1)],
@@ -310,53 +311,9 @@ fn what_raft_says_and_shows_was_reviewed() {
     );
 }
 
-/// The picture at a time, in milliseconds, of a run that plays no scenario's acts.
-fn picture(run: &DemoRun, at: u64) -> String {
-    let mut html = Html::new();
-    run.picture(at * 1_000, None, false, &mut html);
-    html.into_string()
-}
-
-#[test]
-fn what_is_erased_is_struck_through_for_the_step_in_which_it_goes() {
-    let mut run = play("partition", 7, &[("nodes", Value::Integer(3))]);
-    let erases = |record: &Record| record.sentence.contains("deletes 1 entry");
-    let step = run.records().iter().position(erases).unwrap();
-    assert_eq!(run.records()[step].weight, Weight::Important, "the picture waits for it");
-    for (position, struck) in [(step, 0), (step + 1, 1), (step + 2, 0), (step + 1, 1)] {
-        run.seek(position);
-        let drawn = picture(&run, run.now().0);
-        assert_eq!(drawn.matches("class=\"block erased").count(), struck, "after {position} steps");
-    }
-}
-
 /// What stands between two texts, once for each time that the first one is found.
 fn between<'t>(text: &'t str, before: &'t str, after: &'t str) -> Vec<&'t str> {
     text.split(before).skip(1).filter_map(|rest| rest.split(after).next()).collect()
-}
-
-#[test]
-fn a_timer_runs_down_and_captions_say_who_belongs() {
-    let run = Registered::<RaftMembership>::NEW.open(&Settings::default()).unwrap();
-    let left = |at: u64| {
-        let text = picture(&run, at);
-        let arcs = between(&text, "class=\"timer\" r=\"35.5\" stroke-dasharray=\"", " ");
-        arcs[0].parse::<f64>().unwrap()
-    };
-    let now = run.now().0;
-    assert!(left(now) > left(now + 20) && left(now + 20) > 0.0, "{} {}", left(now), left(now + 20));
-    let text = picture(&run, now);
-    let classes: Vec<&str> = between(&text, "<g class=\"node ", "\"")
-        .into_iter()
-        .map(|class| class.trim_end_matches(" acted"))
-        .collect();
-    let captions: Vec<&str> = between(&text, "<text class=\"caption\"", "<")
-        .into_iter()
-        .filter_map(|it| it.split('>').nth(1))
-        .collect();
-    let roles = classes.iter().zip(&captions).skip(3).collect::<Vec<_>>();
-    assert_eq!(roles, [(&"outsider", &"non-member"), (&"outsider", &"non-member")]);
-    assert!(classes.iter().zip(&captions).take(3).all(|(class, caption)| class == caption), "{captions:?}");
 }
 
 #[test]

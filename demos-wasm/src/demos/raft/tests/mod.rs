@@ -10,6 +10,7 @@ mod logs;
 mod members;
 mod mutations;
 mod progress;
+mod scenes;
 mod timed;
 mod torment;
 mod transcripts;

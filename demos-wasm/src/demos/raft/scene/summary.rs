@@ -1,0 +1,158 @@
+//! The lines below the picture, which keep the cause and the outcome in view.
+
+use super::logs::{is_committed, is_retry};
+use super::{Cluster, facts};
+use crate::demos::raft::invariants::breach;
+use crate::demos::raft::log::{LogIndex, Payload, count};
+use crate::demos::raft::server::Server;
+use crate::demos::raft::view::label;
+use crate::names::capital;
+use crate::scene::{Fact, OutageKind, Text, Tone, duration};
+use crate::sim::Intervention;
+
+/// Who is the leader, and what happened to the previous one.
+pub(super) fn leadership(cluster: Cluster<'_>) -> Text {
+    let mut elections = cluster.events.facts_of(facts::ELECTED).rev();
+    let Some(latest) = elections.next() else {
+        let majority = cluster.servers().count() / 2 + 1;
+        return Text::new(match cluster.servers().map(|server| server.term().0).min().unwrap_or(0) {
+            0 | 1 => format!("No leader yet. A candidate needs {majority} votes."),
+            term => format!("Split vote: no candidate got {majority} votes before term {term}."),
+        });
+    };
+    if let Some(end) = end_of_term(cluster, latest) {
+        return Text::new(format!("{end}. No leader."));
+    }
+    let won = format!("{} won term {}", latest.node, latest.number(0));
+    Text::new(match elections.next() {
+        None => {
+            let votes = cluster.events.facts_of(facts::VOTED);
+            let votes =
+                votes.filter(|it| it.number(0) == latest.number(0) && facts::node_in(it, 1) == latest.node);
+            format!("{won} with {} of {} votes.", votes.count(), cluster.servers().count())
+        }
+        Some(previous) => match end_of_term(cluster, previous) {
+            Some(end) => format!("{end}. {won}."),
+            None => format!("{won}, but {} does not know that yet.", previous.node),
+        },
+    })
+}
+
+/// How a leadership ended; `None` while that server still acts as leader.
+fn end_of_term(cluster: Cluster<'_>, elected: &Fact) -> Option<String> {
+    let id = elected.node;
+    let mut resignations = cluster.events.facts_of(facts::STEPPED_DOWN);
+    if let Some(fact) = resignations.find(|fact| fact.node == id && fact.number(0) == elected.number(0)) {
+        let cause = if healed_between(cluster, elected, fact) { "After a partition, " } else { "" };
+        return Some(format!("{cause}{}", fact.text));
+    }
+    let outages = cluster.events.outages(id);
+    let has_crashed = outages.iter().any(|it| it.kind == OutageKind::Crashed && it.from >= elected.at);
+    let mut running = cluster.servers().filter(|server| cluster.world.is_up(server.id));
+    let is_leading =
+        running.any(|it| it.id == id && it.is_leader() && u64::from(it.term().0) == elected.number(0));
+    (has_crashed && !is_leading).then(|| format!("Leader {id} crashed"))
+}
+
+/// Whether a partition healed between two events.
+fn healed_between(cluster: Cluster<'_>, from: &Fact, to: &Fact) -> bool {
+    let mut between =
+        cluster.events.interventions().iter().filter(|it| (from.step..to.step).contains(&it.step));
+    between.any(|it| matches!(it.what, Intervention::Heal | Intervention::Mend(..)))
+}
+
+/// The first safety violation, if there is one.
+pub(super) fn violation(cluster: Cluster<'_>) -> Option<Text> {
+    let evidence = breach(cluster.ghost, cluster.ghost.breaches().first()?.property())?;
+    Some(Text::new(capital(evidence) + ".").tone(Tone::Bad))
+}
+
+/// What became of the latest write.
+pub(super) fn data(cluster: Cluster<'_>) -> Text {
+    let latest_append = cluster.events.facts_of(facts::APPENDED).next_back();
+    let latest_deletion = cluster.events.facts_of(facts::DELETED).next_back();
+    let deletion = latest_deletion.filter(|it| latest_append.is_none_or(|append| append.step < it.step));
+    violation(cluster)
+        .or_else(|| Some(deleted(cluster, deletion?)))
+        .or_else(|| uncommitted(cluster, cluster.leader()?))
+        .or_else(|| committed(cluster, latest_append?))
+        .unwrap_or_default()
+}
+
+fn deleted(cluster: Cluster<'_>, latest: &Fact) -> Text {
+    let deletions = || cluster.events.facts_of(facts::DELETED);
+    let is_same = |fact: &&Fact| fact.numbers[..2] == latest.numbers[..2];
+    let words = if deletions().all(|fact| is_same(&fact)) {
+        let holders = deletions().map(|fact| fact.number(2)).max().unwrap_or(1);
+        let servers = cluster.servers().count();
+        format!("Overwritten: {}, on {holders} of {servers} servers but never committed.", latest.text)
+    } else {
+        format!("Followers deleted {} to match the leader’s log.", count(deletions().count()))
+    };
+    Text::new(words).tone(Tone::Warn)
+}
+
+/// Why the leader's last request is not committed.
+fn uncommitted(cluster: Cluster<'_>, leader: &Server) -> Option<Text> {
+    let index = leader.log().last_index();
+    let entry = leader.log().get(index).filter(|entry| matches!(entry.payload, Payload::Request(_)))?;
+    if is_committed(cluster, index, entry) {
+        return None;
+    }
+    let (name, servers) = (label(entry), cluster.servers().count());
+    let stored = cluster.servers().filter(|server| server.log().get(index) == Some(entry)).count();
+    let known = 1 + leader.leader()?.progress.iter().filter(|it| it.match_index >= index).count();
+    let why = if entry.term < leader.term() {
+        "from an old term".to_owned()
+    } else if known < stored {
+        format!("{} knows of {known}", leader.id)
+    } else {
+        "no majority".to_owned()
+    };
+    Some(
+        Text::new(format!("{name} is on {stored} of {servers} servers, not committed: {why}."))
+            .tone(Tone::Info),
+    )
+}
+
+fn committed(cluster: Cluster<'_>, appended: &Fact) -> Option<Text> {
+    let index = LogIndex(u32::try_from(appended.number(0)).ok()?);
+    let entry = cluster.ghost.committed().get(index.previous().0 as usize)?.entry;
+    let commit =
+        cluster.events.facts_of(facts::COMMITTED).find(|fact| fact.number(0) >= appended.number(0))?;
+    let wait = duration(commit.at.0.saturating_sub(appended.at.0));
+    let words = if healed_between(cluster, appended, commit) {
+        format!("{} was committed after {wait}, when a partition healed.", label(&entry))
+    } else {
+        format!("{} was committed by a majority after {wait}.", label(&entry))
+    };
+    (u64::from(entry.term.0) == appended.number(1)).then(|| Text::new(words).tone(Tone::Good))
+}
+
+/// What clients should know about: a read that cannot be served, or a retry in the log.
+pub(super) fn clients(cluster: Cluster<'_>) -> Option<Text> {
+    let mut running = cluster.servers().filter(|server| cluster.world.is_up(server.id));
+    let waiting = running.find(|server| server.leader().is_some_and(|leader| !leader.reads.is_empty()));
+    let held =
+        |server: &Server| format!("{} holds the read until a majority confirms its leadership.", server.id);
+    violation(cluster)
+        .or_else(|| Some(Text::new(held(waiting?)).tone(Tone::Info)))
+        .or_else(|| retry(cluster.leader()?))
+        .or_else(|| {
+            let latest = |kind| cluster.events.facts_of(kind).next_back().map(|fact| fact.step);
+            (latest(facts::STEPPED_DOWN) > latest(facts::APPENDED)).then(|| leadership(cluster))
+        })
+}
+
+/// A retried write among the last two committed entries.
+fn retry(leader: &Server) -> Option<Text> {
+    [leader.commit_index, leader.commit_index.previous()].into_iter().find_map(|index| {
+        let entry = leader.log().get(index).filter(|entry| is_retry(leader, index, entry))?;
+        let (result, tone) = if leader.config.rules.session_deduplication {
+            ("was not applied again", Tone::Good)
+        } else {
+            ("was applied a second time", Tone::Bad)
+        };
+        Some(Text::new(format!("Index {index} is a retry of {} and {result}.", label(entry))).tone(tone))
+    })
+}
