@@ -1,22 +1,33 @@
-//! Servers pass a token around, and only who has it may write.
+//! The tutorial demo: servers pass a token around, and only its holder may write.
 
 pub mod node;
 #[cfg(test)]
 mod tests;
 
-use crate::figure::{Cue, Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Cue, Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, ScenarioOf, Values};
 use crate::lesson::{Choices, Judgement, Question};
-use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
+use crate::options;
+use crate::scene::{Card, Item, Network, Scene, Text, Tone};
+use crate::sim::{self, Action, Change, CommandId, Intervention, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use node::{Message, Node};
+
+options! {
+    /// The options of the demo.
+    struct Options {
+        count: bool = OptionSpec::rule("count", "a server ignores a token that it has already seen"),
+    }
+}
 
 /// The demo `token`.
 #[derive(Debug, Clone)]
 pub struct Token {
-    counts: bool,
+    options: Options,
 }
 
+const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
+const S3: NodeId = NodeId(2);
 const PASS: CommandId = CommandId::new("pass");
 
 fn holders(world: &World<Node>) -> Vec<NodeId> {
@@ -25,45 +36,44 @@ fn holders(world: &World<Node>) -> Vec<NodeId> {
 
 const EXCLUSION: Invariant<Node, ()> = Invariant::new(
     "Mutual exclusion",
-    "at most one server has the token",
+    "at most one server holds the token",
     "Le Lann, 1977",
     |world, (), _| match holders(world)[..] {
-        [one, other, ..] => Some(format!("{one} and {other} have it")),
+        [one, other, ..] => Some(format!("{one} and {other} both hold a token")),
         _ => None,
     },
 );
 
 impl Demo for Token {
     type Process = Node;
-    /// The invariant needs nothing of the past.
+    /// The invariant does not depend on the past.
     type GhostState = ();
 
     const INFO: Info = Info {
         id: "token",
-        title: "A token that is passed around",
-        summary: "Let servers take turns, and find out what becomes of their token.",
+        title: "A token ring",
+        summary: "Servers take turns by passing a token. Crash them and see what happens to it.",
         source: "Le Lann, Distributed Systems: Towards a Formal Approach, 1977",
     };
     const VERSION: u32 = 1;
-    const OPTIONS: &'static [OptionSpec] = &[OptionSpec::rule("count", "take no token a second time")];
-    const NAMES: &'static [(NodeId, &'static str)] =
-        &[(NodeId(0), "stock"), (S2, "payment"), (NodeId(2), "cart")];
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const NAMES: &'static [(NodeId, &'static str)] = &[(S1, "stock"), (S2, "payment"), (S3, "cart")];
 
     fn new(values: &Values) -> Self {
-        Self { counts: values.is_on("count") }
+        Self { options: Options::read(values) }
     }
 
     fn world(&self) -> World<Node> {
-        World::new(NodeId::all(3).map(|_| Node { counts: self.counts, ..Node::default() }))
+        World::new(NodeId::all(3).map(|_| Node { counts: self.options.count, ..Node::default() }))
     }
 
     fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let has_token = holders(world).contains(&node);
-        if has_token { vec![(PASS, "Pass the token on".to_owned())] } else { Vec::new() }
+        if has_token { vec![(PASS, "Pass the token".to_owned())] } else { Vec::new() }
     }
 
-    fn command(&self, _: NodeId, ask: CommandId, _: u32) -> Option<()> {
-        (ask == PASS).then_some(())
+    fn command(&self, _: NodeId, request: CommandId, _: u32) -> Option<()> {
+        (request == PASS).then_some(())
     }
 
     fn observe((): &mut (), _: &World<Node>, _: Action, _: &Change<Node>) {}
@@ -72,55 +82,78 @@ impl Demo for Token {
         &[EXCLUSION]
     }
 
-    fn scenarios() -> &'static [Scenario<Node, ()>] {
+    /// This protocol does not guarantee progress: a lost token is never regenerated, which is what its guided run teaches.
+    fn liveness(&self) -> Option<Liveness<Node, ()>> {
+        None
+    }
+
+    fn scenarios() -> &'static [ScenarioOf<Self>] {
         &[LOST]
     }
 
-    fn view(node: &Place<Node>) -> NodeView {
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        let holders = holders(moment.world);
+        let card = |id: NodeId| {
+            let token = if holders.contains(&id) {
+                Item::new("holds the token").tone(Tone::Good).filled()
+            } else {
+                Item::new("no token").tone(Tone::Muted).dashed()
+            };
+            let last = moment.world.node(id).process.passed;
+            Card::node(id).item(token).row("last token", last.to_string()).button(PASS, "Pass")
+        };
+        let ids = [S1, S2, S3];
+        let outcome = match holders[..] {
+            [] if moment.world.flights().is_empty() => Text::new("The token is lost.").tone(Tone::Bad),
+            [] => Text::new("The token is in flight."),
+            [holder] => Text::new(format!("Only {holder} may write.")),
+            _ => Text::new("More than one server may write.").tone(Tone::Bad),
+        };
+        Scene::new().with(Network::new().tier(ids.map(card)).link_all(&ids, &ids)).conclusion(outcome)
+    }
+
+    fn view(node: &sim::Node<Node>) -> NodeView {
         let (look, caption) =
-            if node.process.has_token { (Look::Leading, "has the token") } else { (Look::Plain, "") };
+            if node.process.has_token { (Look::Leading, "holds the token") } else { (Look::Plain, "") };
         NodeView::new(look, caption).stores("passed", node.process.passed)
     }
 
     fn message(Message::Token(passed): &Message) -> MessageView {
-        MessageView::carries("token").meaning(format!("the token, number {passed}"))
+        MessageView::carries(format!("token {passed}")).meaning(format!("token number {passed}"))
     }
 }
 
-const LOST: Scenario<Node, ()> = Scenario {
-    id: "lost",
-    title: "The token gets lost",
+const LOST: ScenarioOf<Token> = Scenario {
     questions: &[Question {
         id: "who-is-next",
-        text: "S2 crashes while it has the token. Who may write next?",
-        choices: Choices::Answers(&["S3", "Nobody"]),
+        text: "S2 crashes while it holds the token. Which server may write next?",
+        choices: Choices::Answers(&["S3", "None of them"]),
         judge: |now, _, _| match holders(now.world).first() {
-            Some(next) => Judgement::answer(0, format!("{next} has the token now.")),
-            None => Judgement::answer(1, "Only S2 had the token, and only in its memory."),
+            Some(next) => Judgement::answer(0, format!("{next} holds the token now.")),
+            None => Judgement::answer(1, "The token existed only in the memory of S2."),
         },
     }],
-    answer: "Nobody, ever again. Who waits for the token can’t tell a slow server from a token that is gone.",
-    now_try: "Lose the token without a crash.",
-    options: &[],
-    requires: &[],
-    opening: |now| holders(now.world).contains(&NodeId(0)),
+    answer: "No server ever writes again. A waiting server cannot tell a slow holder from a lost token.",
+    now_try: "Lose the token without crashing a server.",
+    opening: |now| holders(now.world).contains(&S1),
     cues: &[
         Cue {
             when: |now| holders(now.world).contains(&S2),
             act: |_| Vec::new(),
-            say: |_| "S2 has token number {S2.passed}. Until it passes it on, only S2 may write.".to_owned(),
+            say: |_| "S2 holds token number {S2.passed}, so only S2 may write.".to_owned(),
         },
         Cue {
             when: |now| now.since_cue() > 0 && holders(now.world).contains(&S2),
             act: |_| vec![Intervention::Crash(S2)],
-            say: |_| "One round later S2 crashes, with the token in its memory.".to_owned(),
+            say: |_| "One round later, S2 crashes with the token in its memory.".to_owned(),
         },
         Cue {
             when: |now| !now.world.is_up(S2),
             act: |_| vec![Intervention::Restart(S2)],
             say: |_| {
-                "S2 is back. It knows that it had token number {S2.passed}, and has it no more.".to_owned()
+                "S2 restarts. Its disk records token number {S2.passed}, but the token is gone.".to_owned()
             },
         },
     ],
+    ..Scenario::new("lost", "The token holder crashes")
 };

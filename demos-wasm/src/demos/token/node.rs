@@ -3,28 +3,28 @@
 use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
 
-/// What nodes say to each other.
+/// A message between servers.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The token, and how often it was passed.
+    /// The token. Its number increases with every pass.
     Token(u32),
 }
 
 /// A server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Node {
-    /// The rule: take no token a second time.
+    /// Whether it ignores a token that it has already seen.
     pub counts: bool,
-    /// Whether it has the token.
+    /// Whether it holds the token. This is lost in a crash.
     pub has_token: bool,
-    /// How often the token had been passed when it was here last; 0 when it never was. On disk.
+    /// The number of the last token that it held, or 0. This is stored on disk.
     pub passed: u32,
 }
 
 impl Process for Node {
     type Message = Message;
     type Timer = ();
-    /// Pass the token on.
+    /// The only command is to pass the token.
     type Command = ();
     type Reply = ();
     type Disk = u32;
@@ -44,13 +44,13 @@ impl Process for Node {
             Event::Start => {}
             Event::Receive { message: Message::Token(passed), .. } => {
                 if self.counts && passed <= self.passed {
-                    return explain!(out, "has had that token, and doesn’t take it again");
+                    return explain!(out, "ignores a token that it has already seen");
                 }
                 self.take(passed, out);
             }
             Event::Timeout(()) | Event::Command(()) if self.has_token => {
                 let next = NodeId((out.id().0 + 1) % out.roster().servers);
-                explain!(routine, out, "passes the token on to {next}");
+                explain!(routine, out, "passes the token to {next}");
                 self.has_token = false;
                 out.send(next, Message::Token(self.passed + 1));
             }
@@ -63,7 +63,7 @@ impl Node {
     fn take(&mut self, passed: u32, out: &mut Effects<Self>) {
         (self.has_token, self.passed) = (true, passed);
         out.persist(passed);
-        explain!(out, "has the token, and may write");
+        explain!(out, "holds the token and may write");
         out.set_timer((), 50..=100);
     }
 }

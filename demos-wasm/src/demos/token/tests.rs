@@ -1,5 +1,4 @@
-//! `README.md` builds this demo, "Your first demo". The engine's own words are tried on it, too: nodes with names, fields in texts,
-//! commands as words.
+//! Checks that `README.md` shows this demo, and uses it to test display names, fields in narration and commands in links.
 
 use super::*;
 use crate::editor::DemoEntry;
@@ -50,7 +49,7 @@ fn wherever_nodes_are_seen_or_heard_of_they_have_their_names() {
     }
     let picture = shell.region("picture").into_string();
     let told = read(&picture);
-    assert!(["stock", "payment", "cart"].iter().all(|name| told.contains(&format!("\n{name}\n"))), "{told}");
+    assert!(["Stock", "Payment", "Cart"].iter().all(|name| told.contains(&format!("\n{name}\n"))), "{told}");
     assert!(picture.contains("data-key=\"S1\""), "the page knows them by their ids");
 }
 
@@ -62,15 +61,15 @@ fn a_guided_run_says_names_and_fields() {
     assert_eq!(
         notes,
         [
-            "Payment has token number 2. Until it passes it on, only payment may write.",
-            "One round later payment crashes, with the token in its memory.",
-            "Payment is back. It knows that it had token number 5, and has it no more."
+            "Payment holds token number 2, so only payment may write.",
+            "One round later, payment crashes with the token in its memory.",
+            "Payment restarts. Its disk records token number 5, but the token is gone."
         ]
     );
-    assert!(run.records().iter().any(|record| record.sentence == "Stock has the token, and may write."));
+    assert!(run.records().iter().any(|record| record.sentence == "Stock holds the token and may write."));
     let still = still(DemoEntry::Run(TOKEN), &Settings::default(), None, None, None).unwrap();
-    assert!(still.story.contains("Payment crashes while it has the token."), "{}", still.story);
-    assert!(still.summary.starts_with("Stock: has the token"), "{}", still.summary);
+    assert!(still.story.contains("Payment crashes while it holds the token."), "{}", still.story);
+    assert!(still.summary.starts_with("Stock: holds the token"), "{}", still.summary);
 }
 
 #[test]
@@ -79,10 +78,23 @@ fn what_is_asked_is_a_word_in_the_link_and_the_usual_request_is_the_first_button
         let mut shell = Shell::new(TOKEN, "f", Settings::default(), None).unwrap();
         shell.handle("lab", "");
         shell.handle(command, "");
-        let is_passed = shell.region("now").as_str().contains("Stock passes the token on to payment.");
+        let is_passed = shell.region("now").as_str().contains("Stock passes the token to payment.");
         (shell.fragment().rsplit(',').next().unwrap().to_owned(), is_passed)
     };
     assert_eq!(link_after("write:1:pass"), ("w1-pass".to_owned(), true));
     assert_eq!(link_after("write:1"), ("w1".to_owned(), true));
     assert!(!link_after("write:2").1, "it has no token, and so no button");
+}
+
+#[test]
+fn the_scene_follows_the_token_until_it_is_lost() {
+    let mut run = TOKEN.open(&Settings::default()).unwrap();
+    let summary = |run: &crate::run::DemoRun| {
+        let mut picture = crate::view::Html::new();
+        run.picture(run.now().0 * 1_000, None, false, &mut picture);
+        read(picture.as_str())
+    };
+    assert!(summary(&run).contains("Only stock may write."), "{}", summary(&run));
+    run.seek(60);
+    assert!(summary(&run).contains("The token is lost."), "{}", summary(&run));
 }
