@@ -152,6 +152,58 @@
     return row.at(-1);
   };
 
+  // ------------------------------------------------------------ typos
+  // A word that the site doesn't contain is either a typo or a correctly spelled word, and there is no dictionary to tell
+  // which. Short words are often one edit apart by coincidence (`charge` and `change`), and long words rarely are. So the
+  // less an edit looks like a typing mistake, the longer a word must be before that edit counts as a typo.
+
+  // The minimum length of the typed word's stem, by kind of edit. The stem counts because many words share their endings.
+  const STEM_MIN = {
+    // Two neighboring letters are swapped, or a letter is doubled or undoubled: `rfat`, `comit`.
+    slip: 4,
+    // A letter is missing: `qorum`.
+    omission: 5,
+    // A letter is added or replaced, and it is next to the intended key or sounds similar: `quorun`, `latensy`.
+    nearMiss: 6,
+    // Any other edit, including one that changes the first letter.
+    other: 8,
+  };
+  // A suggestion for a word that isn't a likely typo may differ from it by one edit per this many letters of its stem.
+  const LETTERS_PER_EDIT = 4;
+  const KEYBOARD = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
+  const SIMILAR_SOUNDS = ['aeiouy', 'ckq', 'csz'];
+
+  // Whether one letter is easily typed for the other. Letters of other keyboards get the benefit of the doubt.
+  const isConfusable = (one, other) => {
+    if (!one || !other) return false;
+    if (one > '\x7f' || SIMILAR_SOUNDS.some((group) => group.includes(one) && group.includes(other))) return true;
+    const [row, otherRow] = [one, other].map((letter) => KEYBOARD.findIndex((keys) => keys.includes(letter)));
+    if (row < 0 || otherRow < 0 || Math.abs(row - otherRow) > 1) return false;
+    // Each row starts about half a key to the right of the row above.
+    return Math.abs(KEYBOARD[row].indexOf(one) - KEYBOARD[otherRow].indexOf(other) + (row - otherRow) / 2) <= 1;
+  };
+
+  // The kind of edit, as a key of STEM_MIN, between two words that are one edit apart.
+  const editKind = (typed, term) => {
+    const at = shared(typed, term).length;
+    if (typed.length === term.length) {
+      if (typed.slice(at + 1) !== term.slice(at + 1)) return 'slip';
+      return at > 0 && isConfusable(typed[at], term[at]) ? 'nearMiss' : 'other';
+    }
+    if (at === 0) return 'other';
+    const longer = typed.length > term.length ? typed : term;
+    if (longer[at] === longer[at - 1]) return 'slip';
+    if (longer === term) return 'omission';
+    return isConfusable(typed[at], typed[at - 1]) || isConfusable(typed[at], typed[at + 1]) ? 'nearMiss' : 'other';
+  };
+
+  // Whether `typed`, whose stem has `length` letters, is probably a typo for `term`. While it is still being typed, it may
+  // also be a typo for the beginning of `term`. That is the weakest evidence, since every term has many beginnings.
+  const isTypo = (typed, length, term, isTyping) =>
+    isOneEditFrom(typed, term, false)
+      ? length >= STEM_MIN[editKind(typed, term)]
+      : isTyping && length >= STEM_MIN.other && isOneEditFrom(typed, term, true);
+
   // ------------------------------------------------------------ files
 
   const LETTER_VALUES = new Map(
@@ -322,7 +374,8 @@
 
     async misspelled(word, isTyping) {
       if (word.length < FUZZY_MIN) return [];
-      const near = await this.among((term) => term.length >= FUZZY_MIN && isOneEditFrom(word, term, isTyping));
+      const { length } = this.stem(word);
+      const near = await this.among((term) => term.length >= FUZZY_MIN && isTypo(word, length, term, isTyping));
       const lists = await Promise.all(near.map((term) => this.matches(term, false)));
       return lists.flat().map((match) => ({ ...match, worth: match.worth * MISSPELLED }));
     }
@@ -409,8 +462,12 @@
 
     // The book's word nearest to one that it doesn't know; none when nothing is near.
     async nearest(word) {
-      const far = Math.max(2, Math.ceil(word.length / 3));
-      const near = (term) => Math.abs(term.length - word.length) <= far && term.length > 2 && distance(word, term) <= far;
+      const { length } = this.stem(word);
+      const far = length < STEM_MIN.nearMiss ? 0 : Math.floor(length / LETTERS_PER_EDIT);
+      // The reader can ignore a suggestion, so a short word gets one for any edit that looks like a typing mistake.
+      const isMistyped = (term) => isOneEditFrom(word, term, false) && editKind(word, term) !== 'other';
+      const near = (term) =>
+        term.length > 2 && (isMistyped(term) || (Math.abs(term.length - word.length) <= far && distance(word, term) <= far));
       const terms = await this.among(near);
       return terms.toSorted((one, other) => distance(word, one) - distance(word, other))[0] ?? null;
     }
