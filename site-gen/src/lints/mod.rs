@@ -52,9 +52,9 @@ mod tests {
     use crate::base::rules::RULES;
 
     #[test]
-    fn every_rule_is_in_the_readme_and_nothing_else_is() {
-        let readme = include_str!("../../../README.md");
-        let (_, table) = readme.split_once("| Rule | Default | Says that |\n|---|---|---|\n").unwrap();
+    fn every_rule_is_in_the_manual_and_nothing_else_is() {
+        let manual = include_str!("../../../docs/diagnostics.md");
+        let (_, table) = manual.split_once("| Rule | Default | Reported when |\n|---|---|---|\n").unwrap();
         let rows = table.lines().take_while(|line| line.starts_with('|'));
         let named: Vec<&str> = rows.map(|row| row.split('`').nth(1).unwrap()).collect();
         assert_eq!(named, RULES);
