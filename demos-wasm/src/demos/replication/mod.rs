@@ -1,22 +1,24 @@
-//! One list of orders on three servers, and five things that “confirmed” can mean: the leader has it (asynchronous replication), one more
-//! has it (semi-synchronous), all have it (synchronous), one of several leaders has it, or a majority without a leader.
+//! A log of orders on three replicas, in five replication modes: asynchronous, semi-synchronous, synchronous, multi-leader and leaderless.
 //!
-//! [`node`] is the protocol, [`Told`] what the invariants remember, `scenarios` the guided runs and missions.
+//! [`node`] is the protocol, [`Told`] the ghost state, `scene` the picture, and `scenarios` the guided runs and missions.
 //!
-//! What this leaves out: sending only what is new (`raft-log`), and orders that contradict each other (`version-vectors`, `crdt`).
+//! Not modeled: incremental log replication (`raft-log`) and conflicting writes (`version-vectors`, `crdt`).
 
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::options;
+use crate::scene::{Fact, Scene};
+use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
+use crate::view::node_view::{Look, MessageView, NodeView};
 use node::{Command, Customer, Message, Node, Order, Reply, Rules, Way, told};
 
 const ANN: NodeId = NodeId::client(0);
@@ -26,24 +28,31 @@ const SERVERS: u8 = 3;
 const ORDER: CommandId = CommandId::new("order");
 const LOOK: CommandId = CommandId::new("look");
 
+options! {
+    struct Options {
+        way: Way = OptionSpec::choice("way", Way::NAMES, "replication mode: which replicas store an order before it is acknowledged"),
+        latest: bool = OptionSpec::rule("latest", "a new leader first fetches the latest log from a majority"),
+    }
+}
+
 /// The demo `replication`.
 #[derive(Debug, Clone)]
 pub struct Replication {
     rules: Rules,
 }
 
-/// What customers were told, as no server can know it.
+/// The ghost state: the responses that clients received.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Told {
-    /// Orders that were confirmed to whoever placed them.
+    /// The orders that were acknowledged to their clients.
     confirmed: BTreeSet<Order>,
-    /// What a customer who looks at the orders has to see: their own that were confirmed before.
+    /// What each read in progress must return: the client’s own orders that were acknowledged before it began.
     owed: BTreeMap<NodeId, Vec<Order>>,
-    /// Somebody didn’t see their own order.
+    /// The first violation of read-your-writes.
     missing: Option<String>,
 }
 
-/// Servers that take orders: of several that believe to lead, the one of the latest epoch, if it is up.
+/// The running replicas that accept orders. In the single-leader modes, only the leader of the latest epoch counts.
 fn leaders(world: &World<Node>) -> Vec<NodeId> {
     let server = |id: &NodeId| &world.node(*id).process;
     let latest = world.servers().map(|id| server(&id).epoch()).max();
@@ -54,14 +63,24 @@ fn leaders(world: &World<Node>) -> Vec<NodeId> {
     world.servers().filter(leads).collect()
 }
 
+/// The replicas that have an order on disk, whether or not they are running.
+fn holders(world: &World<Node>, order: Order) -> impl Iterator<Item = NodeId> {
+    world.servers().filter(move |&id| world.node(id).disk.orders().contains(&order))
+}
+
 impl Told {
-    /// Confirmed orders of which nobody knows who takes orders now.
+    /// Acknowledged orders that no running replica has.
+    fn unavailable(&self, world: &World<Node>) -> Vec<Order> {
+        let is_unavailable = |order: &Order| !holders(world, *order).any(|id| world.is_up(id));
+        self.confirmed.iter().copied().filter(is_unavailable).collect()
+    }
+
+    /// Acknowledged orders that are on no disk, or only on crashed replicas whose logs a new single leader will overwrite.
     fn lost(&self, world: &World<Node>) -> Vec<Order> {
-        let leaders = leaders(world);
-        let is_known =
-            |order: &Order| leaders.iter().any(|&id| world.node(id).process.orders().contains(order));
-        let lost = self.confirmed.iter().filter(|order| !leaders.is_empty() && !is_known(order));
-        lost.copied().collect()
+        let will_overwrite = world.node(ANN).process.rules.way.has_leader() && !leaders(world).is_empty();
+        let mut lost = self.unavailable(world);
+        lost.retain(|&order| will_overwrite || holders(world, order).next().is_none());
+        lost
     }
 
     fn observe(&mut self, change: &Change<Node>) {
@@ -81,8 +100,9 @@ impl Told {
                         owed.into_iter().filter(|order| !seen.contains(order)).collect();
                     if self.missing.is_none() && !missing.is_empty() {
                         let missing = told(&missing);
-                        self.missing =
-                            Some(format!("{id} was told that {missing} is confirmed, and doesn’t see it"));
+                        self.missing = Some(format!(
+                            "{id}’s read missed {missing}, which had already been acknowledged"
+                        ));
                     }
                 }
             }
@@ -93,23 +113,35 @@ impl Told {
 const INVARIANTS: [Invariant<Node, Told>; 2] = [
     Invariant::new(
         "Durability",
-        "whoever takes orders has all that were ever confirmed",
+        "an acknowledged order is never lost",
         "Liskov and Cowling 2012, §8.1",
-        |world, told, _| {
-            let lost = told.lost(world);
-            let leaders: Vec<String> = leaders(world).iter().map(NodeId::to_string).collect();
-            let lacks =
-                format!("{} was confirmed, and is unknown to {}", node::told(&lost), leaders.join(" and "));
-            (!lost.is_empty()).then_some(lacks)
+        |world, ghost, _| {
+            let lost = ghost.lost(world);
+            (!lost.is_empty()).then(|| format!("the replicas acknowledged {} but lost the data", told(&lost)))
         },
     ),
     Invariant::new(
         "Read your writes",
-        "who looks at the orders sees all of their own that were confirmed to them",
+        "a client’s read returns all of its own acknowledged orders",
         "Terry et al. 1994, §3.1",
-        |_, told, _| told.missing.clone(),
+        |_, ghost, _| ghost.missing.clone(),
     ),
 ];
+
+/// What is missing for liveness. `before` is the number of orders that were acknowledged when the faults stopped.
+fn unmet(world: &World<Node>, ghost: &Told, before: u64) -> Option<String> {
+    let is_waiting =
+        |id: &NodeId| world.node(*id).process.customer.as_ref().is_some_and(|client| !client.open.is_empty());
+    if let Some(client) = world.ids().find(is_waiting) {
+        return Some(format!("{client} is still waiting for an acknowledgment"));
+    }
+    if ghost.confirmed.len() as u64 <= before {
+        return Some("no new order was acknowledged".to_owned());
+    }
+    let orders = |id| world.node(id).disk.orders().iter().collect::<BTreeSet<_>>();
+    let diverged = world.servers().find(|&id| orders(id) != orders(NodeId(0)));
+    diverged.map(|id| format!("{id} and S1 have different orders"))
+}
 
 impl Demo for Replication {
     type Process = Node;
@@ -117,23 +149,22 @@ impl Demo for Replication {
 
     const INFO: Info = Info {
         id: "replication",
-        title: "Replication: what “confirmed” promises",
-        summary: "Place orders, crash the server that has confirmed them, and count what is left.",
-        source: "Liskov and Cowling, Viewstamped Replication Revisited, 2012, §4.2, for taking over",
+        title: "Replication: what an acknowledgment guarantees",
+        summary: "Place orders, crash the replica that acknowledged them, and see which orders survive in each replication mode.",
+        source: "Liskov and Cowling, Viewstamped Replication Revisited, 2012, §4.2 (failover)",
     };
     const VERSION: u32 = 2;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::choice(
-            "way",
-            &["asynchronous", "semi-synchronous", "synchronous", "several-leaders", "leaderless"],
-            "who must have an order before it is confirmed: the leader; one more; all; one of several leaders; any two",
-        ),
-        OptionSpec::rule("latest", "whoever takes over asks a majority for the latest list"),
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const SOUND: &'static [(&'static str, &'static str)] = &[Options::way.written("synchronous")];
+    const NAMES: &'static [(NodeId, &'static str)] = &[
+        (ANN, "Ann"),
+        (BEN, "Ben"),
+        (NodeId(0), "Replica 1"),
+        (NodeId(1), "Replica 2"),
+        (NodeId(2), "Replica 3"),
     ];
-    const SOUND: &'static [(&'static str, &'static str)] = &[("way", "synchronous")];
-    const NAMES: &'static [(NodeId, &'static str)] = &[(ANN, "Ann"), (BEN, "Ben")];
     const MODEL: Model = Model {
-        options: &[("way", 2)],
+        options: &[Options::way.named("synchronous")],
         bounds: Bounds {
             timeouts: [1, 0, 0, 0],
             asks: 1,
@@ -145,22 +176,16 @@ impl Demo for Replication {
         },
     };
     const HINTS: &'static [Hint] = &[Hint {
-        rule: "latest",
-        options: &[("way", 1)],
+        rule: Options::latest.name,
+        options: &[Options::way.named("semi-synchronous")],
         harms: &[Fault::Request, Fault::Hurry, Fault::Crash, Fault::Restart],
         asks: &[ORDER],
         ..Hint::NONE
     }];
 
     fn new(values: &Values) -> Self {
-        let way = match values.get("way") {
-            0 => Way::Asynchronous,
-            1 => Way::SemiSynchronous,
-            2 => Way::Synchronous,
-            3 => Way::SeveralLeaders,
-            _ => Way::Leaderless,
-        };
-        Self { rules: Rules { way, latest: values.is_on("latest") } }
+        let Options { way, latest } = Options::read(values);
+        Self { rules: Rules { way, latest } }
     }
 
     fn world(&self) -> World<Node> {
@@ -174,7 +199,7 @@ impl Demo for Replication {
     }
 
     fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
-        let asks = [(ORDER, "Place an order"), (LOOK, "Look at the orders")];
+        let asks = [(ORDER, "Place an order"), (LOOK, "Read orders")];
         asks.into_iter().filter(|_| node.is_client()).map(|(ask, label)| (ask, label.to_owned())).collect()
     }
 
@@ -190,6 +215,13 @@ impl Demo for Replication {
         &INVARIANTS
     }
 
+    fn liveness(&self) -> Option<Liveness<Node, Told>> {
+        let liveness = Liveness::new("new orders are acknowledged and reach every replica", 5_000, unmet)
+            .since(|_, ghost| ghost.confirmed.len() as u64)
+            .after(|_| vec![Intervention::Request(ANN, ORDER), Intervention::Request(BEN, ORDER)]);
+        Some(liveness)
+    }
+
     fn observe(told: &mut Told, _: &World<Node>, _: Action, change: &Change<Node>) {
         told.observe(change);
     }
@@ -202,69 +234,67 @@ impl Demo for Replication {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::draw(self.rules, moment)
+    }
+
+    fn facts(&self, world: &World<Node>, ghost: &Told, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        scene::facts(world, ghost, change)
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
-        let Node { rules, disk, erased, copies, customer, .. } = &node.process;
+        let Node { rules, copies, customer, .. } = &node.process;
         if let Some(customer) = customer {
-            let (caption, known) = match &customer.told {
-                _ if !customer.open.is_empty() => ("waits".to_owned(), "nothing yet".to_owned()),
-                None => (String::new(), "–".to_owned()),
-                Some(Reply::Confirmed(order)) => {
-                    ("confirmed".to_owned(), format!("order {} is confirmed", order.number))
-                }
-                Some(Reply::Orders(orders)) => (format!("sees {}", numbers(orders)), told(orders)),
+            let (caption, response) = match &customer.told {
+                _ if !customer.open.is_empty() => ("waiting", "none yet".to_owned()),
+                None => ("", "–".to_owned()),
+                Some(Reply::Confirmed(order)) => ("", format!("order {} acknowledged", order.number)),
+                Some(Reply::Orders(orders)) => ("", told(orders)),
             };
-            return NodeView::new(Look::Client, caption).knows("was told", known);
+            return NodeView::new(Look::Client, caption).knows("last response", response);
         }
-        let orders = node.process.orders();
-        let (look, caption) = match (copies, rules.way.has_leader()) {
-            (Some(_), true) => (Look::Leading, "leads"),
-            _ => (Look::Plain, ""),
-        };
-        let block = |order: &Order, state: BlockState, words: &str| Block {
-            state,
-            label: order.number.to_string(),
-            words: format!("order {}, {words}", order.number),
-            group: order.by.number().into(),
-        };
-        let mut view = NodeView::new(look, caption).stores("orders", numbers(orders));
-        for (place, order) in orders.iter().enumerate() {
-            view.log.push(if place < disk.confirmed {
-                block(order, BlockState::Committed, "confirmed")
-            } else {
-                block(order, BlockState::Stored, "not confirmed yet")
-            });
-        }
-        view.log.extend(erased.iter().map(|order| block(order, BlockState::Erased, "thrown away")));
-        view
+        let is_leader = copies.is_some() && rules.way.has_leader();
+        let (look, caption) = if is_leader { (Look::Leading, "leader") } else { (Look::Plain, "") };
+        NodeView::new(look, caption).stores("orders", numbers(node.process.orders()))
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Order(order) => MessageView::carries(format!("order {}", order.number)),
-            Message::Confirmed(order) => {
-                MessageView::agrees("confirmed").meaning(format!("order {} is confirmed", order.number))
+            Message::Order(order) => MessageView::carries(scene::label(order.number.into()))
+                .meaning(format!("place order {}", order.number)),
+            Message::Confirmed(order) => MessageView::agrees(format!("OK #{}", order.number))
+                .meaning(format!("acknowledgment for order {}", order.number)),
+            Message::Look(_) => MessageView::asks("read").meaning("read the orders"),
+            Message::Orders(_, orders) => {
+                MessageView::new("client-answer", format!("orders: {}", tail(orders)))
+                    .meaning(format!("the read returns {}", told(orders)))
             }
-            Message::Look(_) => MessageView::asks("orders?").meaning("which orders are there?"),
-            Message::Orders(_, orders) => MessageView::new("client-answer", numbers(orders))
-                .meaning(format!("there is {}", told(orders))),
             Message::Copy(_, orders, _) if orders.is_empty() => {
-                MessageView::new("beat", "").meaning("there is no order yet")
+                MessageView::new("beat", "").meaning("heartbeat with an empty log")
             }
-            Message::Copy(_, orders, _) => {
-                MessageView::new("sync", numbers(orders)).meaning(format!("the list: {}", told(orders)))
+            Message::Copy(_, orders, _) => MessageView::new("sync", format!("log: {}", tail(orders)))
+                .meaning(format!("a log with {}", told(orders))),
+            Message::Stored(_, count) => {
+                MessageView::new("ack", "").meaning(format!("stored log length: {count}"))
             }
-            Message::Stored(_, count) => MessageView::new("ack", "").meaning(format!("{count} are stored")),
-            Message::Latest(_) => {
-                MessageView::asks("yours?").meaning("which list have you got? I want to lead")
-            }
-            Message::Has(_, (_, orders)) => {
-                MessageView::agrees(numbers(orders)).meaning(format!("it has {}", told(orders)))
-            }
+            Message::Latest(_) => MessageView::asks("get log").meaning("a candidate requests the log"),
+            Message::Has(_, (_, orders)) => MessageView::agrees(format!("my log: {}", tail(orders)))
+                .meaning(format!("its log has {}", told(orders))),
         }
     }
 }
 
-/// Orders as briefly as can be.
+/// The last two orders, for a label: `… #3 #4`.
+fn tail(orders: &[Order]) -> String {
+    match orders {
+        [] => "none".to_owned(),
+        [only] => format!("#{}", only.number),
+        [first, last] => format!("#{} #{}", first.number, last.number),
+        [.., previous, last] => format!("… #{} #{}", previous.number, last.number),
+    }
+}
+
+/// All order numbers, for the state table.
 fn numbers(orders: &[Order]) -> String {
     if orders.is_empty() {
         return "none".to_owned();

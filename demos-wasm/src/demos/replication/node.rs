@@ -1,35 +1,36 @@
-//! Servers that keep a list of orders, and customers who place them. What “confirmed” means is the [`Way`].
+//! Replicas that store a log of orders, and clients that place them. [`Way`] decides when an order is acknowledged.
 //!
-//! Where there is a leader, it takes all orders and sends the others its whole list, again and again. A server that hears nothing of it
-//! for some time takes over, with a new epoch, as in Viewstamped Replication (Liskov and Cowling, 2012, §4.2): it asks a majority, and
-//! goes on with the latest list among theirs.
+//! A single leader accepts all orders and periodically sends its whole log to the followers. A follower that stops hearing from it takes
+//! over in a new epoch, as in Viewstamped Replication (Liskov and Cowling, 2012, §4.2): it asks a majority for their logs and continues
+//! with the latest one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
+use crate::{choices, explain};
 
-/// How often a server sends its list, in milliseconds.
+/// How often a leader sends its log, in milliseconds.
 const COPY_EVERY: RangeInclusive<u64> = 80..=100;
-/// How long the others hear nothing until one of them takes over.
-const PATIENCE: RangeInclusive<u64> = 300..=500;
-/// When a customer without an answer tries again.
+/// How long a follower waits for the leader before it takes over.
+const FAILOVER_TIMEOUT: RangeInclusive<u64> = 300..=500;
+/// How long a client waits for an acknowledgment before it retries.
 const RETRY_AFTER: RangeInclusive<u64> = 250..=250;
 
-/// What has to happen before an order is confirmed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Way {
-    /// The leader has it.
-    Asynchronous,
-    /// The leader and one more server have it.
-    SemiSynchronous,
-    /// All servers have it.
-    Synchronous,
-    /// Every server leads: the one beside the customer has it.
-    SeveralLeaders,
-    /// Nobody leads: the customer asks all servers, and a majority has it.
-    Leaderless,
+choices! {
+    /// The replication mode: which replicas must store an order before it is acknowledged.
+    pub enum Way {
+        /// The leader.
+        Asynchronous = "asynchronous",
+        /// The leader and one follower.
+        SemiSynchronous = "semi-synchronous",
+        /// All replicas.
+        Synchronous = "synchronous",
+        /// Multi-leader replication: the replica nearest to the client.
+        SeveralLeaders = "several-leaders",
+        /// Any majority. The client sends the order to all replicas.
+        Leaderless = "leaderless",
+    }
 }
 
 impl Way {
@@ -38,7 +39,7 @@ impl Way {
         !matches!(self, Self::SeveralLeaders | Self::Leaderless)
     }
 
-    /// How many servers must have an order besides the leader.
+    /// How many followers must store an order.
     fn copies(self, out: &Effects<Node>) -> usize {
         match self {
             Self::SemiSynchronous => 1,
@@ -48,109 +49,116 @@ impl Way {
     }
 }
 
-/// How the servers work together.
+/// The replication settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// When they confirm.
+    /// When an order is acknowledged.
     pub way: Way,
-    /// Whoever takes over asks a majority for the latest list first, and doesn’t just go on with its own.
+    /// Whether a new leader first fetches the latest log from a majority.
     pub latest: bool,
 }
 
 /// An order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Order {
-    /// Which one of the run, from 1.
+    /// Its number in the run, from 1.
     pub number: u32,
-    /// Whose.
+    /// The client that placed it.
     pub by: NodeId,
 }
 
-/// Who leads, and since how many changes.
+/// A period of leadership: the number of failovers so far, and the leader.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch(u32, NodeId);
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A customer orders.
+    /// A client places an order.
     Order(Order),
-    /// The order is confirmed; where nobody leads, it is stored.
+    /// Acknowledges an order. In leaderless mode, it only means that the sender stored it.
     Confirmed(Order),
-    /// A customer wants to see the orders; the number of the request.
+    /// A read, with its request number.
     Look(u32),
-    /// These are there.
+    /// The response to a read.
     Orders(u32, Vec<Order>),
-    /// The list of whoever leads in this epoch, and how much of it is confirmed.
+    /// The log of this epoch’s leader, and the number of acknowledged entries.
     Copy(Epoch, Vec<Order>, usize),
-    /// So many of that list are stored. In a later epoch: you don’t lead any more.
+    /// The number of entries that a follower has stored. A later epoch deposes the leader.
     Stored(Epoch, usize),
-    /// I want to lead in this epoch. What have you got?
+    /// A candidate for this epoch requests the receiver’s log.
     Latest(Epoch),
-    /// For that epoch: this list, which is from an earlier one.
+    /// The response to a candidate: a log and the epoch that it is from.
     Has(Epoch, (Epoch, Vec<Order>)),
 }
 
-/// What a customer does.
+/// A client’s request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
     /// Places an order with this number.
     Order(u32),
-    /// Looks at the orders.
+    /// Reads the orders.
     Look(u32),
 }
 
-/// What a customer is told.
+/// The result of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Reply {
-    /// This order is confirmed.
+    /// The order is acknowledged.
     Confirmed(Order),
-    /// These orders are there.
+    /// The orders that a read returned.
     Orders(Vec<Order>),
 }
 
 /// What survives a crash.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// It takes nothing from earlier epochs.
+    /// The replica rejects messages from earlier epochs.
     promised: Epoch,
-    /// The epoch that its list is from, and the list.
+    /// The epoch that the log is from, and the log.
     list: (Epoch, Vec<Order>),
-    /// How many orders of the list are confirmed, as far as it knows.
+    /// The number of entries known to be acknowledged.
     pub confirmed: usize,
 }
 
-/// A customer’s memory.
+impl Disk {
+    /// The log.
+    pub(super) fn orders(&self) -> &[Order] {
+        &self.list.1
+    }
+}
+
+/// A client’s state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Customer {
-    /// Orders without an answer, with the servers that have stored them, and how often they were sent.
+    /// Unacknowledged orders, with the replicas that stored them and the number of attempts.
     pub open: BTreeMap<Order, (BTreeSet<NodeId>, u8)>,
-    /// Where it sends the next ones.
+    /// The replica that receives the next order.
     server: u8,
     looks: Option<u32>,
-    /// What it was told last.
+    /// The latest result.
     pub told: Option<Reply>,
 }
 
-/// A server or a customer.
+/// A replica or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// How they work together.
+    /// The replication settings.
     pub rules: Rules,
     /// What it has stored.
     pub disk: Disk,
-    /// What it had to throw away when it last took over somebody’s list.
+    /// The orders that it discarded when it last adopted a leader’s log.
     pub erased: Vec<Order>,
-    /// Of whoever takes orders: how many the others have.
+    /// On a leader: the length of each follower’s log.
     pub copies: Option<BTreeMap<NodeId, usize>>,
-    /// Of whoever wants to lead: what a majority has.
+    /// On a candidate: the logs received so far.
     found: Option<BTreeMap<NodeId, (Epoch, Vec<Order>)>>,
-    /// Of a customer: what it waits for.
+    /// On a client: its state.
     pub customer: Option<Customer>,
 }
 
 impl Node {
-    /// One that has never run.
+    /// A node that has never run.
     pub fn new(rules: Rules, customer: Option<Customer>) -> Self {
         let first = Epoch(0, NodeId(0));
         let disk = Disk { promised: first, list: (first, Vec::new()), confirmed: 0 };
@@ -167,11 +175,16 @@ impl Node {
         self.disk.promised
     }
 
+    /// Whether the replica is collecting logs in order to take over.
+    pub(super) fn is_candidate(&self) -> bool {
+        self.found.is_some()
+    }
+
     fn take(&mut self, order: Order, out: &mut Effects<Self>) {
         if self.copies.is_none() {
             let leader = self.disk.promised.1;
             if leader != out.id() {
-                explain!(routine, out, "passes order {} on to {leader}", order.number);
+                explain!(routine, out, "forwards order {} to {leader}", order.number);
                 out.send(leader, Message::Order(order));
             }
             return;
@@ -193,7 +206,7 @@ impl Node {
         self.confirm(out);
     }
 
-    /// Tells customers of what enough servers have.
+    /// Acknowledges the orders that enough replicas have stored.
     fn confirm(&mut self, out: &mut Effects<Self>) {
         let (Some(copies), needed) = (&self.copies, self.rules.way.copies(out)) else { return };
         while let Some(&order) = self.disk.list.1.get(self.disk.confirmed)
@@ -201,7 +214,7 @@ impl Node {
         {
             self.disk.confirmed += 1;
             out.persist(self.disk.clone());
-            explain!(out, "confirms order {}", order.number);
+            explain!(out, "acknowledges order {}", order.number);
             out.send(order.by, Message::Confirmed(order));
         }
     }
@@ -223,22 +236,22 @@ impl Node {
 
     fn follow(&mut self, out: &mut Effects<Self>) {
         (self.copies, self.found) = (None, None);
-        out.set_timer((), PATIENCE);
+        out.set_timer((), FAILOVER_TIMEOUT);
     }
 
     fn take_over(&mut self, out: &mut Effects<Self>) {
         self.disk.promised = Epoch(self.disk.promised.0 + 1, out.id());
         if !self.rules.latest {
-            explain!(out, "hears nothing of the leader, and takes over with {}", told(self.orders()));
+            explain!(out, "times out and becomes leader with {}", told(self.orders()));
             return self.lead(out);
         }
-        explain!(out, "hears nothing of the leader, and asks what the others have");
+        explain!(out, "times out and requests the other replicas’ logs");
         out.persist(self.disk.clone());
         self.found = Some(BTreeMap::from([(out.id(), self.disk.list.clone())]));
         for peer in out.peers() {
             out.send(peer, Message::Latest(self.disk.promised));
         }
-        out.set_timer((), PATIENCE);
+        out.set_timer((), FAILOVER_TIMEOUT);
     }
 
     fn count_found(&mut self, from: NodeId, list: (Epoch, Vec<Order>), out: &mut Effects<Self>) {
@@ -247,12 +260,16 @@ impl Node {
         if found.len() == out.majority() {
             let latest = found.values().max_by_key(|(epoch, orders)| (*epoch, orders.len())).cloned();
             self.disk.list = latest.unwrap_or_else(|| self.disk.list.clone());
-            explain!(out, "has asked a majority, and takes over with {}", told(self.orders()));
+            explain!(
+                out,
+                "has compared the logs of a majority and becomes leader with {}",
+                told(self.orders())
+            );
             self.lead(out);
         }
     }
 
-    /// Puts the leader’s list in the place of its own.
+    /// Replaces the log with the leader’s.
     fn copy(
         &mut self,
         from: NodeId,
@@ -263,14 +280,18 @@ impl Node {
         if epoch < self.disk.promised {
             return out.send(from, Message::Stored(self.disk.promised, 0));
         }
-        // Of one epoch a longer list is a later one, whichever comes first.
+        // Within an epoch, the longer log is the later one, even if messages are reordered.
         if (epoch, orders.len()) > (self.disk.list.0, self.orders().len()) {
             let gone = self.orders().iter().filter(|order| !orders.contains(order));
             self.erased = gone.copied().collect();
             if !self.erased.is_empty() {
-                explain!(out, "throws {} away: {from} leads, and has never heard of it", told(&self.erased));
+                explain!(
+                    out,
+                    "adopts the log of the new leader, {from}, and discards {}",
+                    told(&self.erased)
+                );
             } else if orders.len() > self.orders().len() {
-                explain!(out, "copies {} from {from}", told(&orders[self.orders().len()..]));
+                explain!(out, "replicates {} from {from}", told(&orders[self.orders().len()..]));
             }
             self.disk = Disk { promised: epoch, list: (epoch, orders), confirmed };
             out.persist(self.disk.clone());
@@ -280,7 +301,7 @@ impl Node {
         self.follow(out);
     }
 
-    /// Where several take orders, their lists are put together.
+    /// Merges another replica’s log, in the modes without a single leader.
     fn join(&mut self, orders: Vec<Order>, out: &mut Effects<Self>) {
         let before = self.orders().len();
         for order in orders {
@@ -290,7 +311,7 @@ impl Node {
         }
         if self.orders().len() > before {
             self.disk.confirmed = self.orders().len();
-            explain!(out, "hears of {}", told(&self.orders()[before..]));
+            explain!(out, "replicates {}", told(&self.orders()[before..]));
             out.persist(self.disk.clone());
         }
     }
@@ -299,7 +320,7 @@ impl Node {
         let way = self.rules.way;
         match event {
             Event::Start if !way.has_leader() => self.lead(out),
-            // Who led goes on as if nothing had happened, until it hears otherwise.
+            // A restarted leader keeps leading until it learns of a later epoch.
             Event::Start if self.disk.list.0 == self.disk.promised && self.disk.promised.1 == out.id() => {
                 self.lead(out);
             }
@@ -313,7 +334,7 @@ impl Node {
                 Message::Copy(_, orders, _) if !way.has_leader() => self.join(orders, out),
                 Message::Copy(epoch, orders, confirmed) => self.copy(from, epoch, (orders, confirmed), out),
                 Message::Stored(epoch, _) if epoch > self.disk.promised => {
-                    explain!(out, "hears that somebody else leads now");
+                    explain!(out, "learns of a newer leader and steps down");
                     self.follow(out);
                 }
                 Message::Stored(epoch, count) if epoch == self.disk.promised => {
@@ -330,7 +351,7 @@ impl Node {
                     self.follow(out);
                 }
                 Message::Has(epoch, list) if epoch == self.disk.promised => self.count_found(from, list, out),
-                // From earlier epochs, or for customers.
+                // Messages from earlier epochs, or for clients.
                 _ => {}
             },
         }
@@ -363,13 +384,13 @@ impl Customer {
                 self.send(order, way, out);
             }
             Event::Command(Command::Look(number)) => {
-                explain!(routine, out, "asks {} for all orders", near(out.id()));
+                explain!(routine, out, "reads the orders from {}", near(out.id()));
                 (self.looks, self.told) = (Some(number), None);
                 out.send(near(out.id()), Message::Look(number));
             }
             Event::Timeout(()) if !self.open.is_empty() => {
                 self.server = (self.server + 1) % out.roster().servers;
-                explain!(routine, out, "has no answer, and tries again");
+                explain!(routine, out, "times out and retries");
                 for order in self.open.keys().copied().collect::<Vec<_>>() {
                     self.send(order, way, out);
                 }
@@ -381,14 +402,14 @@ impl Customer {
                     self.server = from.0;
                 }
                 if stored.len() >= needed {
-                    explain!(out, "is told that order {} is confirmed", order.number);
+                    explain!(out, "receives the acknowledgment for order {}", order.number);
                     self.open.remove(&order);
                     self.told = Some(Reply::Confirmed(order));
                     out.reply(Reply::Confirmed(order));
                 }
             }
             Event::Receive { message: Message::Orders(number, orders), .. } if self.looks == Some(number) => {
-                explain!(out, "sees {}", told(&orders));
+                explain!(out, "reads {}", told(&orders));
                 self.looks = None;
                 self.told = Some(Reply::Orders(orders.clone()));
                 out.reply(Reply::Orders(orders));
@@ -398,16 +419,16 @@ impl Customer {
     }
 }
 
-/// The server that is next to a customer, and answers what there is to see.
+/// The replica nearest to a client, which serves its reads.
 pub fn near(customer: NodeId) -> NodeId {
     NodeId(3 - customer.number())
 }
 
-/// Orders in words.
+/// Formats orders for a sentence, such as “orders 1 and 2”.
 pub fn told(orders: &[Order]) -> String {
     let numbers: Vec<String> = orders.iter().map(|order| order.number.to_string()).collect();
     match &numbers[..] {
-        [] => "no order".to_owned(),
+        [] => "no orders".to_owned(),
         [one] => format!("order {one}"),
         [rest @ .., last] => format!("orders {} and {last}", rest.join(", ")),
     }

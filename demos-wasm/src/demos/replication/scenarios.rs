@@ -1,44 +1,37 @@
-//! The guided runs, and what readers can try to bring about. Each can be played with every way to replicate: what is said looks at the run.
+//! Guided runs and missions. The narration is computed from the run, because readers can change the replication mode.
 
-use super::node::{Message, Node, Order, Reply, near, told};
-use super::{ANN, BEN, LOOK, ORDER, Told, leaders};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
-use crate::names::capital;
-use crate::sim::{EventKind, Intervention, NodeId};
-
-type Run = figure::Scenario<Node, Told>;
-type Cue = figure::Cue<Node, Told>;
-type Now<'a> = figure::Now<'a, Node, Told>;
-type Question = lesson::Question<Node, Told>;
-type Mission = lesson::Mission<Node, Told>;
+use super::node::{Message, Order, Reply, Way, near, told};
+use super::{ANN, BEN, LOOK, ORDER, Options, Replication, leaders};
+use crate::figure::{Cue, MissionOf, NowOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
 
 const ANN_ORDERS: Intervention = Intervention::Request(ANN, ORDER);
 const BEN_ORDERS: Intervention = Intervention::Request(BEN, ORDER);
 const ANN_LOOKS: Intervention = Intervention::Request(ANN, LOOK);
 
 /// The server that takes Ben’s orders.
-fn taker(now: &Now<'_>) -> NodeId {
+fn taker(now: &NowOf<'_, Replication>) -> NodeId {
     match leaders(now.world)[..] {
         [leader] => leader,
         _ => near(BEN),
     }
 }
 
-/// The two others.
-fn others(now: &Now<'_>) -> [NodeId; 2] {
+/// The other two replicas.
+fn others(now: &NowOf<'_, Replication>) -> [NodeId; 2] {
     let taker = taker(now);
     let mut others = now.world.servers().filter(|&id| id != taker);
     [(); 2].map(|()| others.next().unwrap_or(taker))
 }
 
 /// The server that has crashed.
-fn crashed(now: &Now<'_>) -> NodeId {
+fn crashed(now: &NowOf<'_, Replication>) -> NodeId {
     now.world.servers().find(|&id| !now.world.is_up(id)).unwrap_or(NodeId(0))
 }
 
-/// Whoever takes orders has just sent its list, and has nothing new on it.
-fn has_copied(now: &Now<'_>) -> bool {
+/// The leader has just sent its log, and all replicas are up to date.
+fn has_copied(now: &NowOf<'_, Replication>) -> bool {
     let taker = taker(now);
     let orders = |id: NodeId| now.world.node(id).process.orders().len();
     let is_copy = |message: &Message| matches!(message, Message::Copy(..));
@@ -46,144 +39,179 @@ fn has_copied(now: &Now<'_>) -> bool {
         && now.world.flights().iter().any(|flight| flight.from == taker && is_copy(&flight.message))
 }
 
-/// All have started, and the first copies are under way.
-fn has_begun(now: &Now<'_>) -> bool {
+/// All replicas have started, and the first heartbeats are in flight.
+fn has_begun(now: &NowOf<'_, Replication>) -> bool {
     has_copied(now) && now.world.servers().all(|id| now.world.node(id).timers().next().is_some())
 }
 
-/// A little later.
-fn is_running(now: &Now<'_>) -> bool {
+/// A later round of heartbeats is in flight.
+fn is_running(now: &NowOf<'_, Replication>) -> bool {
     has_copied(now) && now.since_cue() > 60
 }
 
-fn reply<'a>(now: &Now<'a>, customer: NodeId) -> Option<&'a Reply> {
+fn reply<'a>(now: &NowOf<'a, Replication>, customer: NodeId) -> Option<&'a Reply> {
     now.world.node(customer).process.customer.as_ref()?.told.as_ref()
 }
 
-fn is_confirmed(now: &Now<'_>, customer: NodeId) -> bool {
+fn is_confirmed(now: &NowOf<'_, Replication>, customer: NodeId) -> bool {
     matches!(reply(now, customer), Some(Reply::Confirmed(_)))
 }
 
-/// What has become of confirmed orders.
-fn left(now: &Now<'_>) -> String {
-    match &now.ghost.lost(now.world)[..] {
-        [] => "Every confirmed order is still there.".to_owned(),
-        lost => format!("{} was confirmed, and is missing there.", capital(told(lost))),
+fn way(now: &NowOf<'_, Replication>) -> Way {
+    now.world.node(ANN).process.rules.way
+}
+
+/// A sentence about the fate of the acknowledged orders.
+fn outcome(now: &NowOf<'_, Replication>) -> String {
+    match (&now.ghost.lost(now.world)[..], &now.ghost.unavailable(now.world)[..]) {
+        ([], []) => "No acknowledged order is lost.".to_owned(),
+        ([], orders) => {
+            format!("Only a crashed replica has {}, so the data is unavailable, but not lost.", told(orders))
+        }
+        (lost, _) => format!("Its log lacks {}, despite the acknowledgment.", told(lost)),
     }
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: has_begun,
-    cues: &[],
-};
+/// Which replicas accept orders after a crash, and what became of the acknowledged orders.
+fn after_failover(now: &NowOf<'_, Replication>) -> String {
+    if way(now).has_leader() {
+        format!("{} is the new leader. {}", taker(now), outcome(now))
+    } else {
+        format!("The other replicas still accept orders. {}", outcome(now))
+    }
+}
 
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[LEADER_DIES, ONE_MORE, ALL_OF_THEM, OWN_ORDER];
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Replication> {
+    Scenario { opening: has_begun, ..Scenario::new(id, title) }
+}
 
-const LEADER_DIES: Run = Run {
-    id: "leader-dies",
-    title: "Confirmed, and gone",
+/// The guided runs. The first is the default.
+pub(super) const ALL: &[ScenarioOf<Replication>] = &[LEADER_DIES, ONE_MORE, ALL_OF_THEM, OWN_ORDER];
+
+const LEADER_DIES: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "which-survive",
-        text: "A server confirms Ann’s order, later Ben’s, and dies right then. Another one takes over. Mark the orders that survive.",
+        text: "A leader replicates its log in the background. It acknowledges Ann’s order. A while later, it acknowledges Ben’s order and \
+               crashes immediately. A follower takes over. Select the orders that survive.",
         choices: Choices::Marks(&["Ann’s order 1", "Ben’s order 2"]),
         judge: |now, _, _| match now.ghost.lost(now.world)[..] {
-            [] => Judgement::answer(0b11, "Both survive: each was on a disk from which the others got it."),
+            [] if way(now) == Way::SeveralLeaders => Judgement::answer(
+                0b11,
+                "Both survive: multi-leader replicas merge their logs, so the restarted replica passed order 2 on.",
+            ),
+            [] => {
+                Judgement::answer(0b11, "Both survive: each order reached a second replica before the crash.")
+            }
             [Order { number, by }] => Judgement::answer(
                 if by == BEN { 0b01 } else { 0b10 },
                 format!(
-                    "Only order {number} is lost: it was confirmed a moment before the others would have got their copy."
+                    "Order {number} is lost: the leader acknowledged it and crashed before replicating it."
                 ),
             ),
-            _ => Judgement::answer(0, "Both were confirmed before anybody else had a copy."),
+            _ => Judgement::answer(0, "Both orders were acknowledged before the new leader had a copy."),
         },
     }],
-    answer: "“Confirmed” meant that one server had the order on its disk, and nothing more. That is asynchronous replication, and what \
-             many databases do when nobody says otherwise.",
-    now_try: "Set “way” to “synchronous”, and play it again. What does Ben have to pay for it?",
+    answer: "With asynchronous replication, an acknowledgment only means that the leader has stored the write. A failover loses every \
+             write that is still within the replication lag. PostgreSQL and MySQL replicate asynchronously by default.",
+    now_try: "Set “way” to “synchronous” and replay. What does the stronger guarantee cost Ben?",
     cues: &[
-        Cue { when: is_running, act: |_| vec![ANN_ORDERS], say: |_| "Ann places order 1.".to_owned() },
+        Cue {
+            when: is_running,
+            act: |_| vec![ANN_ORDERS],
+            say: |_| "Ann places order 1, a lamp.".to_owned(),
+        },
         Cue {
             when: |now| is_confirmed(now, ANN) && has_copied(now),
             act: |_| vec![BEN_ORDERS],
-            say: |_| "Order 1 is confirmed, and on all three servers. Now Ben places order 2.".to_owned(),
+            say: |_| {
+                "Order 1 is acknowledged and stored on all three replicas. Now Ben places order 2, a book."
+                    .to_owned()
+            },
         },
         Cue {
             when: |now| is_confirmed(now, BEN),
             act: |now| vec![Intervention::Crash(taker(now))],
             say: |now| {
-                format!("Ben is told that order 2 is confirmed. At that moment {} dies.", crashed(now))
+                format!(
+                    "Ben receives the acknowledgment for order 2. At that moment, {} crashes.",
+                    crashed(now)
+                )
             },
         },
         Cue {
             when: |now| !leaders(now.world).is_empty() && now.since_cue() > 100,
             act: |_| Vec::new(),
-            say: |now| {
-                let names: Vec<String> = leaders(now.world).iter().map(NodeId::to_string).collect();
-                format!("Now it is {} who takes orders. {}", names.join(" or "), left(now))
-            },
+            say: after_failover,
         },
         Cue {
             when: |_| true,
             act: |now| vec![Intervention::Restart(crashed(now))],
-            say: |_| "The server that died is back, with all that was on its disk.".to_owned(),
+            say: |_| "The crashed replica restarts with its disk intact.".to_owned(),
         },
         Cue {
             when: |now| now.since_cue() > 300,
             act: |_| Vec::new(),
             say: |now| match now.world.nodes().iter().find(|node| !node.process.erased.is_empty()) {
-                Some(node) => format!(
-                    "It had to take over the list of whoever leads now, and threw {} away.",
-                    told(&node.process.erased)
-                ),
-                None => left(now),
+                Some(node) => {
+                    format!(
+                        "The restarted replica adopts the new leader’s log and discards {}.",
+                        told(&node.process.erased)
+                    )
+                }
+                None => outcome(now),
             },
         },
     ],
-    ..NEW
+    ..scenario("leader-dies", "The leader crashes")
 };
 
-const ONE_MORE: Run = Run {
-    id: "one-more",
-    title: "A second server has it",
+const ONE_MORE: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "is-it-lost",
-        text: "Now an order is confirmed only when a second server has it, too. The first one dies, and the third, which has never heard of \
-               the order, takes over. Is the order lost?",
+        text: "The leader acknowledges an order once one follower has stored it, and then crashes. The other follower, which never \
+               received the order, contacts a majority and takes over. Is the order lost?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
             let latest = now.world.node(ANN).process.rules.latest;
             match (&now.ghost.lost(now.world)[..], latest) {
+                ([], _) if way(now) == Way::Synchronous => Judgement::answer(
+                    1,
+                    "No acknowledged order is lost: this mode waits for all three replicas.",
+                ),
                 ([], true) => Judgement::answer(
                     1,
-                    "Before it took over, it asked the second one, and got the order from there.",
+                    "Before taking over, the new leader fetched the order from the other follower.",
                 ),
-                ([], false) => Judgement::answer(1, "Whoever takes orders now had it."),
-                (_, true) => Judgement::answer(0, "There was nobody left to ask who had it."),
-                (_, false) => Judgement::answer(0, "It asked nobody, and went on with its own list."),
+                ([], false) => Judgement::answer(1, "A running replica still has the order."),
+                (_, true) => Judgement::answer(0, "Only the crashed leader had the order."),
+                (_, false) => Judgement::answer(
+                    0,
+                    "The new leader kept its own log without checking the other follower’s.",
+                ),
             }
         },
     }],
-    answer: "A copy helps only if whoever takes over looks for it. With two of three servers for each order, and two of three asked before \
-             taking over, one of them always knows: that is how consensus works.",
-    now_try: "Take the rule “latest” away, and play it again.",
-    options: &[("way", 1)],
-    requires: &[("way", 0), ("way", 1), ("way", 2)],
+    answer: "A second copy helps only if the new leader finds it. If two of three replicas store each write, and a new leader checks two \
+             of three logs, the two sets always overlap. Consensus protocols rely on the same overlap.",
+    now_try: "Turn off the rule “latest” and replay.",
+    options: &[Options::way.named("semi-synchronous")],
+    requires: &[
+        Options::way.named("asynchronous"),
+        Options::way.named("semi-synchronous"),
+        Options::way.named("synchronous"),
+    ],
     cues: &[
-        Cue { when: is_running, act: |_| vec![BEN_ORDERS], say: |_| "Ben places order 1.".to_owned() },
+        Cue {
+            when: is_running,
+            act: |_| vec![BEN_ORDERS],
+            say: |_| "Ben places order 1, a lamp.".to_owned(),
+        },
         Cue {
             when: |now| is_confirmed(now, BEN) && has_copied(now),
             act: |now| vec![Intervention::Cut(taker(now), others(now)[1]), ANN_ORDERS],
             say: |now| {
                 format!(
-                    "All have order 1. Now {} can’t reach {} any more, and Ann places order 2.",
+                    "All replicas have order 1. Now the link from {} to {} fails, and Ann places order 2.",
                     taker(now),
                     others(now)[1]
                 )
@@ -193,13 +221,9 @@ const ONE_MORE: Run = Run {
             when: |now| is_confirmed(now, ANN) || now.since_cue() > 150,
             act: |now| vec![Intervention::Crash(taker(now)), Intervention::Hurry(others(now)[1], None)],
             say: |now| {
-                let ann = if is_confirmed(now, ANN) {
-                    "was told that order 2 is confirmed"
-                } else {
-                    "has no answer yet"
-                };
+                let status = if is_confirmed(now, ANN) { "acknowledged" } else { "not acknowledged yet" };
                 format!(
-                    "Ann {ann}. Now {} dies, and who notices first is the one that has no copy.",
+                    "Order 2 is {status}. Now {} crashes, and S3, which lacks the order, times out first.",
                     crashed(now)
                 )
             },
@@ -207,74 +231,88 @@ const ONE_MORE: Run = Run {
         Cue {
             when: |now| !leaders(now.world).is_empty() && now.since_cue() > 100,
             act: |_| Vec::new(),
-            say: |now| format!("{} takes orders now. {}", taker(now), left(now)),
+            say: after_failover,
         },
     ],
-    ..NEW
+    ..scenario("one-more", "Semi-synchronous failover")
 };
 
-const ALL_OF_THEM: Run = Run {
-    id: "all-of-them",
-    title: "All servers have it",
+const ALL_OF_THEM: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "next-order",
-        text: "To be quite sure, an order is confirmed only when all three servers have it. One of them dies. What happens to the next \
-               order?",
-        choices: Choices::Answers(&["It is confirmed", "It has to wait", "It gets lost"]),
+        text: "The leader acknowledges an order only after all three replicas have stored it. One follower crashes. What happens to the \
+               next order?",
+        choices: Choices::Answers(&["It is acknowledged", "It has to wait", "It is lost"]),
         judge: |now, _, _| match is_confirmed(now, BEN) {
-            true => Judgement::answer(0, "Those that were left were enough."),
-            false => {
-                Judgement::answer(1, format!("It waits for {}, which may never come back.", crashed(now)))
-            }
+            true => Judgement::answer(0, "This mode doesn’t need all three replicas."),
+            false => Judgement::answer(
+                1,
+                format!("The leader waits for {}, which may never restart.", crashed(now)),
+            ),
         },
     }],
-    answer: "Nothing that was confirmed can get lost, and every single server can stop the shop: three servers that all have to be there \
-             fail more often than one. So in practice one waits for some, such as a majority.",
-    now_try: "Restart the server that died. What is Ben told?",
-    options: &[("way", 2)],
+    answer: "Fully synchronous replication keeps every acknowledged write through a failover, but any one crash blocks all writes. Each \
+             added replica makes the system less available, so most systems wait for a subset, such as a majority.",
+    now_try: "Restart the crashed replica. What happens to Ben’s order?",
+    options: &[Options::way.named("synchronous")],
     cues: &[
-        Cue { when: is_running, act: |_| vec![ANN_ORDERS], say: |_| "Ann places order 1.".to_owned() },
+        Cue {
+            when: is_running,
+            act: |_| vec![ANN_ORDERS],
+            say: |_| "Ann places order 1, a lamp.".to_owned(),
+        },
         Cue {
             when: |now| is_confirmed(now, ANN),
             act: |now| vec![Intervention::Crash(others(now)[1]), BEN_ORDERS],
-            say: |now| format!("Order 1 is confirmed. Now {} dies, and Ben places order 2.", crashed(now)),
+            say: |now| {
+                format!("Order 1 is acknowledged. Now {} crashes, and Ben places order 2.", crashed(now))
+            },
         },
         Cue {
             when: |now| is_confirmed(now, BEN) || now.since_cue() > 900,
             act: |_| Vec::new(),
             say: |now| match is_confirmed(now, BEN) {
-                true => "Order 2 is confirmed all the same.".to_owned(),
-                false => "Ben is still waiting. Two servers have order 2, and nothing is wrong with them."
-                    .to_owned(),
+                true => "Order 2 is acknowledged despite the crash.".to_owned(),
+                false => {
+                    "Ben is still waiting, even though two healthy replicas have stored order 2.".to_owned()
+                }
             },
         },
     ],
-    ..NEW
+    ..scenario("all-of-them", "Synchronous replication")
 };
 
-const OWN_ORDER: Run = Run {
-    id: "own-order",
-    title: "Where is my order?",
+const OWN_ORDER: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "is-it-there",
-        text: "Ann places an order, is told that it’s confirmed, and looks at her orders at once. Is it there?",
+        text: "A leader replicates its log in the background. Ann places an order, receives the acknowledgment, and immediately reads her \
+               orders from a follower. Does she see the new order?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| match now.ghost.missing {
-            Some(_) => Judgement::answer(1, format!("{} answered her, and had no copy yet.", near(ANN))),
-            None => Judgement::answer(0, format!("{} answered her, and had it already.", near(ANN))),
+            Some(_) => Judgement::answer(
+                1,
+                format!("{} served her read before it had received the order.", near(ANN)),
+            ),
+            None => {
+                Judgement::answer(0, format!("{} already had the order when her read arrived.", near(ANN)))
+            }
         },
     }],
-    answer: "Nothing had crashed, and nothing was lost. She wrote to one server and read from another, which was a little behind. What she \
-             missed has a name: “read your writes”.",
-    now_try: "Set “way” to “semi-synchronous”. Does that help Ann?",
+    answer: "A read can miss a write without any crash or data loss. Because of replication lag, the replica that serves the read may be \
+             behind the one that acknowledged the write. The guarantee that rules this out is called read-your-writes consistency.",
+    now_try: "Set “way” to “semi-synchronous”. Is Ann now guaranteed to see her order?",
     cues: &[
-        Cue { when: is_running, act: |_| vec![ANN_ORDERS], say: |_| "Ann places an order.".to_owned() },
+        Cue {
+            when: is_running,
+            act: |_| vec![ANN_ORDERS],
+            say: |_| "Ann places order 1, a lamp.".to_owned(),
+        },
         Cue {
             when: |now| is_confirmed(now, ANN),
             act: |_| vec![ANN_LOOKS],
             say: |_| {
                 format!(
-                    "She is told that it’s confirmed, and looks at her orders. {} answers, because it is near.",
+                    "Ann receives the acknowledgment and reads her orders from the nearest replica, {}.",
                     near(ANN)
                 )
             },
@@ -283,65 +321,98 @@ const OWN_ORDER: Run = Run {
             when: |now| reply(now, ANN).is_some(),
             act: |_| Vec::new(),
             say: |now| match reply(now, ANN) {
-                Some(Reply::Orders(orders)) => format!("She sees {}.", told(orders)),
+                Some(Reply::Orders(orders)) => format!("The read returns {}.", told(orders)),
                 _ => String::new(),
             },
         },
     ],
-    ..NEW
+    ..scenario("own-order", "Reading from a follower")
 };
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> Standing {
+    let (lost, leaders) = (now.ghost.lost(now.world), leaders(now.world));
+    if !lost.is_empty() {
+        let because = format!("No running replica has {} anymore, despite the acknowledgment.", told(&lost));
+        return Standing::Done { because, evidence: leaders };
+    }
+    let lacks = |id: &NodeId| {
+        now.ghost.confirmed.iter().any(|order| !now.world.node(*id).disk.orders().contains(order))
+    };
+    Standing::Open(match leaders.into_iter().find(lacks) {
+        _ if now.ghost.confirmed.is_empty() => "No order has been acknowledged yet.".to_owned(),
+        Some(leader) if way(now).has_leader() => {
+            format!(
+                "The new leader, {leader}, lacks an order, but another replica still has it. Let the leader reach that replica."
+            )
+        }
+        _ => "No acknowledged order is lost. Make a replica miss an order and then become the leader."
+            .to_owned(),
+    })
+}
+
+fn one_crash(now: &NowOf<'_, Replication>, links: &Links, past: &[Record]) -> Standing {
+    let crashes = past.iter().filter(|record| record.happening == EventKind::Crash).count();
+    let attempts = |id: NodeId| {
+        let customer = now.world.node(id).process.customer.as_ref()?;
+        customer.open.values().map(|(_, attempts)| *attempts).max()
+    };
+    let down = now.world.servers().filter(|&id| !now.world.is_up(id)).count();
+    let open = |words: &str| Standing::Open(words.to_owned());
+    match [ANN, BEN].into_iter().filter_map(|id| Some((attempts(id)?, id))).max() {
+        _ if crashes > 1 => open("Only one crash is allowed. Undo the others."),
+        _ if links.any_broken() => open("A partition doesn’t count. Heal the network."),
+        _ if (crashes, down) != (1, 1) => open("All replicas are running."),
+        None => open("One replica is down, but no order is waiting. Place one."),
+        Some((..4, client)) => Standing::Open(format!("{client} is waiting. Let more time pass.")),
+        Some((_, client)) => Standing::Done {
+            because: format!(
+                "{client} has sent the order four times without a response. Crashing any replica has this effect."
+            ),
+            evidence: vec![crashed(now), client],
+        },
+    }
+}
+
+/// The missions.
+pub(super) const MISSIONS: &[MissionOf<Replication>] = &[
     Mission {
-        start: Run {
-            id: "lose-an-order",
-            title: "Lose a confirmed order",
-            options: &[("way", 1), ("latest", 0)],
-            ..NEW
+        start: Scenario {
+            options: &[Options::way.named("semi-synchronous"), Options::latest.off()],
+            ..scenario("lose-an-order", "Lose an acknowledged order")
         },
-        task: "Every order is on two servers before it’s confirmed. Lose a confirmed one all the same.",
-        standing: |now, _, _| match &now.ghost.lost(now.world)[..] {
-            [] => Standing::Open(format!("{} confirmed, none lost.", now.ghost.confirmed.len())),
-            lost => Standing::Done {
-                because: format!(
-                    "{} was confirmed. Who had a copy doesn’t lead, and who leads had none.",
-                    capital(told(lost))
-                ),
-                evidence: leaders(now.world),
-            },
-        },
+        task: "Two replicas store each order before it is acknowledged, but a new leader doesn’t check the other logs. Lose an \
+               acknowledged order.",
+        standing: lose_an_order,
         solution: Solution::Run("seed=0;do=6.10.x1-3,7.11.w65-order,15.96.c1,16.97.t3"),
     },
     Mission {
-        start: Run { id: "one-crash", title: "Close the shop with one crash", options: &[("way", 2)], ..NEW },
-        task: "Every order has to be on all servers before it’s confirmed. Crash a single server, so that a customer waits for ever.",
-        standing: |now, links, past| {
-            let crashes = past.iter().filter(|record| record.happening == EventKind::Crash).count();
-            let tries = |id: NodeId| {
-                let customer = now.world.node(id).process.customer.as_ref()?;
-                customer.open.values().map(|(_, tries)| *tries).max()
-            };
-            let waits = [ANN, BEN].into_iter().find(|&id| tries(id) >= Some(4));
-            let down = now.world.servers().filter(|&id| !now.world.is_up(id)).count();
-            match waits.filter(|_| (crashes, down) == (1, 1) && !links.any_broken()) {
-                Some(customer) => Standing::Done {
-                    because: format!("{customer} has tried four times. Any of the three would have done."),
-                    evidence: vec![crashed(now), customer],
-                },
-                None => Standing::Open(format!("{crashes} crashes so far.")),
-            }
+        start: Scenario {
+            options: &[Options::way.named("synchronous")],
+            ..scenario("one-crash", "Block writes with one crash")
         },
+        task: "All replicas must store an order before it is acknowledged. Crash one replica so that a client waits indefinitely.",
+        standing: one_crash,
         solution: Solution::Run("seed=0;do=6.10.c3,8.15.w65-order"),
     },
     Mission {
-        start: Run { id: "not-there", title: "An order that isn’t there", options: &[("way", 1)], ..NEW },
-        task: "Every order is on two servers before it’s confirmed. Let Ann look at the orders, and not see hers.",
+        start: Scenario {
+            options: &[Options::way.named("semi-synchronous")],
+            ..scenario("not-there", "Miss your own write")
+        },
+        task: "Two replicas store each order before it is acknowledged. Make Ann’s read miss her own acknowledged order.",
         standing: |now, _, _| match &now.ghost.missing {
             Some(missing) => {
                 Standing::Done { because: format!("{missing}."), evidence: vec![ANN, near(ANN)] }
             }
-            None => Standing::Open("Everybody has seen their own orders so far.".to_owned()),
+            None => Standing::Open(match reply(now, ANN) {
+                Some(Reply::Orders(orders)) if orders.iter().any(|order| order.by == ANN) => {
+                    "Too late: S3 already had Ann’s order. Keep her next order from reaching it.".to_owned()
+                }
+                Some(Reply::Orders(_)) => {
+                    "Too early: Ann must read after her order is acknowledged.".to_owned()
+                }
+                _ => "Ann reads from S3. No read has missed an acknowledged order yet.".to_owned(),
+            }),
         },
         solution: Solution::Run("seed=0;do=6.10.x1-3,7.11.w65-order,15.96.w65-look"),
     },

@@ -1,9 +1,14 @@
-//! What each way to replicate promises; what holds for every demo is in `tests/every_demo.rs`.
+//! The guarantees of each replication mode. Tests for all demos are in `tests/every_demo.rs`.
 
+use super::{BEN, ORDER};
 use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
+use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
+use crate::lesson::Standing;
+use crate::run::DemoRun;
 use crate::shell::{Shell, parse_settings};
+use crate::sim::{Groups, Intervention, NodeId};
 
 /// What a guided run has broken when it comes to its answer.
 fn guided(scenario: &str, options: &str, seed: u64) -> Vec<&'static str> {
@@ -55,10 +60,73 @@ fn orders_are_marked_one_by_one_and_judged_together() {
             let button = story.split("data-do=\"").nth(place + 1).unwrap();
             shell.handle(button.split('"').next().unwrap(), "");
         }
-        while !shell.region("bar").as_str().contains("Once more") {
+        for _ in 0..500 {
+            if shell.region("bar").as_str().contains("Replay") {
+                break;
+            }
             shell.handle("next", "");
         }
-        assert!(shell.region("ask").as_str().contains(&format!("You said: {said}")));
+        assert!(shell.region("ask").as_str().contains(&format!("Your prediction: {said}")));
         assert!(shell.region("story").as_str().contains(verdict), "{said}");
+    }
+}
+
+/// A mission with these options, at its opening.
+fn mission(id: &str, options: &str) -> DemoRun {
+    find_run("replication").unwrap().open(&parse_settings(&format!("scenario={id};{options}"))).unwrap()
+}
+
+/// Applies the interventions, then lets time pass.
+fn play(run: &mut DemoRun, interventions: &[Intervention], milliseconds: u64) {
+    for &intervention in interventions {
+        assert!(run.intervene(run.now(), intervention), "{intervention:?}");
+    }
+    let deadline = run.now().0 + milliseconds;
+    while run.now().0 < deadline && run.forward() {}
+}
+
+#[test]
+fn an_order_is_not_lost_until_an_isolated_leader_overwrites_it() {
+    let mut run = mission("lose-an-order", "");
+    play(&mut run, &[Intervention::Partition(Groups::alone(2)), Intervention::Request(BEN, ORDER)], 1_000);
+    assert!(matches!(run.standing(), Some(Standing::Open(_))), "{:?}", run.standing());
+    assert_eq!(broken(&run), [""; 0]);
+    play(&mut run, &[Intervention::Heal], 300);
+    assert!(matches!(run.standing(), Some(Standing::Done { .. })), "{:?}", run.standing());
+    assert_eq!(broken(&run), ["Durability"]);
+}
+
+#[test]
+fn without_a_single_leader_an_order_on_a_crashed_disk_is_unavailable_but_not_lost() {
+    let holders = [NodeId(0), NodeId(1)];
+    for way in ["leaderless", "several-leaders"] {
+        let mut run = mission("one-crash", &format!("way={way}"));
+        play(&mut run, &[Intervention::Partition(Groups::alone(2)), Intervention::Request(BEN, ORDER)], 200);
+        play(&mut run, &holders.map(Intervention::Crash), 200);
+        assert_eq!(broken(&run), [""; 0], "{way}");
+        play(&mut run, &holders.map(Intervention::Wipe), 200);
+        assert_eq!(broken(&run), ["Durability"], "{way}");
+    }
+}
+
+#[test]
+fn liveness_is_unmet_while_a_synchronous_replica_is_down() {
+    let mut run = mission("one-crash", "");
+    let requests = run.cluster().liveness(0).expect("the demo has a liveness property").requests;
+    play(&mut run, &[Intervention::Crash(NodeId(2))], 0);
+    play(&mut run, &requests, 1_000);
+    assert!(run.cluster().liveness(0).unwrap().unmet.is_some());
+    play(&mut run, &[Intervention::Restart(NodeId(2))], 1_000);
+    assert_eq!(run.cluster().liveness(0).unwrap().unmet, None);
+}
+
+#[test]
+fn every_mode_makes_progress_after_faults() {
+    for way in ["asynchronous", "semi-synchronous", "synchronous", "several-leaders", "leaderless"] {
+        for seed in 0..20 {
+            let settings = parse_settings(&format!("seed={seed};way={way}"));
+            let stall = find_stall(find_run("replication").unwrap(), &settings, RunLength::Short);
+            assert_eq!(stall.map(|stall| stall.evidence), None, "{way} {seed}");
+        }
     }
 }
