@@ -1,4 +1,4 @@
-//! Comparisons of checksums, followed from their first message to their last, as no server can.
+//! Ghost state that follows each Merkle tree comparison from its first message to its last.
 
 use std::collections::BTreeMap;
 
@@ -8,36 +8,36 @@ use crate::sim::{Action, Change, MessageId, NodeId, World};
 /// The parts of two Merkle trees that were compared.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Trees {
-    /// Who began, and with whom.
+    /// The replica that started the comparison, and its peer.
     pub servers: [NodeId; 2],
-    /// From the root down: orders, and each server’s checksum of them.
+    /// From the root down: ranges of orders, with each replica’s hash.
     pub levels: Vec<Vec<(Part, [u64; 2])>>,
 }
 
-/// A comparison that goes on. It has one message under way at a time.
+/// A comparison in progress. It has one message in flight at a time.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 struct Round {
     message: MessageId,
     trees: Trees,
-    /// The newest that either had when it began.
+    /// The newest entries that either replica had when it began.
     owed: BTreeMap<u16, Entry>,
     is_drawn: bool,
 }
 
-/// All comparisons. One that loses a message, or during which a disk is replaced, promises nothing.
+/// All comparisons. One that loses a message, or during which a disk is replaced, guarantees nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Comparisons {
     rounds: Vec<Round>,
-    /// The latest one that met a difference.
+    /// The latest comparison that found a difference.
     pub drawn: Option<Trees>,
-    /// Whether that is over, and another has begun since.
+    /// Whether that comparison has ended and another has begun.
     pub is_past: bool,
-    /// One came to its end, and left a server behind.
+    /// A complete comparison left a replica out of date.
     pub unequal: Option<String>,
 }
 
 impl Comparisons {
-    /// Takes note of a step; `world` is as it is after it.
+    /// Records a step. `world` is the state after it.
     pub fn observe(&mut self, world: &World<Node>, action: Action, change: &Change<Node>) {
         if let Some(place) = self.rounds.iter().position(|round| action == Action::Deliver(round.message)) {
             let round = self.rounds.remove(place);
@@ -46,7 +46,7 @@ impl Comparisons {
         self.rounds.retain(|round| {
             world.flight(round.message).is_some() && !round.trees.servers.map(Action::Wipe).contains(&action)
         });
-        // Where no node took the step, the network has doubled an old message.
+        // If no node took the step, the network duplicated an old message.
         let first = change.sent.iter().find(|sent| matches!(sent.message, Message::Compare(0, _)));
         let Some(first) = first.filter(|_| change.node.is_some()) else { return };
         let (servers, mut owed) = ([first.from, first.to], BTreeMap::new());
@@ -78,7 +78,7 @@ impl Comparisons {
             round.trees.levels.push(sums.iter().map(|&(part, sum)| (part, both(part, sum))).collect());
             round.is_drawn |= round.trees.levels.len() == 1 && !change.sent.is_empty() && !self.is_drawing();
         } else {
-            // Of two at a time, the one that gets there is shown.
+            // Of two concurrent comparisons, show the one that reaches the leaves.
             self.rounds.iter_mut().for_each(|other| other.is_drawn = false);
             round.is_drawn = true;
         }
@@ -92,7 +92,8 @@ impl Comparisons {
             if let Some(behind) =
                 servers.iter().find(|id| world.node(**id).disk.entries.get(order) < Some(entry))
             {
-                let why = format!("{behind} still lacks a change of order {order} after a whole comparison");
+                let why =
+                    format!("{behind} still lacks a write to order {order} after a complete comparison");
                 self.unequal.get_or_insert(why);
             }
         }

@@ -1,26 +1,30 @@
-//! Quorums without a leader: the address of an order on three servers, of which some have to answer a reader, and some have to store a change
-//! (DeCandia and others, “Dynamo: Amazon’s Highly Available Key-value Store”, 2007).
+//! Leaderless quorums: each order’s address is stored on three replicas, of which R serve a read and W acknowledge a write (DeCandia et
+//! al., “Dynamo: Amazon’s Highly Available Key-value Store”, 2007).
 //!
-//! [`node`] is the protocol, [`seen`] and [`comparisons`] what the invariants remember, `trees` their picture, `scenarios` the guided runs and missions.
+//! [`node`] is the protocol, [`seen`] and [`comparisons`] the ghost state, `scene` and `trees` the picture, and `scenarios` the guided runs
+//! and missions.
 //!
-//! What this leaves out: keys that belong to other servers, and how these are found (§4.2); versions side by side (`version-vectors`): of two
-//! changes the later one wins, as for some of Dynamo’s users (§6).
+//! Not modeled: partitioning keys across nodes (§4.2) and siblings (`version-vectors`). The last write wins, as for some of Dynamo’s
+//! users (§6), and the client is its own coordinator.
 
 pub mod comparisons;
 pub mod node;
+mod operations;
 mod scenarios;
+mod scene;
 pub mod seen;
 #[cfg(test)]
 mod tests;
 mod trees;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::Html;
+use crate::scene::{Fact, Scene};
+use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
-use node::{Address, Command, Message, Node, Rules};
+use crate::{choices, options};
+use node::{Address, Command, HELPER, Message, Node, OWNERS, Rules};
 use seen::Seen;
 
 const ANN: NodeId = NodeId::client(0);
@@ -32,9 +36,9 @@ const HOME: CommandId = CommandId::new("home");
 const OFFICE_2: CommandId = CommandId::new("office-2");
 const OFFICE_900: CommandId = CommandId::new("office-900");
 
-/// What customers can do, with its button.
+/// The clients’ requests, with their labels.
 const COMMANDS: [(CommandId, &str, Command); 5] = [
-    (LOOK, "Where does order 1 go?", Command { order: 1, change: None }),
+    (LOOK, "Read the address of order 1", Command { order: 1, change: None }),
     (OFFICE, "Send order 1 to the office", Command { order: 1, change: Some(Address::Office) }),
     (HOME, "Send order 1 home", Command { order: 1, change: Some(Address::Home) }),
     (OFFICE_2, "Send order 2 to the office", Command { order: 2, change: Some(Address::Office) }),
@@ -48,36 +52,75 @@ pub struct Quorum {
     trees: TreesShown,
 }
 
-/// Where Merkle trees are drawn.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum TreesShown {
-    Nowhere,
-    /// Under the servers, which stay at hand.
-    Below,
-    /// In the place of the servers, while they are compared.
-    Instead,
+choices! {
+    /// When the scene shows Merkle trees in place of the messages.
+    enum TreesShown {
+        /// Never.
+        Hidden = "hidden",
+        /// From the first comparison that finds a difference.
+        Below = "below",
+        /// Only during such a comparison.
+        Instead = "instead",
+    }
+}
+
+choices! {
+    /// When a read repairs stale replicas.
+    enum Repair {
+        /// In the background, after it returns.
+        Later = "later",
+        /// Before it returns.
+        First = "first",
+    }
+}
+
+options! {
+    struct Options {
+        read_quorum: usize = OptionSpec::integer("r", (1, 3, 2), "R: responses that a read waits for"),
+        write_quorum: usize = OptionSpec::integer("w", (1, 3, 2), "W: acknowledgments that a write waits for"),
+        repair: Repair = OptionSpec::choice("repair", Repair::NAMES, "read repair: in the background (later) or before the read returns (first)"),
+        strict: bool = OptionSpec::rule("strict", "strict quorum: only the three replicas count, never the fallback node"),
+        trees: TreesShown = OptionSpec::choice(
+            "trees",
+            TreesShown::NAMES,
+            "show Merkle trees that differ: never (hidden), permanently (below), or only during a comparison (instead)",
+        ),
+    }
 }
 
 const INVARIANTS: [Invariant<Node, Seen>; 3] = [
     Invariant::new(
-        "Overlap of quorums",
-        "every reader is answered by a server that confirmed the latest change",
+        "Quorum overlap",
+        "every read quorum includes a replica that acknowledged the latest write",
         "DeCandia et al. 2007, §4.5",
         |_, seen, _| seen.apart.clone(),
     ),
     Invariant::new(
         "Linearizability",
-        "what customers see could have come from a single copy",
+        "reads and writes behave as if there were a single copy of the data",
         "Herlihy and Wing 1990, §2",
         |_, seen, _| seen.wrong.clone(),
     ),
     Invariant::new(
         "Convergence",
-        "after a whole comparison both servers have every change that either had before",
+        "after a complete comparison, both replicas have every write that either had before",
         "DeCandia et al. 2007, §4.7",
         |_, seen, _| seen.comparisons.unequal.clone(),
     ),
 ];
+
+/// What is missing for liveness.
+fn unmet(world: &World<Node>, _: &Seen, _: u64) -> Option<String> {
+    let node = |id| &world.node(id).process;
+    if let Some(client) = [ANN, BEN].into_iter().find(|&id| node(id).told.is_none()) {
+        return Some(format!("{client} is still waiting for a quorum"));
+    }
+    if !node(HELPER).disk.hints.is_empty() {
+        return Some(format!("{HELPER} still holds a hinted write"));
+    }
+    let diverged = OWNERS.into_iter().find(|&id| node(id).disk.entries != node(OWNERS[0]).disk.entries);
+    diverged.map(|id| format!("{id} and {} have different data", OWNERS[0]))
+}
 
 impl Demo for Quorum {
     type Process = Node;
@@ -85,30 +128,27 @@ impl Demo for Quorum {
 
     const INFO: Info = Info {
         id: "quorum",
-        title: "Quorums: two of three have to answer",
-        summary: "Change an address, delay a message, and let somebody see the new address and then the old one.",
+        title: "Quorum reads and writes",
+        summary: "Change an address on three replicas, delay a message, and see when a quorum read returns a stale value.",
         source: "DeCandia et al., Dynamo: Amazon’s Highly Available Key-value Store, 2007, §4.5 to §4.7",
     };
-    const VERSION: u32 = 1;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::integer("r", (1, 3, 2), "R: answers that a reader waits for"),
-        OptionSpec::integer("w", (1, 3, 2), "W: servers that have to store a change before it is done"),
-        OptionSpec::choice(
-            "repair",
-            &["later", "first"],
-            "when a reader sends the newest address to servers that are behind: after it has told, or before",
-        ),
-        OptionSpec::rule("strict", "only the three servers of an order count, and no other that steps in"),
-        OptionSpec::choice(
-            "trees",
-            &["hidden", "below", "instead"],
-            "where trees of checksums that differ are drawn: below the servers, or instead of them",
-        ),
+    const VERSION: u32 = 2;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const SOUND: &'static [(&'static str, &'static str)] = &[
+        Options::read_quorum.written("2"),
+        Options::write_quorum.written("2"),
+        Options::repair.written("first"),
     ];
-    const SOUND: &'static [(&'static str, &'static str)] = &[("r", "2"), ("w", "2"), ("repair", "first")];
-    const NAMES: &'static [(NodeId, &'static str)] = &[(ANN, "Ann"), (BEN, "Ben")];
+    const NAMES: &'static [(NodeId, &'static str)] = &[
+        (ANN, "Ann"),
+        (BEN, "Ben"),
+        (OWNERS[0], "Replica 1"),
+        (OWNERS[1], "Replica 2"),
+        (OWNERS[2], "Replica 3"),
+        (HELPER, "Fallback"),
+    ];
     const MODEL: Model = Model {
-        options: &[("repair", 1)],
+        options: &[Options::repair.named("first")],
         bounds: Bounds {
             timeouts: [0; 4],
             asks: 1,
@@ -120,22 +160,16 @@ impl Demo for Quorum {
         },
     };
     const HINTS: &'static [Hint] = &[Hint {
-        rule: "strict",
-        options: &[("repair", 1)],
+        rule: Options::strict.name,
+        options: &[Options::repair.named("first")],
         harms: &[Fault::Request, Fault::Request, Fault::Split, Fault::Heal],
         asks: &[LOOK, OFFICE],
         ..Hint::NONE
     }];
 
     fn new(values: &Values) -> Self {
-        let number = |name| usize::try_from(values.get(name)).unwrap_or(2);
-        let (repair_first, strict) = (values.get("repair") == 1, values.is_on("strict"));
-        let trees = match values.get("trees") {
-            0 => TreesShown::Nowhere,
-            1 => TreesShown::Below,
-            _ => TreesShown::Instead,
-        };
-        Self { trees, rules: Rules { read: number("r"), write: number("w"), repair_first, strict } }
+        let Options { read_quorum: read, write_quorum: write, repair, strict, trees } = Options::read(values);
+        Self { trees, rules: Rules { read, write, repair_first: repair == Repair::First, strict } }
     }
 
     fn world(&self) -> World<Node> {
@@ -159,7 +193,16 @@ impl Demo for Quorum {
     }
 
     fn undecided(seen: &Seen) -> Option<(usize, String)> {
-        seen.is_undecided.then(|| (1, "too many questions are open".to_owned()))
+        seen.is_undecided.then(|| (1, "too many operations are pending".to_owned()))
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, Seen>> {
+        let requests =
+            |_: &World<Node>| vec![Intervention::Request(ANN, OFFICE), Intervention::Request(BEN, LOOK)];
+        Some(
+            Liveness::new("reads and writes complete, and the replicas converge", 8_000, unmet)
+                .after(requests),
+        )
     }
 
     fn observe(seen: &mut Seen, world: &World<Node>, action: Action, change: &Change<Node>) {
@@ -175,78 +218,57 @@ impl Demo for Quorum {
         scenarios::MISSIONS
     }
 
-    fn picture(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        let comparisons = &frame.ghost.comparisons;
-        match &comparisons.drawn {
-            Some(drawn) if self.trees == TreesShown::Instead && !comparisons.is_past => {
-                trees::draw(drawn, html)
-            }
-            _ => frame.ring(html),
-        }
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::draw(self, moment)
     }
 
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        if let (TreesShown::Below, Some(drawn)) = (self.trees, &frame.ghost.comparisons.drawn) {
-            trees::draw(drawn, html);
-        }
+    fn facts(&self, world: &World<Node>, _: &Seen, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        operations::facts(world, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {
         let Node { disk, compared, is_customer, told, .. } = &node.process;
         if *is_customer {
-            let (caption, known) = match told {
-                None => ("waits", "nothing yet".to_owned()),
-                Some(reply) if reply.command.change.is_some() => ("changed", "the change is done".to_owned()),
-                Some(reply) => (
-                    reply.entry.address.word(),
-                    format!("order {} goes {}", reply.command.order, reply.entry.address),
-                ),
+            let (caption, response) = match told {
+                None => ("waiting", "none yet".to_owned()),
+                Some(reply) if reply.command.change.is_some() => ("", "write acknowledged".to_owned()),
+                Some(reply) => ("", format!("order {}: {}", reply.command.order, reply.entry.label())),
             };
-            return NodeView::new(Look::Client, caption).knows("was told", known);
+            return NodeView::new(Look::Client, caption).knows("last response", response);
         }
-        let address = node.process.entry(1).address.word();
-        let hints: Vec<String> = disk.hints.iter().map(|(owner, _)| owner.to_string()).collect();
-        // The disc has room for order 1 only.
-        let other = disk.entries.iter().find(|(order, _)| **order != 1);
-        let view = if let Some((order, entry)) = other.filter(|_| hints.is_empty()) {
-            NodeView::new(Look::Plain, format!("{order}: {}", entry.address.word()))
-        } else if hints.is_empty() {
-            NodeView::new(Look::Plain, if node.process.is_helper { "stand-in" } else { "" })
-        } else {
-            NodeView::new(Look::Busy, format!("keeps it for {}", hints.join(", ")))
+        let view = match disk.hints.first() {
+            None => NodeView::new(Look::Plain, ""),
+            Some((owner, _)) => NodeView::new(Look::Busy, format!("hint for {owner}")),
         };
-        let changed: Vec<String> = disk.entries.keys().map(u16::to_string).collect();
-        view.inside(if node.process.is_helper && disk.entries.is_empty() { "" } else { address })
-            .stores("order 1", address)
-            .stores("changed", if changed.is_empty() { "none".to_owned() } else { changed.join(", ") })
-            .knows(
-                "checksums",
-                compared.map_or("–".to_owned(), |(sums, found)| format!("{sums} to find {found}")),
-            )
+        let written: Vec<String> = disk.entries.keys().map(u16::to_string).collect();
+        view.stores("order 1", node.process.entry(1).label())
+            .stores("orders written", if written.is_empty() { "none".to_owned() } else { written.join(", ") })
+            .knows("hashes compared", compared.map_or("–".to_owned(), |(hashes, _)| hashes.to_string()))
     }
 
     fn message(message: &Message) -> MessageView {
-        let numbers = |entries: &[(u16, node::Entry)]| {
-            entries.iter().map(|(order, _)| order.to_string()).collect::<Vec<_>>().join(", ")
-        };
         match message {
             Message::Get(_, order) => {
-                MessageView::asks("where?").meaning(format!("where does order {order} go?"))
+                MessageView::asks("read").meaning(format!("read the address of order {order}"))
             }
             Message::Got(_, entry) => {
-                MessageView::agrees(entry.address.word()).meaning(format!("it goes {}", entry.address))
+                MessageView::agrees(entry.label()).meaning(format!("the stored value is {}", entry.label()))
             }
             Message::Put(_, order, entry, hint) => {
-                let kept = hint.map_or_else(String::new, |owner| format!("; keep that for {owner}"));
-                MessageView::carries(format!("{}!", entry.address.word()))
-                    .meaning(format!("order {order} goes {}{kept}", entry.address))
+                let hint = hint.map_or_else(String::new, |owner| format!(", with a hint for {owner}"));
+                MessageView::carries(format!("put v{}", entry.version()))
+                    .meaning(format!("store {} for order {order}{hint}", entry.label()))
             }
             Message::Stored(..) => MessageView::new("ack", "stored"),
-            Message::Compare(0, _) => MessageView::new("beat", "").meaning("a checksum of all addresses"),
-            Message::Compare(_, sums) => MessageView::new("sync", format!("{} sums", sums.len()))
-                .meaning(format!("{} checksums", sums.len())),
-            Message::Differ(_, entries) => MessageView::carries(format!("order {}", numbers(entries)))
-                .meaning(format!("what it has for order {}", numbers(entries))),
+            Message::Compare(0, _) => MessageView::new("beat", "").meaning("the root hash of a Merkle tree"),
+            Message::Compare(_, hashes) => MessageView::new("sync", format!("{} hashes", hashes.len()))
+                .meaning(format!("{} hashes from the next level of a Merkle tree", hashes.len())),
+            Message::Differ(_, entries) => {
+                let orders =
+                    entries.iter().map(|(order, _)| order.to_string()).collect::<Vec<_>>().join(", ");
+                MessageView::carries(format!("order {orders}"))
+                    .meaning(format!("its version of order {orders}"))
+            }
         }
     }
 }

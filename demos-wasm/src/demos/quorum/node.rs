@@ -1,7 +1,7 @@
-//! Servers that keep addresses, and customers who read and change them without a leader (DeCandia and others, “Dynamo”, 2007).
+//! Leaderless replicas that store delivery addresses, and clients that read and write them (DeCandia et al., “Dynamo”, 2007).
 //!
-//! A customer asks all three servers of an address and takes the first [`Rules::read`] answers; a change is done when
-//! [`Rules::write`] have stored it. Servers compare what they have by checksums of checksums (§4.7).
+//! A client sends each request to all three replicas. A read waits for [`Rules::read`] responses, and a write for [`Rules::write`]
+//! acknowledgments. In the background, replicas compare Merkle trees to find the writes that they missed (anti-entropy, §4.7).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -10,29 +10,29 @@ use std::ops::RangeInclusive;
 use crate::explain;
 use crate::sim::{Effects, Event, Fingerprint, NodeId, Process};
 
-/// The servers that every address belongs to.
+/// The replicas that own every key.
 pub const OWNERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
-/// The next one after them, which steps in for one that can’t be reached.
+/// The fallback node, which stands in for an unreachable replica in a sloppy quorum.
 pub const HELPER: NodeId = NodeId(3);
 
-/// When a customer whom too few have answered asks again, in milliseconds.
-const PATIENCE: RangeInclusive<u64> = 400..=400;
-/// How long after its answer a customer waits for the others, to mend those that are behind (§5).
+/// How long a client waits for a quorum before it retries, in milliseconds.
+const RETRY_AFTER: RangeInclusive<u64> = 400..=400;
+/// How long a client collects late responses before background read repair (§5).
 const REPAIR_AFTER: RangeInclusive<u64> = 100..=100;
-/// How often a server compares what it has with the next one.
+/// How often a replica compares its Merkle tree with the next replica’s.
 const COMPARE_EVERY: RangeInclusive<u64> = 500..=700;
 
-/// Orders, and so addresses: a power of [`BRANCHES`].
+/// The number of keys: a power of [`BRANCHES`].
 const ORDERS: u16 = 1_024;
-/// Each checksum stands for so many smaller ones.
+/// The number of children of each inner node of a Merkle tree.
 const BRANCHES: u16 = 4;
 
 /// Where an order goes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Address {
-    /// Where all go at first.
+    /// The initial address of every order.
     Home,
-    /// Elsewhere.
+    /// The other address.
     Office,
 }
 
@@ -46,48 +46,58 @@ impl Address {
     }
 }
 
-/// Goes on from “it goes”.
+/// Completes the phrase “the order goes”.
 impl fmt::Display for Address {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(if *self == Self::Home { "home" } else { "to the office" })
     }
 }
 
-/// An address and which change it is from. Later ones are greater.
+/// An address with its version. Later versions compare as greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
-    /// How many changes came before, who made it, and which of their questions it was.
+    /// The version: a counter, the writing client, and that client’s request number.
     pub change: (u32, NodeId, u32),
     /// The address.
     pub address: Address,
 }
 
 impl Entry {
-    /// Before any change.
+    /// The initial value.
     pub const FIRST: Self = Self { change: (0, NodeId(0), 0), address: Address::Home };
+
+    /// The version that readers see. The initial value has version 1.
+    pub(super) fn version(self) -> u64 {
+        u64::from(self.change.0) + 1
+    }
+
+    /// The address and its version, such as `office v2`.
+    pub(super) fn label(self) -> String {
+        format!("{} v{}", self.address.word(), self.version())
+    }
 }
 
-/// Orders from this one on, and how many.
+/// A range of keys: the first order and the length.
 pub type Part = (u16, u16);
 
-/// What nodes say to each other. Customers number what they ask; 0 is nobody’s question.
+/// A message between nodes. Clients number their requests; 0 marks a background repair.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Where does this order go?
+    /// Reads an order’s address.
     Get(u32, u16),
-    /// There.
+    /// The response to a read.
     Got(u32, Entry),
-    /// It goes there now. The last part names the server that the receiver keeps it for, if it isn’t its own.
+    /// Writes an address. The last field is a hint: the replica that the receiver stands in for.
     Put(u32, u16, Entry, Option<NodeId>),
-    /// That is stored.
+    /// Acknowledges a write.
     Stored(u32, u16, Entry),
-    /// Checksums, and how many were compared before.
+    /// The number of hashes compared so far, and the next ones.
     Compare(usize, Vec<(Part, u64)>),
-    /// What differed, and how many checksums it took to find that out.
+    /// The number of hashes compared, and the entries that differ.
     Differ(usize, Vec<(u16, Entry)>),
 }
 
-/// What a customer is asked to do with an order: read its address, or change it.
+/// A client’s request to read or write an order’s address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Command {
     /// Which order.
@@ -96,27 +106,27 @@ pub struct Command {
     pub change: Option<Address>,
 }
 
-/// What a customer learns.
+/// The result of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// What was done.
+    /// The request.
     pub command: Command,
     /// The address read or written.
     pub entry: Entry,
-    /// Who has answered.
+    /// The replicas in its quorum.
     pub servers: BTreeSet<NodeId>,
 }
 
-/// When something counts.
+/// The quorum settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// R: so many answers are enough to read.
+    /// R: the number of responses that a read needs.
     pub read: usize,
-    /// W: so many have to store a change.
+    /// W: the number of acknowledgments that a write needs.
     pub write: usize,
-    /// A reader has what it read stored by W servers before it tells, and doesn’t only mend them later.
+    /// Blocking read repair: a read writes its result to W replicas before it returns.
     pub repair_first: bool,
-    /// Only the three servers of an address count.
+    /// Whether only the three owners count toward a quorum.
     pub strict: bool,
 }
 
@@ -125,45 +135,57 @@ pub struct Rules {
 pub struct Disk {
     /// Addresses that were changed.
     pub entries: BTreeMap<u16, Entry>,
-    /// What it keeps for others.
+    /// The keys that it stores on behalf of other replicas.
     pub hints: BTreeSet<(NodeId, u16)>,
-    /// Of a customer: how many questions it has asked.
+    /// On a client: the number of requests so far.
     pub asked: u32,
 }
 
-/// What a customer is doing.
+/// A client’s request in progress.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// What.
+    /// The request.
     pub command: Command,
     found: BTreeMap<NodeId, Entry>,
-    /// What the servers shall store, once it is known, and who has.
+    /// The entry to write, once the read phase is complete.
     entry: Option<Entry>,
     stored: BTreeSet<NodeId>,
     is_answered: bool,
 }
 
-/// A server or a customer.
+impl Operation {
+    /// Whether it is still collecting its read quorum.
+    pub(super) fn is_reading(&self) -> bool {
+        self.entry.is_none() && !self.is_answered
+    }
+
+    /// The number of replicas that have responded in the current phase.
+    pub(super) fn responses(&self) -> usize {
+        if self.entry.is_none() { self.found.len() } else { self.stored.len() }
+    }
+}
+
+/// A replica or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// When something counts.
+    /// The quorum settings.
     pub rules: Rules,
-    /// Whether it isn’t a server.
+    /// Whether it is a client.
     pub is_customer: bool,
-    /// Whether it is the [`HELPER`], to which no address belongs.
+    /// Whether it is the [`HELPER`], which owns no keys.
     pub is_helper: bool,
     /// What it has stored.
     pub disk: Disk,
-    /// Of a server: how many checksums it took to find how many differences, the last time that there were any.
+    /// On a replica: the numbers of hashes and of differences in the last comparison that found any.
     pub compared: Option<(usize, usize)>,
-    /// Of a customer: what it is doing, and what it learnt last.
+    /// On a client: the request in progress.
     pub operation: Option<Operation>,
-    /// See `operation`.
+    /// On a client: the result of the latest request.
     pub told: Option<Reply>,
 }
 
 impl Node {
-    /// One that has never run.
+    /// A node that has never run.
     pub fn new(rules: Rules, is_customer: bool) -> Self {
         Self {
             rules,
@@ -181,7 +203,7 @@ impl Node {
         self.disk.entries.get(&order).copied().unwrap_or(Entry::FIRST)
     }
 
-    /// One number for all addresses of a part.
+    /// The hash of a range of keys.
     pub fn checksum(&self, (from, count): Part) -> u64 {
         Fingerprint::of(&(from, count, self.disk.entries.range(from..from + count).collect::<Vec<_>>()))
     }
@@ -197,16 +219,16 @@ impl Node {
         self.told = None;
         match (unfinished, command.change) {
             (Some(open), _) => {
-                explain!(out, "gives up the change of order {}, which wasn’t done yet", open.order)
+                explain!(out, "abandons its unfinished write to order {}", open.order)
             }
             (None, None) => {
-                explain!(routine, out, "asks all three servers where order {} goes", command.order)
+                explain!(routine, out, "sends a read of order {} to all three replicas", command.order)
             }
             (None, Some(address)) => {
                 explain!(
                     routine,
                     out,
-                    "wants order {} to go {address}, and first asks for its last change",
+                    "starts to send order {} {address} by reading its current version",
                     command.order
                 );
             }
@@ -214,7 +236,7 @@ impl Node {
         self.ask(false, out);
     }
 
-    /// Asks all that haven’t answered yet, and where they are missed also the next server.
+    /// Sends the request to the replicas that haven’t responded. After a timeout, a sloppy quorum also uses the fallback.
     fn ask(&self, is_missed: bool, out: &mut Effects<Self>) {
         let Some(Operation { command: Command { order, .. }, found, entry, stored, .. }) = &self.operation
         else {
@@ -232,10 +254,10 @@ impl Node {
             out.send(owner, message(None));
         }
         if is_missed && !self.rules.strict && !has_answered(&HELPER) {
-            explain!(out, "hears from too few, and turns to {HELPER}");
+            explain!(out, "times out without a quorum and tries {HELPER}");
             out.send(HELPER, message(missing.next_back()));
         }
-        out.set_timer((), PATIENCE);
+        out.set_timer((), RETRY_AFTER);
     }
 
     fn count_found(&mut self, from: NodeId, entry: Entry, out: &mut Effects<Self>) {
@@ -248,11 +270,11 @@ impl Node {
         let newest = operation.found.values().copied().max().unwrap_or(entry);
         operation.entry = match operation.command.change {
             Some(address) => {
-                explain!(out, "has {read} answers, and sends the change to all three");
+                explain!(out, "has a read quorum and sends the new version to all three replicas");
                 Some(Entry { change: (newest.change.0 + 1, out.id(), asked), address })
             }
             None if repair_first => {
-                explain!(out, "has {read} answers, and first sends the newest to all three");
+                explain!(out, "has a read quorum and writes the newest version back before returning it");
                 Some(newest)
             }
             None => {
@@ -283,20 +305,20 @@ impl Node {
         operation.is_answered = true;
         let command = operation.command;
         match command.change {
-            None => explain!(out, "sees that order {} goes {}", command.order, entry.address),
-            Some(_) => explain!(out, "hears that enough servers have the change"),
+            None => explain!(out, "reads “{}” for order {}", entry.address.word(), command.order),
+            Some(_) => explain!(out, "has a write quorum, so the write succeeds"),
         }
         let reply = Reply { command, entry, servers };
         self.told = Some(reply.clone());
         out.reply(reply);
     }
 
-    /// Read repair: whoever had an older address gets the newest.
+    /// Background read repair: sends the newest version to the replicas that returned an older one.
     fn repair(&mut self, out: &mut Effects<Self>) {
         let Some(Operation { command, found, .. }) = self.operation.take() else { return };
         let newest = found.values().copied().max().unwrap_or(Entry::FIRST);
         for (server, _) in found.into_iter().filter(|(_, entry)| *entry < newest) {
-            explain!(out, "sends {server} the newer address");
+            explain!(out, "sends the newer version to {server} (read repair)");
             out.send(server, Message::Put(0, command.order, newest, None));
         }
     }
@@ -312,22 +334,22 @@ impl Node {
         is_newer
     }
 
-    /// Hands over what it keeps for others, or else compares what it has with the next owner.
+    /// Runs hinted handoff, and starts a comparison with the next owner.
     fn spread(&self, out: &mut Effects<Self>) {
         out.set_timer((), COMPARE_EVERY);
         for &(owner, order) in &self.disk.hints {
-            explain!(out, "hands order {order} over to {owner}");
+            explain!(out, "hands off order {order} to {owner}");
             out.send(owner, Message::Put(0, order, self.entry(order), None));
         }
         if out.id() != HELPER {
-            explain!(routine, out, "compares a checksum of all addresses with the next server");
+            explain!(routine, out, "sends its root hash to the next replica");
             let next = OWNERS[(out.id().index() + 1) % OWNERS.len()];
             let all = (0, ORDERS);
             out.send(next, Message::Compare(0, vec![(all, self.checksum(all))]));
         }
     }
 
-    /// Where a checksum differs, its parts are compared next; at a single address, the address itself.
+    /// Descends into the ranges whose hashes differ. At a leaf, it sends the entry itself.
     fn compare(&self, from: NodeId, compared: usize, theirs: Vec<(Part, u64)>, out: &mut Effects<Self>) {
         let compared = compared + theirs.len();
         let (mut parts, mut entries) = (Vec::new(), Vec::new());
@@ -341,7 +363,7 @@ impl Node {
             parts.extend(smaller.map(|part| (part, self.checksum(part))));
         }
         if !parts.is_empty() {
-            explain!(routine, out, "finds a difference, and sends {} smaller checksums", parts.len());
+            explain!(routine, out, "finds a mismatch and sends {} hashes from the next level", parts.len());
             out.send(from, Message::Compare(compared, parts));
         }
         if !entries.is_empty() {
@@ -349,13 +371,13 @@ impl Node {
         }
     }
 
-    /// Takes what is newer, and sends back what is older.
+    /// Stores the newer entries, and replies with its own where the sender’s are older.
     fn settle(&mut self, from: NodeId, compared: usize, theirs: Vec<(u16, Entry)>, out: &mut Effects<Self>) {
         self.compared = Some((compared, theirs.len()));
         let mut newer = Vec::new();
         for (order, entry) in theirs {
             if self.store(order, entry, out) {
-                explain!(out, "gets the newer address of order {order} after {compared} checksums");
+                explain!(out, "repairs order {order} after a comparison of {compared} hashes");
             } else if self.entry(order) > entry {
                 newer.push((order, self.entry(order)));
             }
@@ -384,7 +406,7 @@ impl Process for Node {
 
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            // Who opens the shop sees where the first order goes.
+            // A client starts by reading order 1.
             Event::Start if self.is_customer => self.begin(Command { order: 1, change: None }, out),
             Event::Start => out.set_timer((), COMPARE_EVERY),
             Event::Command(command) => self.begin(command, out),
@@ -397,7 +419,7 @@ impl Process for Node {
                 Message::Get(number, order) => out.send(from, Message::Got(number, self.entry(order))),
                 Message::Put(number, order, entry, hint) => {
                     if let Some(owner) = hint {
-                        explain!(out, "keeps order {order} for {owner}");
+                        explain!(out, "stores order {order} with a hint for {owner}");
                         self.disk.hints.insert((owner, order));
                         out.persist(self.disk.clone());
                     }
@@ -415,7 +437,7 @@ impl Process for Node {
                 Message::Stored(number, ..) if number == self.disk.asked => self.count_stored(from, out),
                 Message::Compare(compared, theirs) => self.compare(from, compared, theirs, out),
                 Message::Differ(compared, theirs) => self.settle(from, compared, theirs, out),
-                // About something that is done.
+                // Responses to earlier requests.
                 Message::Got(..) | Message::Stored(..) => {}
             },
         }

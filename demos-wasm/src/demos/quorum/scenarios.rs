@@ -1,187 +1,224 @@
-//! The guided runs, and what readers can try to bring about. What is said looks at the run.
+//! Guided runs and missions. The narration is computed from the run, because readers can change R, W and the other options.
 
-use super::node::{Address, HELPER, Message, Node, OWNERS, Reply};
-use super::seen::Seen;
-use super::{ANN, BEN, LOOK, OFFICE, OFFICE_900};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
+use super::node::{Address, HELPER, Message, OWNERS, Reply, Rules};
+use super::{ANN, BEN, LOOK, OFFICE, OFFICE_900, Options, Quorum};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{Groups, Intervention, NodeId};
-
-type Run = figure::Scenario<Node, Seen>;
-type Cue = figure::Cue<Node, Seen>;
-type Now<'a> = figure::Now<'a, Node, Seen>;
-type Question = lesson::Question<Node, Seen>;
-type Mission = lesson::Mission<Node, Seen>;
 
 const S1: NodeId = OWNERS[0];
 const S2: NodeId = OWNERS[1];
 const S3: NodeId = OWNERS[2];
 
-fn told<'a>(now: &Now<'a>, customer: NodeId) -> Option<&'a Reply> {
+fn told<'a>(now: &NowOf<'a, Quorum>, customer: NodeId) -> Option<&'a Reply> {
     now.world.node(customer).process.told.as_ref()
 }
 
-/// Where order 1 goes, for a server.
-fn address(now: &Now<'_>, server: NodeId) -> Address {
+/// A replica’s address for order 1.
+fn address(now: &NowOf<'_, Quorum>, server: NodeId) -> Address {
     now.world.node(server).process.entry(1).address
 }
 
-/// Both customers have asked where the order goes.
-fn has_begun(now: &Now<'_>) -> bool {
+/// Both clients have sent their first read.
+fn has_begun(now: &NowOf<'_, Quorum>) -> bool {
     [ANN, BEN].iter().all(|&id| now.world.flights().iter().any(|flight| flight.from == id))
 }
 
-/// Both have been told.
-fn settled(now: &Now<'_>) -> bool {
+/// Both clients have a result.
+fn settled(now: &NowOf<'_, Quorum>) -> bool {
     told(now, ANN).is_some() && told(now, BEN).is_some()
 }
 
-/// Holds back what is under way between these, as a slow network would.
-fn hold(now: &Now<'_>, from: NodeId, to: &[NodeId], is_meant: fn(&Message) -> bool) -> Vec<Intervention> {
+/// Delays the matching messages in flight, as a slow network would.
+fn hold(
+    now: &NowOf<'_, Quorum>,
+    from: NodeId,
+    to: &[NodeId],
+    is_meant: fn(&Message) -> bool,
+) -> Vec<Intervention> {
     let flights = now.world.flights().iter();
     let held = flights.filter(|one| one.from == from && to.contains(&one.to) && is_meant(&one.message));
     held.map(|one| Intervention::Hold(Some(one.id))).collect()
 }
 
-/// What Ann’s change needs to reach the second and the third server.
-fn late_changes(now: &Now<'_>) -> Vec<Intervention> {
+/// Delays Ann’s write to the second and third replicas.
+fn late_changes(now: &NowOf<'_, Quorum>) -> Vec<Intervention> {
     hold(now, ANN, &[S2, S3], |message| matches!(message, Message::Put(..)))
 }
 
-fn late_question(now: &Now<'_>, server: NodeId) -> Vec<Intervention> {
+fn late_question(now: &NowOf<'_, Quorum>, server: NodeId) -> Vec<Intervention> {
     hold(now, BEN, &[server], |message| matches!(message, Message::Get(..)))
 }
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: has_begun,
-    cues: &[],
-};
+fn rules(now: &NowOf<'_, Quorum>) -> Rules {
+    now.world.node(BEN).process.rules
+}
 
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[GONE_AGAIN, MENDED_FIRST, SUBSTITUTE, CHECKSUMS];
+/// Delays Ben’s blocking read repair to these replicas.
+fn late_repairs(now: &NowOf<'_, Quorum>, replicas: &[NodeId]) -> Vec<Intervention> {
+    hold(now, BEN, replicas, |message| matches!(message, Message::Put(..)))
+}
 
-/// While a change is on its way, Ben looks twice, and other servers are quick to answer.
-const LOOKS_TWICE: &[Cue] = &[
+/// The address that Ben’s latest read returned, and the replicas in its quorum.
+fn bens_read(now: &NowOf<'_, Quorum>) -> (&'static str, String) {
+    let Some(reply) = told(now, BEN) else { return ("nothing", "no replica".to_owned()) };
+    (reply.entry.address.word(), list(reply.servers.iter().copied()))
+}
+
+fn list(nodes: impl Iterator<Item = NodeId>) -> String {
+    match &nodes.map(|id| id.to_string()).collect::<Vec<_>>()[..] {
+        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        names => names.concat(),
+    }
+}
+
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Quorum> {
+    Scenario { opening: has_begun, ..Scenario::new(id, title) }
+}
+
+/// The guided runs. The first is the default.
+pub(super) const ALL: &[ScenarioOf<Quorum>] = &[GONE_AGAIN, MENDED_FIRST, SUBSTITUTE, CHECKSUMS];
+
+/// Ben reads twice during Ann’s write, from different quorums.
+const READS_TWICE: &[CueOf<Quorum>] = &[
     Cue { when: settled, act: |_| vec![Intervention::Request(ANN, OFFICE)], say: |_| String::new() },
     Cue {
         when: |now| !late_changes(now).is_empty(),
         act: late_changes,
         say: |_| {
-            "Ann’s parcel goes home, and she sends it to the office instead. S1 will hear of it in a moment; on the way to S2 and S3 the \
-             network is slow."
-                .to_owned()
+            "Ann changes the delivery address from “home” to “office”. The network delays her write to S2 and S3.".to_owned()
         },
     },
     Cue {
         when: |now| address(now, S1) == Address::Office,
         act: |_| vec![Intervention::Request(BEN, LOOK)],
-        say: |_| "Only S1 has heard of it so far. Ben asks all three where the parcel goes.".to_owned(),
+        say: |_| {
+            "Only S1 has the new address so far. Ben sends a read to all three replicas, and S3 is slow to respond.".to_owned()
+        },
     },
     Cue { when: |_| true, act: |now| late_question(now, S3), say: |_| String::new() },
+    // The worst case for blocking read repair: it reaches only the W replicas that it must wait for.
+    Cue {
+        when: |now| !rules(now).repair_first || !late_repairs(now, &OWNERS).is_empty(),
+        act: |now| late_repairs(now, &OWNERS[rules(now).write..]),
+        say: |_| String::new(),
+    },
     Cue {
         when: |now| told(now, BEN).is_some(),
         act: |_| vec![Intervention::Request(BEN, LOOK)],
-        say: |now| format!("Ben saw that it goes {}. Now he looks once more.", now.ghost.newest(BEN, 1)),
+        say: |now| {
+            format!(
+                "Ben’s read returned “{}”. He reads again, and this time S1 is slow.",
+                now.ghost.newest(BEN, 1).word()
+            )
+        },
     },
     Cue { when: |_| true, act: |now| late_question(now, S1), say: |_| String::new() },
     Cue {
         when: |now| told(now, BEN).is_some(),
         act: |_| Vec::new(),
-        say: |now| {
-            let address = told(now, BEN).map_or(Address::Home, |reply| reply.entry.address);
-            match now.ghost.older {
-                Some(_) => format!("Now it goes {address} again, and nobody has changed it back."),
-                None => format!("It goes {address}."),
-            }
+        say: |now| match (bens_read(now), &now.ghost.older) {
+            ((address, quorum), Some(_)) => format!(
+                "The read from {quorum} returns “{address}”, although nobody changed the address back."
+            ),
+            ((address, quorum), None) => format!("The read from {quorum} returns “{address}”."),
         },
     },
 ];
 
-/// Asked where Ben looks twice.
-const fn gone_again(id: &'static str, text: &'static str) -> Question {
-    Question {
-        id,
-        text,
-        choices: Choices::Answers(&["Yes", "No"]),
-        judge: |now, _, _| {
-            let rules = now.world.node(BEN).process.rules;
-            match (&now.ghost.older, rules.repair_first) {
-                (Some(_), _) => Judgement::answer(
-                    0,
-                    "The second time others were quicker to answer, and the change hadn’t reached them yet.",
-                ),
-                (None, true) => Judgement::answer(
-                    1,
-                    "Before Ben was told, enough servers had what he saw. Whoever answers next, one of them is among them.",
-                ),
-                (None, false) => Judgement::answer(
-                    1,
-                    "This time he was answered by a server with the change, or never saw it.",
-                ),
-            }
+/// Whether Ben’s second read can return an older value. “No” is right only if the options guarantee it.
+fn judge_second_read(now: &NowOf<'_, Quorum>) -> Judgement {
+    let Rules { read, write, repair_first, strict } = rules(now);
+    let (_, quorum) = bens_read(now);
+    let overlaps = read + write > OWNERS.len();
+    match now.ghost.older {
+        Some(_) if repair_first => Judgement::answer(
+            0,
+            format!("Read repair waited for only W = {write}, and the second read, from {quorum}, missed the repaired copies."),
+        ),
+        Some(_) => Judgement::answer(0, format!("The second read used {quorum}, which the write hadn’t reached yet.")),
+        None if strict && read == OWNERS.len() => {
+            Judgement::answer(1, "With R = 3, every read includes the replica that had the new address.")
+        }
+        None if strict && repair_first && overlaps => Judgement::answer(
+            1,
+            format!("The first read wrote its result to W = {write} replicas before returning, and any R = {read} include one of them."),
+        ),
+        None => Judgement {
+            right: None,
+            because: "The second read wasn’t older than the first in this run, but these options don’t guarantee that.".to_owned(),
         },
     }
 }
 
-const GONE_AGAIN: Run = Run {
-    id: "gone-again",
-    title: "Seen, and gone again",
-    questions: &[gone_again(
+const fn second_read(id: &'static str, text: &'static str) -> QuestionOf<Quorum> {
+    Question {
+        id,
+        text,
+        choices: Choices::Answers(&["Yes", "No"]),
+        judge: |now, _, _| judge_second_read(now),
+    }
+}
+
+const GONE_AGAIN: ScenarioOf<Quorum> = Scenario {
+    questions: &[second_read(
         "can-it-go-back",
-        "Ann sends a parcel to the office instead of home. Ben looks where it goes: to the office. He looks once more. Can it say “home” now?",
+        "Reads and writes each wait for two of three replicas. While Ann is changing an address from “home” to “office”, Ben reads \
+         “office”. He reads again. Can the second read return “home”?",
     )],
-    answer: "Two of the three have to store a change, and two have to answer a reader: they always share one, once the change is done. While it is \
-             on its way, one reader may meet it and the next may not. Overlap isn’t linearizability.",
-    now_try: "Ask for more answers: set R to 3. Then set “repair” to “first”, and R back to 2.",
-    cues: LOOKS_TWICE,
-    ..NEW
+    answer: "If R + W > N, every read overlaps every completed write. A write that is still in progress has no such guarantee: one read \
+             may see it and the next may miss it. Quorum overlap alone doesn’t provide linearizability.",
+    now_try: "Set R to 3. Then set R back to 2 and “repair” to “first”.",
+    cues: READS_TWICE,
+    ..scenario("gone-again", "Two reads during a write")
 };
 
-const MENDED_FIRST: Run = Run {
-    id: "mended-first",
-    title: "First mend, then tell",
-    questions: &[gone_again(
+const MENDED_FIRST: ScenarioOf<Quorum> = Scenario {
+    questions: &[second_read(
         "can-it-still-go-back",
-        "The same again, but whoever reads sees to it that two servers have the newest address, before he looks at it. Can it still say “home” \
-         the second time?",
+        "Now each read writes the newest value back to a write quorum before it returns. During Ann’s write, Ben reads “office”. Can his \
+         next read still return “home”?",
     )],
-    answer: "A reader has to write. That costs each reader another round, and it is what turns quorums into a register that behaves like a \
-             single copy (Attiya, Bar-Noy and Dolev, 1995). Most databases don’t do it.",
-    now_try: "Set W to 1. Why does it go wrong again?",
-    options: &[("repair", 1)],
-    cues: LOOKS_TWICE,
-    ..NEW
+    answer: "Blocking read repair costs an extra round trip. Together with R + W > N, it makes this register linearizable (Attiya, Bar-Noy \
+             and Dolev, 1995). Dynamo repairs in the background. Cassandra’s read repair blocks by default, which keeps quorum reads \
+             monotonic.",
+    now_try: "Set W to 1. Why does the stale read come back?",
+    options: &[Options::repair.named("first")],
+    cues: READS_TWICE,
+    ..scenario("mended-first", "Blocking read repair")
 };
 
-const SUBSTITUTE: Run = Run {
-    id: "substitute",
-    title: "A substitute steps in",
+fn has_converged(now: &NowOf<'_, Quorum>) -> bool {
+    OWNERS.iter().all(|&id| address(now, id) == Address::Office)
+}
+
+fn used_fallback(now: &NowOf<'_, Quorum>) -> bool {
+    !now.world.node(HELPER).process.disk.entries.is_empty()
+}
+
+const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
     questions: &[Question {
         id: "other-side",
-        text: "The network is cut, and Ann reaches only one of the three servers. Another server steps in, and her change is done. Ben, on the \
-               other side of the cut, looks where the parcel goes. What does he see?",
-        choices: Choices::Answers(&["The new address", "The old address", "No answer"]),
+        text: "During a network partition, Ann reaches only one of the three replicas. A fallback node stands in for a second one, so her \
+               write succeeds. Ben then reads from the two replicas on the other side. What does he get?",
+        choices: Choices::Answers(&["The new address", "The old address", "No response"]),
         judge: |now, _, _| match (&now.ghost.apart, now.ghost.newest(BEN, 1)) {
-            (Some(apart), _) => {
-                Judgement::answer(1, format!("Two servers had the change, and two others answered: {apart}."))
+            _ if rules(now).read == OWNERS.len() => {
+                Judgement::answer(2, "With R = 3, the two replicas on Ben’s side aren’t a quorum.")
             }
+            (Some(apart), _) => Judgement::answer(1, format!("The quorums didn’t overlap: {apart}.")),
             (None, Address::Office) => {
-                Judgement::answer(0, "He was answered by a server that had heard of it.")
+                Judgement::answer(0, "A replica in his quorum had received the write.")
             }
-            (None, Address::Home) => Judgement::answer(1, "Ann’s change wasn’t done while the cut lasted."),
+            (None, Address::Home) => {
+                Judgement::answer(1, "Ann’s write couldn’t complete during the partition.")
+            }
         },
     }],
-    answer: "Dynamo was built never to refuse a change to a cart. So any healthy servers will do (a sloppy quorum), and who steps in hands \
-             over later what it has kept (hinted handoff). The price is that two and two of three needn’t share one any more.",
-    now_try: "Switch the rule “strict” on. What is Ann told?",
-    options: &[("strict", 0)],
+    answer: "Dynamo was designed to accept writes even during failures. Any reachable nodes can form a sloppy quorum, and a fallback node \
+             later passes its writes to their owner, which is called hinted handoff. The cost is that R + W > N no longer guarantees overlap.",
+    now_try: "Turn on the rule “strict”. What happens to Ann’s write?",
+    options: &[Options::strict.off()],
     cues: &[
         Cue {
             when: settled,
@@ -191,14 +228,17 @@ const SUBSTITUTE: Run = Run {
                 )]
             },
             say: |_| {
-                "Order 1 belongs to S1, S2 and S3. Now the network is cut: Ann reaches S1 and S4, Ben S2 and S3.".to_owned()
+                "A partition splits the network. Ann reaches S1 and the fallback node, and Ben reaches S2 and S3.".to_owned()
             },
         },
         Cue {
             when: |_| true,
             act: |_| vec![Intervention::Request(ANN, OFFICE)],
-            say: |_| {
-                "Ann sends the order to the office. Two servers have to store that, and she can reach one of the three.".to_owned()
+            say: |now| {
+                format!(
+                    "Ann changes the address to “office”. She needs W = {} and can reach one of the three replicas.",
+                    rules(now).write
+                )
             },
         },
         Cue {
@@ -206,75 +246,87 @@ const SUBSTITUTE: Run = Run {
             act: |_| vec![Intervention::Request(BEN, LOOK)],
             say: |now| {
                 match told(now, ANN) {
-                Some(_) => "S4 has stepped in, and keeps the change for one of the others. Ann is told that it’s done. Now Ben looks.".to_owned(),
-                None => "Ann is still waiting. Now Ben looks.".to_owned(),
+                Some(_) if used_fallback(now) => {
+                    "The fallback node stored the write for an unreachable replica, so the write succeeded. Now Ben reads.".to_owned()
+                }
+                Some(_) => "One acknowledgment was enough, so the write succeeded. Now Ben reads.".to_owned(),
+                None => "Ann is still waiting for a quorum. Now Ben reads.".to_owned(),
             }
             },
         },
         Cue {
-            when: |now| told(now, BEN).is_some(),
+            when: |now| told(now, BEN).is_some() || now.since_cue() > 1_500,
             act: |_| vec![Intervention::Heal],
-            say: |now| {
-                format!("Ben sees that it goes {}. Now the network is mended.", now.ghost.newest(BEN, 1))
+            say: |now| match told(now, BEN) {
+                Some(reply) => {
+                    format!("Ben’s read returns “{}”. Now the partition heals.", reply.entry.address.word())
+                }
+                None => "Ben is still waiting for a quorum. Now the partition heals.".to_owned(),
             },
         },
         Cue {
-            when: |now| {
-                OWNERS.iter().all(|&id| address(now, id) == Address::Office) || now.since_cue() > 2_500
-            },
+            when: |now| has_converged(now) || now.since_cue() > 2_500,
             act: |_| Vec::new(),
-            say: |now| match now.world.node(HELPER).process.disk.entries.is_empty() {
-                false => "S4 has handed over what it kept, and all three have the new address.".to_owned(),
-                true => "All three have heard of the change.".to_owned(),
+            say: |now| match (has_converged(now), used_fallback(now)) {
+                (true, true) => {
+                    "Hinted handoff and anti-entropy have brought all three replicas up to date.".to_owned()
+                }
+                (true, false) => "All three replicas now have the new address.".to_owned(),
+                (false, _) => "The replicas haven’t converged yet.".to_owned(),
             },
         },
     ],
-    ..NEW
+    ..scenario("substitute", "Sloppy quorum and hinted handoff")
 };
 
-/// How many checksums it took to find how many differences, the last time that two servers had to.
-fn compared(now: &Now<'_>) -> Option<(usize, usize)> {
+/// The numbers of hashes and of differences in the recent comparison that found the most.
+fn compared(now: &NowOf<'_, Quorum>) -> Option<(usize, usize)> {
     now.world.servers().filter_map(|id| now.world.node(id).process.compared).max_by_key(|(_, found)| *found)
 }
 
-/// How many levels of two trees that differ have been compared.
-fn depth(now: &Now<'_>) -> usize {
+/// How many levels of two differing trees have been compared.
+fn depth(now: &NowOf<'_, Quorum>) -> usize {
     now.ghost.comparisons.drawn.as_ref().map_or(0, |trees| trees.levels.len())
 }
 
-const CHECKSUMS: Run = Run {
-    id: "one-in-a-thousand",
-    title: "One difference in a thousand",
+const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     questions: &[Question {
         id: "how-many-sums",
-        text: "S1, S2 and S3 keep the addresses of 1,024 orders, and one has missed a change. Two of them compare checksums to find it. How many \
-               does it take?",
+        text: "Each replica stores 1,024 addresses under a tree of hashes, in which every inner node has four children. One replica has \
+               missed one write. How many hashes do two replicas compare to find it?",
         choices: Choices::Answers(&["1", "21", "1,024"]),
         judge: |now, _, _| match compared(now) {
-            Some((sums, _)) => Judgement::answer(
+            Some((hashes, _)) => Judgement::answer(
                 1,
-                format!(
-                    "It took {sums}: one of everything, and then four smaller ones, five times, each time where it differed."
-                ),
+                format!("They compared {hashes}: the root, and four hashes on each of five levels."),
             ),
-            None => Judgement { right: None, because: "They haven’t compared them yet.".to_owned() },
+            None => {
+                Judgement { right: None, because: "The replicas found no difference in this run.".to_owned() }
+            }
         },
     }],
-    answer: "A checksum of checksums tells in one comparison that a thousand addresses are the same, or in which quarter they aren’t. That is \
-             a Merkle tree, and it is how servers find out what they have missed (Dynamo, §4.7).",
-    now_try: "Let S3 miss two changes: do orders 1 and 2 take as many checksums as 1 and 900?",
-    options: &[("trees", 2)],
+    answer: "In a Merkle tree, each hash covers the hashes below it. If the roots match, all the data matches. Otherwise, the replicas \
+             descend only into the subtrees that differ. This background repair is called anti-entropy (Dynamo, §4.7).",
+    now_try: "Make Replica 3 miss two writes. Do orders 1 and 2 take as many hashes as orders 1 and 900?",
+    options: &[Options::trees.named("instead")],
     cues: &[
         Cue {
             when: settled,
             act: |_| vec![Intervention::Cut(ANN, S3), Intervention::Request(ANN, OFFICE_900)],
-            say: |_| "Ann can’t reach S3 any more, and sends order 900 to the office.".to_owned(),
+            say: |_| {
+                "Ann can no longer reach S3. She changes the address of order 900 to “office”.".to_owned()
+            },
         },
         Cue {
             when: |now| told(now, ANN).is_some() || now.since_cue() > 900,
             act: |_| vec![Intervention::Hurry(S2, None)],
-            say: |_| {
-                "S3 has missed the change, and doesn’t know it. S2 sends it a single checksum of all 1,024 addresses.".to_owned()
+            say: |now| {
+                let status = if told(now, ANN).is_some() {
+                    "The write succeeded without S3"
+                } else {
+                    "Ann is still waiting for S3"
+                };
+                format!("{status}. Now S2 sends S3 its root hash, which covers all 1,024 addresses.")
             },
         },
         Cue {
@@ -283,8 +335,9 @@ const CHECKSUMS: Run = Run {
             say: |now| {
                 match depth(now) {
                 0 | 1 => String::new(),
-                _ => "The checksums at the top differ, so they compare the four below, one for each quarter. Three agree, and are never \
-                      opened. They go down into the fourth.".to_owned(),
+                _ => "The roots differ, so the replicas compare the four hashes below, one for each quarter of the orders. Three match. \
+                      They descend into the fourth."
+                    .to_owned(),
             }
             },
         },
@@ -292,46 +345,65 @@ const CHECKSUMS: Run = Run {
             when: |now| compared(now).is_some() || now.since_cue() > 2_000,
             act: |_| Vec::new(),
             say: |now| match compared(now) {
-                Some((sums, _)) => format!(
-                    "After {sums} checksums they know that it is order 900, and S3 gets its new address."
+                Some((hashes, _)) => format!(
+                    "After {hashes} hashes, the replicas have found order 900 and can repair it on S3."
                 ),
-                None => "There was nothing to find.".to_owned(),
+                None => "The replicas found no difference.".to_owned(),
             },
         },
     ],
-    ..NEW
+    ..scenario("one-in-a-thousand", "Anti-entropy with Merkle trees")
 };
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+/// The replicas on which order 1 goes to the office.
+fn updated(now: &NowOf<'_, Quorum>) -> Vec<NodeId> {
+    OWNERS
+        .into_iter()
+        .filter(|&id| {
+            now.world.node(id).disk.entries.get(&1).is_some_and(|entry| entry.address == Address::Office)
+        })
+        .collect()
+}
+
+/// The missions.
+pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
     Mission {
-        start: Run { id: "new-then-old", title: "See the new, then the old", opening: settled, ..NEW },
-        task: "Let Ann change the address, and let Ben see the new one and after that the old one. Nobody may change it back.",
-        standing: |now, _, _| match &now.ghost.older {
-            Some(older) => Standing::Done { because: format!("{older}."), evidence: vec![BEN] },
-            None => {
-                Standing::Open(format!("The newest that Ben has seen: it goes {}.", now.ghost.newest(BEN, 1)))
-            }
+        start: Scenario {
+            opening: settled,
+            ..Scenario::new("new-then-old", "Read the new value, then the old")
+        },
+        task: "Have Ann change the address. Then make Ben read the new address, followed by the old one, without changing it back.",
+        standing: |now, _, _| match (&now.ghost.older, updated(now).len(), now.ghost.newest(BEN, 1)) {
+            (Some(older), ..) => Standing::Done { because: format!("{older}."), evidence: vec![BEN] },
+            (None, 0, _) => Standing::Open("No replica has the new address yet.".to_owned()),
+            (None, count, _) if count + rules(now).read > OWNERS.len() => Standing::Open(format!(
+                "Too late: {count} of 3 replicas have the new address, so every read quorum includes one. Undo, and let the write reach fewer."
+            )),
+            (None, _, Address::Home) => Standing::Open("Ben hasn’t read the new address yet.".to_owned()),
+            (None, _, Address::Office) => Standing::Open(
+                "Ben has read the new address. His next read must avoid the replica that has it.".to_owned(),
+            ),
         },
         solution: Solution::Run(
             "seed=0;do=18.59.w65-office,22.90.x65-2,23.90.x65-3,29.150.x66-3,30.150.w66-look,36.212.m66-3,37.212.x66-1,38.212.w66-look",
         ),
     },
     Mission {
-        start: Run { id: "lose-a-change", title: "Lose a change that is done", opening: settled, ..NEW },
-        task: "A change is done when two servers have stored it. Lose one that is done.",
+        start: Scenario { opening: settled, ..Scenario::new("lose-a-change", "Lose an acknowledged write") },
+        task: "A write is acknowledged once two replicas have stored it. Destroy every copy of an acknowledged write.",
         standing: |now, _, _| {
             if !now.ghost.lost(now.world).is_empty() {
                 let because =
-                    "Two disks had it, and both are gone. W says how many it takes, and nothing more."
+                    "Every disk that had the write is gone. An acknowledgment guarantees only W copies."
                         .to_owned();
                 return Standing::Done { because, evidence: OWNERS.to_vec() };
             }
-            let has = |id: &NodeId| address(now, *id) == Address::Office;
-            let have: Vec<String> = OWNERS.iter().filter(|id| has(id)).map(NodeId::to_string).collect();
-            Standing::Open(match &have[..] {
-                [] => "Nobody has sent order 1 to the office yet.".to_owned(),
-                have => format!("{} know that order 1 goes to the office.", have.join(", ")),
+            Standing::Open(match &updated(now)[..] {
+                [] => "No replica has the new address for order 1.".to_owned(),
+                replicas => format!(
+                    "The new address is on disk on {}. A crash alone doesn’t erase it.",
+                    list(replicas.iter().copied())
+                ),
             })
         },
         solution: Solution::Run(
@@ -339,26 +411,25 @@ pub(super) const MISSIONS: &[Mission] = &[
         ),
     },
     Mission {
-        start: Run {
-            id: "few-checksums",
-            title: "Two differences, 21 checksums",
-            options: &[("trees", 1)],
+        start: Scenario {
+            options: &[Options::trees.named("below")],
             opening: |now| now.cues_given() == 1,
             cues: &[Cue { when: settled, act: |_| vec![Intervention::Cut(ANN, S3)], say: |_| String::new() }],
-            ..NEW
+            ..Scenario::new("few-checksums", "Two differences, 21 hashes")
         },
-        task: "Ann can’t reach S3. Let her change two orders, and let S3 find both differences at once with 21 checksums or fewer.",
+        task: "Ann can’t reach Replica 3. Have her change two orders so that one comparison finds both differences with at most 21 hashes.",
         standing: |now, _, _| {
             match compared(now) {
-            Some((sums @ ..=21, 2..)) => Standing::Done {
-                because: format!("{sums} checksums were enough: neighbours share all of them but the last."),
+            Some((hashes @ ..=21, 2..)) => Standing::Done {
+                because: format!("{hashes} hashes were enough: neighboring keys share the same path through the tree."),
                 evidence: vec![S3],
             },
-            Some((_, ..=1)) => Standing::Open("They compared while only one order differed. Crash S3, and restart it when both changes are done.".to_owned()),
-            Some((sums, found)) => {
-                Standing::Open(format!("It took {sums} checksums to find {found} differences."))
-            }
-            None => Standing::Open("S3 hasn’t missed anything yet, or doesn’t know.".to_owned()),
+            Some((_, ..=1)) => Standing::Open(
+                "Too early: the replicas compared their trees while only one order differed. Crash S3, and restart it after both writes."
+                    .to_owned(),
+            ),
+            Some((hashes, found)) => Standing::Open(format!("Finding {found} differences took {hashes} hashes. Choose orders that are closer together.")),
+            None => Standing::Open("No comparison has found a difference yet.".to_owned()),
         }
         },
         solution: Solution::Run("seed=0;do=19.59.w65-office,29.184.w65-office-2,38.309.t2"),

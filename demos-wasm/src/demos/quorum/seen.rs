@@ -1,4 +1,4 @@
-//! What the invariants remember: what customers read and changed, and which servers answered them.
+//! The ghost state: the clients’ reads and writes, and the replicas in each quorum.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,28 +8,28 @@ use crate::check::just_in_time::{Verdict, verdict_on};
 use crate::check::linearizability::{History, Key, Kind, Outcome, Value};
 use crate::sim::{Change, NodeId, World};
 
-/// A change that is done, and who had stored it then.
+/// An acknowledged write and its quorum.
 type Done = (Entry, BTreeSet<NodeId>);
 
-/// All that customers read and changed, and the first breach of each promise.
+/// The history of all operations, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Seen {
     history: History,
-    /// What each customer does: its number in the history, and the latest change of that order that was done before.
+    /// Each client’s operation in the history, and the latest write to that order that was acknowledged before it began.
     latest: BTreeMap<NodeId, (usize, Option<Done>)>,
-    /// By order, the latest change that is done.
+    /// The latest acknowledged write to each order.
     done: BTreeMap<u16, Done>,
-    /// The newest that each customer has seen of an order.
+    /// The newest version of each order that each client has read.
     newest: BTreeMap<(NodeId, u16), Entry>,
-    /// A reader was answered by none of those that had stored a change.
+    /// A read quorum did not overlap an earlier write quorum.
     pub apart: Option<String>,
-    /// A customer saw an older address than before.
+    /// A client read an older version than before.
     pub older: Option<String>,
-    /// A customer saw what no single list of changes explains.
+    /// The history is not linearizable.
     pub wrong: Option<String>,
-    /// Too much is open to say whether there is one that does.
+    /// Too many operations are pending to decide linearizability.
     pub is_undecided: bool,
-    /// What servers have compared.
+    /// The Merkle tree comparisons.
     pub comparisons: Comparisons,
 }
 
@@ -42,7 +42,7 @@ fn names(servers: &BTreeSet<NodeId>) -> String {
 }
 
 impl Seen {
-    /// Changes that are done, and that no server has any more.
+    /// The orders whose latest acknowledged write is on no disk.
     pub fn lost(&self, world: &World<Node>) -> Vec<u16> {
         let is_lost = |order: u16, entry: Entry| {
             world
@@ -53,12 +53,12 @@ impl Seen {
         lost.map(|(order, _)| *order).collect()
     }
 
-    /// The newest address of an order that a customer has seen.
+    /// The newest address of an order that a client has read.
     pub fn newest(&self, customer: NodeId, order: u16) -> Address {
         self.newest.get(&(customer, order)).map_or(Address::Home, |entry| entry.address)
     }
 
-    /// Takes note of a step; `world` is as it is after it.
+    /// Records a step. `world` is the state after it.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let node = &world.node(id).process;
@@ -101,7 +101,7 @@ impl Seen {
         if let Some((_, stored)) = missed {
             let why = || {
                 format!(
-                    "{id} was answered by {}, and the change was confirmed by {}",
+                    "{id} read from {}, but the write was acknowledged by {}",
                     names(servers),
                     names(&stored)
                 )
@@ -111,8 +111,9 @@ impl Seen {
         let newest = self.newest.entry((id, order)).or_insert(entry);
         if entry < *newest {
             let why = format!(
-                "{id} saw that order {order} goes {}, and then that it goes {}",
-                newest.address, entry.address
+                "{id} read “{}” for order {order}, and then the older value “{}”",
+                newest.address.word(),
+                entry.address.word()
             );
             self.older.get_or_insert(why);
         }
@@ -126,7 +127,7 @@ impl Seen {
         let verdict = verdict_on(&self.history, Key(order.into()));
         self.is_undecided = verdict == Verdict::Undecided;
         if verdict == Verdict::NotLinearizable {
-            let why = || format!("{id} saw an address of order {order} that had been replaced");
+            let why = || format!("{id} read a stale address for order {order}");
             self.wrong = Some(self.older.clone().unwrap_or_else(why));
         }
     }

@@ -1,4 +1,4 @@
-//! What quorums and checksums promise; what holds for every demo is in `tests/every_demo.rs`.
+//! The guarantees of quorums and Merkle trees. Tests for all demos are in `tests/every_demo.rs`.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +7,10 @@ use super::node::{Address, Entry, Message, Node, Rules};
 use super::seen::Seen;
 use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
-use crate::shell::{Shell, parse_settings};
-use crate::sim::{Action, Generator, NodeId, TimerId, World};
+use crate::lesson::Choice;
+use crate::run::DemoRun;
+use crate::shell::{Shell, pace, parse_settings};
+use crate::sim::{Action, Generator, Groups, Intervention, NodeId, TimerId, World};
 
 const RULES: Rules = Rules { read: 2, write: 2, repair_first: false, strict: true };
 
@@ -71,7 +73,7 @@ fn quorums_overlap_and_comparisons_mend_whatever_happens_where_r_and_w_are_more_
         }
     }
     let is_apart =
-        |seed| broken(&walk("quorum", "scenario=new-then-old;r=1;w=1", seed)).contains(&"Overlap of quorums");
+        |seed| broken(&walk("quorum", "scenario=new-then-old;r=1;w=1", seed)).contains(&"Quorum overlap");
     assert!((0..100).any(is_apart), "one and one of three needn’t overlap");
 }
 
@@ -102,7 +104,10 @@ fn the_guided_run_ends_with_both_trees_and_the_way_down_to_the_difference() {
     for seed in 0..30 {
         let settings = parse_settings(&format!("seed={seed};scenario=one-in-a-thousand"));
         let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
-        while !shell.region("bar").as_str().contains("Once more") {
+        for _ in 0..500 {
+            if shell.region("bar").as_str().contains("Replay") {
+                break;
+            }
             shell.handle("next", "");
         }
         let picture = shell.region("picture").into_string();
@@ -110,11 +115,11 @@ fn the_guided_run_ends_with_both_trees_and_the_way_down_to_the_difference() {
             picture.contains("0–1023, then 768–1023, then 896–959, then 896–911, then 900–903, then 900."),
             "{seed}"
         );
-        assert_eq!(["<rect", "\"unequal\""].map(|part| picture.matches(part).count()), [2 * 21, 2 * 6]);
+        assert_eq!(picture.matches("class=\"item bad filled\"").count(), 2 * 6, "the path in both trees");
         for _ in 0..40 {
             shell.handle("next", "");
         }
-        assert!(shell.region("picture").as_str().contains("demo-ring"), "the servers come back");
+        assert!(!shell.region("picture").as_str().contains("0–1023"), "the messages come back");
     }
 }
 
@@ -130,7 +135,66 @@ fn the_hint_of_the_mission_works_however_long_the_reader_takes() {
             }
         }
         let story = shell.region("story").into_string();
-        assert!(story.contains("21 checksums were enough"), "{events}: {story}");
-        assert!(shell.region("picture").as_str().contains("2: office"));
+        assert!(story.contains("21 hashes were enough"), "{events}: {story}");
+        assert!(shell.region("picture").as_str().contains("then 1 and 2."));
     }
+}
+
+/// A guided run, played to its end.
+fn guided(settings: &str) -> DemoRun {
+    let run = pace::guided(find_run("quorum").unwrap(), &parse_settings(settings));
+    run.unwrap_or_else(|| panic!("{settings} never ends"))
+}
+
+#[test]
+fn blocking_read_repair_prevents_the_stale_read_only_if_quorums_overlap() {
+    for seed in 0..10 {
+        for (options, is_stale) in [
+            ("scenario=mended-first;w=1", true),
+            ("scenario=mended-first", false),
+            ("scenario=gone-again", true),
+            ("scenario=gone-again;r=3", false),
+            ("scenario=gone-again;repair=first", false),
+        ] {
+            let run = guided(&format!("seed={seed};{options}"));
+            assert_eq!(broken(&run).contains(&"Linearizability"), is_stale, "{options} {seed}");
+            let right = run.judge(0, Choice::Answer(0)).unwrap().right;
+            assert_eq!(right, Some(Choice::Answer(usize::from(!is_stale))), "{options} {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_stale_read_is_never_called_impossible_if_quorums_need_not_overlap() {
+    for (read, write) in [(1, 1), (1, 2), (2, 1)] {
+        for seed in 0..10 {
+            let run = guided(&format!("seed={seed};scenario=mended-first;r={read};w={write}"));
+            let judgement = run.judge(0, Choice::Answer(1)).unwrap();
+            assert_ne!(judgement.right, Some(Choice::Answer(1)), "R={read} W={write} {seed}");
+        }
+    }
+}
+
+#[test]
+fn every_guided_run_ends_with_every_quorum_size() {
+    for scenario in find_run("quorum").unwrap().scenarios() {
+        for (read, write) in (1..=3).flat_map(|read| (1..=3).map(move |write| (read, write))) {
+            guided(&format!("scenario={};r={read};w={write}", scenario.id));
+        }
+    }
+}
+
+#[test]
+fn liveness_is_unmet_while_a_replica_is_partitioned() {
+    let mut run = find_run("quorum").unwrap().open(&parse_settings("scenario=new-then-old")).unwrap();
+    let requests = run.cluster().liveness(0).expect("the demo has a liveness property").requests;
+    run.intervene(run.now(), Intervention::Partition(Groups::alone(2)));
+    for request in requests {
+        run.intervene(run.now(), request);
+    }
+    run.seek(run.position() + 100);
+    assert!(run.cluster().liveness(0).unwrap().unmet.is_some());
+    run.intervene(run.now(), Intervention::Heal);
+    run.seek(run.position() + 100);
+    assert_eq!(run.cluster().liveness(0).unwrap().unmet, None);
 }

@@ -1,84 +1,91 @@
-//! Two Merkle trees side by side, as far as they were compared. Between them stand the orders in which they differ.
+//! Two Merkle trees side by side, as far as they were compared. The ranges of orders that differ appear between them.
 
 use super::comparisons::Trees;
 use super::node::Part;
-use crate::put;
-use crate::view::Html;
+use crate::scene::{Align, Diagram, Item, Text, Tone, WIDTH};
 
-/// The width of a tree, and where each begins, in a picture as large as the ring.
-const WIDTH: usize = 172;
-const LEFT: [usize; 2] = [2, 246];
-/// The top of the root, the height of a checksum, and from one level to the next.
-const TOP: usize = 36;
-const BOX: usize = 28;
-const LEVEL: usize = 58;
+/// The width of a tree, and the left edge of each.
+const TREE_WIDTH: i64 = 144;
+const LEFT: [i64; 2] = [8, WIDTH - 8 - TREE_WIDTH];
+/// The center of the root, and the distance between levels.
+const ROOT: i64 = 30;
+const PITCH: i64 = 30;
+/// Half the height of a box.
+const HALF: i64 = 10;
+const HEIGHT: i64 = ROOT + 5 * PITCH + HALF + 2;
 
 type Level = [(Part, [u64; 2])];
 
-/// The orders of a level whose checksums differ, such as `768–1023`.
+/// The ranges of a level whose hashes differ, such as `768–1023`.
 fn differing(level: &Level) -> Vec<String> {
-    let parts = level.iter().filter(|(_, [one, other])| one != other);
-    parts
-        .map(
-            |&((first, count), _)| {
-                if count == 1 { first.to_string() } else { format!("{first}–{}", first + count - 1) }
-            },
-        )
-        .collect()
+    let range = |(first, count): Part| {
+        if count == 1 { first.to_string() } else { format!("{first}–{}", first + count - 1) }
+    };
+    level.iter().filter(|(_, [one, other])| one != other).map(|(part, _)| range(*part)).collect()
 }
 
-/// Draws them as an `svg` element.
-pub(super) fn draw(Trees { servers, levels }: &Trees, html: &mut Html) {
+pub(super) fn draw(Trees { servers, levels }: &Trees) -> Diagram {
     let path: Vec<String> = levels.iter().map(|level| differing(level).join(" and ")).collect();
-    put!(
-        html,
-        "<svg class=\"demo-merkle\" data-key=\"trees\" viewBox=\"0 0 420 392\" role=\"img\" aria-label=\"The trees of {} and {}: each \
-         checksum stands for four below it. They differ for orders {}.\"><text x=\"210\" y=\"24\">differ in orders</text>",
+    let description = format!(
+        "The Merkle trees of {} and {}: each hash covers the four below it. They differ for orders {}",
         servers[0],
         servers[1],
         path.join(", then ")
     );
-    for side in 0..2 {
-        put!(html, "<text class=\"name\" x=\"{}\" y=\"24\">{}</text>", LEFT[side] + WIDTH / 2, servers[side]);
-        let mut above: &Level = &[];
-        for (depth, level) in levels.iter().enumerate() {
-            draw_level(level, above, side, TOP + depth * LEVEL, html);
-            above = level;
-        }
+    let mut diagram = Diagram::new(HEIGHT, description);
+    diagram.text((WIDTH / 2, 8), Align::Center, Text::muted("orders that differ"));
+    for (side, server) in servers.iter().enumerate() {
+        diagram.text(
+            (LEFT[side] + TREE_WIDTH / 2, 8),
+            Align::Center,
+            Text::new(format!("{server}: hash tree")).bold(),
+        );
     }
-    for (depth, level) in levels.iter().enumerate() {
-        for (line, orders) in differing(level).iter().enumerate() {
-            put!(html, "<text x=\"210\" y=\"{}\">{}</text>", TOP + depth * LEVEL + 19 + line * 16, orders);
+    let mut above: &Level = &[];
+    for (depth, level) in (0..).zip(levels) {
+        let y = ROOT + depth * PITCH;
+        for side in 0..2 {
+            draw_level(&mut diagram, level, above, side, y);
         }
+        let ranges = differing(level);
+        let label = Some(ranges.join(", ")).filter(|label| label.chars().count() <= 9);
+        let label = label.unwrap_or_else(|| format!("{} ranges", ranges.len()));
+        diagram.text((WIDTH / 2, y), Align::Center, Text::new(label).tone(Tone::Bad).bold());
+        above = level;
     }
-    let count: usize = levels.iter().map(Vec::len).sum();
-    put!(
-        html,
-        "<text x=\"124\" y=\"382\">checksums compared: {}</text><text x=\"310\" y=\"382\">filled ones differ</text></svg>",
-        count
-    );
+    diagram
 }
 
-fn draw_level(level: &Level, above: &Level, side: usize, top: usize, html: &mut Html) {
-    let middle = |place: usize, count: usize| LEFT[side] + WIDTH * (2 * place + 1) / (2 * count);
-    for (place, &((first, _), sums)) in level.iter().enumerate() {
-        let (x, width) = (middle(place, level.len()), (WIDTH / level.len()).min(36));
-        put!(html, "<g class=\"{}\">", if sums[0] == sums[1] { "equal" } else { "unequal" });
-        if let Some(parent) = above.iter().rposition(|((from, _), _)| *from <= first) {
-            put!(html, "<path d=\"M{} {}L{} {}\"/>", middle(parent, above.len()), top + BOX - LEVEL, x, top);
+fn draw_level(diagram: &mut Diagram, level: &Level, above: &Level, side: usize, y: i64) {
+    let slot = |level: &Level| TREE_WIDTH / i64::try_from(level.len().max(1)).unwrap_or(1);
+    let center = |level: &Level, index: i64| LEFT[side] + slot(level) * index + slot(level) / 2;
+    for (index, &((first, _), hashes)) in (0..).zip(level) {
+        let (x, differs) = (center(level, index), hashes[0] != hashes[1]);
+        let tone = if differs { Tone::Bad } else { Tone::Muted };
+        if let Some((parent, _)) = (0..).zip(above).filter(|(_, ((from, _), _))| *from <= first).last() {
+            diagram.line((center(above, parent), y - PITCH + HALF), (x, y - HALF), tone, false);
         }
-        // Two digits of a checksum: where two differ, digits that do.
-        let shift = (sums[0] ^ sums[1]).trailing_zeros() % 64 / 8 * 8;
-        put!(
-            html,
-            "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"4\"/><text x=\"{}\" y=\"{}\">{}</text></g>",
-            x - width / 2,
-            top,
-            width,
-            BOX,
-            x,
-            top + 19,
-            format!("{:02x}", sums[side] >> shift & 0xff)
-        );
+        // Shows a byte in which the two hashes differ. A crowded level has room for only one digit.
+        let zeros = (hashes[0] ^ hashes[1]).trailing_zeros() % 64;
+        let digits = if level.len() > 4 {
+            format!("{:x}", hashes[side] >> (zeros / 4 * 4) & 0xf)
+        } else {
+            format!("{:02x}", hashes[side] >> (zeros / 8 * 8) & 0xff)
+        };
+        let item = if differs { Item::new(Text::new(digits).bold()).filled() } else { Item::new(digits) };
+        diagram.item((x, y), Some(slot(level).min(33)), item.tone(tone));
+    }
+}
+
+/// The progress or the result of the comparison.
+pub(super) fn summary(Trees { levels, .. }: &Trees) -> Text {
+    let hashes: usize = levels.iter().map(Vec::len).sum();
+    match levels.last().filter(|level| level.iter().all(|((_, count), _)| *count == 1)) {
+        Some(leaves) => Text::new(format!(
+            "{hashes} hashes compared: {} of 1,024 orders differed",
+            differing(leaves).len()
+        ))
+        .tone(Tone::Good),
+        None => Text::new(format!("Hashes compared so far: {hashes}")),
     }
 }

@@ -1,0 +1,124 @@
+//! Records each read and write in the event log, so that the scene can show its quorum after it has ended.
+
+use super::node::{Entry, Message, Node};
+use crate::scene::{EventLog, Fact};
+use crate::sim::{Change, NodeId, World};
+
+/// A client began an operation. The number is the order; the text is the address of a write.
+const BEGAN: &str = "began";
+/// A replica responded to a read. The numbers are the version and the replica; the text is the value.
+const RETURNED: &str = "returned";
+/// A replica acknowledged a write or a blocking read repair, with the same contents as [`RETURNED`].
+const STORED: &str = "stored";
+/// An operation completed. The numbers are the version and the order; the text is the address.
+const COMPLETED: &str = "completed";
+
+pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
+    let (Some(id), Some(before)) = (change.node.filter(|id| id.is_client()), &change.before) else {
+        return Vec::new();
+    };
+    let after = &world.node(id).process;
+    let mut facts = Vec::new();
+    if let Some(operation) = after.operation.as_ref().filter(|_| after.disk.asked != before.disk.asked) {
+        let address = operation.command.change.map_or("", |address| address.word());
+        facts.push(Fact::new(BEGAN, id).with_number(operation.command.order).with_text(address));
+    }
+    if let (Some(operation), Some(envelope)) = (&before.operation, &change.envelope) {
+        let response = |kind, entry: Entry| {
+            Fact::new(kind, id)
+                .with_number(entry.version())
+                .with_number(envelope.from.0)
+                .with_text(entry.label())
+        };
+        let is_read = operation.command.change.is_none() && operation.is_reading();
+        match envelope.message {
+            Message::Got(number, entry) if number == before.disk.asked && is_read => {
+                facts.push(response(RETURNED, entry))
+            }
+            Message::Stored(number, _, entry) if number == before.disk.asked => {
+                facts.push(response(STORED, entry))
+            }
+            _ => {}
+        }
+    }
+    for reply in &change.replies {
+        let fact =
+            Fact::new(COMPLETED, id).with_number(reply.entry.version()).with_number(reply.command.order);
+        facts.push(fact.with_text(reply.entry.address.word()));
+    }
+    facts
+}
+
+/// A past or current operation.
+pub(super) struct Logged<'a> {
+    began: &'a Fact,
+    /// The responses and the completion.
+    events: Vec<&'a Fact>,
+    /// Whether it is its client’s latest operation.
+    pub(super) is_latest: bool,
+    /// Whether it returned an older version than an operation that had completed before it began.
+    pub(super) is_stale: bool,
+}
+
+impl<'a> Logged<'a> {
+    /// The last `count` operations, oldest first.
+    pub(super) fn recent(log: &EventLog<'a>, count: usize) -> Vec<Self> {
+        let facts = log.facts();
+        let starts = facts.iter().enumerate().rev().filter(|(_, fact)| fact.kind == BEGAN).take(count);
+        let operation = |(index, began): (usize, &'a Fact)| {
+            let own = || facts[index + 1..].iter().filter(|fact| fact.node == began.node);
+            let events: Vec<&Fact> = own().take_while(|fact| fact.kind != BEGAN).collect();
+            let earlier = facts[..index]
+                .iter()
+                .filter(|fact| fact.kind == COMPLETED && fact.number(1) == began.number(0));
+            let newest = earlier.map(|fact| fact.number(0)).max().unwrap_or(0);
+            let is_stale = began.text.is_empty()
+                && events.iter().any(|fact| fact.kind == COMPLETED && fact.number(0) < newest);
+            Self { began, is_latest: own().count() == events.len(), events, is_stale }
+        };
+        let mut recent: Vec<Self> = starts.map(operation).collect();
+        recent.reverse();
+        recent
+    }
+
+    pub(super) fn client(&self) -> NodeId {
+        self.began.node
+    }
+
+    pub(super) fn order(&self) -> u16 {
+        u16::try_from(self.began.number(0)).unwrap_or(1)
+    }
+
+    pub(super) fn is_write(&self) -> bool {
+        !self.began.text.is_empty()
+    }
+
+    /// The address that it returned or wrote, once it has completed.
+    pub(super) fn result(&self) -> Option<&'a str> {
+        self.events.iter().copied().find(|fact| fact.kind == COMPLETED).map(|fact| fact.text.as_str())
+    }
+
+    /// The version and the value that a replica returned.
+    pub(super) fn returned(&self, replica: NodeId) -> Option<(u64, &'a str)> {
+        self.response(RETURNED, replica)
+    }
+
+    /// The version and the value that a replica acknowledged.
+    pub(super) fn stored(&self, replica: NodeId) -> Option<(u64, &'a str)> {
+        self.response(STORED, replica)
+    }
+
+    /// The old and the new version, if this read repaired the replica before it returned.
+    pub(super) fn repair(&self, replica: NodeId) -> Option<(u64, u64)> {
+        Some((self.returned(replica)?.0, self.stored(replica)?.0)).filter(|(old, new)| old < new)
+    }
+
+    fn response(&self, kind: &str, replica: NodeId) -> Option<(u64, &'a str)> {
+        let fact = self
+            .events
+            .iter()
+            .copied()
+            .find(|fact| fact.kind == kind && fact.number(1) == u64::from(replica.0))?;
+        Some((fact.number(0), fact.text.as_str()))
+    }
+}
