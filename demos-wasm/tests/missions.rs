@@ -192,7 +192,7 @@ fn a_request_is_called_what_it_is_and_is_not_there_where_nobody_takes_one() {
     };
     assert!(!tools("failure-detector", "sharp").contains("tool:ask"));
     let shop = tools("cap", "both-promises");
-    assert!(shop.contains(">Ask for the price<") && shop.contains(">Make it €12<"), "{shop}");
+    assert!(shop.contains(">Read the price<") && shop.contains(">Set the price to €12<"), "{shop}");
 }
 
 #[test]

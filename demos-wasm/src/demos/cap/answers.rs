@@ -1,4 +1,4 @@
-//! What the invariants remember: what clients asked and were told, and who can have heard of which price.
+//! The ghost state: the clients’ requests and responses, and the prices that have reached each node.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,35 +10,37 @@ use crate::sim::{Change, NodeId, World};
 /// There is one price.
 const PRICE: Key = Key(0);
 
-/// A server that has waited for the others so often in vain leaves its client without an answer.
-const TRIES_MAX: u8 = 3;
+/// After this many timeouts, a request counts as unanswered.
+const TRIES_MAX: u8 = 2;
 
-/// What a client asked last.
+/// A client’s latest request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 struct Latest {
     /// Its number in the history.
     operation: usize,
     /// When, by the client’s own clock.
     asked_at: u64,
-    /// How long it took to be answered, in milliseconds, and how many servers were down then.
+    /// Its latency in milliseconds, and the number of servers that were down when it completed.
     answered: Option<(u64, usize)>,
 }
 
-/// All that clients asked and were told, and the first breach of each promise.
+/// The history of all requests, and the first violation of each invariant.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Answers {
     history: History,
     latest: BTreeMap<NodeId, Latest>,
-    /// Which prices a node has set or was told of. All know the first.
+    /// The prices that each node has set or received. All nodes know the initial price.
     heard: BTreeSet<(NodeId, Price)>,
-    /// A client was told what no single price list explains.
+    /// The history is not linearizable.
     pub wrong: Option<String>,
-    /// Too much is open to say whether there is one that does.
+    /// Too many operations are pending to decide linearizability.
     pub is_undecided: bool,
-    /// A client got no answer.
+    /// A request was rejected or got no response.
     pub unanswered: Option<String>,
-    /// Somebody told a price that no message had brought.
+    /// A node sent a price that it had never received.
     pub guessed: Option<String>,
+    /// A message was lost before the first stale read. Gilbert and Lynch model a partition as lost messages.
+    pub(super) was_partitioned: bool,
 }
 
 fn value(price: Price) -> Value {
@@ -46,12 +48,12 @@ fn value(price: Price) -> Value {
 }
 
 impl Answers {
-    /// How many milliseconds this client’s latest answer took, and how many servers were down when it came; zeros before there is one.
+    /// The latency of a client’s latest request in milliseconds, and the number of servers that were down then; zeros while it waits.
     pub fn latest(&self, client: NodeId) -> (u64, usize) {
         self.latest.get(&client).and_then(|latest| latest.answered).unwrap_or_default()
     }
 
-    /// Takes note of a step; `world` is as it is after it.
+    /// Records a step. `world` is the state after it.
     pub fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return };
         let node = &world.node(id).process;
@@ -70,12 +72,8 @@ impl Answers {
             self.judge(id, operation, answer);
         }
         if let Some(pending) = node.pending.as_ref().filter(|pending| pending.tries >= TRIES_MAX) {
-            let why = || {
-                format!(
-                    "{id} gave {} no answer as long as it heard too little of the others",
-                    pending.ticket.0
-                )
-            };
+            let why =
+                || format!("{id} couldn’t reach a majority and left {} without a response", pending.ticket.0);
             self.unanswered.get_or_insert_with(why);
         }
         self.note_heard(id, change);
@@ -85,9 +83,9 @@ impl Answers {
         match answer {
             Answer::Price(price) => self.history.complete(operation, Outcome::Saw(value(price))),
             Answer::Done => self.history.complete(operation, Outcome::Done),
-            // Somebody may have stored it all the same, so its outcome stays unknown.
+            // A rejected write may still have been stored, so its outcome stays unknown.
             Answer::Refused => {
-                self.unanswered.get_or_insert_with(|| format!("{client} was refused an answer"));
+                self.unanswered.get_or_insert_with(|| format!("{client}’s request was rejected"));
             }
         }
         if self.wrong.is_none() {
@@ -98,10 +96,10 @@ impl Answers {
         }
     }
 
-    /// What is wrong with an answer: as a rule, that somebody had changed the price before it was asked for.
+    /// Explains a violation. Usually, a write had completed before the read began.
     fn explain(&self, client: NodeId, operation: usize, answer: Answer) -> String {
         let Answer::Price(price) = answer else {
-            return format!("no single list of prices explains what {client} and others were told");
+            return format!("no order of the writes explains the response to {client}");
         };
         let operations = self.history.operations();
         let asked = operations[operation].invoked;
@@ -109,15 +107,15 @@ impl Answers {
         let latest = changes.filter(|one| matches!(one.kind, Kind::Write(_))).max_by_key(|one| one.returned);
         match latest.map(|change| (change.kind, change.process)) {
             Some((Kind::Write(Value(more)), by)) if more != value(price).0 => format!(
-                "{client} was told €{price} after {} had made it €{}",
+                "{client} read €{price} after {} had set the price to €{}",
                 NodeId(u8::try_from(by).unwrap_or(0)),
                 FIRST_PRICE + more
             ),
-            _ => format!("{client} was told €{price}, which had been replaced"),
+            _ => format!("{client} read €{price}, which had been overwritten"),
         }
     }
 
-    /// Nobody can tell what nobody has told them.
+    /// Checks that a node sends only prices that it has set or received.
     fn note_heard(&mut self, id: NodeId, change: &Change<Node>) {
         if let Some(Command::Ask(Ask::Set(price))) = change.command {
             self.heard.insert((id, price));
@@ -126,7 +124,7 @@ impl Answers {
         self.heard.extend(told.map(|price| (id, price)));
         for price in change.sent.iter().filter_map(|sent| sent.message.price()) {
             if price != FIRST_PRICE && !self.heard.contains(&(id, price)) {
-                let why = || format!("{id} told a price of €{price}, and no message had brought it");
+                let why = || format!("{id} sent €{price} without ever receiving that price");
                 self.guessed.get_or_insert_with(why);
             }
         }

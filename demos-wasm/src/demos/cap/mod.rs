@@ -1,22 +1,24 @@
-//! A price on several servers, and a cut between them: who asks on the other side waits, is refused, or is told an old price (Gilbert and
+//! A replicated price during a network partition. A client on the minority side waits, gets an error, or reads a stale value (Gilbert and
 //! Lynch, “Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services”, 2002).
 //!
-//! [`node`] is the protocol, [`answers`] what the invariants remember, `scenarios` the guided runs and missions.
+//! [`node`] is the protocol, [`answers`] the ghost state, `scene` the picture, and `scenarios` the guided runs and missions.
 //!
-//! What this leaves out: making one price of two that were set on both sides of a cut (`crdt`, `version-vectors`), clients that go to
-//! another server, and servers that come and go.
+//! Not modeled: merging conflicting writes (`crdt`, `version-vectors`), clients that switch servers, and membership changes.
 
 pub mod answers;
 pub mod node;
 mod scenarios;
+mod scene;
 #[cfg(test)]
 mod tests;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, World};
+use crate::scene::{Fact, Scene};
+use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::{choices, options};
 use answers::Answers;
 use node::{Alone, Answer, Ask, Command, Message, Node, Rules};
 
@@ -36,22 +38,39 @@ pub struct Cap {
     rules: Rules,
 }
 
+choices! {
+    /// The number of servers.
+    enum Servers {
+        Three = "three",
+        Five = "five",
+        One = "one",
+    }
+}
+
+options! {
+    struct Options {
+        servers: Servers = OptionSpec::choice("servers", Servers::NAMES, "number of servers that store the price"),
+        alone: Alone = OptionSpec::choice("alone", Alone::NAMES, "what a server does when it can’t reach a majority"),
+        majority: bool = OptionSpec::rule("majority", "consult a majority of servers before responding"),
+    }
+}
+
 const INVARIANTS: [Invariant<Node, Answers>; 3] = [
     Invariant::new(
         "Linearizability",
-        "what clients are told could have come from a single copy of the price",
+        "reads and writes behave as if there were a single copy of the price",
         "Gilbert and Lynch 2002, §2.1",
         |_, answers, _| answers.wrong.clone(),
     ),
     Invariant::new(
         "Availability",
-        "whoever reaches a server that is up gets an answer, without waiting for a cut to heal",
+        "every request that reaches a running server gets a result, even during a partition",
         "Gilbert and Lynch 2002, §2.2",
         |_, answers, _| answers.unanswered.clone(),
     ),
     Invariant::new(
         "Validity",
-        "nobody tells a price that no message has brought to them",
+        "a server returns only prices that it has received",
         "Gilbert and Lynch 2002, §3.1",
         |_, answers, _| answers.guessed.clone(),
     ),
@@ -63,25 +82,25 @@ impl Demo for Cap {
 
     const INFO: Info = Info {
         id: "cap",
-        title: "CAP: one price, and a cut between its servers",
-        summary: "Cut the network, and decide for every question on the wrong side: wait, refuse, or answer from here.",
+        title: "CAP: consistency or availability during a partition",
+        summary: "Partition the network, and choose whether an isolated server waits, rejects a request, or responds from its local copy.",
         source: "Gilbert and Lynch, Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web \
                  Services, 2002",
     };
-    const VERSION: u32 = 1;
-    const OPTIONS: &'static [OptionSpec] = &[
-        OptionSpec::choice("servers", &["three", "five", "one"], "how many servers keep the price"),
-        OptionSpec::choice(
-            "alone",
-            &["waits", "refuses", "answers"],
-            "what a server does that hears from no majority",
-        ),
-        OptionSpec::rule("majority", "ask a majority before answering, and not only your own copy"),
+    const VERSION: u32 = 2;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    // By the theorem, no replicated configuration keeps all invariants.
+    const SOUND: &'static [(&'static str, &'static str)] = &[Options::servers.written("one")];
+    const NAMES: &'static [(NodeId, &'static str)] = &[
+        (ANN, "Ann"),
+        (BEN, "Ben"),
+        (NodeId(0), "Server 1"),
+        (NodeId(1), "Server 2"),
+        (NodeId(2), "Server 3"),
+        (NodeId(3), "Server 4"),
+        (NodeId(4), "Server 5"),
     ];
-    // By the theorem nothing else will do.
-    const SOUND: &'static [(&'static str, &'static str)] = &[("servers", "one")];
-    const NAMES: &'static [(NodeId, &'static str)] = &[(ANN, "Ann"), (BEN, "Ben")];
-    // A message that stays under way for ever is a cut. Who isn’t asked to decide waits.
+    // A message that stays in flight forever models a partition. Without timeouts, a server waits.
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
@@ -94,21 +113,21 @@ impl Demo for Cap {
             in_flight: 4,
         },
     };
-    const HINTS: &'static [Hint] =
-        &[Hint { rule: "majority", harms: &[Fault::Request], asks: &[PRICE, SET_12], ..Hint::NONE }];
+    const HINTS: &'static [Hint] = &[Hint {
+        rule: Options::majority.name,
+        harms: &[Fault::Request],
+        asks: &[PRICE, SET_12],
+        ..Hint::NONE
+    }];
 
     fn new(values: &Values) -> Self {
-        let alone = match values.get("alone") {
-            0 => Alone::Waits,
-            1 => Alone::Refuses,
-            _ => Alone::Answers,
+        let Options { servers, alone, majority } = Options::read(values);
+        let servers = match servers {
+            Servers::Three => 3,
+            Servers::Five => 5,
+            Servers::One => 1,
         };
-        let servers = match values.get("servers") {
-            0 => 3,
-            1 => 5,
-            _ => 1,
-        };
-        Self { servers, rules: Rules { majority: values.is_on("majority"), alone } }
+        Self { servers, rules: Rules { majority, alone } }
     }
 
     fn world(&self) -> World<Node> {
@@ -117,7 +136,7 @@ impl Demo for Cap {
         World::with_clients(vec![server; self.servers.into()], vec![client; 2])
     }
 
-    /// Servers are far from each other, and clients near their own.
+    /// Servers are far apart, and each client is close to its own server.
     fn links(&self) -> Links {
         let mut links = Links::mesh(self.world().roster(), &Link::new(30..=50));
         for client in [ANN, BEN] {
@@ -131,16 +150,19 @@ impl Demo for Cap {
     fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         if node.is_client() {
             return vec![
-                (PRICE, "Ask for the price".to_owned()),
-                (SET_12, "Make it €12".to_owned()),
-                (SET_15, "Make it €15".to_owned()),
+                (PRICE, "Read the price".to_owned()),
+                (SET_12, "Set the price to €12".to_owned()),
+                (SET_15, "Set the price to €15".to_owned()),
             ];
         }
         let pending = world.node(node).process.pending.as_ref();
         let Some(client) = pending.filter(|one| one.tries > 0).map(|one| one.ticket.0) else {
             return Vec::new();
         };
-        vec![(ANSWER, format!("Answer {client} from here")), (REFUSE, format!("Refuse {client}"))]
+        vec![
+            (ANSWER, format!("Respond to {client} from the local copy")),
+            (REFUSE, format!("Reject {client}’s request")),
+        ]
     }
 
     fn command(&self, node: NodeId, ask: CommandId, _: u32) -> Option<Command> {
@@ -159,10 +181,23 @@ impl Demo for Cap {
     }
 
     fn undecided(answers: &Answers) -> Option<(usize, String)> {
-        answers.is_undecided.then(|| (0, "too many questions are open".to_owned()))
+        answers.is_undecided.then(|| (0, "too many operations are pending".to_owned()))
     }
 
-    fn observe(answers: &mut Answers, world: &World<Node>, _: Action, change: &Change<Node>) {
+    fn liveness(&self) -> Option<Liveness<Node, Answers>> {
+        let liveness = Liveness::new("every request succeeds", 2_000, |world: &World<Node>, _, _| {
+            let has_failed =
+                |id: &NodeId| matches!(world.node(*id).process.told, None | Some(Answer::Refused));
+            [ANN, BEN]
+                .into_iter()
+                .find(has_failed)
+                .map(|client| format!("{client}’s request has not succeeded"))
+        });
+        Some(liveness.after(|_| vec![Intervention::Request(ANN, SET_12), Intervention::Request(BEN, PRICE)]))
+    }
+
+    fn observe(answers: &mut Answers, world: &World<Node>, action: Action, change: &Change<Node>) {
+        answers.was_partitioned |= matches!(action, Action::Lose(_)) && answers.wrong.is_none();
         answers.observe(world, change);
     }
 
@@ -174,46 +209,52 @@ impl Demo for Cap {
         scenarios::MISSIONS
     }
 
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::draw(self, moment)
+    }
+
+    fn facts(&self, world: &World<Node>, _: &Answers, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        scene::facts(world, change)
+    }
+
     fn view(node: &Place<Node>) -> NodeView {
         let Node { disk, pending, asked, told, .. } = &node.process;
-        if let Some(asked) = asked {
-            let (caption, known) = match (told, asked) {
-                (None, _) => ("waits".to_owned(), "nothing yet".to_owned()),
-                (Some(Answer::Price(price)), _) => (format!("€{price}"), format!("€{price}")),
-                (Some(Answer::Done), Ask::Set(price)) => {
-                    (format!("€{price} now"), format!("it is €{price} now"))
-                }
-                (Some(Answer::Done | Answer::Refused), _) => ("refused".to_owned(), "no answer".to_owned()),
+        if asked.is_some() {
+            let (caption, response) = match told {
+                None => ("waiting", "none yet".to_owned()),
+                Some(Answer::Price(price)) => ("", format!("€{price}")),
+                Some(Answer::Done) => ("", "write acknowledged".to_owned()),
+                Some(Answer::Refused) => ("rejected", "error".to_owned()),
             };
-            return NodeView::new(Look::Client, caption).knows("was told", known);
+            return NodeView::new(Look::Client, caption).knows("last response", response);
         }
-        let price = format!("€{}", disk.version.price);
         let view = match pending {
-            None => NodeView::new(Look::Plain, ""),
-            Some(pending) if pending.tries == 0 => NodeView::new(Look::Busy, "asks the others"),
-            Some(pending) => NodeView::new(Look::Asking, format!("lets {} wait", pending.ticket.0)),
+            Some(pending) if pending.tries > 0 => NodeView::new(Look::Asking, "no majority"),
+            // The player pauses at each change of look, and normal coordination isn’t worth a pause.
+            _ => NodeView::new(Look::Plain, ""),
         };
-        view.inside(price.clone()).stores("price", price)
+        view.stores("price", format!("€{}", disk.version.price))
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Ask(_, Ask::Price) => MessageView::asks("price?").meaning("what does it cost?"),
+            Message::Ask(_, Ask::Price) => MessageView::asks("read").meaning("read the price"),
             Message::Ask(_, Ask::Set(price)) => {
-                MessageView::carries(format!("€{price}!")).meaning(format!("make it €{price}"))
+                MessageView::carries(format!("set €{price}")).meaning(format!("set the price to €{price}"))
             }
             Message::Answer(_, Answer::Price(price)) => {
-                MessageView::new("client-answer", format!("€{price}")).meaning(format!("it costs €{price}"))
+                MessageView::new("client-answer", format!("€{price}"))
+                    .meaning(format!("the price is €{price}"))
             }
-            Message::Answer(_, Answer::Done) => MessageView::agrees("done").meaning("the price is changed"),
+            Message::Answer(_, Answer::Done) => MessageView::agrees("OK").meaning("the write succeeded"),
             Message::Answer(_, Answer::Refused) => {
-                MessageView::refuses("no answer").meaning("there is no answer now")
+                MessageView::refuses("error").meaning("the request is rejected")
             }
-            Message::Which(_) => MessageView::asks("newest?").meaning("which price do you have?"),
-            Message::Have(_, version) => MessageView::agrees(format!("€{}", version.price))
-                .meaning(format!("it has €{}", version.price)),
+            Message::Which(_) => MessageView::asks("get price").meaning("request for the stored price"),
+            Message::Have(_, version) => MessageView::agrees(format!("has €{}", version.price))
+                .meaning(format!("the stored price is €{}", version.price)),
             Message::Store(_, version) => MessageView::carries(format!("store €{}", version.price))
-                .meaning(format!("store €{}, unless you have a newer price", version.price)),
+                .meaning(format!("store €{}, unless a newer price is stored", version.price)),
             Message::Stored(_) => MessageView::new("ack", "stored"),
         }
     }

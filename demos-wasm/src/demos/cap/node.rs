@@ -1,75 +1,74 @@
-//! Servers that keep one price, and clients who ask for it or change it.
+//! Servers that replicate one price, and clients that read and write it.
 //!
-//! A server answers once a majority has confirmed: first it asks for the newest price, then it has the price of its answer stored
-//! (Attiya, Bar-Noy and Dolev, “Sharing Memory Robustly in Message-Passing Systems”, 1995). When it hears from no majority, there is
-//! something to decide.
+//! A server first reads the newest version from a majority, and then stores its result on a majority (Attiya, Bar-Noy and Dolev, “Sharing
+//! Memory Robustly in Message-Passing Systems”, 1995). [`Alone`] decides what it does when no majority responds.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use crate::explain;
 use crate::sim::{Effects, Event, NodeId, Process};
+use crate::{choices, explain};
 
-/// How long a server waits for a majority, in milliseconds: longer than there and back on a network in order.
-const PATIENCE: RangeInclusive<u64> = 120..=120;
+/// How long a server waits for a majority, in milliseconds: longer than a round trip on a healthy network.
+const QUORUM_TIMEOUT: RangeInclusive<u64> = 120..=120;
 
 /// In euros.
 pub type Price = u32;
 
-/// What all servers begin with.
+/// The initial price.
 pub const FIRST_PRICE: Price = 10;
 
-/// A client’s request: whose, and which of its requests, from 1.
+/// Identifies a request: the client, and its request number, from 1.
 pub type Ticket = (NodeId, u32);
 
-/// A price and the request that it is from. Later ones are greater.
+/// A price with its version. Later versions compare as greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    round: u32,
+    pub(super) round: u32,
     by: Ticket,
     /// The price.
     pub price: Price,
 }
 
-/// What a client wants.
+/// A client’s request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Ask {
-    /// To know the price.
+    /// Reads the price.
     Price,
-    /// To change it.
+    /// Writes the price.
     Set(Price),
 }
 
-/// What a client is told.
+/// The response to a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// This is the price.
+    /// The result of a read.
     Price(Price),
-    /// It is changed.
+    /// Acknowledges a write.
     Done,
-    /// No answer is to be had.
+    /// The server rejected the request.
     Refused,
 }
 
-/// What nodes say to each other.
+/// A message between nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A client’s request, with its number.
     Ask(u32, Ask),
-    /// The answer to the request of this number.
+    /// The response to the request with this number.
     Answer(u32, Answer),
-    /// For this request: which price do you have?
+    /// Requests the receiver’s version.
     Which(Ticket),
-    /// This one.
+    /// The sender’s version.
     Have(Ticket, Version),
-    /// For this request: store that, unless you have a newer one.
+    /// Asks the receiver to store a version, unless it has a newer one.
     Store(Ticket, Version),
-    /// It is stored.
+    /// Acknowledges a `Store`.
     Stored(Ticket),
 }
 
 impl Message {
-    /// The price that it tells.
+    /// The price that it carries.
     pub fn price(&self) -> Option<Price> {
         match *self {
             Self::Ask(_, Ask::Set(price)) | Self::Answer(_, Answer::Price(price)) => Some(price),
@@ -79,38 +78,39 @@ impl Message {
     }
 }
 
-/// What somebody asks of a node.
+/// A reader’s or a scenario’s command to a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Of a client: ask your server.
+    /// On a client: send a request to its server.
     Ask(Ask),
-    /// Of a server that hears from no majority: answer from your own copy.
+    /// On a server without a majority: respond from the local copy.
     AnswerAlone,
-    /// Of the same: refuse to answer.
+    /// On a server without a majority: reject the request.
     Refuse,
 }
 
-/// What a server does that hears from no majority.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Alone {
-    /// It lets its client wait.
-    Waits,
-    /// It refuses to answer.
-    Refuses,
-    /// It answers from its own copy.
-    Answers,
+choices! {
+    /// What a server does when no majority responds.
+    pub enum Alone {
+        /// It keeps the client waiting.
+        Waits = "waits",
+        /// It rejects the request.
+        Refuses = "refuses",
+        /// It responds from its local copy.
+        Answers = "answers",
+    }
 }
 
-/// How servers answer.
+/// The servers’ policy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Rules {
-    /// They ask a majority first.
+    /// Whether they consult a majority before responding.
     pub majority: bool,
-    /// What they do when there is none.
+    /// What they do when no majority responds.
     pub alone: Alone,
 }
 
-/// The server that a client asks: the first client the first, the second the second, where there is one.
+/// The server that a client uses: the one with the same number, or else the last.
 pub fn beside(client: NodeId, servers: u8) -> NodeId {
     NodeId((client.number() - 1).min(servers - 1))
 }
@@ -120,49 +120,56 @@ pub fn beside(client: NodeId, servers: u8) -> NodeId {
 pub struct Disk {
     /// The price, as far as the node knows.
     pub version: Version,
-    /// By client, the number of its latest request, so that one that comes twice isn’t a second one.
+    /// Each client’s latest request number, for detecting duplicates.
     pub numbers: BTreeMap<NodeId, u32>,
 }
 
-/// A request that a server works on.
+/// A request in progress on a server.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Pending {
-    /// Whose it is.
+    /// The request’s identity.
     pub ticket: Ticket,
     ask: Ask,
-    /// What other servers have.
+    /// The versions that servers have returned.
     found: BTreeMap<NodeId, Version>,
-    /// What they shall store, once the newest price is known, and who has.
+    /// The version to store, once the read phase is complete.
     version: Option<Version>,
     stored: BTreeSet<NodeId>,
-    /// How often it has waited in vain.
+    /// The number of timeouts so far, up to 255.
     pub tries: u8,
+}
+
+impl Pending {
+    /// The number of servers that have responded in the current phase.
+    pub(super) fn responses(&self) -> usize {
+        if self.version.is_none() { self.found.len() } else { self.stored.len() }
+    }
 }
 
 /// A server or a client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// How it answers.
+    /// The servers’ policy.
     pub rules: Rules,
     /// What it has stored.
     pub disk: Disk,
-    /// Of a server: what it works on.
+    /// On a server: the request in progress.
     pub pending: Option<Pending>,
-    /// Of a client: what it asked last, and what it was told; nothing while it waits.
+    /// On a client: its latest request.
     pub asked: Option<Ask>,
-    /// See `asked`.
+    /// On a client: the response to that request; `None` while it waits.
     pub told: Option<Answer>,
 }
 
 impl Node {
-    /// One that has never run.
+    /// A node that has never run.
     pub fn new(rules: Rules) -> Self {
         let version = Version { round: 0, by: (NodeId(0), 0), price: FIRST_PRICE };
         let disk = Disk { version, numbers: BTreeMap::new() };
         Self { rules, disk, pending: None, asked: None, told: None }
     }
 
-    /// A client asks the server beside it.
+    /// Sends a client’s request to its server.
     fn ask(&mut self, ask: Ask, out: &mut Effects<Self>) {
         let number = self.disk.numbers.entry(out.id()).or_default();
         *number += 1;
@@ -171,8 +178,8 @@ impl Node {
         (self.asked, self.told) = (Some(ask), None);
         let server = beside(out.id(), out.roster().servers);
         match ask {
-            Ask::Price => explain!(routine, out, "asks {server} for the price"),
-            Ask::Set(price) => explain!(routine, out, "tells {server} to make it €{price}"),
+            Ask::Price => explain!(routine, out, "reads the price from {server}"),
+            Ask::Set(price) => explain!(routine, out, "asks {server} to set the price to €{price}"),
         }
         out.send(server, message);
     }
@@ -192,10 +199,10 @@ impl Node {
     fn ask_the_others(&self, out: &mut Effects<Self>) {
         let Some(Pending { ticket, version, .. }) = self.pending else { return };
         out.broadcast(&version.map_or(Message::Which(ticket), |version| Message::Store(ticket, version)));
-        out.set_timer((), PATIENCE);
+        out.set_timer((), QUORUM_TIMEOUT);
     }
 
-    /// Once a majority has told what it has, the newest is known.
+    /// Completes the read phase once a majority has responded.
     fn count_found(&mut self, from: NodeId, version: Version, out: &mut Effects<Self>) {
         let Some(pending) = &mut self.pending else { return };
         let is_new = pending.version.is_none() && pending.found.insert(from, version).is_none();
@@ -205,13 +212,16 @@ impl Node {
         let newest = pending.found.values().copied().max().unwrap_or(version);
         let is_known = pending.found.values().all(|&found| found == newest);
         let version = match pending.ask {
-            Ask::Price if is_known => return self.answer(Answer::Price(newest.price), out),
-            // Whoever asks next must not be told an older one.
+            Ask::Price if is_known => {
+                explain!(out, "has heard from a majority that agrees on €{}", newest.price);
+                return self.answer(Answer::Price(newest.price), out);
+            }
+            // Write it back, so that no later read returns an older version.
             Ask::Price => newest,
             Ask::Set(price) => Version { round: newest.round + 1, by: pending.ticket, price },
         };
         pending.version = Some(version);
-        explain!(out, "has heard from a majority, and has €{} stored by one", version.price);
+        explain!(out, "has heard from a majority and now replicates €{}", version.price);
         self.ask_the_others(out);
     }
 
@@ -231,36 +241,36 @@ impl Node {
         }
     }
 
-    /// The moment to choose (Brewer, “CAP Twelve Years Later”, 2012).
-    fn lose_patience(&mut self, out: &mut Effects<Self>) {
+    /// A timeout forces the choice between consistency and availability (Brewer, “CAP Twelve Years Later”, 2012).
+    fn time_out(&mut self, out: &mut Effects<Self>) {
         let Some(pending) = &mut self.pending else { return };
         let client = pending.ticket.0;
         pending.tries = pending.tries.saturating_add(1);
         match self.rules.alone {
             Alone::Waits => {
                 if pending.tries == 1 {
-                    explain!(out, "hears from no majority, and lets {client} wait");
+                    explain!(out, "can’t reach a majority and keeps {client} waiting");
                 } else {
-                    explain!(routine, out, "still hears from no majority, and asks again");
+                    explain!(routine, out, "still can’t reach a majority and retries");
                 }
                 self.ask_the_others(out);
             }
             Alone::Refuses => self.refuse(out),
             Alone::Answers => {
-                explain!(out, "hears from no majority");
+                explain!(out, "can’t reach a majority");
                 self.answer_alone(out);
             }
         }
     }
 
     fn refuse(&mut self, out: &mut Effects<Self>) {
-        explain!(out, "hears from no majority, and refuses to answer");
+        explain!(out, "can’t reach a majority and rejects the request");
         self.answer(Answer::Refused, out);
     }
 
     fn answer_alone(&mut self, out: &mut Effects<Self>) {
         let Some(Pending { ticket, ask, .. }) = self.pending else { return };
-        explain!(out, "answers {} from its own copy", ticket.0);
+        explain!(out, "responds to {} from its local copy", ticket.0);
         let Ask::Set(price) = ask else {
             return self.answer(Answer::Price(self.disk.version.price), out);
         };
@@ -283,7 +293,7 @@ impl Node {
 
 impl Process for Node {
     type Message = Message;
-    /// A server has waited long enough for the others.
+    /// The timeout for a majority.
     type Timer = ();
     type Command = Command;
     type Reply = Answer;
@@ -301,21 +311,21 @@ impl Process for Node {
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         let current = self.pending.as_ref().map(|pending| pending.ticket);
         match event {
-            // Who opens the shop sees the price.
+            // A client starts by reading the price.
             Event::Start if out.id().is_client() => self.ask(Ask::Price, out),
             Event::Start => {}
             Event::Command(Command::Ask(ask)) => self.ask(ask, out),
             Event::Command(Command::AnswerAlone) => self.answer_alone(out),
             Event::Command(Command::Refuse) => self.refuse(out),
-            Event::Timeout(()) => self.lose_patience(out),
+            Event::Timeout(()) => self.time_out(out),
             Event::Receive { from, message } => match message {
                 Message::Ask(number, ask) => self.begin((from, number), ask, out),
                 Message::Answer(number, answer) => {
                     if self.told.is_none() && self.disk.numbers.get(&out.id()) == Some(&number) {
                         match answer {
-                            Answer::Price(price) => explain!(out, "is told €{price}"),
-                            Answer::Done => explain!(out, "is told that the price is changed"),
-                            Answer::Refused => explain!(out, "is told that there is no answer"),
+                            Answer::Price(price) => explain!(out, "reads €{price}"),
+                            Answer::Done => explain!(out, "receives the acknowledgment for the write"),
+                            Answer::Refused => explain!(out, "receives an error"),
                         }
                         self.told = Some(answer);
                         out.reply(answer);
@@ -330,7 +340,7 @@ impl Process for Node {
                     self.count_found(from, version, out);
                 }
                 Message::Stored(ticket) if Some(ticket) == current => self.count_stored(from, out),
-                // About a request that is answered.
+                // Responses to a completed request.
                 Message::Have(..) | Message::Stored(_) => {}
             },
         }

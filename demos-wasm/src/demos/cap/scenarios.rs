@@ -1,77 +1,69 @@
-//! The guided runs, and what readers can try to bring about. What is said looks at the run: a server may wait, refuse or answer.
+//! Guided runs and missions. The narration is computed from the run, because a server may wait, reject a request or respond.
 
-use super::answers::Answers;
-use super::node::{Answer, Ask, FIRST_PRICE, Node, Price, beside};
-use super::{ANN, BEN, PRICE, SET_12, SET_15};
-use crate::figure;
-use crate::lesson::{self, Choices, Judgement, Solution, Standing};
+use super::node::{Answer, Ask, FIRST_PRICE, Price, beside};
+use super::{ANN, BEN, Cap, Options, PRICE, SET_12, SET_15};
+use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
+use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
 use crate::sim::{Groups, Intervention, NodeId};
-
-type Run = figure::Scenario<Node, Answers>;
-type Cue = figure::Cue<Node, Answers>;
-type Now<'a> = figure::Now<'a, Node, Answers>;
-type Question = lesson::Question<Node, Answers>;
-type Mission = lesson::Mission<Node, Answers>;
 
 const ASK: [Intervention; 2] = [Intervention::Request(ANN, PRICE), Intervention::Request(BEN, PRICE)];
 
-/// What a client was told; nothing while it waits.
-fn told(now: &Now<'_>, client: NodeId) -> Option<Answer> {
+/// A client’s latest response; `None` while it waits.
+fn told(now: &NowOf<'_, Cap>, client: NodeId) -> Option<Answer> {
     now.world.node(client).process.told
 }
 
-/// The server beside Ben.
-fn beside_ben(now: &Now<'_>) -> NodeId {
+/// Ben’s server.
+fn beside_ben(now: &NowOf<'_, Cap>) -> NodeId {
     beside(BEN, now.world.roster().servers)
 }
 
-/// Whether a server needs nobody else to answer.
-fn answers_alone(now: &Now<'_>) -> bool {
+/// Whether a server responds without consulting others.
+fn answers_alone(now: &NowOf<'_, Cap>) -> bool {
     !now.world.node(BEN).process.rules.majority || now.world.roster().servers == 1
 }
 
 /// Nothing will happen by itself.
-fn is_at_rest(now: &Now<'_>) -> bool {
+fn is_at_rest(now: &NowOf<'_, Cap>) -> bool {
     now.world.flights().is_empty() && now.world.nodes().iter().all(|node| node.timers().next().is_none())
 }
 
-fn has_begun(now: &Now<'_>) -> bool {
+fn has_begun(now: &NowOf<'_, Cap>) -> bool {
     now.world.flights().len() > 1
 }
 
 /// Both clients have seen the first price.
-fn settled(now: &Now<'_>) -> bool {
+fn settled(now: &NowOf<'_, Cap>) -> bool {
     now.world.messages_sent() > 0 && is_at_rest(now)
 }
 
-/// The smaller half of the servers, and Ben, against the others.
-fn cut(now: &Now<'_>) -> Vec<Intervention> {
+/// Separates Ben and a minority of the servers from the rest.
+fn cut(now: &NowOf<'_, Cap>) -> Vec<Intervention> {
     let servers = now.world.servers().count();
     let apart = (1..=servers / 2).chain([servers + 1]);
     vec![Intervention::Partition(apart.fold(Groups::default(), |groups, place| groups.with(place, 1)))]
 }
 
-/// Ben has an answer, or will get none.
-fn ben_is_done(now: &Now<'_>) -> bool {
+/// Ben has a response, or will get none.
+fn ben_is_done(now: &NowOf<'_, Cap>) -> bool {
     told(now, BEN).is_some() || now.ghost.unanswered.is_some() || is_at_rest(now)
 }
 
-const CUT: Cue = Cue {
+const CUT: CueOf<Cap> = Cue {
     when: settled,
     act: cut,
     say: |_| {
-        "It costs €10, wherever one asks. Now the network is cut, with Ann on one side and Ben on the other."
-            .to_owned()
+        "The price is €10 everywhere. Now a network partition separates Ann’s side from Ben’s.".to_owned()
     },
 };
 
-/// Ann changes the price on one side, and Ben asks on the other.
-const ACROSS: &[Cue] = &[
+/// Ann writes on one side of the partition, and then Ben reads on the other.
+const ACROSS: &[CueOf<Cap>] = &[
     CUT,
     Cue {
         when: |_| true,
         act: |_| vec![Intervention::Request(ANN, SET_12)],
-        say: |_| "On her side, Ann makes it €12.".to_owned(),
+        say: |_| "Ann sets the price to €12.".to_owned(),
     },
     Cue {
         when: |now| told(now, ANN).is_some() || is_at_rest(now),
@@ -79,11 +71,11 @@ const ACROSS: &[Cue] = &[
         say: |now| {
             let server = beside_ben(now);
             let known = if server == NodeId(0) {
-                "The only server is on her side.".to_owned()
+                "The only server is on Ann’s side.".to_owned()
             } else {
-                format!("{server} has €10 on its disk, and can’t ask whether that still holds.")
+                format!("{server} still has €10 and can’t find out whether that is current.")
             };
-            format!("Ann was told that it’s done. Now Ben asks what it costs. {known}")
+            format!("Ann’s write succeeded. Now Ben reads the price. {known}")
         },
     },
     Cue {
@@ -91,127 +83,137 @@ const ACROSS: &[Cue] = &[
         act: |_| Vec::new(),
         say: |now| match told(now, BEN) {
             Some(Answer::Price(price)) => {
-                format!("Ben is told €{price}. He has an answer, and it is wrong.")
+                format!("Ben reads €{price}. The system is available, but the value is stale.")
             }
-            Some(_) => "Ben is told that there is no answer now. Nobody was told anything wrong.".to_owned(),
-            None => "Ben is still waiting. Nobody was told anything wrong.".to_owned(),
+            Some(_) => "Ben gets an error. The system is consistent, but unavailable on his side.".to_owned(),
+            None => "Ben is still waiting. The system is consistent, but unavailable on his side.".to_owned(),
         },
     },
 ];
 
-const NEW: Run = Run {
-    id: "",
-    title: "",
-    questions: &[],
-    answer: "",
-    now_try: "",
-    options: &[],
-    requires: &[],
-    opening: has_begun,
-    cues: &[],
-};
+const fn scenario(id: &'static str, title: &'static str) -> ScenarioOf<Cap> {
+    Scenario { opening: has_begun, ..Scenario::new(id, title) }
+}
 
-/// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[Run] = &[NO_ANSWER, OLD_PRICE, TWO_CHANGES, NOTHING_CUT];
+/// The guided runs. The first is the default.
+pub(super) const ALL: &[ScenarioOf<Cap>] = &[NO_ANSWER, OLD_PRICE, TWO_CHANGES, NOTHING_CUT];
 
-const WHAT_IS_BEN_TOLD: Question = Question {
-    id: "what-is-ben-told",
-    text: "The network between two halves of a shop is cut. Ann raises a price on one side. Then Ben, on the other side, asks what it \
-           costs. What is he told?",
-    choices: Choices::Answers(&["The new price", "The old price", "Nothing"]),
-    judge: |now, _, _| {
-        let server = beside_ben(now);
-        match told(now, BEN) {
-            Some(Answer::Price(FIRST_PRICE)) => Judgement::answer(
-                1,
-                format!("{server} told him what it had, and couldn’t know that it was old."),
-            ),
-            Some(Answer::Price(_)) => Judgement::answer(0, "The two sides had met again before he was told."),
-            _ if server == NodeId(0) => Judgement::answer(2, "There is no server on his side."),
-            _ => Judgement::answer(
-                2,
-                format!(
-                    "{server} has a price, but can’t know whether it still holds, and so it doesn’t tell."
+/// What Ben’s read returns. The answer depends on the servers’ policy, so `text` must state it.
+const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
+    Question {
+        id: "what-is-ben-told",
+        text,
+        choices: Choices::Answers(&["The new price", "The old price", "No price"]),
+        judge: |now, _, _| {
+            let server = beside_ben(now);
+            match told(now, BEN) {
+                Some(Answer::Price(FIRST_PRICE)) => Judgement::answer(
+                    1,
+                    format!("{server} responded from its local copy, which Ann’s write couldn’t reach."),
                 ),
-            ),
-        }
-    },
-};
+                Some(Answer::Price(_)) => {
+                    Judgement::answer(0, "The partition healed before the read completed.")
+                }
+                _ if server == NodeId(0) => Judgement::answer(2, "There is no server on Ben’s side."),
+                _ => Judgement::answer(
+                    2,
+                    format!("{server} has a price, but may not return it without hearing from a majority."),
+                ),
+            }
+        },
+    }
+}
 
-const WHICH_PROMISE: Question = Question {
-    id: "which-promise",
-    text: "A shop promises right prices, and an answer to everybody. Then its network is cut in two. Which promise breaks first?",
-    choices: Choices::Answers(&["Right prices", "An answer to everybody", "Neither"]),
-    judge: |now, _, _| match (&now.ghost.wrong, &now.ghost.unanswered) {
-        (Some(wrong), _) => Judgement::answer(0, format!("Everybody got an answer, but {wrong}.")),
-        (None, Some(why)) => Judgement::answer(1, format!("All that was told was right, but {why}.")),
-        (None, None) => Judgement::answer(2, "Nobody who reached a server was told anything wrong."),
-    },
-};
+/// Which guarantee the partition breaks. The answer depends on the servers’ policy, so `text` must state it.
+const fn broken_guarantee(text: &'static str) -> QuestionOf<Cap> {
+    Question {
+        id: "which-promise",
+        text,
+        choices: Choices::Answers(&["Consistency", "Availability", "Neither"]),
+        judge: |now, _, _| match (&now.ghost.wrong, &now.ghost.unanswered) {
+            (Some(wrong), _) => Judgement::answer(0, format!("Every request got a response, but {wrong}.")),
+            (None, Some(why)) => Judgement::answer(1, format!("No response was stale, but {why}.")),
+            (None, None) => {
+                Judgement::answer(2, "Every request that reached a server got a correct response.")
+            }
+        },
+    }
+}
 
-const NO_ANSWER: Run = Run {
-    id: "no-answer",
-    title: "Right, or not at all",
-    questions: &[WHAT_IS_BEN_TOLD, WHICH_PROMISE],
-    answer: "The new price can’t cross a cut. So whoever asks on the other side is told an old one, or nothing: that is all that the \
-             CAP theorem says. On Ann’s side, with a majority of the servers, everything goes on.",
-    now_try: "Play it again, and when the server beside Ben lets him wait, tap it and decide yourself.",
+const NO_ANSWER: ScenarioOf<Cap> = Scenario {
+    questions: &[
+        bens_response(
+            "These servers consult a majority before they respond. During a network partition, Ann raises the price on the majority side. \
+             Then Ben reads it on the minority side. What does he get?",
+        ),
+        broken_guarantee(
+            "These servers consult a majority before they respond. A shop wants every read to be current (consistency) and every request to \
+             get a result (availability). Which guarantee fails during a network partition?",
+        ),
+    ],
+    answer: "A write can’t cross a partition, so a server on the other side must choose. If it waits for a majority, it gives up \
+             availability. If it skips that check, it gives up consistency. That is the CAP theorem. The majority side keeps working.",
+    now_try: "While Ben is waiting, select his server and make the choice yourself.",
     cues: ACROSS,
-    ..NEW
+    ..scenario("no-answer", "Waiting for a majority")
 };
 
-const OLD_PRICE: Run = Run {
-    id: "old-price",
-    title: "An answer, whatever happens",
-    questions: &[WHICH_PROMISE, WHAT_IS_BEN_TOLD],
-    answer: "The same cut, and the other choice. For a price in a shop window an old answer may do; for the last seat in a plane it \
-             doesn’t. Nobody has to choose once and for all: each question can be answered in its own way.",
-    now_try: "Set “alone” to “refuses”. For whom is that better than waiting?",
-    options: &[("alone", 2)],
+const OLD_PRICE: ScenarioOf<Cap> = Scenario {
+    questions: &[
+        broken_guarantee(
+            "A server that can’t reach a majority now responds from its local copy. A shop wants every read to be current (consistency) and \
+             every request to get a result (availability). Which guarantee fails during a network partition?",
+        ),
+        bens_response(
+            "A server that can’t reach a majority now responds from its local copy. During a network partition, Ann raises the price on the \
+             majority side. Then Ben reads it on the minority side. What does he get?",
+        ),
+    ],
+    answer: "Responding from the local copy keeps a system available at the cost of stale reads. That may be acceptable for a product page, \
+             but not for the last seat on a flight. A system can make this choice separately for each operation.",
+    now_try: "Set “alone” to “refuses”. When is an immediate error better than waiting?",
+    options: &[Options::alone.named("answers")],
     cues: ACROSS,
-    ..NEW
+    ..scenario("old-price", "Falling back to the local copy")
 };
 
-const TWO_CHANGES: Run = Run {
-    id: "two-changes",
-    title: "Both sides change the price",
+const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
     questions: &[Question {
         id: "whose-change",
-        text: "The network is cut, with most of the servers on Ann’s side. Ann and Ben both change the price. Whose change is taken while \
-               the cut lasts?",
+        text: "A write needs a majority of the servers. A partition leaves most servers on Ann’s side, and Ann and Ben both change the \
+               price. Whose write succeeds during the partition?",
         choices: Choices::Answers(&["Both", "Only Ann’s", "Neither"]),
-        judge: |now, _, _| {
-            if now.ghost.unanswered.is_none() && told(now, BEN).is_some() {
-                return Judgement::answer(
-                    0,
-                    "Each side took what it was told, and so there were two prices.",
-                );
+        judge: |now, _, _| match (&now.ghost.unanswered, told(now, BEN)) {
+            (None, Some(_)) => {
+                Judgement::answer(0, "Each side accepted its own write, so there were two prices.")
             }
-            Judgement::answer(1, "Two majorities always share a server, so only one side can have one.")
+            _ if beside_ben(now) == NodeId(0) => Judgement::answer(1, "The only server is on Ann’s side."),
+            _ => Judgement::answer(
+                1,
+                "Any two majorities overlap, so only one side of a partition can have one.",
+            ),
         },
     }],
-    answer: "Who has a majority goes on as if nothing had happened. The others wait, and when the cut is mended their changes are \
-             taken, too, one after the other.",
-    now_try: "Set “alone” to “answers”. Both are told that it’s done: what does it cost in the end?",
+    answer: "If writes need a majority, at most one side of a partition accepts them, and the other side must wait or fail. If both sides \
+             accept writes, the copies diverge, and the conflict must be resolved after the partition heals.",
+    now_try: "Set “alone” to “answers”, so that both writes succeed. What is the final price?",
     cues: &[
         CUT,
         Cue {
             when: |_| true,
             act: |_| vec![Intervention::Request(ANN, SET_12), Intervention::Request(BEN, SET_15)],
-            say: |_| "Ann makes it €12, and at the same moment Ben makes it €15.".to_owned(),
+            say: |_| "Ann sets the price to €12. At the same time, Ben sets it to €15.".to_owned(),
         },
         Cue {
             when: |now| told(now, ANN).is_some() && ben_is_done(now),
             act: |_| vec![Intervention::Heal, ASK[0]],
             say: |now| {
                 let ben = match told(now, BEN) {
-                    Some(Answer::Refused) => "Ben was refused",
-                    Some(_) => "Ben was told the same",
-                    None => "Ben is still waiting",
+                    Some(Answer::Refused) => "but Ben’s was rejected",
+                    Some(_) => "and so did Ben’s",
+                    None => "but Ben is still waiting",
                 };
-                format!(
-                    "Ann was told that it’s done. {ben}. Now the network is mended, and Ann asks what it costs."
-                )
+                format!("Ann’s write succeeded, {ben}. Now the partition heals, and Ann reads the price.")
             },
         },
         Cue {
@@ -221,153 +223,176 @@ const TWO_CHANGES: Run = Run {
                 let versions = now.world.servers().map(|id| now.world.node(id).process.disk.version);
                 let price = versions.max().map_or(FIRST_PRICE, |version| version.price);
                 match (told(now, BEN), &now.ghost.unanswered) {
-                    (Some(Answer::Done), Some(_)) => {
-                        format!("Ben’s change has been taken, too: it was only late. It costs €{price} now.")
-                    }
+                    (Some(Answer::Done), Some(_)) => format!(
+                        "Ben’s write completed after the partition healed. The price is now €{price}."
+                    ),
                     (Some(Answer::Done), None) => {
                         format!(
-                            "Both were told that it’s done, and one of them for nothing: it costs €{price}."
+                            "Both writes were acknowledged, but €{price} wins wherever they meet. The other write is a lost update."
                         )
                     }
-                    _ => format!("It costs €{price}, and Ben has to try again."),
+                    _ => format!("The price is €{price}, and Ben has to retry."),
                 }
             },
         },
     ],
-    ..NEW
+    ..scenario("two-changes", "Writes on both sides")
 };
 
-const NOTHING_CUT: Run = Run {
-    id: "nothing-cut",
-    title: "The price of being right",
+const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
     questions: &[Question {
         id: "at-once",
-        text: "Nothing is broken, and the server beside Ben has the price on its disk. Ben asks for it. Does that server answer at once?",
-        choices: Choices::Answers(&["Yes", "No, it asks another one first"]),
+        text: "The network is healthy, and reads must never be stale. Ben reads the price from a nearby server that has a copy. Can that \
+               server respond immediately?",
+        choices: Choices::Answers(&["Yes", "No, it asks another server first"]),
         judge: |now, _, _| {
             let (took, _) = now.ghost.latest(BEN);
             if answers_alone(now) {
-                return Judgement::answer(0, format!("It asked nobody, and Ben waited for {took} ms."));
+                return Judgement::answer(
+                    0,
+                    format!("It consulted no other server, so the read took {took} ms."),
+                );
             }
-            Judgement::answer(1, format!("Ben waited for {took} ms, nearly all of it for a server far away."))
+            Judgement::answer(
+                1,
+                format!("The read took {took} ms, mostly for the round trip to a distant server."),
+            )
         },
     }],
-    answer: "Cuts are rare. On all other days, right answers cost time: a server has to find out whether somebody far away has changed \
-             something (PACELC: Abadi, 2012).",
-    now_try: "Take the rule “majority” away, and play it again: much faster. And what can go wrong now, without any cut?",
+    answer: "Partitions are rare, but consistency costs latency all the time: a server must check whether a distant server has accepted a \
+             newer write. This trade-off is the second half of PACELC (Abadi, 2012).",
+    now_try: "Turn off the rule “majority” and replay. Requests are much faster, but what can now go wrong without a partition?",
     cues: &[
         Cue {
             when: settled,
             act: |_| vec![ASK[1]],
-            say: |_| "All servers have €10, and nothing is broken. Ben asks what it costs.".to_owned(),
+            say: |_| {
+                "The price is €10 everywhere, and the network is healthy. Ben reads the price.".to_owned()
+            },
         },
         Cue {
             when: |now| told(now, BEN).is_some(),
             act: |_| vec![Intervention::Request(ANN, SET_12)],
             say: |now| {
-                format!("Ben had his answer after {} ms. Now Ann makes it €12.", now.ghost.latest(BEN).0)
+                format!("Ben’s read took {} ms. Now Ann sets the price to €12.", now.ghost.latest(BEN).0)
             },
         },
         Cue {
             when: |now| told(now, ANN).is_some(),
             act: |_| Vec::new(),
             say: |now| {
-                let (took, _) = now.ghost.latest(ANN);
                 let why = if answers_alone(now) {
-                    "Nobody else was asked"
+                    "Her server didn’t wait for any other server"
                 } else {
-                    "First the newest price has to be found, and then a majority has to store the next one"
+                    "It needed two round trips to a majority: one to find the newest version, and one to store the next"
                 };
-                format!("Ann’s change took {took} ms. {why}.")
+                format!("Ann’s write took {} ms. {why}.", now.ghost.latest(ANN).0)
             },
         },
     ],
-    ..NEW
+    ..scenario("nothing-cut", "A read without a partition")
 };
 
-/// The price that Ann has set last, once she was told that it’s done.
-fn set_by_ann(now: &Now<'_>) -> Option<Price> {
+/// The price of Ann’s latest request, if that is an acknowledged write.
+fn set_by_ann(now: &NowOf<'_, Cap>) -> Option<Price> {
     match (now.world.node(ANN).process.asked, told(now, ANN)) {
         (Some(Ask::Set(price)), Some(Answer::Done)) => Some(price),
         _ => None,
     }
 }
 
-/// What readers can try to bring about.
-pub(super) const MISSIONS: &[Mission] = &[
+fn both_guarantees(now: &NowOf<'_, Cap>) -> Standing {
+    if let Some(how) = &now.ghost.guessed {
+        return Standing::Done { because: format!("{how}."), evidence: vec![beside_ben(now)] };
+    }
+    Standing::Open(match (set_by_ann(now), told(now, BEN)) {
+        (None, _) => "Ann hasn’t changed the price yet.".to_owned(),
+        (Some(price), None) => format!(
+            "Ann has set €{price}, and Ben is waiting. Select {} to respond or reject.",
+            beside_ben(now)
+        ),
+        (Some(price), Some(Answer::Price(read))) if read == price => {
+            format!("Ben read €{price}, but only because a message crossed between the two sides.")
+        }
+        (Some(price), Some(Answer::Price(read))) => {
+            format!("Ann has set €{price}, but Ben’s latest read returned €{read}.")
+        }
+        (Some(price), Some(_)) => {
+            format!("Ann has set €{price}, but Ben’s latest response contains no price.")
+        }
+    })
+}
+
+fn two_down(now: &NowOf<'_, Cap>) -> Standing {
+    let running: Vec<NodeId> = now.world.servers().filter(|&id| now.world.is_up(id)).collect();
+    let down = now.world.servers().count() - running.len();
+    let was_degraded = |client| now.ghost.latest(client).1 >= 2;
+    let stranded =
+        [ANN, BEN].into_iter().find(|&client| !running.contains(&beside(client, now.world.roster().servers)));
+    Standing::Open(match (set_by_ann(now).filter(|_| was_degraded(ANN)), told(now, BEN), stranded) {
+        (Some(price), Some(Answer::Price(read)), _) if read == price && was_degraded(BEN) => {
+            let because =
+                "Three of five servers are still a majority, and any two majorities overlap.".to_owned();
+            return Standing::Done { because, evidence: running };
+        }
+        (.., Some(client)) => {
+            format!("{client}’s own server is down, and these clients don’t switch servers. Restart it.")
+        }
+        _ if down != 2 => format!("Servers down: {down}. Crash exactly two."),
+        (None, ..) => "Two servers are down. Now have Ann change the price.".to_owned(),
+        (Some(_), ..) => "Ann’s write succeeded. Now have Ben read the price.".to_owned(),
+    })
+}
+
+/// The missions.
+pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
     Mission {
-        start: Run {
-            id: "both-promises",
-            title: "Keep both promises across a cut",
+        start: Scenario {
             opening: |now| now.cues_given() == 1,
             cues: &[Cue { say: |_| String::new(), ..CUT }],
-            ..NEW
+            ..Scenario::new("both-promises", "Stay consistent and available")
         },
-        task: "The network is cut, and stays cut. Let Ann change the price, and then let Ben be told the new one.",
-        standing: |now, _, _| match (&now.ghost.guessed, set_by_ann(now), told(now, BEN)) {
-            (Some(how), ..) => Standing::Done { because: format!("{how}."), evidence: vec![beside_ben(now)] },
-            (None, None, _) => Standing::Open("Ann hasn’t changed the price yet.".to_owned()),
-            (None, Some(price), None) => Standing::Open(format!(
-                "Ann has made it €{price}, and {} lets Ben wait. Tap it, and decide.",
-                beside_ben(now)
-            )),
-            (None, Some(price), Some(Answer::Price(known))) if known == price => Standing::Open(format!(
-                "Ben knows of the €{price}, but only since the two sides could reach each other."
-            )),
-            (None, Some(price), Some(Answer::Price(known))) => {
-                Standing::Open(format!("Ann has made it €{price}. The last that Ben was told is €{known}."))
-            }
-            (None, Some(price), Some(_)) => {
-                Standing::Open(format!("Ann has made it €{price}, and Ben was told no price."))
-            }
-        },
+        task: "A partition separates Ann’s side from Ben’s. Without healing it, have Ann change the price and Ben read the new price.",
+        standing: |now, _, _| both_guarantees(now),
         solution: Solution::Nobody(
-            "Look at what has reached Ben’s side since the cut: nothing. So his server is in the same state as if Ann had never \
-             changed the price, and does the same. If it tells a price, it is the old one; to be never wrong, it must not answer.",
+            "No message has reached Ben’s side since the partition began. His server is in the same state as if Ann had never changed the \
+             price, so it must behave the same way. Any price that it returns is the old one. To stay consistent, it must not return one.",
         ),
     },
     Mission {
-        start: Run {
-            id: "two-down",
-            title: "Both promises, with two servers down",
-            options: &[("servers", 1)],
+        start: Scenario {
+            options: &[Options::servers.named("five")],
             opening: settled,
-            ..NEW
+            ..Scenario::new("two-down", "Survive two crashes")
         },
-        task: "Crash two of the five servers, let Ann change the price, and let Ben be told the new one.",
-        standing: |now, _, _| {
-            let down = now.world.servers().filter(|&id| !now.world.is_up(id)).count();
-            let is_told = |client| now.ghost.latest(client).1 >= 2;
-            match (set_by_ann(now), told(now, BEN)) {
-                (Some(price), Some(Answer::Price(known)))
-                    if known == price && is_told(ANN) && is_told(BEN) =>
-                {
-                    Standing::Done {
-                        because: "Three of five are still a majority, and any two majorities share a server."
-                            .to_owned(),
-                        evidence: now.world.servers().filter(|&id| now.world.is_up(id)).collect(),
-                    }
-                }
-                _ => Standing::Open(format!("{down} of 5 servers are down.")),
-            }
-        },
+        task: "Crash two of the five servers. Then have Ann change the price and Ben read the new price.",
+        standing: |now, _, _| two_down(now),
         solution: Solution::Run("seed=0;do=27.115.c3,28.116.c4,29.126.w65-set-12,44.376.w66-price"),
     },
     Mission {
-        start: Run {
-            id: "old-without-cut",
-            title: "An old price without a cut",
-            options: &[("majority", 0)],
+        start: Scenario {
+            options: &[Options::majority.off()],
             opening: settled,
-            ..NEW
+            ..Scenario::new("old-without-cut", "A stale read without a partition")
         },
-        task: "Nothing is cut, but every server answers at once from its own copy. Let Ben be told the old price after Ann’s change is \
-               done.",
-        standing: |now, _, _| match &now.ghost.wrong {
-            Some(wrong) => {
+        task: "Every server responds immediately from its local copy. Without losing any messages, make Ben read the old price after Ann’s \
+               write has succeeded.",
+        standing: |now, _, _| match (&now.ghost.wrong, set_by_ann(now)) {
+            _ if now.ghost.was_partitioned => {
+                Standing::Open("A message was lost, which counts as a partition. Undo that.".to_owned())
+            }
+            (Some(wrong), _) => {
                 Standing::Done { because: format!("{wrong}."), evidence: vec![beside_ben(now), BEN] }
             }
-            None => Standing::Open("All that Ann and Ben were told was right so far.".to_owned()),
+            (None, Some(price)) if now.world.node(beside_ben(now)).disk.version.price == price => {
+                Standing::Open(format!(
+                    "Too late: €{price} has reached Ben’s server. Read while the update is still in flight."
+                ))
+            }
+            (None, Some(_)) => {
+                Standing::Open("Ann’s write succeeded, and the update is still in flight.".to_owned())
+            }
+            (None, None) => Standing::Open("No read has been stale so far.".to_owned()),
         },
         solution: Solution::Run("seed=0;do=9.30.w65-set-12,12.52.w66-price"),
     },

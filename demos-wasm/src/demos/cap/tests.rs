@@ -1,14 +1,16 @@
-//! What the theorem says, by playing it; what holds for every demo is in `tests/every_demo.rs`.
+//! The CAP theorem, checked by simulation. Tests for all demos are in `tests/every_demo.rs`.
 
-use super::INVARIANTS;
 use super::answers::Answers;
 use super::node::{Alone, Ask, FIRST_PRICE, Node, Rules};
+use super::{ANN, BEN, INVARIANTS, PRICE, SET_12};
 use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
+use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
+use crate::lesson::Standing;
 use crate::run::DemoRun;
 use crate::shell::parse_settings;
-use crate::sim::{Action, World};
+use crate::sim::{Action, Groups, Intervention, NodeId, World};
 
 /// A guided run up to its answer, and what it broke.
 fn guided(scenario: &str, options: &str, seed: u64) -> (DemoRun, Vec<&'static str>) {
@@ -73,10 +75,10 @@ fn a_server_that_guesses_the_new_price_breaks_validity_and_nothing_else() {
     for (price, promise) in [(FIRST_PRICE, "Linearizability"), (12, "Validity")] {
         let honest = Node::new(Rules { majority: false, alone: Alone::Answers });
         let mut servers = vec![honest.clone(); 3];
-        servers[super::node::beside(super::BEN, 3).index()].disk.version.price = price;
+        servers[super::node::beside(BEN, 3).index()].disk.version.price = price;
         let mut world = World::with_clients(servers, vec![Node { asked: Some(Ask::Price), ..honest }; 2]);
         let mut answers = Answers::default();
-        for (client, ask) in [(super::ANN, Ask::Set(12)), (super::BEN, Ask::Price)] {
+        for (client, ask) in [(ANN, Ask::Set(12)), (BEN, Ask::Price)] {
             let mut change = world.command(client, super::Command::Ask(ask));
             while let Some(step) = change {
                 answers.observe(&world, &step);
@@ -87,5 +89,50 @@ fn a_server_that_guesses_the_new_price_breaks_validity_and_nothing_else() {
         }
         let broken = INVARIANTS.iter().filter(|one| (one.broken)(&world, &answers, None).is_some());
         assert_eq!(broken.map(|one| one.info.name).collect::<Vec<_>>(), [promise]);
+    }
+}
+
+/// Applies each intervention and lets up to 60 events follow it.
+fn play(settings: &str, interventions: &[Intervention]) -> DemoRun {
+    let mut run = find_run("cap").unwrap().open(&parse_settings(settings)).unwrap();
+    for &intervention in interventions {
+        assert!(run.intervene(run.now(), intervention), "{intervention:?}");
+        run.seek(run.position() + 60);
+    }
+    run
+}
+
+#[test]
+fn a_stale_read_across_a_partition_does_not_win_the_mission_that_forbids_one() {
+    let attempt = [
+        Intervention::Cut(NodeId(0), NodeId(1)),
+        Intervention::Request(ANN, SET_12),
+        Intervention::Request(BEN, PRICE),
+        Intervention::Heal,
+    ];
+    let run = play("scenario=old-without-cut", &attempt);
+    assert_eq!(broken(&run), ["Linearizability"]);
+    assert!(matches!(run.standing(), Some(Standing::Open(_))), "{:?}", run.standing());
+}
+
+#[test]
+fn liveness_is_unmet_on_the_minority_side_until_the_partition_heals() {
+    let minority = Groups::alone(1).with(4, 1);
+    let attempt = [Intervention::Partition(minority), Intervention::Request(BEN, PRICE), Intervention::Heal];
+    for (count, is_met) in [(2, false), (3, true)] {
+        let run = play("scenario=two-down;servers=three", &attempt[..count]);
+        let status = run.cluster().liveness(0).expect("the demo has a liveness property");
+        assert_eq!(status.unmet.is_none(), is_met);
+    }
+}
+
+#[test]
+fn every_configuration_responds_after_faults() {
+    for options in ["servers=one", "servers=three", "servers=five", "alone=answers", "majority=false"] {
+        for seed in 0..20 {
+            let settings = parse_settings(&format!("seed={seed};{options}"));
+            let stall = find_stall(find_run("cap").unwrap(), &settings, RunLength::Short);
+            assert_eq!(stall.map(|stall| stall.evidence), None, "{options} {seed}");
+        }
     }
 }
