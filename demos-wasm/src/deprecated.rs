@@ -105,3 +105,29 @@ pub mod view {
         renamed! { Courier => MovingMessage, "MovingMessage"; }
     }
 }
+
+/// The families that were merged into one per chapter.
+pub(crate) mod families {
+    macro_rules! families {
+        ($($family:ident: $($demo:ty),*;)*) => {$(
+            #[doc = concat!("The demos of the former family `", stringify!($family), "`.")]
+            #[deprecated = "use the families `coordination`, `faults` and `replicas`"]
+            pub mod $family {
+                use crate::demos::*;
+                use crate::figure::{Entry, Figure};
+                /// The demos.
+                pub static DEMOS: &[&dyn Figure] = &[$(&Entry::<$demo>::NEW),*];
+            }
+        )*};
+    }
+
+    families! {
+        protocols: paxos::Paxos, leader_election::LeaderElection, lock::Lock;
+        services: etcd::Etcd, zookeeper::ZooKeeper;
+        watches: zookeeper_reads::ZooKeeperReads, kubernetes::Kubernetes;
+        calls: uncertain_call::UncertainCall, failure_detector::FailureDetector;
+        copies: replication::Replication, version_vectors::VersionVectors;
+        quorums: quorum::Quorum, cap::Cap;
+        crdts: crdt::figure::Crdt, crdt_text::figure::CrdtText;
+    }
+}

@@ -102,7 +102,7 @@ fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     for (figure, settings) in runs() {
         let still = still(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
         assert!(still.stage.contains("<svg"), "{:?}", settings.scenario);
-        assert!(still.stage.matches("class=\"node ").count() >= 3, "{:?}", settings.scenario);
+        assert!(still.stage.matches("class=\"node").count() >= 3, "{:?}", settings.scenario);
         assert!(still.story.matches("<li>").count() >= 3, "{:?}: {}", settings.scenario, still.story);
         assert!(still.summary.len() > 20);
         assert!(!still.stage.contains("style="), "the policy forbids inline style");

@@ -50,10 +50,10 @@ live!(
     kubernetes,
     uncertain_call,
     failure_detector,
+    cap,
     replication,
     version_vectors,
     quorum,
-    cap,
     crdt,
     crdt_text
 );

@@ -278,7 +278,7 @@ fn the_module_is_fetched_only_when_a_demo_comes_near() {
         // The page opens with a demo of one family, and shows one of another far below.
         let fetched = "[...new Set(performance.getEntriesByType('resource').map(({ name }) => /([a-z]+)-\\w+\\.wasm$/.exec(name)?.[1]))]
             .filter(Boolean).sort().join()";
-        assert_eq!(browser.script(&format!("return {fetched}")).await, "protocols");
+        assert_eq!(browser.script(&format!("return {fetched}")).await, "coordination");
         browser
             .script("document.getElementById('raft-election').scrollIntoView({ behavior: 'instant' })")
             .await;

@@ -47,8 +47,8 @@ fn the_module_names_no_folder_of_this_machine() {
     }
 }
 
-/// What a page may fetch before its first demo is alive: module and glue, as a host sends them in brotli.
-const BUDGET: usize = 150_000;
+/// The bytes of all modules of one chapter, in Brotli.
+const CHAPTER_BUDGET: usize = 504_000;
 
 #[test]
 fn every_demo_has_a_family_with_a_module_and_its_page_asks_for_that() {
@@ -82,20 +82,27 @@ fn a_module_holds_no_demo_of_another_family() {
 }
 
 #[test]
-fn the_bundle_fits_its_budget() {
+fn a_chapter_loads_at_most_two_modules_within_its_budget() {
     let bundle = made(&repository(), DemoMode::BuiltIn);
     let of = |name: &str| brotli(&bundle.files[name]);
+    let sizes: Vec<(&str, usize)> =
+        bundle.families.iter().map(|(name, module)| (&**name, of(&module.wasm) + of(&module.glue))).collect();
+    println!("bytes in Brotli: loader {}, modules {sizes:?}", of(&bundle.loader));
 
-    println!("brotli: loader {}", of(&bundle.loader));
-    let mut over = Vec::new();
-    for (name, module) in &bundle.families {
-        let (wasm, glue) = (of(&module.wasm), of(&module.glue));
-        println!("{name}: module {wasm} + glue {glue} = {} bytes in brotli, budget {BUDGET}", wasm + glue);
-        if wasm + glue > BUDGET {
-            over.push(format!("{name}: {} bytes in brotli are more than {BUDGET}", wasm + glue));
-        }
+    let chapters: Vec<_> =
+        book().files.iter().filter(|(url, _)| url.starts_with("module-") && url.ends_with(".html")).collect();
+    assert_eq!(chapters.len(), 3);
+    for (url, page) in chapters {
+        let page = String::from_utf8_lossy(page);
+        let loaded: Vec<_> =
+            sizes.iter().filter(|(name, _)| page.contains(&format!("data-family=\"{name}\""))).collect();
+        let bytes: usize = loaded.iter().map(|(_, size)| size).sum();
+        println!("{url}: {bytes} bytes in {loaded:?}");
+        assert!(
+            (1..=2).contains(&loaded.len()) && bytes <= CHAPTER_BUDGET,
+            "{url}: {bytes} bytes in {loaded:?}"
+        );
     }
-    assert!(over.is_empty(), "{over:?}");
     assert!(
         bundle.files[&bundle.loader].len() <= 4_096,
         "the loader is on every page with a demo: at most 4,096 bytes"

@@ -30,7 +30,7 @@ pub mod zookeeper_reads;
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Entry, Figure};
 
-/// Demos that share code, and so a module in the page: who reads of Raft doesn't fetch what carts need.
+/// Demos that are compiled into one WASM module. Every module contains the engine, so the demos of a chapter share at most two.
 #[derive(Clone, Copy)]
 pub struct Family {
     /// Names the module, the feature of `demos-page` it is compiled with, and the figures that need it.
@@ -45,6 +45,8 @@ macro_rules! registry {
         /// What each family has, by itself.
         pub mod members {
             use super::*;
+            #[allow(deprecated, reason = "the families of earlier releases")]
+            pub use crate::deprecated::families::*;
             $(
                 #[doc = concat!("The demos of the family `", stringify!($family), "`.")]
                 pub mod $family {
@@ -79,32 +81,24 @@ registry! {
             Entry::<crate::demos::raft::figures::RaftLog>::NEW,
             Entry::<crate::demos::raft::figures::RaftMembership>::NEW,
         ]
-        protocols: [
+        coordination: [
             Entry::<crate::demos::paxos::Paxos>::NEW,
             Entry::<crate::demos::leader_election::LeaderElection>::NEW,
             Entry::<crate::demos::lock::Lock>::NEW,
-        ]
-        services: [
             Entry::<crate::demos::etcd::Etcd>::NEW,
             Entry::<crate::demos::zookeeper::ZooKeeper>::NEW,
-        ]
-        watches: [
             Entry::<crate::demos::zookeeper_reads::ZooKeeperReads>::NEW,
-            Entry::<crate::demos::kubernetes::Kubernetes>::NEW,
         ]
-        calls: [
+        faults: [
+            Entry::<crate::demos::kubernetes::Kubernetes>::NEW,
             Entry::<crate::demos::uncertain_call::UncertainCall>::NEW,
             Entry::<crate::demos::failure_detector::FailureDetector>::NEW,
-        ]
-        copies: [
-            Entry::<crate::demos::replication::Replication>::NEW,
-            Entry::<crate::demos::version_vectors::VersionVectors>::NEW,
-        ]
-        quorums: [
-            Entry::<crate::demos::quorum::Quorum>::NEW,
             Entry::<crate::demos::cap::Cap>::NEW,
         ]
-        crdts: [
+        replicas: [
+            Entry::<crate::demos::replication::Replication>::NEW,
+            Entry::<crate::demos::version_vectors::VersionVectors>::NEW,
+            Entry::<crate::demos::quorum::Quorum>::NEW,
             Entry::<crate::demos::crdt::figure::Crdt>::NEW,
             Entry::<crate::demos::crdt_text::figure::CrdtText>::NEW,
         ]
