@@ -10,7 +10,8 @@ const lines = (await readFile(table, 'utf8')).split('\n').filter((line) => line 
 let wrong = 0;
 for (const line of lines) {
   const [query, expected] = line.split('\t');
-  const places = await ours(book, query, 3);
+  // `?word` expects that word as the suggestion, and `?` expects no suggestion.
+  const places = expected?.startsWith('?') ? [`?${(await book.nearest(query)) ?? ''}`] : await ours(book, query, 3);
   if (places[0] === expected) continue;
   wrong += 1;
   console.error(`${JSON.stringify(query)} finds ${JSON.stringify(places)}, not ${JSON.stringify(expected)} first`);

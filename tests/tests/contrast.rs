@@ -153,8 +153,8 @@ fn highlighted_code_can_be_read() {
 }
 
 #[test]
-fn every_token_is_shown_by_the_page_about_the_visual_language() {
-    let page = fs::read_to_string(repository().join("content/visual-language.md")).unwrap();
+fn the_manual_shows_every_design_token() {
+    let page = fs::read_to_string(repository().join("docs/design-tokens.md")).unwrap();
     let fences: String =
         page.split("```style-tokens\n").skip(1).map(|rest| rest.split("```").next().unwrap()).collect();
     let shown: Vec<&str> = fences.lines().filter_map(|line| line.split_whitespace().next()).collect();

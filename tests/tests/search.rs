@@ -99,6 +99,13 @@ fn searches_as_readers_type_them_find_their_section_first() {
 }
 
 #[test]
+fn the_standard_terms_of_the_book_find_their_definition_first() {
+    let folder = TempDir::new().unwrap();
+    book().write(&folder.path().join("dist")).unwrap();
+    node("cases.mjs", &[&folder.path().join("dist"), &repository().join("tests/relevance/book.tsv")]);
+}
+
+#[test]
 fn readers_of_other_languages_find_their_section_first() {
     for language in ["uk", "zh", "ja"] {
         let fixture = repository().join("tests/fixtures/languages").join(language);
