@@ -393,7 +393,7 @@ function demoLeave(event) {
 }
 
 // On a phone the words stand below the picture, and the playback bar stays at the bottom of the window. When the reader acts, the page
-// scrolls until the words are above the bar, but never so far that the top of the picture leaves the window.
+// scrolls so that the top of the picture is in the window and, as far as that allows, the words are above the bar.
 function demoWatch(root) {
   const [picture, strip] = [":is(.picture, .layers)", ".strip"].map((part) => root.querySelector(":scope > " + part));
   const bar = strip.querySelector(":scope > .bar");
@@ -404,7 +404,7 @@ function demoWatch(root) {
     const header = document.querySelector(".site-header")?.getBoundingClientRect().bottom ?? 0;
     const covered = Math.max(0, bottom - bar.getBoundingClientRect().top);
     const far = Math.min(covered, picture.getBoundingClientRect().top - Math.max(0, header));
-    if (far >= 1) scrollBy({ top: far, behavior: demoIsCalm() ? "instant" : "smooth" });
+    if (Math.abs(far) >= 1) scrollBy({ top: far, behavior: demoIsCalm() ? "instant" : "smooth" });
   };
   const sizes = new ResizeObserver(follow);
   [picture, ...strip.children].forEach((part) => sizes.observe(part));
