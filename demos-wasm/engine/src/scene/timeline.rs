@@ -237,6 +237,8 @@ impl Timeline {
             {
                 canvas.text(Layer::Front, label, (whole.x + 4, whole.y + 1), Align::Start);
             } else {
+                // The label goes beside a short bar instead of hiding it.
+                canvas.reserve(whole);
                 axis.label(canvas, "tag plain", label, Point { x: whole.center().x, y: whole.center().y });
             }
         }
