@@ -202,7 +202,7 @@ def main():
         write(path, re.sub(pattern, fewer, open(path).read()))
     library = os.path.join(tree, "demos-wasm/src/lib.rs")
     text = open(library).read().replace("#![cfg_attr(not(test), no_std)]", "#![allow(warnings)]")
-    write(library, text.replace("pub mod check;", SWITCH + "pub mod check;", 1))
+    write(library, text.replace("pub mod demos;", SWITCH + "pub mod demos;", 1))
 
     left_out, apart = set(), set()
     while True:
