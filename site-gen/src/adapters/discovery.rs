@@ -34,7 +34,7 @@ pub(crate) struct Discovery {
 
 /// Reads the project at the root that `options` name. `config` is its `site.toml`.
 pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
-    let files = Files::default();
+    let files = Files::new(options.root());
     let root = Folder { path: options.root().to_owned(), files: &files };
     let has_site_toml = options.config.exists();
     let given = options.content.clone().or_else(|| Some(root.join(config.content.as_ref()?)));
@@ -47,6 +47,7 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
             content_folder(folder.as_ref().unwrap_or(&root), has_site_toml && folder.is_none())
         }),
         is_content_overridden: options.content.is_some() || given.is_some() && folder.is_some(),
+        has_other_tool: false,
         folder: folder.unwrap_or_else(|| root.clone()),
         root,
     };
@@ -94,7 +95,7 @@ fn site_below<'a>(root: &Folder<'a>, has_site_toml: bool) -> Option<Folder<'a>> 
     let has_content = |folder: &Folder<'_>| {
         let content = content_folder(folder, false);
         root.contains(&content)
-            && (content != folder.path || detect(folder).any(|found| found.has_pages_here))
+            && (content != folder.path || detect(folder).any(|found| found.has_pages_here || found.is_broken))
     };
     let mut sites =
         SITE_FOLDERS.into_iter().filter_map(|name| subfolder(root, name)).filter(is_site).filter(has_content);
@@ -131,8 +132,13 @@ fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
 
 /// Runs the adapters, and adds what applies to every project.
 fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Project {
-    let projects = ADAPTERS.iter().filter_map(|adapter| adapter.load(site, diagnostics));
-    let mut project = projects.reduce(merge).unwrap_or_else(|| plain_repository::load(site));
+    let mut projects = Vec::new();
+    for adapter in ADAPTERS {
+        projects.extend(
+            adapter.load(&Located { has_other_tool: !projects.is_empty(), ..site.clone() }, diagnostics),
+        );
+    }
+    let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
     project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
     // Templates of new projects say English, whatever the pages are later written in.
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
@@ -146,7 +152,7 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Project {
     let routes = project.links.routes.iter().map(|route| route.trim_matches('/').to_owned());
     project.links.routes = routes.filter(|route| !route.is_empty()).collect();
 
-    project.redirects.extend(hosts::redirects(&site.folder));
+    project.redirects.extend(hosts::redirects(&site.folder, diagnostics));
     let is_literal = |url: &str| !url.contains(['*', ':', '[', '(', '?']);
     project.redirects.retain(|redirect| {
         let (from, to) = (&redirect.from, &redirect.to);

@@ -46,13 +46,14 @@ impl Adapter for Docusaurus {
                 (true, false) => &["docs"],
                 (false, false) => &[],
             },
-            ..Detection::of_scripts(&scripts, None, &[])
+            ..Detection::of_scripts(&scripts)
         }
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let scripts = Scripts::read(&site.folder, FILES);
         scripts.0.first()?;
+        diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
         project.dialect.has_components = true;

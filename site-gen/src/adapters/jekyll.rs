@@ -2,6 +2,7 @@
 
 use super::shared::files::{Folder, Located};
 use super::shared::generated;
+use super::shared::settings::Settings;
 use super::{Adapter, Detection};
 use crate::Diagnostic;
 use crate::markdown::Syntax;
@@ -17,10 +18,10 @@ impl Adapter for Jekyll {
         Detection::default()
     }
 
-    fn load(&self, site: &Located<'_>, _: &mut Vec<Diagnostic>) -> Option<Project> {
-        if !site.folder.has(CONFIG) {
-            return None;
-        }
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+        let settings = Settings::read(&site.folder, &[CONFIG]);
+        settings.main()?;
+        diagnostics.extend(settings.errors());
         let mut project = Project::for_tool(Syntax::default());
         project.dialect.has_macros = true;
         // Many repositories have this file only to choose a theme for GitHub Pages, next to a docsify site.

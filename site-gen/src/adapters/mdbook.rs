@@ -20,9 +20,10 @@ impl Adapter for MdBook {
         Detection::of(&settings, settings.text(&["book.src", "src"]), &[])
     }
 
-    fn load(&self, site: &Located<'_>, _: &mut Vec<Diagnostic>) -> Option<Project> {
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let settings = Settings::read(&site.folder, FILES);
         settings.main()?;
+        diagnostics.extend(settings.errors());
         let mut project = Project::for_tool(Syntax {
             tab_and_term_ids: true,
             preprocessor_directives: true,

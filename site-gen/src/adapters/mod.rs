@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use discovery::{Discovery, discover};
 
-use self::shared::files::{ConfigFile, Folder, Located};
+use self::shared::files::{Folder, Located};
 use self::shared::scripts::Scripts;
 use self::shared::settings::Settings;
 use crate::Diagnostic;
@@ -52,6 +52,8 @@ struct Detection {
     config: Option<PathBuf>,
     /// Whether `config` has a name that other programs use too, so that it does not mark a site by itself.
     is_ambiguous: bool,
+    /// Whether the configuration cannot be parsed, so that the location of the content is unknown.
+    is_broken: bool,
     /// The content folder that the configuration names, as written.
     named_content: Option<String>,
     /// Whether the pages are in this very folder, unless the configuration names another.
@@ -67,27 +69,14 @@ impl Detection {
         named_content: Option<String>,
         default_content: &'static [&'static str],
     ) -> Self {
-        let found = |file: &ConfigFile| Self {
-            config: Some(file.path.clone()),
-            named_content,
-            default_content,
-            ..Self::default()
-        };
-        settings.main().map(found).unwrap_or_default()
+        let Some(file) = settings.main() else { return Self::default() };
+        let is_broken = settings.errors().next().is_some();
+        Self { config: Some(file.path.clone()), is_broken, named_content, default_content, ..Self::default() }
     }
 
     /// For a tool that is configured in JavaScript. Empty if it has no main script.
-    fn of_scripts(
-        scripts: &Scripts,
-        named_content: Option<String>,
-        default_content: &'static [&'static str],
-    ) -> Self {
-        let found = |path: &Path| Self {
-            config: Some(path.to_owned()),
-            named_content,
-            default_content,
-            ..Self::default()
-        };
-        scripts.main_path().map(found).unwrap_or_default()
+    fn of_scripts(scripts: &Scripts) -> Self {
+        let is_broken = scripts.errors().next().is_some();
+        Self { config: scripts.main_path().map(Path::to_owned), is_broken, ..Self::default() }
     }
 }

@@ -21,7 +21,7 @@ pub(super) fn load(site: &Located<'_>) -> Project {
 pub(super) fn name(root: &Folder<'_>, has_site_toml: bool) -> Option<String> {
     let read = |name: &str| root.file_at(&root.join(name));
     let package = MANIFESTS.into_iter().find_map(|(file, pointer)| {
-        let manifest = serde_json::Value::Object(read(file)?.table().clone());
+        let manifest = serde_json::Value::Object(read(file)?.table());
         Some(manifest.pointer(pointer)?.as_str()?.rsplit('/').next()?.to_owned())
     });
     let go_module = || {

@@ -26,12 +26,13 @@ pub(super) struct Starlight;
 
 impl Adapter for Starlight {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        Detection::of_scripts(&Scripts::read(folder, FILES), None, &[])
+        Detection::of_scripts(&Scripts::read(folder, FILES))
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let scripts = Scripts::read(&site.folder, FILES);
         let pages = scripts.main_path()?.with_file_name("src/pages");
+        diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("starlight", &mut project);
         project.pages.underscore_partials = true;

@@ -39,8 +39,9 @@ impl Adapter for VitePress {
         }
     }
 
-    fn load(&self, site: &Located<'_>, _: &mut Vec<Diagnostic>) -> Option<Project> {
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let scripts = read(&site.folder, &own_folder(site)?);
+        diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
         project.dialect.has_macros = true;

@@ -77,6 +77,7 @@ fn said(cause: &(dyn Any + Send)) -> &str {
 pub(crate) fn yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Box<serde_saphyr::Error>> {
     let options = serde_saphyr::options! {
         duplicate_keys: serde_saphyr::DuplicateKeyPolicy::LastWins,
+        non_finite_float_policy: serde_saphyr::NonFiniteFloatPolicy::AsString,
         alias_limits: serde_saphyr::alias_limits! { max_total_replayed_events: 1_000 + 4 * text.len() },
     };
     serde_saphyr::from_str_with_options(text, options).map_err(Box::new)

@@ -17,6 +17,7 @@ pub(crate) mod parallel;
 pub(crate) mod path;
 pub(crate) mod progress;
 pub(crate) mod rules;
+pub(crate) mod text;
 pub(crate) mod typography;
 pub(crate) mod url;
 pub(crate) mod values;

@@ -1,6 +1,73 @@
-//! Lookups in parsed YAML, TOML and JSON.
+//! Parses YAML, TOML and JSON, and looks up values in the result.
 
-use serde_json::Value;
+use serde_json::{Map, Value};
+
+use super::diagnostic::Diagnostic;
+use super::guard;
+
+/// The format of a configuration file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Format {
+    Json,
+    Toml,
+    Yaml,
+}
+
+/// Parses the text of `file`, whose top level must be a table or empty.
+///
+/// # Errors
+/// Returns a `config` error with the line and column of the mistake.
+pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String, Value>, Box<Diagnostic>> {
+    let parsed = match format {
+        Format::Toml => toml::from_str(text)
+            .map_err(|error| (error.message().to_owned(), error.span().unwrap_or_default().start)),
+        Format::Json => serde_json::from_str(text)
+            .map_err(|error| (error.to_string(), offset(text, error.line(), error.column()))),
+        Format::Yaml
+            if text.lines().all(|line| matches!(line.split('#').next().map(str::trim), Some("" | "---"))) =>
+        {
+            Ok(Value::Null)
+        }
+        Format::Yaml => yaml(text),
+    };
+    let (reason, at) = match parsed {
+        Ok(Value::Object(table)) => return Ok(table),
+        Ok(Value::Null) => return Ok(Map::new()),
+        Ok(_) => ("expected keys and values".to_owned(), 0),
+        Err(failure) => failure,
+    };
+    // The position is part of the diagnostic.
+    let reason = reason.lines().next().and_then(|line| line.split(" at line ").next()).unwrap_or_default();
+    let name = format!("{format:?}").to_uppercase();
+    let problem = Diagnostic::error("config", file, format!("this file is not valid {name}: {reason}"));
+    Err(Box::new(
+        problem
+            .at(text, at..at + 1)
+            .hint("fix the syntax; nothing is published while the configuration cannot be read"),
+    ))
+}
+
+/// On failure, returns the reason and its byte offset.
+fn yaml(text: &str) -> Result<Value, (String, usize)> {
+    let parsed = guard::tried(|| guard::yaml(text)).ok_or(("the parser failed".to_owned(), 0))?;
+    parsed.map_err(|error| {
+        let number = |number| usize::try_from(number).unwrap_or(1);
+        let at = error.location().map_or(0, |at| offset(text, number(at.line()), number(at.column())));
+        (error.without_snippet().to_string(), at)
+    })
+}
+
+/// The byte offset of a line and a column, both counted from 1.
+fn offset(text: &str, line: usize, column: usize) -> usize {
+    let start: usize = text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
+    start
+        + text[start..]
+            .chars()
+            .take(column.saturating_sub(1))
+            .take_while(|c| *c != '\n')
+            .map(char::len_utf8)
+            .sum::<usize>()
+}
 
 /// The value of a key, ignoring case. A list of tables is searched like one table.
 pub(crate) fn member<'a>(value: &'a Value, key: &str) -> Option<&'a Value> {

@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 
 use crate::adapters::{self, Discovery};
+use crate::base::rules::RuleId;
+use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
 use crate::site::project::Project;
 use crate::{BuildOptions, Diagnostic, Error, Severity};
@@ -13,7 +15,7 @@ pub(crate) struct Found {
     pub(crate) folders: Folders,
     /// Problems of the configuration files.
     pub(crate) diagnostics: Vec<Diagnostic>,
-    /// Whether another tool's configuration could not be read, so that we do not know which pages may be published.
+    /// Whether a configuration file could not be read, so that we do not know which pages may be published.
     pub(crate) is_incomplete: bool,
     /// The configuration files that were looked for, whether or not they exist.
     pub(crate) files: Vec<PathBuf>,
@@ -52,18 +54,22 @@ pub(crate) fn discover_leniently(options: &BuildOptions) -> Found {
 
 fn site_toml(options: &BuildOptions) -> Result<(Config, Vec<Diagnostic>), Error> {
     let file = &options.config;
-    match std::fs::read_to_string(file) {
+    match text::read(file) {
         Ok(text) => Ok(Config::parse(&file.display().to_string(), &text)),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound && !options.config_required => {
+        Err(ReadError::Io(error))
+            if error.kind() == std::io::ErrorKind::NotFound && !options.config_required =>
+        {
             Ok(Default::default())
         }
-        Err(error) => Err(Error::io("read the configuration", file)(error)),
+        Err(ReadError::Io(error)) => Err(Error::io("read the configuration", file)(error)),
+        Err(error) => Ok((Config::default(), vec![error.diagnostic(file.display().to_string())])),
     }
 }
 
 fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnostic>) -> Found {
     let Discovery { project, content, diagnostics: of_tools, files } = adapters::discover(options, &config);
-    let is_incomplete = of_tools.iter().any(|problem| problem.severity == Severity::Error);
+    let is_incomplete = diagnostics.iter().any(|problem| problem.is(RuleId::Encoding))
+        || of_tools.iter().any(|problem| problem.severity == Severity::Error);
     diagnostics.extend(of_tools);
     let folders = folders(options, &config, &project, content);
     Found { config: config.with_project(project, options), folders, diagnostics, is_incomplete, files }

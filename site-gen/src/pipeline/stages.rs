@@ -8,6 +8,7 @@ use super::build_record::Record;
 use super::discover::{Folders, Found};
 use crate::base::output::{Destination, Staged};
 use crate::base::path::SourcePath;
+use crate::base::rules::RuleId;
 use crate::base::{guard, parallel};
 use crate::demos::{self, Bundle};
 use crate::lints::policy::{self, Problems};
@@ -120,6 +121,9 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
         policy::retain_linked(&mut omitted, &site);
     }
     site.mark_reported(&omitted);
+    let undecodable: Vec<_> =
+        problems.content.iter().filter(|problem| problem.is(RuleId::Encoding)).cloned().collect();
+    site.mark_reported(&undecodable);
 
     problems.add_omitted(omitted, &site, &config, &folders.content);
     problems.add_assembly(assembly, &site, &config);

@@ -140,7 +140,7 @@ impl Sources {
     /// The files of the project, beyond the watched folders, that a page may bring in or show. They needn't exist yet, and
     /// one too many only costs a build.
     fn named_outside(&self, page: &Path) -> Vec<PathBuf> {
-        let text = std::fs::read_to_string(page).unwrap_or_default();
+        let text = crate::base::text::read(page).unwrap_or_default();
         let beside = page.parent().unwrap_or(page);
         let included =
             includes(&text).flat_map(|line| include_candidates(line.file, beside, &self.content, &self.root));

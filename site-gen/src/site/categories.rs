@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+
 use super::folders::FolderContents;
 use super::{NAME_MAX, Page, Site, join, links, titles};
 use crate::Diagnostic;
-use crate::base::guard::tried;
+use crate::base::{text, values};
 use crate::markdown::Document;
 
 impl Site {
@@ -21,19 +23,17 @@ impl Site {
             else {
                 continue;
             };
-            match tried(|| crate::base::guard::yaml(&String::from_utf8_lossy(&bytes)).ok()).flatten() {
-                Some(category) => group.category = category,
-                None => problems.push(
-                    Diagnostic::warning("config", name, "this is neither JSON nor YAML")
-                        .hint("mend it, or its folder keeps its own name and place"),
-                ),
+            let text = text::decode(bytes.to_vec()).map_err(|error| Box::new(error.diagnostic(&name)));
+            match text.and_then(|text| values::parse(&name, &text, values::Format::Yaml)) {
+                Ok(category) => group.category = Value::Object(category),
+                Err(problem) => problems.push(*problem),
             }
         }
         problems
     }
 
     /// Gives a folder the name, the page and the description that Docusaurus is told.
-    pub(super) fn apply_category(&mut self, path: &str, category: &serde_json::Value) {
+    pub(super) fn apply_category(&mut self, path: &str, category: &Value) {
         let Some(folder) = self.folders.get_mut(path) else { return };
         let link = &category["link"];
         let id = link["id"].as_str().and_then(|id| id.rsplit('/').next());

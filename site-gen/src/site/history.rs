@@ -26,9 +26,7 @@ pub(crate) fn mark_outdated(site: &mut Site, content: &Path, config: &Config) ->
     let texts = texts(content, &names).unwrap_or_default();
     let is_final = texts.iter().flatten().count() == asked.len();
     for (Asked { page, today, .. }, then) in asked.into_iter().zip(texts) {
-        // Git may have changed how lines end.
-        let lines = |text: &str| text.trim_start_matches('\u{feff}').replace('\r', "");
-        site.pages[page].is_outdated = then.is_some_and(|then| lines(&then) != lines(&today));
+        site.pages[page].is_outdated = then.is_some_and(|then| then != today);
     }
     is_final
 }
@@ -91,7 +89,7 @@ fn answers(said: &[u8]) -> Vec<Option<String>> {
         let mut words = head.rsplit(' ');
         let length = words.next().and_then(|length| length.parse::<usize>().ok());
         let text = length.filter(|_| words.next() == Some("blob")).and_then(|length| rest.get(..length));
-        answers.push(text.map(|text| String::from_utf8_lossy(text).into_owned()));
+        answers.push(text.map(|text| crate::base::text::decode(text.to_vec()).unwrap_or_default()));
         rest = text.and_then(|text| rest.get(text.len() + 1..)).unwrap_or(rest);
     }
     answers

@@ -119,7 +119,6 @@ fn a_key_counts_only_at_its_own_place_whatever_python_has_beside_it() {
         (("hugo.toml", "[markup.x]\ntitle = true\n[params]\ntitle = 'Mill'".to_owned()), "Mill|"),
         (("hugo.yaml", "menu:\n- title: No\n  x: 1\nTitle: Mill".to_owned()), "Mill|"),
         (("mkdocs.yml", format!("{python}site_name: >-\n  Mill\ndocs_dir: content")), "Mill|"),
-        (("mkdocs.yml", "a: [\nsite_name: Mill".to_owned()), "Mill|"),
         (("mkdocs.yml", "site_name: !ENV NAME".to_owned()), "Front|"),
     ] {
         assert!(page(&configured((config.0, &config.1), "# Front"), "").starts_with(title), "{config:?}");

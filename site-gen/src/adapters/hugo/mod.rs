@@ -48,13 +48,14 @@ impl Adapter for Hugo {
         let settings = read(folder);
         let detection = Detection::of(&settings, content_folder(&settings), &[]);
         // Many programs have a `config.toml`.
-        let is_site = folder.has("content") || settings.files.iter().any(|file| is_named_hugo(file));
-        Detection { is_ambiguous: !is_site, ..detection }
+        let is_known = folder.has("content") || settings.files.iter().any(|file| is_named_hugo(file));
+        Detection { is_ambiguous: !is_known, ..detection }
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let settings = read(&site.folder);
-        settings.main().filter(|_| !site.is_whole_folder() || is_set(&settings, "baseURL"))?;
+        settings.main().filter(|_| is_site(site, &settings))?;
+        diagnostics.extend(settings.errors());
         let own = default_language(&settings);
         let mut project = Project::for_tool(Syntax {
             short_table_headers: true,
@@ -98,13 +99,29 @@ fn read(folder: &Folder<'_>) -> Settings {
     Settings::read_with(folder, FILES, keys)
 }
 
+/// Whether a file that cannot be parsed is likely to be Hugo's, although it cannot say so.
+fn is_broken_site(site: &Located<'_>, settings: &Settings) -> bool {
+    let has_own_folders =
+        ["archetypes", "layouts", "config/_default"].iter().any(|name| site.folder.has(name));
+    let mut broken = settings.files.iter().filter(|file| file.table_error().is_some());
+    broken.any(|file| has_own_folders || is_named_hugo(file) || file.text.to_lowercase().contains("baseurl"))
+}
+
+/// Whether the configuration is Hugo's. Many programs have a `config.toml`, so that name needs further evidence.
+fn is_site(site: &Located<'_>, settings: &Settings) -> bool {
+    let has_own_name = settings.files.iter().any(|file| is_named_hugo(file));
+    is_set(settings, "baseURL")
+        || is_broken_site(site, settings)
+        || !site.is_whole_folder() && (has_own_name || !site.has_other_tool)
+}
+
 fn is_named_hugo(file: &ConfigFile) -> bool {
     file.path.file_stem().is_some_and(|stem| stem == "hugo")
 }
 
 /// The top-level keys of a file. A file such as `params.toml` holds the value of the key that it is named after.
 fn keys(file: &ConfigFile) -> Table {
-    let table = file.table().clone();
+    let table = file.table();
     match file.path.file_stem().and_then(|stem| stem.to_str()) {
         Some(key) if !matches!(key, "hugo" | "config") && !table.contains_key(key) => {
             Table::from_iter([(key.to_owned(), Value::Object(table))])

@@ -24,7 +24,10 @@ pub(super) fn read(site: &Located<'_>, project: &mut Project) {
         {
             let relative = path.strip_prefix(&folder).unwrap_or(&path).to_string_lossy().replace('\\', "/");
             let Some((name, "html" | "md")) = relative.rsplit_once('.') else { continue };
-            let template = site.root.file_inside(&path).filter(|file| !file.text.contains("<script"));
+            let template = site
+                .root
+                .file_inside(&path)
+                .filter(|file| file.unreadable.is_none() && !file.text.contains("<script"));
             if let Some(output) = template.and_then(|file| expand(&file.text, &project.includes)) {
                 project.includes.shortcodes.entry(name.to_owned()).or_insert(output);
             }

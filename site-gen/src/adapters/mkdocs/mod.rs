@@ -31,6 +31,7 @@ impl Adapter for MkDocs {
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let settings = read(&site.folder);
         let file = settings.main()?;
+        diagnostics.extend(settings.errors());
         let mut project = Project::for_tool(Syntax {
             code_language_prefix: true,
             tab_and_term_ids: true,
@@ -73,8 +74,11 @@ fn read(folder: &Folder<'_>) -> Settings {
 
 /// The top-level keys of a file. Zensical has them in the table `project`.
 fn keys(file: &ConfigFile) -> Table {
-    let project = file.table().get("project").and_then(Value::as_object);
-    project.filter(|_| file.path.ends_with("zensical.toml")).unwrap_or(file.table()).clone()
+    let mut table = file.table();
+    match table.remove("project") {
+        Some(Value::Object(project)) if file.path.ends_with("zensical.toml") => project,
+        _ => table,
+    }
 }
 
 /// The entries of `plugins` or `markdown_extensions` that are not disabled, with their options. Either may be a list or a table.

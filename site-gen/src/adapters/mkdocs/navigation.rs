@@ -50,10 +50,10 @@ fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usiz
 }
 
 impl Contents {
-    /// Reads the `nav` setting from the text of a `mkdocs.yml`.
+    /// Reads the `nav` setting from the text of a `mkdocs.yml`. It is empty if the text is not valid YAML.
     #[must_use]
     pub fn of_mkdocs(text: &str) -> Self {
-        read(&Value::Object(settings::parse(Path::new("mkdocs.yml"), text)))
+        read(&Value::Object(settings::parse(Path::new("mkdocs.yml"), text).unwrap_or_default()))
     }
 }
 

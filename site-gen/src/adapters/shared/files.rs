@@ -2,12 +2,15 @@
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
+use std::fs::Metadata;
 use std::path::{Component, Path, PathBuf};
 use std::rc::Rc;
 
 use super::settings::{self, Table};
+use crate::Diagnostic;
 use crate::base::javascript::{self, Node};
 use crate::base::path::is_open;
+use crate::base::text;
 use crate::markdown::is_plain;
 
 /// A configuration file. It is parsed on first use.
@@ -16,14 +19,31 @@ pub(in crate::adapters) struct ConfigFile {
     /// As a person would type it.
     pub(in crate::adapters) path: PathBuf,
     pub(in crate::adapters) text: String,
-    table: OnceCell<Table>,
+    /// Why the file could not be read. Its text is then empty.
+    pub(in crate::adapters) unreadable: Option<Diagnostic>,
+    table: OnceCell<Result<Table, Box<Diagnostic>>>,
     nodes: OnceCell<Vec<Node>>,
 }
 
 impl ConfigFile {
-    /// The file as YAML, TOML or JSON, depending on its extension.
-    pub(in crate::adapters) fn table(&self) -> &Table {
+    /// The file as YAML, TOML or JSON, depending on its extension; empty if it is invalid.
+    pub(in crate::adapters) fn table(&self) -> Table {
+        self.parsed().clone().unwrap_or_default()
+    }
+
+    /// Why [`ConfigFile::table`] is not what the file says.
+    pub(in crate::adapters) fn table_error(&self) -> Option<Diagnostic> {
+        self.unreadable.clone().or_else(|| self.parsed().as_ref().err().map(|problem| (**problem).clone()))
+    }
+
+    fn parsed(&self) -> &Result<Table, Box<Diagnostic>> {
         self.table.get_or_init(|| settings::parse(&self.path, &self.text))
+    }
+
+    /// A `config` error at the first occurrence of `text` in the file.
+    pub(in crate::adapters) fn error_at(&self, text: &str, message: String) -> Diagnostic {
+        let span = self.text.find(text).map_or(0..0, |start| start..start + text.len());
+        Diagnostic::error("config", self.path.display().to_string(), message).at(&self.text, span)
     }
 
     /// The file as JavaScript. A JSON file is a module that exports its value.
@@ -36,27 +56,51 @@ impl ConfigFile {
 }
 
 /// All configuration files that were asked for, whether or not they exist.
-#[derive(Debug, Default)]
-pub(in crate::adapters) struct Files(RefCell<BTreeMap<PathBuf, Option<Rc<ConfigFile>>>>);
+#[derive(Debug)]
+pub(in crate::adapters) struct Files {
+    /// The project's root, canonical.
+    root: PathBuf,
+    cache: RefCell<BTreeMap<PathBuf, Option<Rc<ConfigFile>>>>,
+}
 
 impl Files {
     /// The paths to watch for changes.
     pub(in crate::adapters) fn requested(&self) -> Vec<PathBuf> {
-        self.0.borrow().keys().cloned().collect()
+        self.cache.borrow().keys().cloned().collect()
     }
 
-    fn get(&self, path: &Path, is_allowed: impl FnOnce() -> bool) -> Option<Rc<ConfigFile>> {
+    pub(in crate::adapters) fn new(root: &Path) -> Self {
+        Self { root: root.canonicalize().unwrap_or_default(), cache: RefCell::default() }
+    }
+
+    /// Returns `None` if there is no such file. A file is only read if it is in the project and not hidden, or if `is_trusted`.
+    fn get(&self, path: &Path, is_trusted: impl FnOnce(&Metadata) -> bool) -> Option<Rc<ConfigFile>> {
         let key = path.components().filter(|part| *part != Component::CurDir).collect();
         let read = || {
-            let text = is_allowed().then(|| std::fs::read_to_string(path).ok())??;
+            let metadata = path.symlink_metadata().ok().filter(|_| !path.is_dir())?;
+            let name = path.display().to_string();
+            let is_allowed = is_trusted(&metadata)
+                || path.canonicalize().is_ok_and(|real| is_open(&self.root, &real) && real.is_file());
+            let text = if is_allowed {
+                text::read(path).map_err(|error| Box::new(error.diagnostic(name)))
+            } else {
+                let message = "this is not a regular file inside the project, so it is not read";
+                Err(Box::new(
+                    Diagnostic::error("config", name, message)
+                        .hint("replace it with a copy of the file that it refers to"),
+                ))
+            };
+            let unreadable = text.as_ref().err().map(|problem| (**problem).clone());
+            let (path, text) = (path.to_owned(), text.unwrap_or_default());
             Some(Rc::new(ConfigFile {
-                path: path.to_owned(),
+                path,
                 text,
+                unreadable,
                 table: OnceCell::new(),
                 nodes: OnceCell::new(),
             }))
         };
-        self.0.borrow_mut().entry(key).or_insert_with(read).clone()
+        self.cache.borrow_mut().entry(key).or_insert_with(read).clone()
     }
 }
 
@@ -100,17 +144,17 @@ impl Folder<'_> {
 
     /// Like [`Folder::file`], by a full path.
     pub(in crate::adapters) fn file_inside(&self, path: &Path) -> Option<Rc<ConfigFile>> {
-        self.files.get(path, || self.contains(path))
+        self.files.get(path, |_| false)
     }
 
-    /// Reads a file that an adapter found by itself, possibly in a hidden folder. It must not be a symbolic link.
+    /// Reads a file that an adapter found by itself, possibly in a hidden folder.
     pub(in crate::adapters) fn file_at(&self, path: &Path) -> Option<Rc<ConfigFile>> {
-        self.files.get(path, || path.symlink_metadata().is_ok_and(|metadata| metadata.is_file()))
+        self.files.get(path, Metadata::is_file)
     }
 }
 
 /// A project whose folders are known.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(in crate::adapters) struct Located<'a> {
     /// The project's root: the folder of `site.toml`, whether or not that exists.
     pub(in crate::adapters) root: Folder<'a>,
@@ -120,6 +164,8 @@ pub(in crate::adapters) struct Located<'a> {
     pub(in crate::adapters) content: PathBuf,
     /// Whether the user chose the content folder in place of the tool's own.
     pub(in crate::adapters) is_content_overridden: bool,
+    /// Whether an adapter earlier in the list has recognized the project.
+    pub(in crate::adapters) has_other_tool: bool,
 }
 
 impl Located<'_> {

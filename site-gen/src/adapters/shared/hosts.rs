@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::files::Folder;
 use super::settings::Settings;
+use crate::Diagnostic;
 use crate::site::project::Redirect;
 
 /// Files with a list `redirects`, and the keys of the old and the new URL in it.
@@ -15,13 +16,18 @@ const LISTS: [&str; 5] =
     ["_redirects", "static/_redirects", "public/_redirects", "docs/_redirects", "docs/public/_redirects"];
 
 /// Reads the redirects of all hosts.
-pub(in crate::adapters) fn redirects(folder: &Folder<'_>) -> Vec<Redirect> {
+pub(in crate::adapters) fn redirects(
+    folder: &Folder<'_>,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Vec<Redirect> {
     let mut all = Vec::new();
     for (name, keys) in TABLES {
         let host = Settings::read(folder, &[name]);
+        diagnostics.extend(host.errors());
         all.extend(host.items("redirects").filter_map(|entry| from_table(entry, keys)));
     }
     for file in LISTS.iter().filter_map(|name| folder.file_at(&folder.join(name))) {
+        diagnostics.extend(file.unreadable.clone());
         all.extend(file.text.lines().filter_map(from_line));
     }
     all

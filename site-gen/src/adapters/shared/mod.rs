@@ -3,6 +3,7 @@
 pub(super) mod files;
 pub(super) mod folders;
 pub(super) mod hosts;
+mod javascript_syntax;
 pub(super) mod scripts;
 pub(super) mod settings;
 pub(super) mod sidebar;

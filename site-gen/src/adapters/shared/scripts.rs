@@ -6,6 +6,8 @@ use std::rc::Rc;
 use foldhash::HashMap;
 
 use super::files::{ConfigFile, Folder};
+use super::javascript_syntax;
+use crate::Diagnostic;
 use crate::base::javascript::{self, Node};
 use crate::base::path::linked_path;
 use crate::site::project::{Mount, Project, Redirect};
@@ -146,6 +148,25 @@ impl Scripts {
                 .filter_map(|path| Some(Script { file: folder.file_at(&path)?, path }))
                 .collect(),
         )
+    }
+
+    /// The errors of the scripts that could not be read, or whose brackets or quotes do not match. An adapter must report them.
+    pub(in crate::adapters) fn errors(&self) -> impl Iterator<Item = Diagnostic> {
+        self.0.iter().filter_map(|Script { path, file }| {
+            file.unreadable.clone().or_else(|| {
+                let (at, reason) = javascript_syntax::first_error(&file.text)?;
+                let problem = Diagnostic::error(
+                    "config",
+                    path.display().to_string(),
+                    format!("this file is not valid JavaScript: {reason}"),
+                );
+                Some(
+                    problem
+                        .at(&file.text, at..at + 1)
+                        .hint("fix the syntax; nothing is published while the configuration cannot be read"),
+                )
+            })
+        })
     }
 
     /// The scripts that hold the site's configuration.

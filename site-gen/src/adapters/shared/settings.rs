@@ -6,8 +6,8 @@ use std::rc::Rc;
 use serde_json::{Map, Value};
 
 use super::files::{ConfigFile, Folder};
-use crate::base::guard::{self, tried};
-use crate::base::values;
+use crate::Diagnostic;
+use crate::base::values::{self, Format};
 
 /// The top-level keys of a file.
 pub(in crate::adapters) type Table = Map<String, Value>;
@@ -22,7 +22,7 @@ pub(in crate::adapters) struct Settings {
 impl Settings {
     /// Reads the files that exist. If several have the same top-level key, the first one counts.
     pub(in crate::adapters) fn read(folder: &Folder<'_>, names: &[&str]) -> Self {
-        Self::read_with(folder, names, |file| file.table().clone())
+        Self::read_with(folder, names, ConfigFile::table)
     }
 
     /// Like [`Settings::read`], with a function that returns the top-level keys of each file.
@@ -34,6 +34,22 @@ impl Settings {
         let files: Vec<_> = names.iter().filter_map(|name| folder.file(name)).collect();
         let values = Value::Object(files.iter().rev().flat_map(|file| keys(file)).collect());
         Self { files, values }
+    }
+
+    /// The errors of the files that could not be read or parsed. An adapter must report them.
+    pub(in crate::adapters) fn errors(&self) -> impl Iterator<Item = Diagnostic> {
+        self.files.iter().filter_map(|file| file.table_error())
+    }
+
+    /// A `config` error at the first occurrence of `text` in the files.
+    pub(in crate::adapters) fn error_at(&self, text: &str, message: String) -> Option<Diagnostic> {
+        Some(
+            self.files
+                .iter()
+                .find(|file| file.text.contains(text))
+                .or(self.files.first())?
+                .error_at(text, message),
+        )
     }
 
     /// The first file, if there is any.
@@ -71,34 +87,31 @@ pub(in crate::adapters) fn strings(value: Option<&Value>) -> impl Iterator<Item 
 }
 
 /// Parses a file in the format that its extension names.
-pub(in crate::adapters) fn parse(path: &Path, text: &str) -> Table {
-    let text = text.trim_start_matches('\u{feff}');
+pub(in crate::adapters) fn parse(path: &Path, text: &str) -> Result<Table, Box<Diagnostic>> {
+    let name = path.display().to_string();
     match path.extension().and_then(|extension| extension.to_str()) {
-        Some("toml") => toml::from_str(text).unwrap_or_default(),
-        Some("json") => serde_json::from_str(text).unwrap_or_default(),
-        _ => yaml(text),
+        Some("toml") => values::parse(&name, text, Format::Toml),
+        Some("json") => values::parse(&name, text, Format::Json),
+        _ => {
+            values::parse(&name, &text.lines().map(without_tag).collect::<Vec<_>>().join("\n"), Format::Yaml)
+        }
     }
 }
 
-/// Parses YAML. A syntax error drops the top-level key that contains it.
-fn yaml(text: &str) -> Table {
-    let read =
-        |lines: &[String]| -> Option<Table> { tried(|| guard::yaml(&lines.join("\n")).ok()).flatten() };
-    let lines: Vec<String> = text.lines().map(without_tag).collect();
-    read(&lines).unwrap_or_else(|| {
-        lines.chunk_by(|_, next| !next.starts_with(char::is_alphabetic)).filter_map(read).flatten().collect()
-    })
-}
-
-/// Removes a value that only Python can evaluate, such as `!ENV NAME` or `!!python/name:a.b`. `!ENV [NAME, b]` becomes `b`.
-fn without_tag(line: &str) -> String {
+/// Replaces a value that only Python can evaluate, such as `!ENV NAME` or `!!python/name:a.b`, with null. `!ENV [NAME, b]` becomes `b`.
+pub(in crate::adapters) fn without_tag(line: &str) -> String {
     let Some((before, tag)) = line.split_once(" !") else { return line.to_owned() };
-    let default =
-        tag.strip_prefix("ENV [").and_then(|list| list.trim_end().strip_suffix(']')?.rsplit_once(','));
-    let is_value = before.trim_end().ends_with([':', '-']) && !before.contains(['"', '\'', '[', '{']);
-    if is_value {
-        format!("{before}{}", default.map_or(String::new(), |(_, value)| format!(" {value}")))
-    } else {
-        line.to_owned()
+    let is_quoted = ['"', '\''].iter().any(|quote| before.matches(*quote).count() % 2 == 1);
+    if !before.trim_end().ends_with([':', '-']) || is_quoted || before.contains(['[', '{']) {
+        return line.to_owned();
+    }
+    let (name, argument) = tag.split_once(' ').unwrap_or((tag, ""));
+    let argument = argument.split(" #").next().unwrap_or_default().trim();
+    let continues = argument.matches(['[', '{']).count() > argument.matches([']', '}']).count();
+    match argument.strip_prefix('[').and_then(|list| list.strip_suffix(']')?.rsplit_once(',')) {
+        Some((_, default)) if name == "ENV" => format!("{before} {default}"),
+        _ if continues => format!("{before} {argument}"),
+        _ if name.starts_with('!') && !name.starts_with("!python") => line.to_owned(),
+        _ => before.to_owned(),
     }
 }

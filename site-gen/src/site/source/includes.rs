@@ -5,14 +5,17 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 
 use super::{SourceTree, relative};
 use crate::base::images::{self, is_picture, outside_url, shared_files, shared_url};
 use crate::base::parallel;
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
+use crate::base::text;
 use crate::markdown::{DEFINITIONS, Included, MACROS, Wanted, folder_of, includes, link_definition};
 use crate::site::project::{Layout, Mount, Project, mounted};
+use crate::{Diagnostic, Severity};
 
 /// The bytes of a file that pages can bring in, at most.
 const INCLUDED_MAX: u64 = 1 << 20;
@@ -47,6 +50,10 @@ impl SourceTree {
             );
             (path, included, brought, shown)
         });
+        let mut unreadable = sandbox.unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
+        // A file that is also a page has been reported already.
+        self.problems.iter().for_each(|problem| drop(unreadable.remove(&problem.file)));
+        self.problems.extend(unreadable.into_values());
         for (path, included, brought, shown) in read {
             self.brought.extend(brought.into_iter().filter(|other| other != path));
             for (url, file) in shown {
@@ -95,13 +102,21 @@ struct Sandbox<'a> {
     site: PathBuf,
     content: PathBuf,
     project: &'a Project,
+    /// Warnings for the files that could not be read, by path.
+    unreadable: Mutex<BTreeMap<String, Diagnostic>>,
 }
 
 impl<'a> Sandbox<'a> {
     fn new(content: &Path, root: &Path, project: &'a Project) -> Option<Self> {
         let (root, content) = (fs::canonicalize(root).ok()?, fs::canonicalize(content).ok()?);
         let site = project.layout.tool_folder.as_ref().and_then(|folder| fs::canonicalize(folder).ok());
-        Some(Self { site: site.unwrap_or_else(|| root.clone()), root, content, project })
+        Some(Self {
+            site: site.unwrap_or_else(|| root.clone()),
+            root,
+            content,
+            project,
+            unreadable: Mutex::default(),
+        })
     }
 
     /// The link definitions that apply to every page: the line of each, by its label.
@@ -159,7 +174,15 @@ impl<'a> Sandbox<'a> {
         let file = self
             .open(place)
             .filter(|file| fs::metadata(file).is_ok_and(|meta| meta.len() <= INCLUDED_MAX))?;
-        fs::read_to_string(&file).ok().map(|text| (file, text))
+        let text = text::read(&file).inspect_err(|error| {
+            let problem =
+                Diagnostic { severity: Severity::Warning, ..error.diagnostic(self.path_of(&file).as_str()) };
+            self.unreadable
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .insert(problem.file.clone(), problem);
+        });
+        Some((file, text.ok()?))
     }
 
     /// What a page brings in, and what that does; and the paths of the Markdown among it.

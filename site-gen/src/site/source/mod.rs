@@ -20,10 +20,9 @@ pub(crate) use theme::is_built_in;
 
 use crate::base::parallel;
 use crate::base::path::{SourcePath, is_hidden, is_open};
+use crate::base::text::{self, ReadError};
 use crate::markdown::Included;
 use crate::{Diagnostic, Error};
-
-const BYTE_ORDER_MARK: &[u8] = b"\xEF\xBB\xBF";
 
 /// So many symbolic links to folders are followed. Two in each of a few folders would double the site with each.
 const LINKED_FOLDERS_MAX: usize = 100;
@@ -106,30 +105,15 @@ impl SourceTree {
     }
 
     fn add_as(&mut self, path: SourcePath, file: &Path) {
-        let mut bytes = match fs::read(file) {
-            Ok(bytes) => bytes,
-            Err(problem) => {
-                let message = format!("cannot read this file: {problem}");
-                self.problems.push(Diagnostic::error("unreadable", path.as_str(), message));
-                return;
-            }
+        let added = if path.is_markdown() {
+            // CommonMark requires this replacement, because HTML cannot hold the character.
+            let page = text::read(file)
+                .map(|text| if text.contains('\0') { text.replace('\0', "\u{FFFD}") } else { text });
+            page.map(|text| drop(self.pages.insert(path.clone(), text.into())))
+        } else {
+            fs::read(file).map_err(ReadError::Io).map(|bytes| drop(self.files.insert(path.clone(), bytes)))
         };
-        if !path.is_markdown() {
-            self.files.insert(path, bytes);
-            return;
-        }
-        // A byte order mark is no text, and would hide what stands at the very top: front matter, the first heading.
-        if bytes.starts_with(BYTE_ORDER_MARK) {
-            bytes.drain(..BYTE_ORDER_MARK.len());
-        }
-        match String::from_utf8(bytes) {
-            Ok(text) => {
-                // As CommonMark asks: HTML can't hold it.
-                let text = if text.contains('\0') { text.replace('\0', "\u{FFFD}") } else { text };
-                self.pages.insert(path, text.into());
-            }
-            Err(problem) => self.problems.push(not_utf8(&path, &problem)),
-        }
+        self.problems.extend(added.err().map(|error| error.diagnostic(path.as_str())));
     }
 }
 
@@ -176,16 +160,6 @@ fn unwalkable(root: &Path, problem: &walkdir::Error) -> Diagnostic {
             .hint("remove it, or create what it points to");
     }
     Diagnostic::error("unreadable", path, format!("cannot read this{cause}"))
-}
-
-fn not_utf8(path: &SourcePath, problem: &std::string::FromUtf8Error) -> Diagnostic {
-    let valid = problem.utf8_error().valid_up_to();
-    let byte = problem.as_bytes()[valid];
-    // What follows the bad byte on its line may be bad too: show the line as far as it can be read.
-    let readable = String::from_utf8_lossy(problem.as_bytes());
-    Diagnostic::error("encoding", path.as_str(), format!("byte 0x{byte:02X} is not valid UTF-8"))
-        .at(&readable, valid..valid + 1)
-        .hint("save the file as UTF-8")
 }
 
 #[cfg(test)]

@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use include_dir::{Dir, include_dir};
 use walkdir::WalkDir;
 
-use super::{not_utf8, relative};
-use crate::base::path::{SourcePath, is_hidden};
+use super::relative;
+use crate::base::path::is_hidden;
+use crate::base::text;
 use crate::base::words::Tables;
 use crate::{Diagnostic, Error};
 
@@ -59,7 +60,13 @@ impl Theme {
         for (name, bytes) in &files {
             let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
             let Some(language) = table else { continue };
-            let text = String::from_utf8_lossy(bytes);
+            let text = match text::decode(bytes.clone()) {
+                Ok(text) => text,
+                Err(error) => {
+                    theme.problems.push(error.diagnostic(place(name)));
+                    continue;
+                }
+            };
             if let Err(error) = theme.words.add(language, &text) {
                 let problem = Diagnostic::error(
                     "template",
@@ -72,15 +79,11 @@ impl Theme {
         // Not what editors leave about, and no notes.
         files.retain(|name, _| name.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending)));
         for (name, bytes) in files {
-            match String::from_utf8(bytes) {
+            match text::decode(bytes) {
                 Ok(text) => {
                     theme.templates.insert(name, text);
                 }
-                Err(problem) => {
-                    let mut diagnostic = not_utf8(&SourcePath::new(name), &problem);
-                    diagnostic.file = place(&diagnostic.file);
-                    theme.problems.push(diagnostic);
-                }
+                Err(error) => theme.problems.push(error.diagnostic(place(&name))),
             }
         }
         let unused = theme.unused(place);

@@ -1,0 +1,190 @@
+//! Projects as the program sees them: text encodings, broken configuration, hidden pages and old URLs.
+
+#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
+
+use std::fs;
+use std::process::Command;
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+struct Built {
+    root: TempDir,
+    succeeded: bool,
+    diagnostics: Vec<Value>,
+}
+
+impl Built {
+    fn has(&self, file: &str) -> bool {
+        self.root.path().join("dist").join(file).exists()
+    }
+
+    #[track_caller]
+    fn text(&self, file: &str) -> String {
+        assert!(self.has(file), "no {file}: {:?}", self.diagnostics);
+        fs::read_to_string(self.root.path().join("dist").join(file)).unwrap()
+    }
+
+    /// Each diagnostic as `severity file:line:column message; hint`.
+    fn report(&self) -> Vec<String> {
+        let line = |found: &Value| {
+            let [severity, file, message, hint] =
+                ["severity", "file", "message", "hint"].map(|key| found[key].as_str().unwrap_or_default());
+            format!(
+                "{severity} {}:{}:{} {message}; {hint}",
+                file.replace('\\', "/"),
+                found["line"],
+                found["column"]
+            )
+        };
+        self.diagnostics.iter().map(line).collect()
+    }
+
+    /// Asserts that nothing was published, and that the only diagnostic is an error that contains all of `parts`.
+    #[track_caller]
+    fn assert_refused(&self, parts: &[&str]) {
+        let report = self.report();
+        assert!(!self.succeeded && !self.has("index.html"), "{parts:?}: {report:?}");
+        assert!(
+            report.len() == 1
+                && report[0].starts_with("error")
+                && parts.iter().all(|part| report[0].contains(part)),
+            "{parts:?}: {report:?}"
+        );
+    }
+}
+
+fn build_with<T: AsRef<[u8]>>(files: &[(&str, T)], arguments: &[&str]) -> Built {
+    let root = tempfile::tempdir().unwrap();
+    for (name, bytes) in files {
+        let path = root.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, bytes).unwrap();
+    }
+    let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
+    command.args(["build", "--demos", "none", "--format", "json"]).args(arguments);
+    let output = command.current_dir(root.path()).env("SITE_GEN_CACHE", "").output().unwrap();
+    let lines = String::from_utf8(output.stdout).unwrap();
+    let records = lines.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
+    Built {
+        root,
+        succeeded: output.status.success(),
+        diagnostics: records.filter(|record| record["rule"].is_string()).collect(),
+    }
+}
+
+fn build<T: AsRef<[u8]>>(files: &[(&str, T)]) -> Built {
+    build_with(files, &[])
+}
+
+#[test]
+fn every_text_file_may_have_a_bom_utf16_or_any_line_ending() {
+    let files = [
+        ("site.toml", "footer = 'Pied de pagé'\n\n"),
+        ("mkdocs.yml", "site_name: Café\nexclude_docs: |\n  private.md\n"),
+        ("docs/private.md", "# Private\n"),
+        ("docs/index.md", "---\ntitle: Naïve\n---\n\n# Head\n\nOne\n\n--8<-- \"part.md\"\n"),
+        ("part.md", "## Inclus\n\nÉté\n"),
+    ];
+    let encodings: [fn(&str) -> Vec<u8>; 5] = [
+        |text| text.replace('\n', "\r").into_bytes(),
+        |text| text.replace('\n', "\r\n").into_bytes(),
+        |text| format!("\u{feff}{text}").into_bytes(),
+        |text| {
+            format!("\u{feff}{text}")
+                .replace('\n', "\r\n")
+                .encode_utf16()
+                .flat_map(u16::to_le_bytes)
+                .collect()
+        },
+        |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
+    ];
+    let expected = build(&files).text("index.html");
+    assert!(["Café", "Pied de pagé", "Naïve", "Été"].iter().all(|word| expected.contains(word)));
+    for (number, encode) in encodings.into_iter().enumerate() {
+        let site = build(&files.map(|(name, text)| (name, encode(text))));
+        assert!(site.text("index.html") == expected && !site.has("private"), "encoding {number}");
+    }
+}
+
+#[test]
+fn another_encoding_is_named_with_the_position() {
+    let cases: [(&str, &[u8], &[&str]); 7] = [
+        ("mkdocs.yml", b"nav: []\r\nsite_name: Caf\xE9 docs\n", &["mkdocs.yml:2:15", "windows-1252"]),
+        ("site.toml", b"title = 'Caf\xE9 docs'\n", &["site.toml:1:13", "windows-1252"]),
+        ("docusaurus.config.js", b"// Caf\xE9 docs\n", &["docusaurus.config.js:1:7", "windows-1252"]),
+        (
+            "content/a.md",
+            b"# A\r\r\x82\xB1\x82\xF1\x82\xC9\x82\xBF\x82\xCD\x90\xA2\x8A\x45\n",
+            &["a.md:3:1", "Shift_JIS"],
+        ),
+        ("content/a.md", b"#\0 \0A\0\n\0", &["a.md:1:1", "UTF-16 without"]),
+        ("content/a.md", b"\xFF\xFE\0\0#\0\0\0", &["UTF-32"]),
+        ("content/a.md", b"\xFF\xFEa\0\n\0\0\xD8b\0", &["a.md:2:1", "UTF-16LE"]),
+    ];
+    for (name, bytes, parts) in cases {
+        build(&[(name, bytes), ("content/index.md", b"# Home\n")]).assert_refused(parts);
+    }
+    let site =
+        build::<&[u8]>(&[("content/index.md", b"{{#include ../a.txt}}\n"), ("a.txt", b"Caf\xE9 docs\n")]);
+    assert!(
+        site.report().iter().any(|line| line.contains("a.txt:1:4") && line.contains("windows-1252")),
+        "{:?}",
+        site.report()
+    );
+}
+
+#[test]
+fn a_configuration_that_cannot_be_parsed_stops_the_build() {
+    for (name, text, place) in [
+        ("mkdocs.yml", "site_name: A\nnav:\n  - Zed: first: z.md\n", ":3:"),
+        ("mkdocs.yml", "- site_name\n", ":1:1"),
+        ("zensical.toml", "[project]\nsite_name = \n", ":2:13"),
+        ("book.toml", "[book]\ntitle = 'A\n", ":2:"),
+        ("hugo.json", "{\n  \"title\" 1\n}", ":2:11"),
+        ("config/_default/params.yaml", "a: 1\nb: \"c\" d\n", ":2:"),
+        ("_config.yml", "a: 1\nb: c: d\n", ":2:"),
+        ("netlify.toml", "[[redirects]\n", ":1:"),
+        ("content/.vitepress/config.js", "export default {\n  srcExclude: ['a.md'\n}\n", ":3:1"),
+        ("sidebars.js", "export default { a: ['b] }\n", ":1:22"),
+        ("content/_category_.json", "{\n  \"label\": \"A\" \"b\"\n}", ":2:"),
+    ] {
+        build(&[(name, text), ("content/index.md", "# Home\n")]).assert_refused(&[&format!("{name}{place}")]);
+    }
+    let broken = "docs_dir: text\nnav: [\n";
+    build(&[("docs/mkdocs.yml", broken), ("docs/text/index.md", "")]).assert_refused(&["docs/mkdocs.yml"]);
+    build(&[("mkdocs.yml", broken), ("site.toml", "[rules]\nconfig = 'off'\n"), ("docs/index.md", "")])
+        .assert_refused(&["mkdocs.yml"]);
+}
+
+#[test]
+fn valid_configuration_and_files_of_other_programs_do_not_stop_the_build() {
+    let config = "---\nsite_name: !!str Ferry\nplugins: [\n  search,\n]\n2020: .inf\nx:\n  'a': !!python/name:b.c\n  d: !!python/object/apply:e {\n    f: 1 }\n  g: [!ENV H]\n  i: !ENV [J, false] # k\n";
+    let site = build(&[
+        ("mkdocs.yml", config),
+        ("config.yml", "{{ template }}: [\n"),
+        ("docs/index.md", "# Home\n"),
+    ]);
+    assert!(site.text("index.html").contains("Ferry") && site.diagnostics.is_empty(), "{:?}", site.report());
+}
+
+#[test]
+fn words_in_values_and_comments_enable_no_syntax() {
+    for (name, config, page) in [
+        (
+            "mkdocs.yml",
+            "site_description: Rust macros, pymdownx.arithmatex and pymdownx.mark\n",
+            "docs/index.md",
+        ),
+        ("mkdocs.yml", "plugins:\n  - macros:\n      enabled: false\n", "docs/index.md"),
+        ("book.toml", "[book]\nsrc = 'docs'\ndescription = 'On mathjax-support'\n", "docs/index.md"),
+        ("hugo.toml", "title = 'A passthrough for \\('\n", "content/_index.md"),
+    ] {
+        let site = build_with(
+            &[(name, config), (page, "# Home\n\nWrite {{ name }}, ==b==, \\(x\\) and \\\\(y\\\\).\n")],
+            &["--strict"],
+        );
+        let html = site.text("index.html");
+        assert!(html.contains("{{ name }}, ==b==") && !html.contains("<math"), "{config}");
+    }
+}
