@@ -188,3 +188,138 @@ fn words_in_values_and_comments_enable_no_syntax() {
         assert!(html.contains("{{ name }}, ==b==") && !html.contains("<math"), "{config}");
     }
 }
+
+#[test]
+fn exclusions_follow_the_rules_of_their_tool() {
+    const HUGO: &str = "contentDir = 'docs'\n";
+    for (name, config, hidden, shown) in [
+        ("mkdocs.yml", "exclude_docs: |\n  draft[0-9].md\n", "a/draft1", "drafts"),
+        ("mkdocs.yml", "exclude_docs: |\n  \\#a{b}.md\n  c*/\n", "#a{b}", "cat"),
+        ("mkdocs.yml", "exclude_docs: '*_SUMMARY.md'\n", "A_SUMMARY", "a"),
+        ("mkdocs.yml", &format!("exclude_docs: |\n{}  last.md\n", "  x.md\n".repeat(300)), "last", "a"),
+        ("mkdocs.yml", "draft_docs: |\n  /plans/\n  !open.md\n", "plans/a", "plans/open"),
+        ("mkdocs.yml", "plugins:\n- exclude:\n    glob: ['*.tmp.md']\n", "a/b.tmp", "a/b"),
+        ("mkdocs.yml", "plugins:\n- exclude:\n    regex: ['v\\d']\n", "v1", "a/v1"),
+        ("mkdocs.yml", "INHERIT: base.yml\n", "inherited", "a"),
+        ("hugo.toml", &format!("{HUGO}ignoreFiles = ['docs/old/.*\\.md$']\n"), "old/a", "older/a"),
+        (
+            "hugo.toml",
+            "[[module.mounts]]\nsource = 'docs'\ntarget = 'content'\nexcludeFiles = '**/_*/**'\n",
+            "a/_b/c",
+            "a/b",
+        ),
+        (
+            "hugo.toml",
+            "[[module.mounts]]\nsource = 'docs'\ntarget = 'content'\nfiles = ['! old**']\n",
+            "older/a",
+            "a",
+        ),
+        (
+            "hugo.toml",
+            &format!("{HUGO}[cascade]\ndraft = true\n[cascade.target]\npath = '/{{a,b}}/v[0-9]'\n"),
+            "b/v1",
+            "b/vx",
+        ),
+        (
+            "hugo.toml",
+            &format!("{HUGO}[languages.en.cascade]\nDraft = 'true'\ntarget.path = '/a'\n"),
+            "a",
+            "b",
+        ),
+        (
+            "docs/.vitepress/config.js",
+            "const own = ['{a,b}/{c,d}[0-9].md']\nexport default { srcExclude: [...own] }",
+            "b/d1",
+            "e/b/d1",
+        ),
+        (
+            "docusaurus.config.js",
+            "export default { presets: [['classic', { docs: { exclude: ['old'] } }]] }",
+            "old/a",
+            "a/old",
+        ),
+        (
+            "docusaurus.config.js",
+            "export default { plugins: [['content-docs', { include: ['a/*.md'] }]] }",
+            "b",
+            "a/b",
+        ),
+    ] {
+        let [hidden_file, shown_file] = [hidden, shown].map(|page| format!("docs/{page}.md"));
+        let site = build(&[
+            (name, config),
+            ("base.yml", "exclude_docs: inherited.md\n"),
+            (&hidden_file, "# Hidden\n"),
+            (&shown_file, "# Shown\n"),
+        ]);
+        assert_eq!(
+            [hidden, shown].map(|page| site.has(&format!("{page}/index.html"))),
+            [false, true],
+            "{config}: {:?}",
+            site.report()
+        );
+    }
+}
+
+#[test]
+fn drafts_of_other_tools_are_published_only_on_request() {
+    let jekyll = [
+        ("_config.yml", "exclude: [internal/]\n"),
+        ("internal/c.md", "C"),
+        ("a.md", "---\npublished: false\n---\nA"),
+        ("_drafts/b.md", "B"),
+    ];
+    let mkdocs = [
+        ("mkdocs.yml", "draft_docs: |\n  a.md\n  _drafts/\n"),
+        ("docs/index.md", ""),
+        ("docs/a.md", "A"),
+        ("docs/_drafts/b.md", "B"),
+    ];
+    for files in [jekyll, mkdocs] {
+        let published = |site: Built| ["a", "_drafts/b", "internal"].map(|page| site.has(page));
+        assert_eq!(published(build(&files)), [false; 3], "{files:?}");
+        assert_eq!(published(build_with(&files, &["--drafts"])), [true, true, false], "{files:?}");
+    }
+}
+
+#[test]
+fn an_exclusion_that_cannot_be_evaluated_stops_the_build() {
+    const VITEPRESS: &str = "content/.vitepress/config.js";
+    for (name, config, key) in [
+        ("mkdocs.yml", "exclude_docs: !ENV HIDDEN\n", "exclude_docs"),
+        ("mkdocs.yml", "exclude_docs: { a: b }\n", "exclude_docs"),
+        ("mkdocs.yml", "INHERIT: gone.yml\n", "INHERIT"),
+        ("mkdocs.yml", "INHERIT: mkdocs.yml\n", "INHERIT"),
+        ("hugo.toml", "ignoreFiles = ['(?<!a)b']\n", "ignoreFiles"),
+        (VITEPRESS, "export default { srcExclude: drafts() }", "srcExclude"),
+        (VITEPRESS, "export default { srcExclude: ['!(index).md'] }", "srcExclude"),
+        (VITEPRESS, "const all = []; all.push('a.md'); export default { srcExclude: all }", "srcExclude"),
+        (VITEPRESS, "const config = {}; config.srcExclude = ['a.md']; export default config", "srcExclude"),
+    ] {
+        build(&[(name, config), ("content/index.md", "# Home\n")])
+            .assert_refused(&[&format!("{name}:1:"), key]);
+    }
+}
+
+#[test]
+fn a_page_that_may_be_hidden_is_withheld_with_a_warning() {
+    let cascade = "[cascade]\ndraft = true\n[cascade.target]\npath = '/a'\nsites.matrix.versions = ['v1']\n";
+    for (config, page, reason) in [
+        (("hugo.toml", cascade), "# A\n", "`sites` in its target"),
+        (("hugo.toml", ""), "---\ndraft: true\ndate: {{ .Date }}\n---\n# A\n", "`draft` flag"),
+        (("mkdocs.yml", ""), "---\ndraft: true\n\n# A\n", "`draft` flag"),
+        (
+            ("content/.vitepress/config.js", "export default { srcExclude: process.env.CI ? ['a.md'] : [] }"),
+            "# A\n",
+            "condition",
+        ),
+    ] {
+        let site = build(&[config, ("content/a.md", page), ("content/b.md", "# B\n")]);
+        assert!(!site.has("a") && site.has("b"), "{reason}: {:?}", site.report());
+        assert!(
+            site.report().iter().any(|line| line.starts_with("warning") && line.contains(reason)),
+            "{:?}",
+            site.report()
+        );
+    }
+}

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use super::shared::exclusions::Setting;
 use super::shared::files::{Folder, Located};
 use super::shared::folders::{content_outside, file_routes, scripted_front_page, use_static_folder};
 use super::shared::scripts::{Script, Scripts};
@@ -10,12 +11,13 @@ use super::shared::sidebar::{Context, Format, Reader};
 use super::shared::{base_path, generated};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
-use crate::base::javascript;
+use crate::base::glob::PatternSyntax;
+use crate::base::javascript::{self, Node};
 use crate::base::language;
 use crate::markdown::{Syntax, is_plain, title_of_name};
 use crate::site::navigation::Sidebar;
 use crate::site::plain_title;
-use crate::site::project::{Absence, Mount, Project};
+use crate::site::project::{Absence, Exclusion, ExclusionScope, Mount, Project};
 use crate::site::source::has_pages;
 
 const FILES: &[&str] = &["docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
@@ -57,6 +59,7 @@ impl Adapter for Docusaurus {
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
         project.dialect.has_components = true;
+        project.layout.exclusions = exclusions(&scripts, diagnostics);
         project.pages.underscore_partials = true;
         project.pages.translations_are_mounted = true;
         project.navigation.sidebar = sidebar(&scripts);
@@ -101,6 +104,33 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
         let versions = folder.file_at(&folder.join("versions.json")).filter(|_| !has_docs)?;
         let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
         Some(format!("versioned_docs/version-{}", versions.first()?))
+    })
+}
+
+/// Reads `exclude` and `include` of the docs plugin, in a preset or on its own.
+fn exclusions(scripts: &Scripts, diagnostics: &mut Vec<Diagnostic>) -> Vec<Exclusion> {
+    let mut all = Vec::new();
+    for script in scripts.main() {
+        let in_preset = script.group("docs").map(|(_, options)| options);
+        for options in in_preset.into_iter().chain(docs_plugin(script)) {
+            for (key, is_allow_list) in [("exclude", false), ("include", true)] {
+                let setting = Setting { key, syntax: PatternSyntax::Glob, scope: ExclusionScope::Pages };
+                let rule = javascript::property(options, key)
+                    .and_then(|value| setting.evaluate(scripts, script, value, diagnostics));
+                all.extend(rule.map(|rule| Exclusion { is_allow_list, ..rule }));
+            }
+        }
+    }
+    all
+}
+
+/// The options of the default instance of the docs plugin in `plugins`.
+fn docs_plugin(script: &Script) -> Option<&[Node]> {
+    javascript::items(script.group("plugins")?.1).find_map(|plugin| {
+        let [Node::Group('[', entry)] = plugin else { return None };
+        let [Node::Text(name), rest @ ..] = &entry[..] else { return None };
+        let options = javascript::objects(rest).next().filter(|_| name.ends_with("content-docs"))?;
+        javascript::text(options, "id").is_none_or(|id| id == "default").then_some(options)
     })
 }
 

@@ -4,17 +4,18 @@ use std::path::{Path, PathBuf};
 
 use walkdir::WalkDir;
 
+use super::shared::exclusions::Setting;
 use super::shared::files::{Folder, Located};
-use super::shared::scripts::{EXTENSIONS, Scripts, strings};
+use super::shared::scripts::{EXTENSIONS, Scripts};
 use super::shared::sidebar::{Context, Format, Reader};
 use super::shared::{base_path, generated};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
-use crate::base::glob::PATTERNS_MAX;
-use crate::base::javascript;
+use crate::base::glob::PatternSyntax;
+use crate::base::javascript::Node;
 use crate::markdown::Syntax;
 use crate::site::navigation::Sidebar;
-use crate::site::project::Project;
+use crate::site::project::{Exclusion, ExclusionScope, Project};
 
 const FOLDER: &str = ".vitepress";
 
@@ -47,12 +48,8 @@ impl Adapter for VitePress {
         project.dialect.has_macros = true;
         project.dialect.has_components = true;
 
-        let lists = scripts.0.iter().filter_map(|script| script.group("srcExclude"));
-        let patterns = lists.flat_map(|(_, list)| javascript::items(list).flat_map(strings));
-        project.layout.exclusions =
-            patterns.take(PATTERNS_MAX).map(|pattern| (pattern.to_owned(), false)).collect();
-        project.pages.readme_beside_index =
-            !project.layout.exclusions.iter().any(|(pattern, _)| pattern.contains("README"));
+        project.layout.exclusions = exclusions(&scripts, diagnostics);
+        project.pages.readme_beside_index = true;
         project.pages.route_templates = true;
         project.pages.public_folder = true;
         project.navigation.sidebar = sidebar(&scripts);
@@ -80,6 +77,28 @@ fn read(folder: &Folder<'_>, own: &Path) -> Scripts {
     let inside = inside
         .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
     Scripts::at(folder, beside.into_iter().chain(inside.flatten().map(walkdir::DirEntry::into_path)))
+}
+
+fn exclusions(scripts: &Scripts, diagnostics: &mut Vec<Diagnostic>) -> Vec<Exclusion> {
+    let setting = Setting { key: "srcExclude", syntax: PatternSyntax::Glob, scope: ExclusionScope::Pages };
+    let mut all = Vec::new();
+    for script in &scripts.0 {
+        for value in script.values(setting.key).chain(assignments(script.nodes(), setting.key)) {
+            all.extend(setting.evaluate(scripts, script, value, diagnostics));
+        }
+    }
+    all
+}
+
+/// Every `.key` in some code, as in `config.key = …`. None of these evaluates to a list.
+fn assignments<'a>(nodes: &'a [Node], key: &str) -> Vec<&'a [Node]> {
+    let here = nodes
+        .windows(3)
+        .filter(|code| matches!(code, [Node::Name(_), Node::Sign('.'), Node::Name(name)] if name == key));
+    let inside = nodes.iter().flat_map(|node| {
+        if let Node::Group(_, inside) = node { assignments(inside, key) } else { Vec::new() }
+    });
+    here.chain(inside).collect()
 }
 
 fn sidebar(scripts: &Scripts) -> Option<Sidebar> {

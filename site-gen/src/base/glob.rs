@@ -1,43 +1,159 @@
-//! Patterns of paths as other tools' configurations have them: `*`, `?`, `**` and one `{a,b}`.
+//! Path patterns, in the syntaxes that other tools use to exclude files.
 
-/// So many patterns of a list count, each of so many bytes: every one is tried on every page.
-pub(crate) const PATTERNS_MAX: usize = 200;
-const BYTES_MAX: usize = 256;
+use std::fmt;
 
-/// Whether a pattern matches the whole of a path. Slashes around either don't count.
-pub(crate) fn matches(pattern: &str, path: &str) -> bool {
-    if pattern.len() > BYTES_MAX {
-        return false;
-    }
-    match pattern.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?))) {
-        Some((before, (choices, behind))) => choices
-            .split(',')
-            .any(|choice| matches_names(&format!("{before}{}{behind}", choice.trim()), path)),
-        None => matches_names(pattern, path),
-    }
+use globset::GlobBuilder;
+use ignore::gitignore::{Gitignore, GitignoreBuilder};
+use regex_automata::meta::Regex;
+use regex_automata::util::syntax;
+
+/// The most patterns in a list.
+const PATTERNS_MAX: usize = 2_000;
+/// The longest pattern, in bytes.
+const BYTES_MAX: usize = 1_024;
+
+/// Stands for `**` inside a name while `globset` translates the rest.
+const ANYTHING: &str = "\u{1}";
+
+/// How patterns are written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PatternSyntax {
+    /// The lines of a `.gitignore`, with `!` to include a file again.
+    Gitignore,
+    /// `*` stays within a name, `**` does not, and `{a,b}` is a choice.
+    Glob,
+    /// The same, ignoring case.
+    CaselessGlob,
+    /// `*` also matches `/`, and braces are ordinary characters.
+    Fnmatch,
+    /// A regular expression that may match anywhere in the path.
+    Regex,
 }
 
-fn matches_names(pattern: &str, path: &str) -> bool {
-    // `a/**` is what lies in `a`, and `a**` is `a`, too.
-    let pattern = pattern.strip_suffix("**").map_or(pattern.to_owned(), |start| format!("{start}*/**"));
-    let pattern = pattern.replace("**.", "**/*.");
-    let [patterns, names] =
-        [&pattern, path].map(|text| Vec::from_iter(text.split('/').filter(|name| !["", "."].contains(name))));
-    fits(&patterns, &names, &"**", |pattern, name| {
-        fits(pattern.as_bytes(), name.as_bytes(), &b'*', |sign, byte| sign == byte || *sign == b'?')
-    })
+/// A pattern that cannot be evaluated.
+#[derive(Debug)]
+pub(crate) struct PatternError {
+    pub(crate) pattern: String,
+    pub(crate) reason: String,
 }
 
-/// `star` stands for any number of items. Only the last star is ever tried again.
-fn fits<T: PartialEq>(pattern: &[T], items: &[T], star: &T, is_same: impl Fn(&T, &T) -> bool) -> bool {
-    let (mut next, mut item, mut again) = (0, 0, None);
-    while item < items.len() {
-        (next, item) = match (pattern.get(next), again) {
-            (Some(sign), _) if sign == star => *again.insert((next + 1, item)),
-            (Some(sign), _) if is_same(sign, &items[item]) => (next + 1, item + 1),
-            (_, Some((behind_star, taken))) => *again.insert((behind_star, taken + 1)),
-            (_, None) => return false,
+/// A compiled list of patterns.
+#[derive(Clone)]
+pub(crate) struct Patterns {
+    source: (PatternSyntax, Vec<String>),
+    matcher: Matcher,
+}
+
+#[derive(Clone)]
+enum Matcher {
+    Gitignore(Gitignore),
+    Regex(Regex),
+}
+
+impl Patterns {
+    /// Compiles patterns. Nothing is dropped: a list that is too long is an error.
+    pub(crate) fn new(syntax: PatternSyntax, patterns: Vec<String>) -> Result<Self, PatternError> {
+        let error = |pattern: &str, reason: String| PatternError {
+            pattern: pattern.chars().take(80).collect(),
+            reason,
         };
+        if let Some(pattern) =
+            patterns.get(PATTERNS_MAX).or(patterns.iter().find(|pattern| pattern.len() > BYTES_MAX))
+        {
+            return Err(error(
+                pattern,
+                format!("the limit is {PATTERNS_MAX} patterns of {BYTES_MAX} bytes each"),
+            ));
+        }
+        let nth = |index: usize| patterns.get(index).map_or("", String::as_str);
+        let matcher = if syntax == PatternSyntax::Gitignore {
+            let mut builder = GitignoreBuilder::new(".");
+            for pattern in &patterns {
+                builder
+                    .add_line(None, &literal_braces(pattern))
+                    .map_err(|reason| error(pattern, reason.to_string()))?;
+            }
+            Matcher::Gitignore(builder.build().map_err(|reason| error(nth(0), reason.to_string()))?)
+        } else {
+            let translated = patterns
+                .iter()
+                .map(|pattern| to_regex(syntax, pattern).map_err(|reason| error(pattern, reason)));
+            let mut builder = Regex::builder();
+            builder
+                .syntax(syntax::Config::new().unicode(false).utf8(false))
+                .configure(Regex::config().utf8_empty(false));
+            let built = builder.build_many(&translated.collect::<Result<Vec<_>, _>>()?);
+            Matcher::Regex(built.map_err(|reason| {
+                error(
+                    nth(reason.pattern().map_or(0, |id| id.as_usize())),
+                    "it is invalid, too large, or uses look-around or backreferences".to_owned(),
+                )
+            })?)
+        };
+        Ok(Self { source: (syntax, patterns), matcher })
     }
-    pattern[next..].iter().all(|sign| sign == star)
+
+    /// Whether a pattern matches this relative path. Patterns may start with `/`.
+    pub(crate) fn matches(&self, path: &str) -> bool {
+        match &self.matcher {
+            Matcher::Gitignore(rules) => {
+                rules.matched_path_or_any_parents(path.trim_start_matches('/'), false).is_ignore()
+            }
+            Matcher::Regex(regex) => regex.is_match(path) || regex.is_match(&format!("/{path}")),
+        }
+    }
+
+    /// Whether a pattern matches a file or one of the folders that contain it.
+    pub(crate) fn covers(&self, file: &str) -> bool {
+        let mut folders = file.match_indices('/').map(|(end, _)| &file[..end]);
+        self.matches(file)
+            || matches!(self.matcher, Matcher::Regex(_)) && folders.any(|folder| self.matches(folder))
+    }
+}
+
+impl fmt::Debug for Patterns {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.source.fmt(formatter)
+    }
+}
+
+impl PartialEq for Patterns {
+    fn eq(&self, other: &Self) -> bool {
+        self.source == other.source
+    }
+}
+
+impl Eq for Patterns {}
+
+fn literal_braces(pattern: &str) -> String {
+    pattern.replace("\\{", "{").replace("\\}", "}").replace('{', "\\{").replace('}', "\\}")
+}
+
+fn to_regex(syntax: PatternSyntax, pattern: &str) -> Result<String, String> {
+    let glob = match syntax {
+        PatternSyntax::Regex => return Ok(pattern.to_owned()),
+        PatternSyntax::Gitignore | PatternSyntax::Fnmatch => literal_braces(pattern),
+        PatternSyntax::Glob | PatternSyntax::CaselessGlob => {
+            let is_extended =
+                ["!(", "@(", "+(", "*(", "?(", "|"].iter().any(|operator| pattern.contains(operator));
+            if is_extended || pattern.starts_with('!') || pattern.contains('{') && pattern.contains("..") {
+                return Err("negation, ranges and extended globs are not supported".to_owned());
+            }
+            let pattern = pattern.trim_start_matches("./").trim_end_matches('/').replace(", ", ",");
+            let names = pattern
+                .split_inclusive('/')
+                .map(|name| if name == "**/" { name.to_owned() } else { name.replace("**", ANYTHING) });
+            names.collect()
+        }
+    };
+    let mut builder = GlobBuilder::new(&glob);
+    builder
+        .literal_separator(syntax != PatternSyntax::Fnmatch)
+        .case_insensitive(syntax == PatternSyntax::CaselessGlob);
+    let glob = builder
+        .backslash_escape(true)
+        .empty_alternates(true)
+        .build()
+        .map_err(|error| error.kind().to_string())?;
+    Ok(glob.regex().replace(ANYTHING, ".*"))
 }

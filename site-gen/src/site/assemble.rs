@@ -31,11 +31,12 @@ impl Site {
             rejects_dead_links: project.links.rejects_dead_links,
             ..Self::default()
         };
-        let (mut documents, bundles) = unpublished::published(documents, config);
+        let mut problems = Vec::new();
+        let (mut documents, bundles) = unpublished::published(documents, config, &mut problems);
         remove_not_found_pages(&mut documents);
         let contents = take_contents(&mut documents, config);
 
-        let mut problems = site.prepare_files(config);
+        problems.extend(site.prepare_files(config));
         problems.extend(site.add_pages(documents, &contents, config));
         let moved = site.resolve_links(config);
         problems.extend(site.missing_summary_entries(&contents, config));

@@ -3,6 +3,7 @@
 pub(crate) mod active_content;
 mod assemble;
 pub(crate) mod cache;
+mod cascade;
 mod categories;
 pub(crate) mod config;
 mod folders;

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::navigation::{Contents, Sidebar};
+use crate::base::glob::Patterns;
 use crate::base::values;
 use crate::markdown::{Dialect, Syntax};
 
@@ -90,10 +91,8 @@ pub(crate) struct Layout {
     pub(crate) watched: Vec<PathBuf>,
     /// Whether `static/` holds the authors' files. It then cannot override our theme.
     pub(crate) owns_static: bool,
-    /// Patterns of content paths, and whether a match is kept after all. The last match counts.
-    pub(crate) exclusions: Vec<(String, bool)>,
-    /// Whether the exclusions also apply to files that are not pages.
-    pub(crate) excludes_files: bool,
+    /// Rules that keep files out of the site.
+    pub(crate) exclusions: Vec<Exclusion>,
 }
 
 impl Layout {
@@ -108,6 +107,26 @@ impl Layout {
         let (first, rest) = path.split_once('/').unwrap_or((path, ""));
         self.translations.iter().find(|mount| mount.target == first).map(|mount| mount.source.join(rest))
     }
+}
+
+/// A rule that keeps files out of the site.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Exclusion {
+    pub(crate) patterns: Patterns,
+    pub(crate) scope: ExclusionScope,
+    /// Whether the files that do not match are the ones excluded.
+    pub(crate) is_allow_list: bool,
+    /// The folder on disk that the patterns are relative to, and limited to; `None` for the content.
+    pub(crate) relative_to: Option<PathBuf>,
+}
+
+/// What an [`Exclusion`] applies to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ExclusionScope {
+    AllFiles,
+    Pages,
+    /// All files, unless the build includes drafts.
+    Drafts,
 }
 
 /// What the project says about the site as a whole. `site.toml` takes precedence.
@@ -178,6 +197,8 @@ pub(crate) struct PageRules {
     pub(crate) translations_are_mounted: bool,
     /// `page.en.md` is `page.md` on an English site, even if there is no translation.
     pub(crate) language_suffixes: bool,
+    /// `published: false` in the front matter makes a page a draft.
+    pub(crate) published_key: bool,
 }
 
 /// The navigation that the project configures, and how folders fill in the rest.

@@ -1,4 +1,4 @@
-//! What Hugo has in its content and doesn't publish as it is: drafts by inheritance, pages that aren't rendered, and their bundles.
+//! Markdown in the content that is not published: drafts, partials, pages that are not rendered, and their bundles.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -6,15 +6,67 @@ use std::sync::Arc;
 use foldhash::HashMap;
 use serde_json::Value;
 
-use super::{Page, Site, linked_files, parent};
-use crate::Diagnostic;
-use crate::base::glob::{self, PATTERNS_MAX};
-use crate::base::language;
+use super::cascade::{Cascades, folders_above, name_and_language};
+use super::config::Config;
+use super::{Page, Site, linked_files};
 use crate::base::path::{SourcePath, normal};
+use crate::base::rules::RuleId;
+use crate::base::values::member;
 use crate::markdown::{Document, FrontMatter};
-use crate::site::config::Config;
+use crate::{Diagnostic, Severity};
 
-/// What a page says of itself, or hands down; none where it says nothing.
+/// Removes drafts, partials, and pages that a cascade withholds. Reports the pages for which that is in doubt.
+pub(super) fn published(
+    documents: Vec<Arc<Document>>,
+    config: &Config,
+    problems: &mut Vec<Diagnostic>,
+) -> (Vec<Arc<Document>>, Bundles) {
+    let rules = &config.project.pages;
+    let (mut documents, bundles) = match rules.cascade.is_some() && !config.drafts {
+        true => apply_cascades(&documents, config, problems),
+        false => (documents, Bundles::default()),
+    };
+    let is_partial = |path: &SourcePath| {
+        rules.underscore_partials && path.as_str().split('/').any(|name| name.starts_with('_'))
+    };
+    let is_draft = |page: &FrontMatter| {
+        page.draft || rules.published_key && page.extra.get("published") == Some(&Value::Bool(false))
+    };
+    documents.retain(|document| {
+        !is_partial(&document.path)
+            && (config.drafts || !is_draft(&document.front_matter) && !may_be_draft(document, problems))
+    });
+    (documents, bundles)
+}
+
+/// Whether front matter that could not be read has a draft flag.
+fn may_be_draft(document: &Document, problems: &mut Vec<Diagnostic>) -> bool {
+    let Some(problem) = document.problems.iter().find(|problem| problem.is(RuleId::FrontMatter)) else {
+        return false;
+    };
+    // Front matter that is never closed ends with its paragraph.
+    let end = if document.start > 0 {
+        document.start
+    } else {
+        document.text.find("\n\n").unwrap_or(document.text.len())
+    };
+    let mut flags = document
+        .text
+        .get(..end)
+        .unwrap_or_default()
+        .lines()
+        .filter_map(|line| line.strip_prefix("draft")?.trim_start().strip_prefix([':', '=']));
+    let has_flag = flags.any(|value| !value.trim_start().starts_with("false"));
+    if has_flag && problem.severity != Severity::Error {
+        let message = "this page is not published: it has a `draft` flag in front matter that cannot be read";
+        problems.push(
+            Diagnostic::warning("front-matter", document.path.as_str(), message).hint("fix the front matter"),
+        );
+    }
+    has_flag
+}
+
+/// What a page's front matter or a cascade says about publishing it; `None` where it says nothing.
 #[derive(Clone, Copy, Default)]
 struct Visibility {
     is_draft: Option<bool>,
@@ -23,27 +75,19 @@ struct Visibility {
 
 impl Visibility {
     fn of<'a>(get: impl Fn(&str) -> Option<&'a Value>) -> Self {
-        let render = ["build", "_build"].into_iter().find_map(|key| get(key)?.get("render"));
-        let is_unrendered = render.map(|how| *how == "never" || *how == "link" || *how == false);
-        Self {
-            is_draft: get("draft").and_then(Value::as_bool),
-            is_unrendered: get("headless").and_then(Value::as_bool).filter(|is| *is).or(is_unrendered),
-        }
+        // Any value but a clear "no" hides the page.
+        let flag =
+            |key| get(key).filter(|value| !value.is_null()).map(|value| *value != false && *value != "false");
+        let render = ["build", "_build"].into_iter().find_map(|key| member(get(key)?, "render"));
+        let is_unrendered = render.map(|mode| *mode != "always" && *mode != "true" && *mode != true);
+        Self { is_draft: flag("draft"), is_unrendered: flag("headless").filter(|is| *is).or(is_unrendered) }
     }
 
     fn own(page: &FrontMatter) -> Self {
-        Self { is_draft: page.says_draft.then_some(page.draft), ..Self::of(|key| page.extra.get(key)) }
-    }
-
-    /// What a `cascade` says of a page in a language.
-    fn inherited(cascade: &Value, page: &SourcePath, language: &str) -> Self {
-        let all = cascade.as_array().map_or(std::slice::from_ref(cascade), Vec::as_slice);
-        let for_it = all.iter().take(PATTERNS_MAX).filter(|one| {
-            one.get("target")
-                .or_else(|| one.get("_target"))
-                .is_none_or(|target| is_target(target, page, language))
+        let own = Self::of(|key| {
+            page.extra.iter().find(|(name, _)| name.eq_ignore_ascii_case(key)).map(|(_, value)| value)
         });
-        for_it.map(|one| Self::of(|key| one.get(key))).fold(Self::default(), Self::or)
+        Self { is_draft: page.says_draft.then_some(page.draft).or(own.is_draft), ..own }
     }
 
     fn or(self, other: Self) -> Self {
@@ -52,26 +96,62 @@ impl Visibility {
             is_unrendered: self.is_unrendered.or(other.is_unrendered),
         }
     }
+
+    fn is_withheld(self) -> bool {
+        self.is_draft == Some(true) || self.is_unrendered == Some(true)
+    }
 }
 
-/// Whether a page is all that the `target` of a cascade asks for.
-fn is_target(target: &Value, page: &SourcePath, language: &str) -> bool {
-    let (kind, path) = match name_and_language(page).0 {
-        "_index" if page.folder().is_empty() => ("home", String::new()),
-        "_index" => ("section", page.folder().to_owned()),
-        "index" => ("page", page.folder().to_owned()),
-        name => ("page", super::join(page.folder(), name)),
-    };
-    let is = |key: &str, value: &str| {
-        target[key]
-            .as_str()
-            .is_none_or(|pattern| glob::matches(&pattern.to_lowercase(), &value.to_lowercase()))
-    };
-    // Older versions match the file's path.
-    (is("path", &path) || is("path", page.as_str()))
-        && is("kind", kind)
-        && is("lang", language)
-        && is("environment", "production")
+/// Whether a page is withheld. If that depends on a target that we cannot evaluate, it is, with a warning.
+fn is_withheld<'a>(
+    document: &'a Document,
+    cascades: &'a Cascades<'a>,
+    problems: &mut Vec<Diagnostic>,
+) -> bool {
+    let (mut visibility, mut doubt) = (Visibility::own(&document.front_matter), None);
+    for rule in cascades.rules(&document.path) {
+        let with_rule = visibility.or(Visibility::of(|key| member(rule.values, key)));
+        match &rule.unknown {
+            None => visibility = with_rule,
+            Some(unknown) if with_rule.is_withheld() => doubt = Some(unknown),
+            Some(_) => {}
+        }
+    }
+    if let Some(unknown) = doubt.filter(|_| !visibility.is_withheld()) {
+        let message = format!(
+            "this page is not published: a `cascade` may hide it, and `{unknown}` in its target cannot be evaluated"
+        );
+        let hint = "use only `path`, `kind`, `lang` and `environment` in the target, or decide in the page's own front matter";
+        problems.push(Diagnostic::warning("unsupported", document.path.as_str(), message).hint(hint));
+    }
+    visibility.is_withheld() || doubt.is_some()
+}
+
+/// Keeps the pages that neither their own front matter nor a cascade withholds.
+fn apply_cascades(
+    documents: &[Arc<Document>],
+    config: &Config,
+    problems: &mut Vec<Diagnostic>,
+) -> (Vec<Arc<Document>>, Bundles) {
+    let declared = documents
+        .iter()
+        .filter_map(|document| Some((&document.path, document.front_matter.extra.get("cascade")?)));
+    let cascades = Cascades::new(declared, config);
+    let (mut kept, mut bundles) = (Vec::new(), Bundles::default());
+    for document in documents {
+        let (folder, name) = (document.path.folder(), name_and_language(&document.path).0);
+        let is_withheld = is_withheld(document, &cascades, problems);
+        if matches!(name, "index" | "_index") && !folder.is_empty() {
+            let bundle = bundles.0.entry(folder.to_owned()).or_insert(Bundle { is_leaf: true, is_withheld });
+            bundle.is_leaf &= name == "index";
+            bundle.is_withheld &= is_withheld;
+        }
+        kept.extend((!is_withheld).then(|| Arc::clone(document)));
+    }
+    kept.retain(|document| {
+        !bundles.around(document.path.as_str()).is_some_and(|bundle| bundle.is_leaf && bundle.is_withheld)
+    });
+    (kept, bundles)
 }
 
 /// The folders that have an `index.md` or an `_index.md`.
@@ -90,71 +170,6 @@ impl Bundles {
     fn around(&self, path: &str) -> Option<&Bundle> {
         folders_above(path).find_map(|folder| self.0.get(folder))
     }
-}
-
-/// The nearest first.
-fn folders_above(path: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(parent(path), |folder| parent(folder))
-}
-
-/// `a/index.uk.md` → `index` and `uk`.
-fn name_and_language(path: &SourcePath) -> (&str, &str) {
-    path.stem().rsplit_once('.').filter(|(_, tag)| language::is_tag(tag)).unwrap_or((path.stem(), ""))
-}
-
-/// Removes drafts, partials, and pages that a cascade withholds.
-pub(super) fn published(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Arc<Document>>, Bundles) {
-    let rules = &config.project.pages;
-    let (mut documents, bundles) = match rules.cascade.is_some() && !config.drafts {
-        true => apply_cascades(&documents, config),
-        false => (documents, Bundles::default()),
-    };
-    let is_partial = |path: &SourcePath| {
-        rules.underscore_partials && path.as_str().split('/').any(|name| name.starts_with('_'))
-    };
-    documents
-        .retain(|document| (config.drafts || !document.front_matter.draft) && !is_partial(&document.path));
-    (documents, bundles)
-}
-
-/// Keeps the pages that neither their own front matter nor a cascade withholds.
-fn apply_cascades(documents: &[Arc<Document>], config: &Config) -> (Vec<Arc<Document>>, Bundles) {
-    let cascades = documents.iter().filter_map(|document| {
-        let (name, tag) = name_and_language(&document.path);
-        let cascade = document.front_matter.extra.get("cascade").filter(|_| name == "_index")?;
-        Some(((document.path.folder(), tag), cascade))
-    });
-    let cascades: HashMap<_, _> = cascades.collect();
-    let (mut kept, mut bundles) = (Vec::new(), Bundles::default());
-    for document in documents {
-        let (path, (name, tag)) = (&document.path, name_and_language(&document.path));
-        let above = folders_above(path.as_str())
-            .filter_map(|folder| cascades.get(&(folder, tag)).or_else(|| cascades.get(&(folder, ""))));
-        // Languages may have a folder each, which is no part of Hugo's paths.
-        let in_folder = path
-            .as_str()
-            .split_once('/')
-            .filter(|(first, _)| config.project.metadata.locales.contains_key(*first));
-        let own = if tag.is_empty() { config.language.as_str() } else { tag };
-        let (language, page) =
-            in_folder.map_or((own, path.clone()), |(tag, rest)| (tag, SourcePath::new(rest)));
-        let above = above.copied().chain(&config.project.pages.cascade);
-        let said = above
-            .map(|cascade| Visibility::inherited(cascade, &page, language))
-            .fold(Visibility::own(&document.front_matter), Visibility::or);
-        let is_withheld = said.is_draft == Some(true) || said.is_unrendered == Some(true);
-        if matches!(name, "index" | "_index") && !path.folder().is_empty() {
-            let bundle =
-                bundles.0.entry(path.folder().to_owned()).or_insert(Bundle { is_leaf: true, is_withheld });
-            bundle.is_leaf &= name == "index";
-            bundle.is_withheld &= is_withheld;
-        }
-        kept.extend((!is_withheld).then(|| Arc::clone(document)));
-    }
-    kept.retain(|document| {
-        !bundles.around(document.path.as_str()).is_some_and(|bundle| bundle.is_leaf && bundle.is_withheld)
-    });
-    (kept, bundles)
 }
 
 /// Whether a file is HTML with front matter.

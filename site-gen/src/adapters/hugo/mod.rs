@@ -1,5 +1,6 @@
 //! Hugo: `hugo.toml` or `config.toml`, also in YAML or JSON, or split up in `config/_default/`.
 
+mod exclusions;
 mod mounts;
 mod shortcodes;
 
@@ -39,6 +40,11 @@ const FILES: &[&str] = &[
     "config/_default/module.yaml",
     "config/_default/params.toml",
     "config/_default/params.yaml",
+    "config/_default/cascade.toml",
+    "config/_default/cascade.yaml",
+    "config/_default/hugo.yml",
+    "config/_default/config.yml",
+    "config/_default/hugo.json",
 ];
 
 pub(super) struct Hugo;
@@ -78,10 +84,10 @@ impl Adapter for Hugo {
         shortcodes::read(site, &mut project);
 
         project.pages = PageRules {
-            readme_beside_index: !ignores_readme(&settings),
+            readme_beside_index: true,
             section_indexes: true,
             html_pages: true,
-            cascade: Some(settings.get("cascade").cloned().unwrap_or_default()),
+            cascade: Some(exclusions::cascade(&settings)),
             language_suffixes: true,
             ..project.pages
         };
@@ -90,6 +96,7 @@ impl Adapter for Hugo {
         project.navigation.ignores_link_titles = false;
         project.links = link_policy(&settings, project.links);
         mounts::read(site, &settings, &mut project, diagnostics);
+        project.layout.exclusions = exclusions::read(site, &settings, diagnostics);
         use_static_folder(site, &mut project);
         Some(project)
     }
@@ -161,11 +168,6 @@ fn has_math_brackets(settings: &Settings) -> bool {
     let kinds = settings.entries("markup.goldmark.extensions.passthrough.delimiters");
     let pairs = kinds.flat_map(|(_, pairs)| values::list(pairs));
     pairs.flat_map(|pair| strings(Some(pair))).any(|delimiter| matches!(delimiter, "\\(" | "\\["))
-}
-
-fn ignores_readme(settings: &Settings) -> bool {
-    let in_mounts = settings.items("module.mounts").flat_map(|mount| strings(member(mount, "excludeFiles")));
-    strings(settings.get("ignoreFiles")).chain(in_mounts).any(|pattern| pattern.contains("README"))
 }
 
 /// The weights in the main menu.

@@ -17,6 +17,8 @@ pub(super) struct Declared<'a> {
     pub(super) source: &'a str,
     /// The path below `content` or `static`.
     pub(super) target: &'a str,
+    /// The whole entry, with its filters.
+    pub(super) entry: &'a Value,
 }
 
 /// The mounts whose target is in `component`, such as `content`.
@@ -24,7 +26,7 @@ pub(super) fn under<'a>(settings: &'a Settings, component: &'a str) -> impl Iter
     settings.items("module.mounts").take(MOUNTS_MAX).filter_map(move |entry| {
         let [source, target] = ["source", "target"].map(|key| member(entry, key).and_then(Value::as_str));
         let (first, below) = target?.split_once('/').unwrap_or((target?, ""));
-        (first == component).then_some(Declared { source: source?, target: below.trim_matches('/') })
+        (first == component).then_some(Declared { source: source?, target: below.trim_matches('/'), entry })
     })
 }
 

@@ -1,5 +1,6 @@
 //! MkDocs and Zensical: `mkdocs.yml` or `zensical.toml`.
 
+mod exclusions;
 mod navigation;
 
 use serde_json::Value;
@@ -9,7 +10,7 @@ use super::shared::settings::{Settings, Table, strings};
 use super::shared::{base_path, generated, locales};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
-use crate::base::glob::PATTERNS_MAX;
+
 use crate::base::path::linked_path;
 use crate::base::values;
 use crate::markdown::{Brackets, Dialect, MARKS, Syntax};
@@ -19,6 +20,9 @@ const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
 
 /// The most include folders, and the most files of link definitions.
 const INCLUDES_MAX: usize = 16;
+
+/// The longest chain of `INHERIT` files.
+const PARENTS_MAX: usize = 8;
 
 pub(super) struct MkDocs;
 
@@ -31,7 +35,7 @@ impl Adapter for MkDocs {
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
         let settings = read(&site.folder);
         let file = settings.main()?;
-        diagnostics.extend(settings.errors());
+        diagnostics.extend(settings.errors().chain(missing_parent(&settings)));
         let mut project = Project::for_tool(Syntax {
             code_language_prefix: true,
             tab_and_term_ids: true,
@@ -50,8 +54,7 @@ impl Adapter for MkDocs {
         diagnostics.extend(custom_delimiters(&settings, file));
         project.includes = includes(&settings);
         read_theme_folder(&site.folder, &settings, &mut project);
-        project.layout.exclusions = exclusions(&settings);
-        project.layout.excludes_files = true;
+        project.layout.exclusions = exclusions::read(&settings, diagnostics);
 
         project.navigation.contents =
             navigation::read(&settings.values).written_in(file.path.display().to_string(), file.text.clone());
@@ -69,7 +72,42 @@ impl Adapter for MkDocs {
 }
 
 fn read(folder: &Folder<'_>) -> Settings {
-    Settings::read_with(folder, FILES, keys)
+    let mut settings = Settings::read_with(folder, FILES, keys);
+    let mut child = settings.files.first().cloned();
+    for _ in 0..PARENTS_MAX {
+        let name = settings.values["INHERIT"].as_str();
+        let Some(parent) = child
+            .zip(name)
+            .and_then(|(child, name)| folder.file_inside(&child.path.with_file_name("").join(name)))
+        else {
+            break;
+        };
+        if let Value::Object(table) = &mut settings.values {
+            table.remove("INHERIT");
+        }
+        inherit(&mut settings.values, Value::Object(parent.table()));
+        settings.files.push(parent.clone());
+        child = Some(parent);
+    }
+    settings
+}
+
+/// Adds the settings of an inherited file. Tables are merged; other values of the child replace those of the parent.
+fn inherit(child: &mut Value, parent: Value) {
+    let (Value::Object(child), Value::Object(parent)) = (child, parent) else { return };
+    for (key, value) in parent {
+        match child.get_mut(&key) {
+            Some(own) => inherit(own, value),
+            None => drop(child.insert(key, value)),
+        }
+    }
+}
+
+/// An error if `INHERIT` is left after [`read`]. The file that it names may exclude pages.
+fn missing_parent(settings: &Settings) -> Option<Diagnostic> {
+    settings.values.get("INHERIT")?;
+    let problem = settings.error_at("INHERIT", "cannot read the file that `INHERIT` names".to_owned())?;
+    Some(problem.hint("name a file inside the project by a literal path, without a cycle"))
 }
 
 /// The top-level keys of a file. Zensical has them in the table `project`.
@@ -153,19 +191,4 @@ fn read_theme_folder(folder: &Folder<'_>, settings: &Settings, project: &mut Pro
         project.layout.image_folders.push(source.clone());
         project.layout.statics.push(Mount { target: String::new(), source });
     }
-}
-
-/// Reads `exclude_docs`, which has the syntax of `.gitignore`.
-fn exclusions(settings: &Settings) -> Vec<(String, bool)> {
-    let mut patterns = Vec::new();
-    for line in settings.text(&["exclude_docs"]).unwrap_or_default().lines() {
-        let line = line.split('#').next().unwrap_or_default().trim();
-        let name = line.trim_start_matches('!').trim_end_matches('/');
-        let pattern = if name.contains('/') { name.to_owned() } else { format!("**/{name}") };
-        if !name.is_empty() {
-            patterns.extend([format!("{pattern}/**"), pattern].map(|one| (one, line.starts_with('!'))));
-        }
-    }
-    patterns.truncate(PATTERNS_MAX);
-    patterns
 }

@@ -1,19 +1,20 @@
-//! Applies a project's [`Layout`](crate::site::project::Layout) to the content: mounts and exclusions.
+//! Applies a project's [`Layout`] to the content: mounts and exclusions.
 
-use std::path::Path;
+use std::path::{self, Path, PathBuf};
 
 use walkdir::WalkDir;
 
 use super::{SourceTree, relative};
-use crate::base::glob;
 use crate::base::images::is_picture;
 use crate::base::path::{SourcePath, is_hidden};
-use crate::site::project::{Mount, Project};
+use crate::site::config::Config;
+use crate::site::project::{Exclusion, ExclusionScope, Layout, Mount};
 use crate::{Diagnostic, Error};
 
 impl SourceTree {
     /// Adds what the project mounts, and removes what it excludes.
-    pub(crate) fn apply_layout(&mut self, project: &Project) -> Result<(), Error> {
+    pub(crate) fn apply_layout(&mut self, content: &Path, config: &Config) -> Result<(), Error> {
+        let project = &config.project;
         for Mount { target, source } in project.layout.translations.iter().chain(&project.layout.mounts) {
             if source.is_dir() {
                 self.mount(target, Self::read(source, &[])?);
@@ -21,7 +22,7 @@ impl SourceTree {
                 self.add_as(SourcePath::new(target), source);
             }
         }
-        self.exclude(project);
+        self.exclude(content, config);
         if project.pages.route_templates {
             self.remove_route_templates();
         }
@@ -45,19 +46,28 @@ impl SourceTree {
         self.problems.extend(problems.map(|found| Diagnostic { file: inside(&found.file), ..found }));
     }
 
-    fn exclude(&mut self, project: &Project) {
-        let is_kept = |path: &str| {
-            let last = project.layout.exclusions.iter().rfind(|(pattern, _)| glob::matches(pattern, path));
-            // A list of pages is excluded so that it does not become a page. It is still the navigation.
-            last.is_none_or(|(_, is_kept)| *is_kept)
-                || path.ends_with("SUMMARY.md")
-                || project.navigation.list_page.as_deref() == Some(path)
+    fn exclude(&mut self, content: &Path, config: &Config) {
+        let layout = &config.project.layout;
+        let is_kept = |path: &SourcePath| {
+            let applies = |rule: &&Exclusion| match rule.scope {
+                ExclusionScope::AllFiles => true,
+                ExclusionScope::Pages => path.is_markdown(),
+                ExclusionScope::Drafts => !config.drafts,
+            };
+            !layout
+                .exclusions
+                .iter()
+                .filter(applies)
+                .any(|rule| is_excluded(rule, layout, content, path.as_str()))
         };
-        self.pages.retain(|path, _| is_kept(path.as_str()));
-        if project.layout.excludes_files {
-            self.files.retain(|path, _| is_kept(path.as_str()));
-            self.problems.retain(|problem| is_kept(&problem.file));
-        }
+        // A list of pages is excluded so that it does not become a page. It is still the navigation.
+        let is_list = |path: &SourcePath| {
+            path.name() == "SUMMARY.md"
+                || config.project.navigation.list_page.as_deref() == Some(path.as_str())
+        };
+        self.pages.retain(|path, _| is_list(path) || is_kept(path));
+        self.files.retain(|path, _| is_kept(path));
+        self.problems.retain(|problem| is_kept(&SourcePath::new(&problem.file)));
     }
 
     fn remove_route_templates(&mut self) {
@@ -80,6 +90,23 @@ impl SourceTree {
             }
         }
     }
+}
+
+fn is_excluded(rule: &Exclusion, layout: &Layout, content: &Path, path: &str) -> bool {
+    let subject = match &rule.relative_to {
+        Some(folder) => path_in(folder, &layout.on_disk(content, path)),
+        // A translation is excluded along with its original.
+        None if layout.translation(path).is_some() => path.split_once('/').map(|(_, rest)| rest.to_owned()),
+        None => Some(path.to_owned()),
+    };
+    subject.is_some_and(|subject| rule.patterns.covers(&subject) != rule.is_allow_list)
+}
+
+/// The path of a file relative to a folder that contains it, as written or after following symbolic links.
+fn path_in(folder: &Path, file: &Path) -> Option<String> {
+    let inside = |folder: PathBuf, file: PathBuf| file.starts_with(&folder).then(|| relative(&folder, &file));
+    inside(path::absolute(folder).ok()?, path::absolute(file).ok()?)
+        .or_else(|| inside(folder.canonicalize().ok()?, file.canonicalize().ok()?))
 }
 
 /// Whether a folder contains Markdown, at any depth.

@@ -1,0 +1,126 @@
+//! Front matter that a section passes down to its pages with `cascade`.
+
+use foldhash::HashMap;
+use serde_json::Value;
+
+use super::config::Config;
+use super::{join, parent};
+use crate::base::glob::{PatternSyntax, Patterns};
+use crate::base::path::SourcePath;
+use crate::base::{language, values};
+
+/// How many entries of one cascade get their targets evaluated.
+const RULES_MAX: usize = 200;
+
+/// The keys of a target that we can evaluate.
+const TARGET_KEYS: [&str; 4] = ["path", "kind", "lang", "environment"];
+
+/// One entry of a cascade.
+pub(super) struct Rule<'a> {
+    pub(super) values: &'a Value,
+    /// A part of the target that we cannot evaluate. The rule may then apply to fewer pages than it is returned for.
+    pub(super) unknown: Option<String>,
+    target: Vec<(&'a str, Patterns)>,
+}
+
+impl<'a> Rule<'a> {
+    fn all(cascade: &'a Value) -> Vec<Self> {
+        values::list(cascade)
+            .iter()
+            .enumerate()
+            .map(|(index, entry)| Self::new(entry, index < RULES_MAX))
+            .collect()
+    }
+
+    fn new(entry: &'a Value, is_within_limit: bool) -> Self {
+        let mut rule = Self { values: entry, unknown: None, target: Vec::new() };
+        let Some(target) = values::member(entry, "target").or_else(|| values::member(entry, "_target"))
+        else {
+            return rule;
+        };
+        let Some(conditions) = target.as_object().filter(|_| is_within_limit) else {
+            return Self { unknown: Some(target.to_string().chars().take(80).collect()), ..rule };
+        };
+        for (name, pattern) in conditions {
+            let key = TARGET_KEYS.into_iter().find(|key| key.eq_ignore_ascii_case(name));
+            let patterns = pattern.as_str().and_then(|pattern| {
+                Patterns::new(PatternSyntax::CaselessGlob, vec![pattern.to_owned()]).ok()
+            });
+            match key.zip(patterns) {
+                Some(condition) => rule.target.push(condition),
+                None => rule.unknown = Some(name.clone()),
+            }
+        }
+        rule
+    }
+
+    fn matches(&self, page: &SourcePath, language: &str) -> bool {
+        let (kind, path) = match name_and_language(page).0 {
+            "_index" if page.folder().is_empty() => ("home", String::new()),
+            "_index" => ("section", page.folder().to_owned()),
+            "index" => ("page", page.folder().to_owned()),
+            name => ("page", join(page.folder(), name)),
+        };
+        self.target.iter().all(|(key, patterns)| match *key {
+            // Older versions of Hugo match the path of the file.
+            "path" => patterns.matches(&path) || patterns.matches(page.as_str()),
+            "kind" => patterns.matches(kind),
+            "lang" => patterns.matches(language),
+            _ => patterns.matches("production"),
+        })
+    }
+}
+
+/// All cascades of a site.
+pub(super) struct Cascades<'a> {
+    /// By the folder and the language suffix of their `_index.md`.
+    sections: HashMap<(&'a str, &'a str), Vec<Rule<'a>>>,
+    site: Vec<Rule<'a>>,
+    config: &'a Config,
+}
+
+impl<'a> Cascades<'a> {
+    /// `pages` has the value of `cascade` in the front matter of each page that has one.
+    pub(super) fn new(pages: impl Iterator<Item = (&'a SourcePath, &'a Value)>, config: &'a Config) -> Self {
+        let sections = pages.filter(|(path, _)| is_section(path));
+        Self {
+            sections: sections
+                .map(|(path, cascade)| ((path.folder(), name_and_language(path).1), Rule::all(cascade)))
+                .collect(),
+            site: config.project.pages.cascade.as_ref().map(Rule::all).unwrap_or_default(),
+            config,
+        }
+    }
+
+    /// The rules that apply to a page, nearest first.
+    pub(super) fn rules(&'a self, path: &'a SourcePath) -> impl Iterator<Item = &'a Rule<'a>> {
+        let tag = name_and_language(path).1;
+        let above = folders_above(path.as_str()).filter_map(move |folder| {
+            self.sections.get(&(folder, tag)).or_else(|| self.sections.get(&(folder, "")))
+        });
+        // The folder of a language is not part of the paths that targets match.
+        let in_folder = path
+            .as_str()
+            .split_once('/')
+            .filter(|(first, _)| self.config.project.metadata.locales.contains_key(*first));
+        let own = if tag.is_empty() { self.config.language.as_str() } else { tag };
+        let (language, page) =
+            in_folder.map_or((own, path.clone()), |(tag, rest)| (tag, SourcePath::new(rest)));
+        above.flatten().chain(&self.site).filter(move |rule| rule.matches(&page, language))
+    }
+}
+
+/// Whether a page is the index of a section.
+pub(super) fn is_section(path: &SourcePath) -> bool {
+    name_and_language(path).0 == "_index"
+}
+
+/// The folders that contain a path, nearest first.
+pub(super) fn folders_above(path: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(parent(path), |folder| parent(folder))
+}
+
+/// Splits `a/index.uk.md` into `index` and `uk`.
+pub(super) fn name_and_language(path: &SourcePath) -> (&str, &str) {
+    path.stem().rsplit_once('.').filter(|(_, tag)| language::is_tag(tag)).unwrap_or((path.stem(), ""))
+}
