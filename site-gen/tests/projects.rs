@@ -323,3 +323,18 @@ fn a_page_that_may_be_hidden_is_withheld_with_a_warning() {
         );
     }
 }
+
+#[test]
+fn a_parameter_comes_from_the_page_then_the_nearest_cascade_then_the_site() {
+    let text = "[{{< param a >}} {{< param b >}} {{< param c >}} {{< param d >}} {{< param e >}}]\n";
+    let site = build(&[
+        ("hugo.toml", "[params]\nd = 'site'\ne = 'site'\n[cascade.params]\nc = 'config'\nd = 'config'\n"),
+        (
+            "content/_index.md",
+            "---\ncascade:\n- { target: { path: /other/** }, e: other }\n- { b: home, c: home }\n---\n",
+        ),
+        ("content/s/_index.md", "---\ncascade:\n  params: { a: section, B: section }\n---\n"),
+        ("content/s/p.md", &format!("---\na: page\n---\n{text}")),
+    ]);
+    assert!(site.text("s/p/index.html").contains("[page section home config site]"), "{:?}", site.report());
+}

@@ -51,7 +51,7 @@ pub(super) fn load(found: Found, options: &BuildOptions, progress: &dyn Progress
     } else {
         tree = SourceTree::read(&folders.content, &folders.not_content)?;
         tree.apply_layout(&folders.content, &config)?;
-        tree.include(&folders.content, options.root(), &config.project);
+        tree.include(&folders.content, options.root(), &config);
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
     }

@@ -92,6 +92,14 @@ impl<'a> Cascades<'a> {
         }
     }
 
+    /// The value of a parameter that a page inherits.
+    pub(super) fn parameter(&'a self, page: &'a SourcePath, name: &str) -> Option<String> {
+        let mut rules = self.rules(page).filter(|rule| rule.unknown.is_none());
+        values::scalar(rules.find_map(|rule| {
+            values::at(rule.values, &format!("params.{name}")).or_else(|| values::at(rule.values, name))
+        })?)
+    }
+
     /// The rules that apply to a page, nearest first.
     pub(super) fn rules(&'a self, path: &'a SourcePath) -> impl Iterator<Item = &'a Rule<'a>> {
         let tag = name_and_language(path).1;

@@ -9,11 +9,14 @@ use std::sync::{Mutex, PoisonError};
 
 use super::{SourceTree, relative};
 use crate::base::images::{self, is_picture, outside_url, shared_files, shared_url};
-use crate::base::parallel;
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
-use crate::base::text;
-use crate::markdown::{DEFINITIONS, Included, MACROS, Wanted, folder_of, includes, link_definition};
+use crate::base::{guard, parallel, text};
+use crate::markdown::{
+    DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, includes, link_definition, parse,
+};
+use crate::site::cascade::{Cascades, is_section};
+use crate::site::config::Config;
 use crate::site::project::{Layout, Mount, Project, mounted};
 use crate::{Diagnostic, Severity};
 
@@ -33,16 +36,19 @@ const VALUE_MAX: usize = 1_024;
 
 impl SourceTree {
     /// Reads the files that pages include or show. They must be in the content folder or in the project at `root`.
-    pub(crate) fn include(&mut self, content: &Path, root: &Path, project: &Project) {
+    pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) {
+        let project = &config.project;
         let Some(sandbox) = Sandbox::new(content, root, project) else { return };
         self.follow_links(&sandbox);
         let macros =
             project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
         let definitions = sandbox.link_definitions();
+        let declared = if project.pages.cascade.is_some() { self.declared_cascades() } else { Vec::new() };
+        let cascades = Cascades::new(declared.iter().map(|(path, cascade)| (path, cascade)), config);
         let read = parallel::map(&self.pages, |(path, text)| {
             let (mut included, brought) = sandbox.included(path, text);
             let shown = sandbox.all_shown(path, text, &included, &self.files);
-            included.extend(sandbox.values(text, &included));
+            included.extend(sandbox.values(text, &included, |name| cascades.parameter(path, name)));
             included
                 .extend(used_definitions(text, &definitions).map(|lines| (DEFINITIONS.to_owned(), lines)));
             included.extend(
@@ -67,6 +73,16 @@ impl SourceTree {
                 self.included.insert(path.clone(), included);
             }
         }
+    }
+
+    /// The `cascade` of each section that has one. Pages need its values before they are parsed.
+    fn declared_cascades(&self) -> Vec<(SourcePath, serde_json::Value)> {
+        let sections = self.pages.iter().filter(|(path, text)| is_section(path) && text.contains("cascade"));
+        let declared = parallel::map(sections, |(path, text)| {
+            let mut document = guard::tried(|| parse(path, text, ParseOptions::default()))?;
+            Some((path.clone(), document.front_matter.extra.remove("cascade")?))
+        });
+        declared.into_iter().flatten().collect()
     }
 
     /// Follows symbolic links to pages and images as far as an include may reach. Many projects link their README or logo this way.
@@ -131,13 +147,18 @@ impl<'a> Sandbox<'a> {
     }
 
     /// The variables and shortcodes that a page or its includes use, each on one line.
-    fn values(&self, text: &str, included: &Included) -> Vec<(String, String)> {
+    fn values(
+        &self,
+        text: &str,
+        included: &Included,
+        inherited: impl Fn(&str) -> Option<String>,
+    ) -> Vec<(String, String)> {
         let texts = std::iter::once(text).chain(included.values().map(String::as_str));
         let wanted = texts.filter(|_| self.project.has_tool()).flat_map(Wanted::all_in);
         let wanted: BTreeMap<_, _> = wanted.map(|wanted| (wanted.name(), wanted)).collect();
         let values = wanted.into_iter().take(NESTED_MAX).filter_map(|(key, wanted)| {
             let value = match wanted {
-                Wanted::Value(name) => self.project.includes.variable(name)?,
+                Wanted::Value(name) => inherited(name).or_else(|| self.project.includes.variable(name))?,
                 Wanted::Shortcode(name) => self.project.includes.shortcodes.get(name)?.clone(),
             };
             let is_inline = value.len() <= VALUE_MAX && !value.trim().contains("\n\n");

@@ -183,7 +183,7 @@ mod tests {
         let lines = (1..100).map(|slashes| format!("{{{{#include .{}b.txt:1}}}}\n", "/".repeat(slashes)));
         fs::write(folder.path().join("a.md"), lines.collect::<String>()).unwrap();
         let mut tree = SourceTree::read(folder.path(), &[]).unwrap();
-        tree.include(folder.path(), folder.path(), &crate::site::project::Project::default());
+        tree.include(folder.path(), folder.path(), &crate::site::config::Config::default());
         let bytes: usize = tree.included[&SourcePath::new("a.md")].values().map(String::len).sum();
         assert!((1_000_000..10_000_000).contains(&bytes), "{bytes}");
     }
