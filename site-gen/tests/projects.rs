@@ -338,3 +338,39 @@ fn a_parameter_comes_from_the_page_then_the_nearest_cascade_then_the_site() {
     ]);
     assert!(site.text("s/p/index.html").contains("[page section home config site]"), "{:?}", site.report());
 }
+
+#[test]
+fn backslashes_in_paths_are_resolved_or_named() {
+    let site = build(&[
+        ("mkdocs.yml", "docs_dir: text\\en\nnav:\n- Label: guide\\setup.md\n"),
+        (
+            "text/en/index.md",
+            "# Home\n\n[a](guide\\setup.md#setup) ![b](.\\img\\b.png) <img src=\"img\\b.png\" alt=\"b\">\n\n{{#include guide\\c.txt}}\n",
+        ),
+        ("text/en/guide/setup.md", "# Setup\n\n[up](..\\..\\en\\index.md)\n\n[drive](C:\\Users\\a.png)\n"),
+        ("text/en/guide/c.txt", "Included"),
+        ("text/en/img/b.png", ""),
+    ]);
+    let html = site.text("index.html");
+    assert!(
+        ["\"guide/setup/index.html#setup\"", "Label", "Included"].iter().all(|part| html.contains(part)),
+        "{:?}",
+        site.report()
+    );
+    assert_eq!(html.matches("src=\"img/b.png\"").count(), 2);
+    assert!(
+        site.report().len() == 2 && site.report().iter().all(|line| line.contains("backslash")),
+        "{:?}",
+        site.report()
+    );
+}
+
+#[test]
+fn an_external_path_ends_as_it_is_written() {
+    let config = "[external]\n'../' = 'https://example.org/o/r/blob/main/'\n'../book/' = 'https://example.org/book/'\n";
+    let links = "[a](../LICENSE) [b](../src/) [c](../HACKING.md) [d](../book/Makefile) [e](../book/v1.2/) [f](../book/a.md)";
+    let html = build(&[("site.toml", config), ("content/README.md", links)]).text("index.html");
+    for end in ["main/LICENSE", "main/src/", "main/HACKING.md", "book/Makefile", "book/v1.2/", "book/a/"] {
+        assert!(html.contains(&format!("{end}\"")), "{end}");
+    }
+}

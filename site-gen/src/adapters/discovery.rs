@@ -104,9 +104,11 @@ fn site_below<'a>(root: &Folder<'a>, has_site_toml: bool) -> Option<Folder<'a>> 
 
 /// The content folder that a configuration in `folder` names, or else the conventional one.
 fn content_folder(folder: &Folder<'_>, has_site_toml: bool) -> PathBuf {
-    let named = detect(folder).find_map(|found| found.named_content).and_then(|name| match name.as_str() {
-        "." | "./" => Some(folder.path.clone()),
-        name => folder.subfolder(&linked_path("", name)),
+    let named = detect(folder).find_map(|found| found.named_content).and_then(|name| {
+        match name.replace('\\', "/").as_str() {
+            "." | "./" => Some(folder.path.clone()),
+            name => folder.subfolder(&linked_path("", name)),
+        }
     });
     // A `site.toml` implies `content/`. Without one, a folder of Markdown is a site.
     named

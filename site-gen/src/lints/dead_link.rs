@@ -51,7 +51,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         if site.absence(path) == Some(Absence::Draft) {
             return draft(document, link).one_of("links to drafts");
         }
-        let slip = slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)));
+        let slip = backslashes(document, link).or_else(|| {
+            slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))
+        });
         if let Some(hint) = slip {
             return told(site, document, link, path, None)
                 .hint(hint)
@@ -84,6 +86,16 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
 /// What is told of an address whose scheme few readers have a program for.
 fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnostic> {
     let (scheme, rest) = address.split_once(':')?;
+    if scheme.len() == 1 && rest.starts_with(['\\', '/']) {
+        let problem = document.warning(
+            "dead-link",
+            link.span.clone(),
+            format!("`{address}` is a path on a Windows drive"),
+        );
+        return Some(problem.hint(
+            r"copy the file into the project, and write a relative path with `/` for each backslash (`\`)",
+        ));
+    }
     let scheme = scheme.to_lowercase();
     if scheme.starts_with("ms-") || scheme.contains('+') || SCHEMES.split(' ').any(|usual| usual == scheme) {
         return None;
@@ -100,6 +112,13 @@ fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnos
 /// The labels that a page defines addresses for, in small letters.
 fn labels(document: &Document) -> HashSet<String> {
     document.text.lines().filter_map(|line| Some(link_definition(line)?.0)).collect()
+}
+
+/// The hint for a path with backslashes. Markdown removes those before a dot, so the source is searched too.
+fn backslashes(document: &Document, link: &Link) -> Option<String> {
+    let source = document.text.get(link.span.clone()).unwrap_or_default();
+    (link.destination.contains('\\') || source.contains(r".\."))
+        .then(|| r"separate folders with `/`, not with a backslash (`\`)".to_owned())
 }
 
 /// The hint for a link that isn't meant as a path at all.

@@ -29,6 +29,7 @@ pub(super) fn read(config: &Value) -> Contents {
 fn add(contents: &mut Contents, value: &Value, label: Option<&str>, indent: usize) {
     match value {
         Value::String(path) => {
+            let path = path.replace('\\', "/");
             let path = path.trim_start_matches("./").trim_start_matches('/');
             // With the `literate-nav` plugin, `a/*.md` is a whole folder.
             let folder =

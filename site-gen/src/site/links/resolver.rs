@@ -148,6 +148,12 @@ impl<'a, 's> Resolver<'a, 's> {
         }
         let (path, fragment) = destination.split_once('#').unwrap_or((destination, ""));
         let path = decoded(path.split('?').next().unwrap_or_default());
+        // Browsers, and tools on Windows, read a backslash as a slash.
+        let is_own_name = || {
+            self.site.file_of(&normal(self.folder, &path)).is_some()
+                || self.page_at(&normal(self.folder, &path)).is_some()
+        };
+        let path = if path.contains('\\') && !is_own_name() { path.replace('\\', "/") } else { path };
         let fragment = decoded(fragment);
         if path.is_empty() {
             let page = self.site.page_of(self.source);
@@ -165,7 +171,7 @@ impl<'a, 's> Resolver<'a, 's> {
         if let Some(file) = self.site.file_of(outside_url(&path).as_deref().unwrap_or(&path)) {
             return Target::File(file.to_owned());
         }
-        if let Some(target) = self.published_elsewhere(&path, &fragment) {
+        if let Some(target) = self.published_elsewhere(&path, written.ends_with('/'), &fragment) {
             return target;
         }
         let shared = || Some(Target::File(self.site.file_of(&shared_url(&written))?.to_owned()));
@@ -347,18 +353,19 @@ impl<'a, 's> Resolver<'a, 's> {
     }
 
     /// Where the longest matching prefix of `[external]` says that a path is published: `x.md` as `x/`.
-    fn published_elsewhere(&self, path: &str, fragment: &str) -> Option<Target> {
+    fn published_elsewhere(&self, path: &str, is_folder: bool, fragment: &str) -> Option<Target> {
         let as_folder = format!("{path}/");
         let matching = self.external.iter().filter(|(prefix, _)| as_folder.starts_with(prefix.as_str()));
         let (prefix, address) = matching.max_by_key(|(prefix, _)| prefix.len())?;
         let rest = as_folder[prefix.len()..].trim_end_matches('/');
-        let rest = match rest.strip_suffix(".md") {
+        // A repository browser shows Markdown under the name of its file.
+        let is_repository =
+            ["/blob/", "/tree/", "/raw/", "/src/branch/"].iter().any(|view| address.contains(view));
+        let rest = match rest.strip_suffix(".md").filter(|_| !is_repository) {
             Some("README" | "index") => String::new(),
             Some(page) => format!("{}/", page.trim_end_matches("/README").trim_end_matches("/index")),
-            None if rest.is_empty() || rest.rsplit('/').next().is_some_and(|name| name.contains('.')) => {
-                rest.to_owned()
-            }
-            None => format!("{rest}/"),
+            None if is_folder && !rest.is_empty() => format!("{rest}/"),
+            None => rest.to_owned(),
         };
         let fragment = if fragment.is_empty() { String::new() } else { format!("#{fragment}") };
         Some(Target::External(format!("{address}{}{fragment}", encoded(&rest))))

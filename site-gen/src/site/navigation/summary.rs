@@ -81,7 +81,7 @@ impl Contents {
                     let path = match path {
                         "" => String::new(),
                         path if is_address(path) => document.links[*link].destination.clone(),
-                        path => find(&document.links[*link], &decoded(path)),
+                        path => find(&document.links[*link], &decoded(path).replace('\\', "/")),
                     };
                     let path = match document.links[*link].destination.split_once('#') {
                         Some((_, part)) if self.has(&path) => format!("{path}#{}", decoded(part)),

@@ -226,8 +226,15 @@ impl<'a> Sandbox<'a> {
                 let places =
                     include_candidates(&include.file.replace("\\_", "_"), &beside, &self.content, &self.site);
                 let places = mounted(&self.project.layout.aliases, include.file).chain(places);
-                let mut files =
-                    places.chain(named).chain([home.join(include.file), self.root.join(include.file)]);
+                let mut files = places
+                    .chain(named)
+                    .chain([home.join(include.file), self.root.join(include.file)])
+                    .chain(include_candidates(
+                        &include.file.replace('\\', "/"),
+                        &beside,
+                        &self.content,
+                        &self.site,
+                    ));
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
                 bytes += text.len();
                 let path = self.path_of(&file);
@@ -273,6 +280,7 @@ impl<'a> Sandbox<'a> {
             .chain(downloads.map(|path| (path, true)))
             .collect();
         let found = named.into_iter().filter_map(|(written, is_download)| {
+            let written = &written.replace('\\', "/");
             let path = Some(SourcePath::new(linked_path(folder, written)))
                 .filter(|path| !known.contains_key(path))?;
             let is_relative = !written.starts_with(['/', '@', '~']);
