@@ -374,3 +374,43 @@ fn an_external_path_ends_as_it_is_written() {
         assert!(html.contains(&format!("{end}\"")), "{end}");
     }
 }
+
+#[test]
+fn the_urls_that_mdbook_and_mkdocs_published_redirect() {
+    let redirects = "plugins:\n- redirects:\n    redirect_maps:\n      old.md: guide.md\n";
+    for (name, config, old) in [
+        (
+            "book.toml",
+            "[book]\nsrc = 'docs'\n[output.html.redirect]\n'/old.html' = 'guide.html'\n",
+            ["guide.html", "guide/v1.2.html", "moved.html", "old.html"],
+        ),
+        (
+            "mkdocs.yml",
+            &format!("use_directory_urls: false\n{redirects}"),
+            ["guide.html", "guide/v1.2.html", "moved.html", "old.html"],
+        ),
+        ("mkdocs.yml", redirects, ["", "", "moved/index.html", "old/index.html"]),
+    ] {
+        let pages = [
+            ("docs/README.md", "A"),
+            ("docs/guide.md", "B"),
+            ("docs/guide/v1.2.md", "C"),
+            ("docs/moved.md", "---\nslug: new\n---\nD"),
+        ];
+        let site =
+            build(&[&pages[..], &[(name, config), ("docs/own.md", "E"), ("docs/own.html", "kept")]].concat());
+        for (from, to) in
+            old.into_iter().zip(["guide", "v1.2", "new", "guide"]).filter(|(from, _)| !from.is_empty())
+        {
+            let html = site.text(from);
+            assert!(
+                html.contains("http-equiv=\"refresh\"") && html.contains(&format!("{to}/index.html\"")),
+                "{from}"
+            );
+        }
+        assert_eq!(
+            (site.has("guide.html"), site.has("README.html"), site.text("own.html")),
+            (!old[0].is_empty(), false, "kept".to_owned())
+        );
+    }
+}

@@ -8,7 +8,7 @@ use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
 use crate::base::url::is_address;
 use crate::markdown::{Brackets, Syntax};
-use crate::site::project::{Project, Redirect};
+use crate::site::project::{Project, Redirect, UrlForm};
 
 const FILES: &[&str] = &["book.toml"];
 
@@ -42,6 +42,7 @@ impl Adapter for MdBook {
         project.pages.summary_defines_pages = true;
         project.navigation.ignores_nested_summaries = false;
         project.links.routes.extend(settings.text(&["output.html.site-url"]).as_deref().map(base_path));
+        project.links.published_urls = Some(UrlForm::File);
         project.links.absent = generated(&["print"]);
         // Books are often published next to each other, and link to each other with `../`.
         project.links.stops_at_root = false;

@@ -235,6 +235,8 @@ pub(crate) struct LinkPolicy {
     pub(crate) absent: BTreeMap<String, Absence>,
     /// How the tool turns file names into URL segments.
     pub(crate) url_names: UrlNames,
+    /// The form of the URLs that the tool published, if they should redirect to ours.
+    pub(crate) published_urls: Option<UrlForm>,
     /// The tool fails on dead links, so it must have had a page for each of them.
     pub(crate) rejects_dead_links: bool,
     /// URLs follow patterns such as `/:year/:slug`.
@@ -263,6 +265,15 @@ pub(crate) struct LinkPolicy {
     pub(crate) unquoted_refs: bool,
     /// An alias without a leading slash is relative to its page.
     pub(crate) relative_aliases: bool,
+}
+
+/// The URL that a tool gives to `guide.md`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum UrlForm {
+    /// `guide.html`
+    File,
+    /// `guide/`
+    Folder,
 }
 
 /// How file names become URL segments.

@@ -6,10 +6,10 @@ use foldhash::{HashMap, HashSet};
 
 use super::{Page, PageIndex, Site};
 use crate::Diagnostic;
-use crate::base::path::normal;
+use crate::base::path::{SourcePath, normal};
 use crate::markdown::{Document, is_plain};
 use crate::site::EMBEDDED;
-use crate::site::project::Project;
+use crate::site::project::{Project, UrlForm};
 
 /// Files that a build makes beside the pages.
 const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
@@ -58,8 +58,26 @@ pub(super) fn redirects(
             }
         }
     }
-    add_free(site, &mut redirects, moved);
+    add_free(site, &mut redirects, moved.into_iter().chain(published_urls(site, project)).collect());
     (redirects, problems)
+}
+
+/// The URL at which the project's own tool published each page. For an index, that is already ours.
+fn published_urls(site: &Site, project: &Project) -> Vec<(String, PageIndex)> {
+    let ending = match project.links.published_urls {
+        Some(UrlForm::File) => ".html",
+        Some(UrlForm::Folder) => "/index.html",
+        None => return Vec::new(),
+    };
+    let urls = site.pages.iter().enumerate().filter_map(|(index, page)| {
+        let source = &page.document.as_ref()?.path;
+        let place = if page.place.is_empty() { source.stem() } else { page.place.trim_end_matches('/') };
+        let is_index = source.is_index()
+            || page.is_index()
+                && SourcePath::new(format!("{}.md", source.stem().split('.').next()?)).is_index();
+        (!is_index).then(|| (format!("{place}{ending}"), index))
+    });
+    urls.filter(|(url, index)| *url != site.pages[*index].url).collect()
 }
 
 /// Adds old addresses where nothing is in their way, on a disk that doesn't mind capitals either. What is there wins, as with hosts.

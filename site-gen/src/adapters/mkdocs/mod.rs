@@ -11,10 +11,10 @@ use super::shared::{base_path, generated, locales};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
 
-use crate::base::path::linked_path;
+use crate::base::path::{SourcePath, linked_path};
 use crate::base::values;
 use crate::markdown::{Brackets, Dialect, MARKS, Syntax};
-use crate::site::project::{IncludeRules, Mount, Project, Redirect, Variables};
+use crate::site::project::{IncludeRules, Mount, Project, Redirect, UrlForm, Variables};
 
 const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
 
@@ -64,9 +64,9 @@ impl Adapter for MkDocs {
         project.links.routes.extend(settings.text(&["site_url"]).as_deref().map(base_path));
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.self_links_use_url = true;
-        let redirects = settings.entries("plugins.redirects.redirect_maps");
-        project.redirects =
-            redirects.filter_map(|(from, to)| Some(Redirect::new(from, to.as_str()?))).collect();
+        let form = url_form(&settings);
+        project.links.published_urls = Some(form);
+        project.redirects = redirects(&settings, form);
         Some(project)
     }
 }
@@ -191,4 +191,29 @@ fn read_theme_folder(folder: &Folder<'_>, settings: &Settings, project: &mut Pro
         project.layout.image_folders.push(source.clone());
         project.layout.statics.push(Mount { target: String::new(), source });
     }
+}
+
+/// The `offline` plugin turns `use_directory_urls` off.
+fn url_form(settings: &Settings) -> UrlForm {
+    let is_offline = enabled(settings, "plugins").iter().any(|(name, _)| *name == "offline");
+    if is_offline || settings.get("use_directory_urls").is_some_and(|value| *value == false) {
+        UrlForm::File
+    } else {
+        UrlForm::Folder
+    }
+}
+
+/// Reads the `redirects` plugin. It names an old URL by the Markdown file that used to produce it.
+fn redirects(settings: &Settings, form: UrlForm) -> Vec<Redirect> {
+    let mut all = Vec::new();
+    for (from, to) in settings
+        .entries("plugins.redirects.redirect_maps")
+        .filter_map(|(from, to)| Some((from, to.as_str()?)))
+    {
+        all.push(Redirect::new(from, to));
+        let stem =
+            from.strip_suffix(".md").filter(|_| form == UrlForm::File && !SourcePath::new(from).is_index());
+        all.extend(stem.map(|stem| Redirect::new(format!("{stem}.html"), to)));
+    }
+    all
 }
