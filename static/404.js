@@ -25,5 +25,6 @@
       const href = link.getAttribute('href');
       if (!/^([a-z]+:|#)/i.test(href)) link.href = new URL(href, root);
     }
+    for (const image of document.images) image.src = new URL(image.getAttribute('src') ?? '', root).href;
   });
 })();

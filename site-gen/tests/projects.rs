@@ -414,3 +414,31 @@ fn the_urls_that_mdbook_and_mkdocs_published_redirect() {
         );
     }
 }
+
+#[test]
+fn an_own_404_page_is_shown_at_any_depth_and_never_names_the_site() {
+    let files = [
+        ("404.md", "# Lost\n\nOur own words. [Guide](guide.md#start) ![Map](map.png) [Gone](gone.md)\n"),
+        ("uk/404.md", "# Elsewhere\n"),
+        ("guide.md", "# Ferry\n\n## Start\n"),
+        ("map.png", ""),
+    ];
+    for (arguments, root) in [(&[][..], ""), (&["--base-url", "https://example.org/sub/"], "/sub/")] {
+        let site = build_with(&files, arguments);
+        let html = site.text("404.html");
+        for part in [
+            "<h1>Lost</h1>".to_owned(),
+            "Our own words".to_owned(),
+            format!("href=\"{root}guide/index.html#start\""),
+            format!("src=\"{root}map.png\""),
+        ] {
+            assert!(html.contains(&part), "no {part} in {html}");
+        }
+        assert!(site.has("map.png") && !site.has("404") && !site.text("guide/index.html").contains("Lost"));
+        let report = site.report();
+        assert!(
+            report.len() == 2 && report[0].contains("gone.md") && report[1].contains("uk/404.md"),
+            "{report:?}"
+        );
+    }
+}

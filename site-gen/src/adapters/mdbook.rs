@@ -40,6 +40,7 @@ impl Adapter for MdBook {
             settings.text(&["preprocessor.katex.macros", "macros"]).map(|name| site.folder.join(&name));
 
         project.pages.summary_defines_pages = true;
+        project.pages.not_found = settings.text(&["output.html.input-404"]);
         project.navigation.ignores_nested_summaries = false;
         project.links.routes.extend(settings.text(&["output.html.site-url"]).as_deref().map(base_path));
         project.links.published_urls = Some(UrlForm::File);

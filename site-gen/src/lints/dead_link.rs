@@ -27,7 +27,7 @@ const DOMAINS: [&str; 9] = ["ai", "app", "com", "dev", "edu", "gov", "io", "net"
 
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
     let (mut dead, mut odd) = (Vec::new(), Vec::new());
-    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+    for page in site.pages.iter().chain(&site.not_found).filter(|page| !page.is_borrowed) {
         let Some(document) = &page.document else { continue };
         dead.extend(document.links.iter().zip(&page.targets).filter_map(|(link, target)| match target {
             Target::Dead(path) => Some((document, link, path.as_str())),

@@ -15,6 +15,7 @@ mod refused_address;
 mod suggestions;
 mod unknown_language;
 mod unlisted_module;
+pub(crate) mod unused_not_found;
 
 pub use allow_comments::{silencing, unsilenced};
 pub use policy::with_levels;

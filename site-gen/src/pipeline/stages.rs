@@ -162,7 +162,7 @@ pub(super) fn check(
         render::undrawn(&site, cache),
         render::unknown_tokens(&site, theme),
     ];
-    problems.content.extend(found.into_iter().flatten());
+    problems.content.extend(found.into_iter().flatten().chain(lints::unused_not_found::check(&site, theme)));
 
     let mut bundle = None;
     if options.demos != DemoMode::None && site.pages.iter().any(render::has_demo) {

@@ -186,6 +186,12 @@ impl Shared<'_> {
         let base = self.config.base_url.as_deref().and_then(|url| url.splitn(4, '/').nth(3));
         let root = base.map_or(String::new(), |path| format!("/{path}"));
         let mut context = self.any("404.html", &root, &self.config.language);
+        let own = self.site.not_found_at(&root);
+        let text = own.as_ref().and_then(|page| {
+            page.document.as_deref().map(|document| self.sheet(page, document).html(&document.pieces()))
+        });
+        context.insert("own_title", own.as_ref().map_or("", |page| page.title.as_str()));
+        context.insert_value("own_text", Value::safe_string(text.unwrap_or_default().trim()));
         if base.is_some() {
             let urls: BTreeMap<_, _> =
                 self.assets.iter().map(|(name, url)| (name, format!("{root}{url}"))).collect();

@@ -11,8 +11,8 @@ use super::{
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
+use crate::base::parallel;
 use crate::base::path::SourcePath;
-use crate::base::{language, parallel};
 use crate::markdown::Document;
 
 impl Site {
@@ -33,7 +33,7 @@ impl Site {
         };
         let mut problems = Vec::new();
         let (mut documents, bundles) = unpublished::published(documents, config, &mut problems);
-        remove_not_found_pages(&mut documents);
+        problems.extend(site.take_not_found_page(&mut documents, config));
         let contents = take_contents(&mut documents, config);
 
         problems.extend(site.prepare_files(config));
@@ -101,11 +101,13 @@ impl Site {
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
         let moved = links::moved(self, config, &named);
+        let lost = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
             *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
         }
         self.listed = listed;
+        self.set_not_found_targets(lost.unwrap_or_default());
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;
         }
@@ -131,7 +133,7 @@ impl Site {
 
     /// Pages in another markup. One that is linked is meant as a download.
     fn unread_pages(&self) -> Vec<Diagnostic> {
-        let linked = linked_files(&self.pages);
+        let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let unlinked = self.files.keys().filter(|file| !linked.contains(file.as_str()));
         let unread = unlinked.filter_map(|file| {
             let ending = [".rst", ".adoc", ".ipynb"].into_iter().find(|ending| file.ends_with(ending))?;
@@ -142,16 +144,5 @@ impl Site {
             )
         });
         unread.collect()
-    }
-}
-
-/// Removes `404.md`, from which other tools make the page for missing URLs. Next to `403.md`, it is an ordinary page.
-fn remove_not_found_pages(documents: &mut Vec<Arc<Document>>) {
-    let is_number = |path: &SourcePath| path.stem().bytes().all(|byte| byte.is_ascii_digit());
-    let is_not_found = |path: &SourcePath| {
-        path.stem() == "404" && (path.folder().is_empty() || language::is_tag(path.folder()))
-    };
-    if documents.iter().all(|document| is_not_found(&document.path) || !is_number(&document.path)) {
-        documents.retain(|document| !is_not_found(&document.path));
     }
 }

@@ -6,6 +6,7 @@ use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use super::Contents;
 use super::config::Config;
+use super::not_found::is_not_found;
 use super::titles::is_generic;
 use crate::Diagnostic;
 use crate::base::language;
@@ -47,14 +48,15 @@ impl Config {
         let depth = |document: &Document| document.path.as_str().matches('/').count();
         let summary =
             documents.iter().find_map(|document| Contents::of_summary(document)).unwrap_or_default();
-        let first = documents.iter().min_by_key(|document| {
-            let place = summary.place(document.path.as_str()).unwrap_or(usize::MAX);
-            let path = &document.path;
-            // Notes that lie about in a project come behind the front page of its documentation.
-            let is_front = path.is_index() && matches!(path.folder(), "" | "docs" | "doc");
-            let is_readme = path.stem().eq_ignore_ascii_case("readme");
-            (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
-        });
+        let first =
+            documents.iter().filter(|document| !is_not_found(&document.path, &self)).min_by_key(|document| {
+                let place = summary.place(document.path.as_str()).unwrap_or(usize::MAX);
+                let path = &document.path;
+                // Notes that lie about in a project come behind the front page of its documentation.
+                let is_front = path.is_index() && matches!(path.folder(), "" | "docs" | "doc");
+                let is_readme = path.stem().eq_ignore_ascii_case("readme");
+                (path.name() == "SUMMARY.md", !is_front, depth(document), !path.is_index(), place, is_readme)
+            });
         // What a front page without a title is called is no name for a site.
         let named = first.filter(|document| document.title != crate::markdown::title_of_name(""));
         let project = self.project.metadata.project_name.as_deref().filter(|name| !is_generic(name));

@@ -14,6 +14,7 @@ mod links;
 mod missing_targets;
 pub(crate) mod navigation;
 mod non_pages;
+mod not_found;
 mod page;
 pub(crate) mod project;
 mod redirects;
@@ -63,6 +64,8 @@ pub struct Site {
     pub redirects: BTreeMap<String, PageIndex>,
     /// Where each language begins; empty for a site in one.
     pub homes: Homes,
+    /// The author's own page for missing URLs. It is not one of `pages`.
+    pub(crate) not_found: Option<Page>,
     /// The navigation that the author wrote, by the folder that each language begins at.
     listed: BTreeMap<String, Vec<Listed>>,
     /// The folder that the site's own language begins at.
@@ -88,8 +91,8 @@ pub struct Site {
 }
 
 /// The files that pages show or link to.
-fn linked_files(pages: &[Page]) -> BTreeSet<&str> {
-    let targets = pages.iter().flat_map(|page| &page.targets);
+fn linked_files<'a>(pages: impl Iterator<Item = &'a Page>) -> BTreeSet<&'a str> {
+    let targets = pages.flat_map(|page| &page.targets);
     targets
         .filter_map(|target| match target {
             Target::File(path) => Some(path.as_str()),
@@ -115,7 +118,7 @@ impl Site {
     }
 
     fn keep_linked_files_in(&mut self, folder: &str) {
-        let mut linked = linked_files(&self.pages);
+        let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));
         self.files.retain(|path, _| !path.starts_with(folder) || linked.contains(path.as_str()));
     }
@@ -142,9 +145,12 @@ impl Site {
     /// Whether a file has given way to another that stands for its folder, or to our page for missing addresses.
     pub(crate) fn has_left_out(&self, file: &str) -> bool {
         let path = SourcePath::new(file);
-        self.by_source
-            .get(&path)
-            .map_or(path.stem() == "404" && path.is_markdown(), |page| self.pages[*page].file() != file)
+        self.by_source.get(&path).map_or(
+            path.stem() == "404"
+                && path.is_markdown()
+                && self.not_found.as_ref().is_none_or(|page| page.file() != file),
+            |page| self.pages[*page].file() != file,
+        )
     }
 
     /// Whether a file is a page or is published, or a link misses it for a reason that is told.

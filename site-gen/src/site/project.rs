@@ -199,6 +199,8 @@ pub(crate) struct PageRules {
     pub(crate) language_suffixes: bool,
     /// `published: false` in the front matter makes a page a draft.
     pub(crate) published_key: bool,
+    /// The page for missing URLs, if it is not `404.md`.
+    pub(crate) not_found: Option<String>,
 }
 
 /// The navigation that the project configures, and how folders fill in the rest.

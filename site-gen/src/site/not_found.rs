@@ -1,0 +1,109 @@
+//! `404.md`: the author's text for the page that hosts show at a missing URL.
+
+use std::sync::Arc;
+
+use super::config::Config;
+use super::{Page, PageKind, Site, Target, relative_url};
+use crate::Diagnostic;
+use crate::base::language;
+use crate::base::path::SourcePath;
+use crate::markdown::Document;
+
+const URL: &str = "404.html";
+
+/// Whether a file is the page for missing URLs, in any language.
+pub(super) fn is_not_found(path: &SourcePath, config: &Config) -> bool {
+    let name = path
+        .stem()
+        .split_once('.')
+        .filter(|(_, tag)| language::is_tag(tag))
+        .map_or(path.stem(), |(name, _)| name);
+    name == "404" && (path.folder().is_empty() || language::is_tag(path.folder()))
+        || config.project.pages.not_found.as_deref() == Some(path.as_str())
+}
+
+impl Site {
+    /// Takes the page out of `documents`. A host has only one, so translations of it are reported as unused.
+    pub(super) fn take_not_found_page(
+        &mut self,
+        documents: &mut Vec<Arc<Document>>,
+        config: &Config,
+    ) -> Vec<Diagnostic> {
+        // Next to `403.md`, it is a page about a status code.
+        let is_status = |path: &SourcePath| {
+            path.stem().len() == 3
+                && path.stem().bytes().all(|byte| byte.is_ascii_digit())
+                && path.stem() != "404"
+        };
+        let statuses: Vec<_> = documents
+            .iter()
+            .filter(|document| is_status(&document.path))
+            .map(|document| document.path.folder().to_owned())
+            .collect();
+        let is_meant = |path: &SourcePath| {
+            is_not_found(path, config) && !statuses.iter().any(|folder| folder == path.folder())
+        };
+        let mut found: Vec<_> = documents.extract_if(.., |document| is_meant(&document.path)).collect();
+        found.sort_by_key(|document| {
+            (
+                document
+                    .path
+                    .as_str()
+                    .split(['/', '.'])
+                    .any(|name| language::is_tag(name) && name != config.language),
+                document.path.stem() == "404",
+            )
+        });
+        let mut found = found.into_iter();
+        if !self.files.contains_key(URL) {
+            self.not_found = found.next().map(|document| Page {
+                url: URL.to_owned(),
+                title: config.set(&config.language, &document.title),
+                label: None,
+                introduction: String::new(),
+                language: config.language.clone(),
+                is_borrowed: false,
+                is_outdated: false,
+                kind: PageKind::Page,
+                folder: String::new(),
+                place: "404".to_owned(),
+                document: Some(document),
+                targets: Vec::new(),
+            });
+        }
+        let used = self.not_found.as_ref().map_or(URL, Page::file);
+        let message =
+            format!("this page is not published: a site has one page for missing URLs, and that is `{used}`");
+        found
+            .map(|unused| Diagnostic::warning("unsupported", unused.path.as_str(), &message).note())
+            .collect()
+    }
+
+    /// Stores where the page's links lead. The resolver does not know the page itself, so links within it stay as written.
+    pub(super) fn set_not_found_targets(&mut self, mut targets: Vec<Target>) {
+        let Some(page) = &mut self.not_found else { return };
+        for (link, target) in page.document.iter().flat_map(|document| &document.links).zip(&mut targets) {
+            if link.destination.starts_with('#') {
+                *target = Target::Other(link.destination.clone());
+            }
+        }
+        page.targets = targets;
+    }
+
+    /// The page with links that start at `root`, because a host serves it at any depth.
+    pub(crate) fn not_found_at(&self, root: &str) -> Option<Page> {
+        let mut page = self.not_found.clone()?;
+        for target in &mut page.targets {
+            let (file, fragment) = match &*target {
+                Target::Page { page, anchor } => {
+                    (&self.pages[*page].url, anchor.as_ref().map(|anchor| format!("#{}", anchor.id)))
+                }
+                Target::File(file) => (file, None),
+                _ => continue,
+            };
+            *target =
+                Target::Other(format!("{root}{}{}", relative_url(URL, file), fragment.unwrap_or_default()));
+        }
+        Some(page)
+    }
+}
