@@ -1,5 +1,4 @@
-//! The same build once more: when everything that is read is as it was, and the site stands as it was written, there is nothing
-//! to do but to say again what was said.
+//! Skips a build whose inputs and output are unchanged, and repeats its report.
 
 use std::path::Path;
 

@@ -48,7 +48,7 @@ pub struct Generated {
     pub times: Vec<ModuleTime>,
 }
 
-/// What a build had to make anew, for saying what it did.
+/// What a build did not find in the cache.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Made {
     /// Pages parsed.

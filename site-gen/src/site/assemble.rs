@@ -95,7 +95,7 @@ impl Site {
         problems.into_iter().map(|problem| if allows_drafts { problem.note() } else { problem }).collect()
     }
 
-    /// Resolves all links. Returns the old addresses that another tool leads to pages.
+    /// Resolves all links. Returns the redirects of the project that lead to pages.
     fn resolve_links(&mut self, config: &Config) -> Vec<(String, PageIndex)> {
         let named = links::LinkIndex::of(self, &config.project);
         let targets: Vec<Vec<Target>> =
@@ -120,7 +120,7 @@ impl Site {
         moved
     }
 
-    /// Puts the files of VitePress' `public/` at the root, too.
+    /// Publishes the files in `public/` at the root too.
     fn publish_public_folder(&mut self) {
         let public = self
             .files
@@ -131,7 +131,7 @@ impl Site {
         }
     }
 
-    /// Pages in another markup. One that is linked is meant as a download.
+    /// Reports pages in other markup languages. One that is linked is meant as a download.
     fn unread_pages(&self) -> Vec<Diagnostic> {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
         let unlinked = self.files.keys().filter(|file| !linked.contains(file.as_str()));

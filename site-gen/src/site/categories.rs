@@ -11,7 +11,7 @@ use crate::base::{text, values};
 use crate::markdown::Document;
 
 impl Site {
-    /// Moves what Docusaurus is told of each folder from the files to its shelf.
+    /// Removes the category files from the published files, and parses them into their folders.
     pub(super) fn take_categories(
         &mut self,
         grouped: &mut BTreeMap<String, FolderContents>,
@@ -32,7 +32,7 @@ impl Site {
         problems
     }
 
-    /// Gives a folder the name, the page and the description that Docusaurus is told.
+    /// Applies a category's label, landing page and description to its folder.
     pub(super) fn apply_category(&mut self, path: &str, category: &Value) {
         let Some(folder) = self.folders.get_mut(path) else { return };
         let link = &category["link"];

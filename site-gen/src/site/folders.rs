@@ -12,17 +12,17 @@ use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::markdown::title_of_name;
 
-/// A folder's documents before they have an order.
+/// The documents of a folder, before they are ordered.
 #[derive(Debug, Default)]
 pub(super) struct FolderContents {
     pub(super) index: Option<Placed>,
-    /// Files that would have been its index, too: links to them lead there.
+    /// Further candidates for the index. Links to them lead to the index.
     pub(super) also: Vec<SourcePath>,
     /// By file name.
     pub(super) pages: BTreeMap<String, Placed>,
     /// Names of the folders in it that hold pages.
     pub(super) folders: BTreeSet<String>,
-    /// What Docusaurus is told of it: `label`, `position` and `link`.
+    /// Its `_category_` file: `label`, `position` and `link`.
     pub(super) category: serde_json::Value,
 }
 
@@ -80,7 +80,7 @@ fn duplicate_index(left: &SourcePath, kept: &SourcePath, config: &Config) -> Dia
     Diagnostic { is_advice, ..problem.one_of(format!("`{}` beside `{}`", left.name(), kept.name())) }
 }
 
-/// Lets `guide.md` stand for the folder `guide` beside it, as its address does, unless a page in there does.
+/// Makes `guide.md` the index of the folder `guide` next to it, if that has none.
 fn promote_sibling_pages(grouped: &mut BTreeMap<String, FolderContents>) {
     let without = grouped.iter().filter(|(path, group)| !path.is_empty() && group.index.is_none());
     for path in without.map(|(path, _)| path.clone()).collect::<Vec<_>>() {
@@ -183,7 +183,7 @@ impl Site {
         page.is_index() && self.folders.get(&page.folder).is_some_and(|folder| !folder.children.is_empty())
     }
 
-    /// Keeps a page without text and without pages under it out of the navigation: a layout of Hugo's would fill it.
+    /// Hides a page that has neither text nor children. The other tool's theme would have filled it.
     fn hide_if_empty(&mut self, index: PageIndex) {
         let is_alone = !self.has_children(&self.pages[index]);
         if let Some(document) = &mut self.pages[index].document
@@ -194,7 +194,7 @@ impl Site {
         }
     }
 
-    /// Lists the pages of a hidden section in its place, where they are most of their language's: the theme made it the menu.
+    /// Replaces a hidden section with its pages if they are most of their language's. The other tool's theme used it as the menu.
     pub(super) fn list_hidden_sections(&mut self) {
         let mut totals: BTreeMap<String, usize> = BTreeMap::new();
         for page in self.pages.iter().filter(|page| !page.is_hidden()) {
@@ -215,8 +215,8 @@ impl Site {
         }
     }
 
-    /// To Starlight the label of an index, such as "Overview", is for an entry in its folder's group. Here the index is the group,
-    /// unless the sidebar names it or its folder.
+    /// Labels a group after its folder, unless the sidebar lists the index or the folder. The index's own label, such as
+    /// "Overview", was meant for an entry inside the group.
     fn name_group(&mut self, index: PageIndex, contents: &Contents) {
         let page = &self.pages[index];
         let home = self.home(&page.folder);

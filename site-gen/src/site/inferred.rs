@@ -12,10 +12,10 @@ use crate::Diagnostic;
 use crate::base::language;
 use crate::markdown::Document;
 
-/// The characters of a site's name that fit into the head of a page on a phone, roughly.
+/// Roughly how many characters of a site's name fit into the header on a phone.
 const NAME_MAX: usize = 32;
 
-/// So many words above a heading are more than a remark, such as one about translations.
+/// The most words above a heading that are just a remark, such as one about translations.
 const REMARK_WORDS_MAX: usize = 15;
 
 impl Config {
@@ -40,7 +40,7 @@ impl Config {
         (self.named_by(documents), warning)
     }
 
-    /// With the name of the first page, where nobody gave the site one.
+    /// Names a site without a title after its first page or its project.
     fn named_by(self, documents: &[Arc<Document>]) -> Self {
         if !self.title.is_empty() {
             return self;

@@ -8,14 +8,13 @@ use super::{Diagnostic, Severity, translations};
 use crate::base::language;
 use crate::base::rules::RuleId;
 
-/// Diagnostics as people are told them: of what has one cause, the first, with how often the site has it; and the first of a
-/// mistake that translations share. Reports keep them all.
+/// Keeps the first diagnostic of each cause, with a count, and the first of a mistake that translations share.
 #[must_use]
 pub fn once_a_kind<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
     counted(diagnostics.into_iter().cloned().collect()).into_iter().map(|(first, _)| first).collect()
 }
 
-/// The same in the order for people: what a site has most of, then whatever says something new. An original speaks for its translations.
+/// Like [`once_a_kind`], with the most common causes first. An original represents its translations.
 pub(crate) fn most_common_first<'a>(
     diagnostics: impl IntoIterator<Item = &'a Diagnostic>,
 ) -> Vec<Diagnostic> {
@@ -33,7 +32,7 @@ pub(crate) fn most_common_first<'a>(
     reported.into_iter().map(|(_, first)| first).collect()
 }
 
-/// The first of each kind, and how many it stands for.
+/// The first diagnostic of each cause, and the size of its group.
 fn counted(all: Vec<Diagnostic>) -> Vec<(Diagnostic, usize)> {
     // How many there are of each kind, and whether all say the same.
     let mut kinds: HashMap<_, (usize, bool, &str)> = HashMap::default();
@@ -55,7 +54,7 @@ fn counted(all: Vec<Diagnostic>) -> Vec<(Diagnostic, usize)> {
     firsts.collect()
 }
 
-/// What diagnostics with one cause share; none where each has its own.
+/// The key that diagnostics with one cause share; `None` if this one is not grouped.
 fn kind(found: &Diagnostic) -> Option<(&'static str, String, Severity)> {
     use RuleId::{Diagram, DuplicateId, Math, RawHtml, UnknownLanguage, Unsupported};
     let repeats = matches!(

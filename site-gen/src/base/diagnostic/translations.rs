@@ -1,4 +1,4 @@
-//! A mistake that translators copied is one mistake: it is told once, with the other places that have it.
+//! A mistake that translators copied is reported once, with a list of the other places that have it.
 
 use foldhash::HashMap;
 

@@ -10,19 +10,19 @@ use super::{Anchor, AnchorState};
 use crate::markdown::{Heading, authors_id, slug};
 use crate::site::{NAME_MAX, Page};
 
-/// What a link's `#part` can name on a page.
+/// The anchors of one page.
 pub(super) struct Anchors<'a> {
     ids: BTreeSet<&'a str>,
     headings: &'a [Heading],
-    /// The Markdown that they stand in.
+    /// The page's Markdown.
     text: &'a str,
-    /// Headings by what Python-Markdown calls them, once somebody has written one that isn't there.
+    /// Headings by [`ascii_slug`]. This and the following tables are built for the first fragment that is not an id.
     by_ascii_slug: OnceLock<HashMap<String, &'a Heading>>,
-    /// Likewise, by what VitePress calls them.
+    /// Headings by [`dashed_slug`].
     by_dashed_slug: OnceLock<HashMap<String, &'a Heading>>,
-    /// Likewise, ids by their letters alone: tools differ in what they make of all else.
+    /// Ids by their [`letters`]. Tools differ in how they treat all other characters.
     by_letters: OnceLock<HashMap<String, &'a str>>,
-    /// Likewise, by those of the page that it translates.
+    /// Ids by those of the page that this one translates.
     by_original: OnceLock<HashMap<&'a str, &'a str>>,
 }
 
@@ -67,7 +67,7 @@ impl<'a> Anchors<'a> {
         }
     }
 
-    /// The heading of a translation that stands where one of its original does, if both have the same outline.
+    /// The heading at the same position as `id` in the original, if both pages have the same outline.
     pub(super) fn in_place_of(&self, original: &Self, id: &str) -> Option<&'a str> {
         let places = self.by_original.get_or_init(|| {
             let levels =
@@ -109,12 +109,12 @@ impl<'a> Anchors<'a> {
     }
 }
 
-/// The letters and digits of a name, small and without accents.
+/// The letters and digits of a name, in lowercase and without accents.
 pub(crate) fn letters(name: &str) -> String {
     name.to_lowercase().nfkd().filter(|c| c.is_alphanumeric()).collect()
 }
 
-/// What VitePress calls a heading: no accents, runs of blanks and punctuation as one dash, `_` before a first digit.
+/// The anchor that VitePress derives: no accents, one dash for each run of spaces and punctuation, `_` before a leading digit.
 fn dashed_slug(text: &str) -> String {
     let plain: String = text.to_lowercase().nfkd().filter(|c| !('\u{300}'..='\u{36f}').contains(c)).collect();
     let words = plain.split(|c: char| c.is_whitespace() || c.is_ascii_punctuation() || "“”‘’".contains(c));
@@ -122,7 +122,7 @@ fn dashed_slug(text: &str) -> String {
     if slug.starts_with(|first: char| first.is_ascii_digit()) { format!("_{slug}") } else { slug }
 }
 
-/// What Python-Markdown calls a heading: ASCII only, runs of blanks and dashes as one dash.
+/// The anchor that Python-Markdown derives: ASCII only, one dash for each run of spaces and dashes.
 fn ascii_slug(text: &str) -> String {
     let lower = text.to_lowercase();
     let kept: String =
@@ -131,7 +131,7 @@ fn ascii_slug(text: &str) -> String {
     words.collect::<Vec<_>>().join("-")
 }
 
-/// Headings by what Python-Markdown calls them: repeats are numbered `_1`, `_2`.
+/// Headings by [`ascii_slug`], with repeats numbered `_1`, `_2`.
 fn ascii_slugs(headings: &[Heading]) -> HashMap<String, &Heading> {
     let mut slugs = HashMap::default();
     // What the last heading of each name was called.

@@ -15,18 +15,18 @@ use crate::site::missing_targets::DEPTH_MAX;
 use crate::site::project::{Project, Redirect, UrlNames};
 use crate::site::{Page, PageIndex, Site, redirects};
 
-/// What links can name, found once for all of them.
+/// The pages of a site by every name that a link may use.
 pub(in crate::site) struct LinkIndex<'a> {
     pub(super) by_url: HashMap<String, PageIndex>,
     /// By the name of their file, or of the folder that they stand for.
     pub(super) by_name: HashMap<&'a str, Vec<PageIndex>>,
-    /// Empty unless Hugo makes addresses by a pattern.
+    /// Empty unless URLs follow patterns.
     pub(super) permalinks: Permalinks<'a>,
-    /// Where the tool's redirects lead, by [`old_address`].
+    /// The targets of the project's redirects, by [`canonical_old_url`].
     pub(super) moved: HashMap<String, String>,
-    /// Folders by what Hugo calls them in addresses; empty for other tools.
+    /// Folders by their URLs, if the tool sanitizes names.
     folders: HashMap<String, &'a str>,
-    /// Of each page that a link has asked about.
+    /// The anchors of each page, computed on first use.
     anchors: Vec<OnceLock<Anchors<'a>>>,
 }
 
@@ -77,20 +77,20 @@ impl<'a> LinkIndex<'a> {
         }
     }
 
-    /// An address with its folders spelled as on the disk, so that links which miss one thing say so.
+    /// Spells the folders of a URL as they are on disk, so that dead links to one target are grouped.
     pub(super) fn respelled(&self, path: String) -> String {
         let ends = path.match_indices('/').take(DEPTH_MAX).map(|(end, _)| end);
         let known = ends.filter_map(|end| Some((self.folders.get(&as_served(&path[..end]))?, end))).last();
         known.map(|(folder, end)| format!("{folder}{}", &path[end..])).unwrap_or(path)
     }
 
-    /// What a `#part` names on a page; none for its beginning.
+    /// The anchor that a fragment names on a page; `None` for the top of the page.
     pub(in crate::site) fn anchor(&self, site: &'a Site, page: PageIndex, fragment: &str) -> Option<Anchor> {
         // Starlight's name for the top, GitHub's for a README, and what browsers search for.
         if ["", "top", "_top"].contains(&fragment) || fragment.starts_with(":~:") {
             return None;
         }
-        // The cause is told, once.
+        // Another diagnostic reports that the real page is missing.
         if site.stands_in(&site.pages[page]) {
             return None;
         }
@@ -108,7 +108,7 @@ impl<'a> LinkIndex<'a> {
     }
 }
 
-/// Where other tools publish a page, by what its front matter says.
+/// The URLs at which other tools publish a page, according to its front matter.
 fn other_urls(page: &Page, project: &Project) -> Vec<String> {
     // Docusaurus' page for a folder without one.
     let category =
@@ -123,12 +123,12 @@ fn other_urls(page: &Page, project: &Project) -> Vec<String> {
     beside.chain(moved).chain(from_root).chain(category).collect()
 }
 
-/// An address as Hugo and Astro make it of a file's name.
+/// A URL in lowercase, with dashes for spaces.
 pub(super) fn as_served(url: &str) -> String {
     url.to_lowercase().replace(' ', "-")
 }
 
-/// An address without what tools and authors write in several ways.
+/// Removes the parts of a URL that tools and authors write in several ways.
 pub(super) fn canonical_old_url(path: &str) -> String {
     let path = [".html", ".md", ".mdx"].iter().find_map(|ending| path.strip_suffix(ending)).unwrap_or(path);
     as_served(path.trim_end_matches("/index").trim_end_matches("/README"))

@@ -17,46 +17,46 @@ use crate::base::url::decoded;
 pub enum Target {
     /// A page of the site.
     Page {
-        /// Which.
+        /// The page.
         page: PageIndex,
-        /// The anchor on it; none for its beginning.
+        /// The anchor; `None` for the top of the page.
         anchor: Option<Anchor>,
     },
     /// A file that is copied, or written for programs, by its URL from the root.
     File(String),
-    /// An address outside the site, written by the author or found in `[external]`.
+    /// An external URL, written by the author or derived from `[external]`.
     External(String),
     /// An image on another site, which the pages' policy doesn't let them show.
     Blocked(String),
     /// Something else with a scheme, such as `mailto:`.
     Other(String),
-    /// An address that would run script: nowhere, unless authors are trusted with it.
+    /// A URL that would run script, on a site that does not trust raw HTML.
     Refused,
-    /// Nothing: what isn't there, as a path from the content folder.
+    /// A target that does not exist, as a path from the content folder.
     Dead(String),
 }
 
-/// The part behind `#`, checked.
+/// The fragment of a link, after checking.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Anchor {
     /// The anchor to link to: the one written, or the one that was meant.
     pub id: String,
-    /// How far it can be trusted.
+    /// Whether it exists.
     pub state: AnchorState,
 }
 
 /// Whether an anchor exists.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AnchorState {
-    /// It does.
+    /// The anchor exists.
     Found,
-    /// It is what another tool would have called this heading.
+    /// Another tool would have given this anchor to a heading.
     OtherDialect,
-    /// It doesn't.
+    /// The anchor does not exist.
     Dead,
 }
 
-/// The first step of a relative link that leads down or stays: a name in the same folder.
+/// The first segment of a relative link, unless it leads to the parent folder.
 pub(super) fn first_step(destination: &str) -> Option<String> {
     if has_scheme(destination) || destination.starts_with(['/', '#']) {
         return None;

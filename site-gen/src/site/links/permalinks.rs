@@ -1,4 +1,4 @@
-//! Addresses that Hugo makes by a pattern such as `/:section/:year/:month/:slug/`, known by how they end.
+//! URLs that follow a pattern such as `/:section/:year/:month/:slug/`, recognized by their last segments.
 
 use foldhash::HashMap;
 use serde_json::Value;
@@ -57,7 +57,7 @@ fn endings(page: &Page, home: &str) -> Vec<String> {
     endings
 }
 
-/// A title or a name as Hugo has it in an address.
+/// A title or file name as it appears in a sanitized URL.
 pub(super) fn urlized(title: &str) -> String {
     let mut kept = title.to_lowercase();
     kept.retain(|c| c.is_alphanumeric() || c.is_whitespace() || "._-+~@/".contains(c));

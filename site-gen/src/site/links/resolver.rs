@@ -16,7 +16,7 @@ use crate::site::config::Config;
 use crate::site::project::{Project, Redirect};
 use crate::site::{NAME_MAX, Page, PageIndex, Site};
 
-/// So many redirects in a row are followed: they may lead in a circle.
+/// The longest chain of redirects that is followed. They may form a cycle.
 const REDIRECTS_MAX: usize = 5;
 
 /// Where each link of a page leads.
@@ -43,7 +43,7 @@ pub(in crate::site) fn targets<'a>(
         });
         named.collect()
     });
-    // What was brought in names files as its own file does, or else as the page does.
+    // A link in an included file is relative to that file, or else to the page.
     let resolved = |link: &'a Link| {
         let own =
             link.folder.as_deref().map(|folder| Resolver { folder, ..resolver }.resolve(&link.destination));
@@ -75,7 +75,7 @@ pub(in crate::site) fn targets<'a>(
     targets.collect()
 }
 
-/// The old addresses in the tool's configuration that lead to pages.
+/// The old URLs in the project's redirects that lead to pages.
 pub(in crate::site) fn moved<'a>(
     site: &'a Site,
     config: &Config,
@@ -97,10 +97,10 @@ struct Resolver<'a, 's> {
     site: &'s Site,
     page: &'a Page,
     source: &'a SourcePath,
-    /// What relative links begin at.
+    /// The folder that relative links start from.
     folder: &'a str,
     external: &'a BTreeMap<String, String>,
-    /// The site's own, whose folder the addresses of its pages may leave out.
+    /// The default language. URLs may omit its folder.
     language: &'a str,
     project: &'a Project,
     has_base_url: bool,
@@ -222,7 +222,7 @@ impl<'a, 's> Resolver<'a, 's> {
         };
         match (Self { redirects: self.redirects + 1, ..*self }).resolve(&to) {
             Target::Dead(_) => None,
-            // The link hasn't asked for it, and can't mend it.
+            // The fragment comes from the redirect, so the link cannot fix it.
             Target::Page { page, anchor: Some(Anchor { state: AnchorState::Dead, .. }) }
                 if fragment.is_empty() =>
             {
@@ -261,7 +261,7 @@ impl<'a, 's> Resolver<'a, 's> {
         found.next().filter(|_| found.next().is_none()).map(|page| self.in_page(*page, fragment))
     }
 
-    /// What the folder of a language lacks, its original has.
+    /// Falls back to the original of a page or file that a translation lacks.
     fn untranslated(&self, path: &str, fragment: &str) -> Option<Target> {
         let home = self.site.home(path);
         let rest = path.strip_prefix(home)?.strip_prefix('/').filter(|_| !home.is_empty())?;
@@ -279,8 +279,8 @@ impl<'a, 's> Resolver<'a, 's> {
         page.or_else(|| self.site.folders.get(path).map(|folder| folder.index))
     }
 
-    /// The paths that a link may mean to other tools, the likeliest first: they follow it from the address of its page, from the first
-    /// page of its language, or from the root of a site or a project that has more than the content.
+    /// The paths that a link may refer to in other tools, most likely first: relative to the page's URL, to the front page of its
+    /// language, or to the root of the site or the project.
     fn candidate_paths(&self, path: &str, written: &str) -> Vec<String> {
         let mut paths = vec![path.to_owned()];
         if !written.starts_with('/') {
@@ -322,14 +322,14 @@ impl<'a, 's> Resolver<'a, 's> {
         }
     }
 
-    /// The page or file at a path or an address.
+    /// The page or file at a path or URL.
     fn at(&self, path: &str, fragment: &str) -> Option<Target> {
         let page = self.page_at(path).or_else(|| self.page_by_url(path));
         let file = || self.site.file_of(path).or_else(|| self.site.file_of(&normal(path, "index.html")));
         page.map(|page| self.in_page(page, fragment)).or_else(|| Some(Target::File(file()?.to_owned())))
     }
 
-    /// The page of a link that names an address and no file. Other tools don't mind how a page's file ends, or capitals.
+    /// The page at a URL. Other tools ignore case and the extension.
     fn page_by_url(&self, address: &str) -> Option<PageIndex> {
         let endings: &[&str] = if self.project.has_tool() { &[".html", ".md", ".mdx"] } else { &[".html"] };
         let address = endings.iter().find_map(|ending| address.strip_suffix(ending)).unwrap_or(address);
@@ -343,7 +343,7 @@ impl<'a, 's> Resolver<'a, 's> {
         readme.flatten().or_else(|| self.named.by_url.get(&url)).or_else(served).copied()
     }
 
-    /// A page, in the language of this one where a link can't have meant another: its text lies beside the original's, or is it.
+    /// The target for a page. Borrowed pages, and translations next to their originals, link within their own language.
     fn in_page(&self, page: PageIndex, fragment: &str) -> Target {
         let home = self.site.home(&self.page.folder);
         let is_elsewhere = self.page.is_borrowed || self.site.home(self.source.folder()) != home;

@@ -10,26 +10,26 @@ use crate::site::{PageIndex, Site, join};
 /// An entry of the navigation that the author wrote.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Listed {
-    /// Its page; none for a part, or a chapter that isn't written yet.
+    /// Its page; `None` for a heading or a chapter that is not written yet.
     pub page: Option<PageIndex>,
-    /// What stands there; a page says its own name.
+    /// The label, for an entry without a page.
     pub name: String,
-    /// The other site that it leads to, or a file of this one.
+    /// The external URL or the file that it links to.
     pub address: Option<String>,
-    /// The page and the anchor that it leads to, where it stands for a part of a page.
+    /// The page and the anchor, if it links to a section.
     pub section: Option<(PageIndex, String)>,
-    /// How many entries it stands under.
+    /// Its nesting level, counted from 0.
     pub depth: usize,
     /// Whether it comes from a folder, and not from the author's list.
     pub is_added: bool,
-    /// Whether it is meant to lead nowhere.
+    /// Whether it is a label that deliberately has no link.
     is_bare: bool,
     translations: Translations,
 }
 
 impl Contents {
-    /// The list as the navigation of each language, by the folder that it begins at. A language of which the author lists no page has
-    /// the navigation of the site's own.
+    /// The navigation of each language, by the language's root folder. A language without listed pages gets that of the
+    /// default language.
     pub(in crate::site) fn listed(&self, site: &Site) -> BTreeMap<String, Vec<Listed>> {
         if !self.is_whole || self.entries.is_empty() {
             return BTreeMap::new();
@@ -84,7 +84,7 @@ impl Contents {
         each.collect()
     }
 
-    /// What an entry stands for in the navigation. Depths are indentations so far.
+    /// Expands an entry into what is shown. The depths are still indentations.
     fn shown(
         &self,
         site: &Site,
@@ -136,7 +136,7 @@ impl Contents {
         }]
     }
 
-    /// The entries for what isn't listed elsewhere in a folder: a page or a name, and how far it is indented.
+    /// The pages of a folder that are not listed elsewhere, each as its page, label and indentation.
     fn unlisted<'a>(
         &self,
         site: &'a Site,
@@ -170,7 +170,7 @@ impl Contents {
     }
 }
 
-/// The page of an entry. With several languages, the list may leave out the folder or the ending of the site's own.
+/// The page of an entry. On a multilingual site, the path may omit the folder or suffix of the default language.
 pub(super) fn listed_page(site: &Site, path: &str) -> Option<PageIndex> {
     let path = SourcePath::new(path);
     let name = if path.is_index() { "" } else { path.stem() };
@@ -186,7 +186,7 @@ pub(super) fn listed_file(site: &Site, path: &str) -> Option<String> {
     })
 }
 
-/// Lets a part lead to the index that would be added under it with the same name.
+/// Links a group to the index of the same name that would otherwise be added under it.
 fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     let (mut kept, mut above) = (Vec::<Listed>::new(), Vec::<usize>::new());
     for entry in entries {
@@ -208,8 +208,7 @@ fn with_indexes(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     kept
 }
 
-/// Makes one of outermost entries with one name: a group and the page or the folder that is called like it. Two groups that the
-/// author wrote stay two.
+/// Merges a top-level group with the page or folder of the same name. Two groups that the author wrote stay separate.
 fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     let mut groups: Vec<Vec<Listed>> = Vec::new();
     let mut by_name: BTreeMap<String, usize> = BTreeMap::new();
@@ -250,7 +249,7 @@ fn joined(site: &Site, entries: Vec<Listed>) -> Vec<Listed> {
     groups.concat()
 }
 
-/// The entries for some pages, the parts that they stand under, and the addresses that stand behind them.
+/// The entries of the pages that `is_kept` selects, with their groups and the external links that follow them.
 fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
     let (mut kept, mut parts) = (Vec::new(), Vec::<&Listed>::new());
     let mut is_ours = false;
@@ -271,7 +270,7 @@ fn only(all: &[Listed], is_kept: impl Fn(PageIndex) -> bool) -> Vec<Listed> {
     kept
 }
 
-/// The entries that lead somewhere, or have one under them that does, or aren't meant to.
+/// Removes groups without any link, unless they are deliberately bare labels.
 fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed> {
     let mut kept: Vec<Listed> = Vec::new();
     // The depth of the next one that is kept.
@@ -287,8 +286,8 @@ fn without_empty(entries: impl DoubleEndedIterator<Item = Listed>) -> Vec<Listed
     kept
 }
 
-/// Entries with their depths in place of their indentations, without the first page of their language, which stands above them. Empty
-/// where too many stand beside each other: there folders do better.
+/// Turns indentations into depths, and removes the front page, which is shown above the entries. Returns nothing if a level
+/// has too many entries; the folders are then the navigation.
 fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     let home = site.folders.get(home).map(|root| root.index);
     let mut listed = Vec::new();
@@ -311,7 +310,7 @@ fn nested(site: &Site, home: &str, entries: Vec<Listed>) -> Vec<Listed> {
     listed
 }
 
-/// The places of a page's entry and of those that it stands under; none where the author doesn't list it.
+/// The indexes of a page's entry and of its ancestors, innermost first. Empty if the page is not listed.
 pub(crate) fn trail(listed: &[Listed], page: PageIndex) -> Vec<usize> {
     let Some(current) = listed.iter().position(|entry| entry.page == Some(page)) else { return Vec::new() };
     (0..current).rev().fold(vec![current], |mut way, place| {

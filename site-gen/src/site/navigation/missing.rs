@@ -7,7 +7,7 @@ use crate::base::path::SourcePath;
 use crate::site::{MissingTargets, Site};
 
 impl Contents {
-    /// `dead-link`: every page that is listed, and isn't there.
+    /// Reports every listed page that does not exist.
     pub(crate) fn missing(&self, site: &Site) -> Vec<Diagnostic> {
         let SourceFile { name: file, text } = &self.source;
         let is_gone = |path: &str| {

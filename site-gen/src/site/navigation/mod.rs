@@ -20,14 +20,14 @@ use crate::Diagnostic;
 use crate::base::path::SourcePath;
 use crate::base::url::is_address;
 
-/// The most entries that stand beside each other in the navigation, because every page shows all of them.
+/// The most entries at one level. Every page shows all of them.
 pub(super) const SIBLINGS_MAX: usize = 300;
 
-/// What to do about an entry without a page, and what all of them are called.
+/// The hint for an entry without a page, and the name of the group of such diagnostics.
 pub(super) const MISSING_HINT: &str = "if a program writes it, run that first; else take it off the list";
 pub(super) const MISSING_ENTRIES: &str = "entries without a page";
 
-/// A name in other languages, by their tags in lower case.
+/// A label in other languages, by lowercase tag.
 type Translations = BTreeMap<String, String>;
 
 /// A file that a navigation was read from, for diagnostics.
@@ -44,15 +44,15 @@ pub struct Contents {
     entries: Vec<Entry>,
     /// Entries by the path of their page.
     places: BTreeMap<String, usize>,
-    /// Whether it is about all of the content, and not only about a folder.
+    /// Whether it covers all of the content, and not just one folder.
     is_whole: bool,
-    /// Name and text of the file that it stands in.
+    /// The file that it was read from.
     source: SourceFile,
-    /// Whether a name may stand alone: for a chapter that isn't written yet, or over a part that isn't indented.
+    /// Whether a label without a link is kept: a chapter that is not written yet, or the heading of a part.
     has_bare_names: bool,
-    /// For all entries with a name, as MkDocs has them.
+    /// Translations that apply to every entry with a given label.
     by_name: BTreeMap<String, Translations>,
-    /// The paths in a sidebar that are no page's, each with its warning. A file may lie there.
+    /// The paths in a sidebar that match no page, each with its warning. They may still match a file.
     unresolved: Vec<(String, Diagnostic)>,
 }
 
@@ -60,7 +60,7 @@ pub struct Contents {
 struct Entry {
     /// Whether it stands for all pages in a folder that aren't listed elsewhere.
     is_folder: bool,
-    /// Of its page in the content folder, or the address of another site; empty for a part, or a chapter that isn't written yet.
+    /// The path of its page, or an external URL. Empty for a heading or a chapter that is not written yet.
     path: String,
     name: Option<String>,
     translations: Translations,
@@ -69,18 +69,18 @@ struct Entry {
 }
 
 impl Contents {
-    /// An empty one that is about all of the content.
+    /// An empty navigation for all of the content.
     pub(crate) fn whole() -> Self {
         Self { is_whole: true, ..Self::default() }
     }
 
-    /// With the file that [`Contents::missing`] points into.
+    /// Sets the file that [`Contents::missing`] reports against.
     pub(crate) fn written_in(self, file: String, text: String) -> Self {
         Self { source: SourceFile { name: file, text }, ..self }
     }
 
-    /// With all other pages, which another tool has in its top bar or computes: behind the last one of their folder, or else at the
-    /// end. Without parts that are empty; none where it lists nothing.
+    /// Adds the pages that are not listed, each after the last listed page of its folder or else at the end, and removes empty
+    /// groups. Returns `None` if no page is listed at all.
     pub(super) fn with_unlisted_pages(self, unresolved: Vec<(String, Diagnostic)>) -> Option<Self> {
         let is_page = |entry: &Entry| self.has(&entry.path) && SourcePath::new(&entry.path).is_markdown();
         self.entries.iter().find(|entry| entry.is_folder || is_page(entry))?;
@@ -118,7 +118,7 @@ impl Contents {
         Some(all)
     }
 
-    /// Makes one of the first page and a part "Home" that begins with it: that page stands above all parts.
+    /// Dissolves a leading group "Home" that starts with the front page, which is shown above all groups.
     pub(crate) fn merge_home(&mut self) {
         if let [Entry { name: Some(name), path, .. }, first, ..] = &mut self.entries[..]
             && path.is_empty()
@@ -131,20 +131,20 @@ impl Contents {
         }
     }
 
-    /// Takes a part's name away, and puts what stands under it in its place.
+    /// Removes a group's label and moves its entries up one level.
     fn dissolve(&mut self, place: usize) {
         let Some((part, rest)) = self.entries[place..].split_first_mut() else { return };
         part.name = None;
         rest.iter_mut().take_while(|entry| entry.indent > part.indent).for_each(|entry| entry.indent -= 1);
     }
 
-    /// Adds a part, and returns its place for [`Contents::close_part`].
+    /// Adds a heading, and returns its index for [`Contents::close_part`].
     pub(super) fn open_part(&mut self, name: String, indent: usize) -> usize {
         self.add(String::new(), Some(name), indent);
         self.entries.len() - 1
     }
 
-    /// Does without the last part where it has only one entry, which has a name of its own.
+    /// Dissolves the last part if it has only one entry, which has its own label.
     pub(super) fn close_part(&mut self, place: usize) {
         let inside = self.entries[place].indent + 1;
         let groups = self.entries[place + 1..].chunk_by(|_, next| next.indent > inside);
@@ -171,7 +171,7 @@ impl Contents {
         });
     }
 
-    /// Takes a page off the list, so that it can be added elsewhere. What stands under it keeps its name.
+    /// Unlists a page so that it can be added elsewhere. If it heads a group, the group keeps its label.
     pub(super) fn remove(&mut self, path: &str) {
         if let Some(place) = self.places.remove(path) {
             self.entries[place].path.clear();
@@ -186,7 +186,7 @@ impl Contents {
         }
     }
 
-    /// Notes what the last entry is called in other languages, by their tags.
+    /// Adds translations of the last entry's label, by tag.
     pub(super) fn translate_last(
         &mut self,
         others: impl Iterator<Item = (impl AsRef<str>, impl AsRef<str>)>,
@@ -207,7 +207,7 @@ impl Contents {
         Some(&self.entries[*self.places.get(path)?].translations)
     }
 
-    /// A name in the language that begins at a folder. The folder `zh-cn` may be the language `zh`, and the other way round.
+    /// A label in the language whose root is `home`. The folder `zh-cn` matches the language `zh`, and vice versa.
     pub(super) fn translated<'a>(
         &'a self,
         site: &Site,
@@ -226,7 +226,7 @@ impl Contents {
         self.places.contains_key(path)
     }
 
-    /// The place of a page, or of the first page in a folder.
+    /// The position of a page, or of the first page in a folder.
     pub(crate) fn place(&self, path: &str) -> Option<usize> {
         let folder = format!("{path}/");
         let inside = || {
@@ -236,12 +236,12 @@ impl Contents {
         self.places.get(path).copied().or_else(inside)
     }
 
-    /// What a page is called.
+    /// The label of a page.
     pub(super) fn name(&self, path: &str) -> Option<&str> {
         self.entries[*self.places.get(path)?].name.as_deref()
     }
 
-    /// The name of the entry that has exactly the pages of a folder under it.
+    /// The label of the group that holds exactly the pages of a folder.
     pub(super) fn folder_name(&self, folder: &str) -> Option<&str> {
         let first = self.place(folder)?;
         let prefix = format!("{folder}/");

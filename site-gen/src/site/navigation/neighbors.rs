@@ -4,7 +4,7 @@ use super::{Listed, trail};
 use crate::site::{Page, PageIndex, Site, parent};
 
 impl Site {
-    /// The navigation that the author wrote, in the language of a page; empty where folders are the navigation.
+    /// The author's navigation in the language of a page. Empty if the folders are the navigation.
     #[must_use]
     pub fn listed(&self, page: &Page) -> &[Listed] {
         self.listed.get(self.home(&page.folder)).map_or(&[], Vec::as_slice)
@@ -16,7 +16,7 @@ impl Site {
         self.folders.get(self.home(&page.folder)).map(|root| root.index)
     }
 
-    /// The pages before and behind a page: as the author lists them, else in reading order, without those that are hidden.
+    /// The previous and the next page: in the author's order, or else in reading order without hidden pages.
     #[must_use]
     pub fn neighbours(&self, index: PageIndex) -> [Option<PageIndex>; 2] {
         let page = &self.pages[index];
@@ -33,13 +33,13 @@ impl Site {
         [before.or(home.filter(|_| place.is_some())), behind.iter().find_map(|entry| entry.page)]
     }
 
-    /// The pages above a page, from the first of its language down to the nearest: as the author nests them, else by folders.
+    /// The ancestors of a page, starting at the front page of its language. They follow the author's navigation, or else the folders.
     #[must_use]
     pub fn ancestors(&self, page: &Page) -> Vec<PageIndex> {
         self.breadcrumbs(page).into_iter().map(|(index, _)| index).collect()
     }
 
-    /// The same, each with its name in the navigation. A part without a page keeps its name, and leads to the first page in it.
+    /// The ancestors with their labels. A group without a page links to its first page.
     #[must_use]
     pub fn breadcrumbs(&self, page: &Page) -> Vec<(PageIndex, &str)> {
         let named = |index: PageIndex| {

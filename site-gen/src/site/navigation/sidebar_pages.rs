@@ -1,4 +1,4 @@
-//! The sidebars of docsify: pages that are nothing but a list of links.
+//! Sidebars that are pages with nothing but a list of links, as in docsify.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use crate::base::path::normal;
 use crate::markdown::{Document, Piece};
 use crate::site::{join, parent};
 
-/// Takes them from the pages, and makes one navigation of them, the outermost first. None where they lead to no page.
+/// Removes the sidebars from `documents` and joins them, outermost first. Returns `None` if they link to no page.
 pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Contents> {
     let (mut sidebars, pages): (Vec<_>, Vec<_>) =
         documents.iter().cloned().partition(|page| is_sidebar(page));
@@ -42,7 +42,7 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
     Some(contents)
 }
 
-/// A page about sidebars has a title or prose, too.
+/// Whether a page is a sidebar. A page about sidebars has a title or prose too.
 fn is_sidebar(document: &Document) -> bool {
     let mut lists = 0usize;
     let is_of_list = |piece: &Piece| {

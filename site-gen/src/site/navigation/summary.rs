@@ -10,7 +10,7 @@ use crate::base::url::{decoded, is_address};
 use crate::markdown::{Document, Link, Piece};
 use crate::site::config::Config;
 
-/// The navigation that the author wrote. A `SUMMARY.md` is no page.
+/// Chooses the site's navigation, and removes the pages that only define it, such as `SUMMARY.md`.
 pub(in crate::site) fn take_contents(documents: &mut Vec<Arc<Document>>, config: &Config) -> Contents {
     let list_page = config.project.navigation.list_page.as_deref();
     let list = documents.iter().find(|document| list_page == Some(document.path.as_str()));
@@ -31,13 +31,13 @@ pub(in crate::site) fn take_contents(documents: &mut Vec<Arc<Document>>, config:
 }
 
 impl Contents {
-    /// Of a page that only lists others; none of any other page.
+    /// Reads a `SUMMARY.md`. Returns `None` for any other page.
     #[must_use]
     pub(crate) fn of_summary(document: &Document) -> Option<Self> {
         Self::of_list(Some(document).filter(|document| document.path.name() == "SUMMARY.md")?)
     }
 
-    /// Of the links, headings and bare items of a page.
+    /// Reads the links, headings and plain list items of a page.
     pub(super) fn of_list(document: &Document) -> Option<Self> {
         let folder = document.path.folder();
         let mut contents = Self { is_whole: folder.is_empty(), ..Self::default() };
@@ -46,7 +46,7 @@ impl Contents {
             .then(|| contents.written_in(document.path.to_string(), document.text.to_string()))
     }
 
-    /// Adds them. `find` gives the path that a link means.
+    /// Adds the links, headings and plain list items of a page. `find` returns the path that a link refers to.
     pub(super) fn add_list(&mut self, document: &Document, mut find: impl FnMut(&Link, &str) -> String) {
         let mut open: Option<(usize, String)> = None;
         let mut lists = 0usize;

@@ -20,13 +20,13 @@ use crate::site::config::Config;
 use crate::site::project::{Layout, Mount, Project, mounted};
 use crate::{Diagnostic, Severity};
 
-/// The bytes of a file that pages can bring in, at most.
+/// The largest file that a page can include, in bytes.
 const INCLUDED_MAX: u64 = 1 << 20;
 
-/// The bytes of all that one page brings in, and one file more: a file has any number of names.
+/// A page stops including files once they exceed this many bytes. One file can be included under many names.
 const ALL_INCLUDED_MAX: usize = 8 << 20;
 
-/// So many files can stand between a page and one that it brings in, and so many lines of theirs are followed: they may lead in a circle.
+/// The most files between a page and an include, and the most nested directives per page. Includes may form a cycle.
 const NESTING_MAX: usize = 4;
 
 const NESTED_MAX: usize = 1_000;
@@ -183,14 +183,14 @@ impl<'a> Sandbox<'a> {
         shown
     }
 
-    /// The file at a place, unless it lies outside, or is hidden and so may be a secret.
+    /// The canonical path of a file, unless it is outside the sandbox or hidden. Hidden files may hold secrets.
     fn open(&self, place: &Path) -> Option<PathBuf> {
         let file = fs::canonicalize(place).ok()?;
         let inside = file.strip_prefix(&self.root).or_else(|_| file.strip_prefix(&self.content)).ok()?;
         (!inside.iter().any(is_hidden) && file.is_file()).then_some(file)
     }
 
-    /// Likewise, with its text, where that is small enough to be brought in.
+    /// Like [`Sandbox::open`], with the text of a file that is small enough to be included.
     fn text(&self, place: &Path) -> Option<(PathBuf, String)> {
         let file = self
             .open(place)
@@ -206,7 +206,7 @@ impl<'a> Sandbox<'a> {
         Some((file, text.ok()?))
     }
 
-    /// What a page brings in, and what that does; and the paths of the Markdown among it.
+    /// Reads a page's includes recursively. Also returns the paths of those that are Markdown.
     fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
         let mut brought = Vec::new();
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
@@ -267,7 +267,7 @@ impl<'a> Sandbox<'a> {
         SourcePath::new(translated.or_else(plain).unwrap_or_default())
     }
 
-    /// The files outside the content that a text in a folder shows or offers, by their URLs.
+    /// The images and downloads outside the content that a text in `folder` refers to, by their URLs.
     fn shown(
         &self,
         folder: &str,
@@ -288,7 +288,7 @@ impl<'a> Sandbox<'a> {
             let beside = outside.map(|url| {
                 (url, self.project.layout.on_disk(&self.content, folder).join(linked_path("", written)))
             });
-            // Elsewhere a relative link means only what it says. In Hugo it is followed from the page's address.
+            // Some tools resolve a relative link against the page's URL, where it can reach static files.
             let shared = match is_relative {
                 false => {
                     [shared_files(&self.site, written), mounted_files(&self.project.layout, written)].concat()
@@ -312,14 +312,14 @@ impl<'a> Sandbox<'a> {
     }
 }
 
-/// The files that a link may mean in what Hugo mounts as static, or by an alias of the project.
+/// The files that a link may refer to through a static mount or an alias.
 fn mounted_files(layout: &Layout, written: &str) -> Vec<PathBuf> {
     let path = linked_path("", written);
     let files = mounted(&layout.statics, &path).chain(mounted(&layout.aliases, &path));
     files.filter(|_| !path.starts_with("..")).collect()
 }
 
-/// Where a file that is brought in may lie, the likeliest first: beside its page, in the content, or in the project.
+/// Where an included file may be, most likely first: next to its page, in the content, or in the project.
 pub(crate) fn include_candidates(
     file: &str,
     beside: &Path,

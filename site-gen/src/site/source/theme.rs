@@ -17,10 +17,10 @@ static BUILT_IN_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../templa
 
 static BUILT_IN_STATIC: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../static");
 
-/// How the names of templates end.
+/// The extensions of templates.
 const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];
 
-/// What makes pages look: templates and static files, the user's over the built-in ones.
+/// Templates and static files, with the site's own over the built-in ones.
 #[derive(Debug, Clone, Default)]
 pub struct Theme {
     /// Template name → text.
@@ -42,10 +42,10 @@ impl Theme {
         Self::read_all(&[(templates.to_path_buf(), statics.to_path_buf())])
     }
 
-    /// Of several pairs, each over those before it.
+    /// Reads several pairs of folders. Later files override earlier ones.
     ///
     /// # Errors
-    /// As [`Theme::read`].
+    /// If one of the folders exists and cannot be read.
     pub fn read_all(folders: &[(PathBuf, PathBuf)]) -> Result<Self, Error> {
         let statics = overlay(&BUILT_IN_STATIC, folders.iter().map(|(_, statics)| statics.as_path()))?;
         let mut theme = Self { statics, ..Self::default() };
@@ -91,7 +91,7 @@ impl Theme {
         Ok(theme)
     }
 
-    /// Templates that no other names, and so nothing draws: most likely meant to be called as a built-in one.
+    /// Reports templates that nothing uses. Most likely they were meant to override a built-in one.
     fn unused(&self, place: impl Fn(&str) -> String) -> Vec<Diagnostic> {
         let is_used = |name: &str, text: &str| {
             let mut others = self.templates.iter().filter(|(other, _)| *other != name);
@@ -112,7 +112,7 @@ impl Theme {
     }
 }
 
-/// Whether a file of `static/` is ours, and as it was.
+/// Whether a static file is built in and unchanged.
 pub(crate) fn is_built_in(name: &str, bytes: &[u8]) -> bool {
     BUILT_IN_STATIC.get_file(name).is_some_and(|file| file.contents() == bytes)
 }
