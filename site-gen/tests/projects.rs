@@ -442,3 +442,14 @@ fn an_own_404_page_is_shown_at_any_depth_and_never_names_the_site() {
         );
     }
 }
+
+#[test]
+fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
+    let site = build(&[("mkdocs.yml", "nav: [\n"), ("docs/index.md", "# Home\n")]);
+    let output = Command::new(env!("CARGO_BIN_EXE_site-gen"))
+        .arg("renew")
+        .current_dir(site.root.path())
+        .output()
+        .unwrap();
+    assert_eq!(output.status.code(), Some(2));
+}

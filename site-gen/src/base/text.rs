@@ -72,6 +72,17 @@ pub(crate) fn decode(mut bytes: Vec<u8>) -> Result<String, ReadError> {
     })
 }
 
+/// Changes the text of a file that [`decode`] accepts. Its encoding, byte order mark and line endings stay as they are.
+pub(crate) fn edit(bytes: &[u8], change: impl FnOnce(String) -> String) -> Vec<u8> {
+    let encoding = Encoding::for_bom(bytes).map_or(encoding_rs::UTF_8, |(encoding, _)| encoding);
+    let text = change(encoding.decode_without_bom_handling(bytes).0.into_owned());
+    if encoding == encoding_rs::UTF_8 {
+        return text.into_bytes();
+    }
+    let to_bytes = if encoding == encoding_rs::UTF_16LE { u16::to_le_bytes } else { u16::to_be_bytes };
+    text.encode_utf16().flat_map(to_bytes).collect()
+}
+
 fn decode_utf16(encoding: &'static Encoding, bytes: &[u8]) -> Result<String, ReadError> {
     let mut decoder = encoding.new_decoder_without_bom_handling();
     let mut text = String::with_capacity(
@@ -104,5 +115,22 @@ fn with_line_feeds(text: String) -> String {
         text.replace("\r\n", "\n").replace('\r', "\n")
     } else {
         text
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_edit_keeps_the_encoding_and_the_line_endings() {
+        let cases: [(&[u8], &[u8]); 3] = [
+            (b"\xEF\xBB\xBFa\r\n", b"\xEF\xBB\xBFb\r\n"),
+            (b"\xFF\xFEa\0\r\0", b"\xFF\xFEb\0\r\0"),
+            (b"\xFE\xFF\0a\0\n", b"\xFE\xFF\0b\0\n"),
+        ];
+        for (before, after) in cases {
+            assert_eq!(edit(before, |text| text.replace('a', "b")), after);
+        }
     }
 }

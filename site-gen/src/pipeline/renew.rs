@@ -8,6 +8,7 @@ use demos::demos::find_run;
 use demos::shell::{LinkError, renewed_link, run_of_link};
 
 use crate::base::diagnostic::Place;
+use crate::base::text;
 use crate::markdown::Fence;
 use crate::pipeline::discover::discover;
 use crate::pipeline::stages::{self, Parsed};
@@ -30,9 +31,15 @@ pub struct Renewal {
 /// Replaces the link of every outdated saved run with a current one. Nothing else in a page changes.
 ///
 /// # Errors
-/// When the content can't be read or a page can't be written.
+/// When the configuration or the content can't be read, or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
-    let inputs = stages::load(discover(options)?, options, progress)?;
+    let found = discover(options)?;
+    if found.is_incomplete {
+        return Err(Error::Environment(
+            "the configuration cannot be read; `site-gen check` says why".to_owned(),
+        ));
+    }
+    let inputs = stages::load(found, options, progress)?;
     let Parsed { context, documents, .. } = stages::parse(inputs, progress, &Cache::default());
     progress.stage("updating saved runs");
     let mut renewals = Vec::new();
@@ -47,13 +54,12 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
             links.extend(new.map(|new| (old, format!("#{new}"))));
         }
         if !links.is_empty() {
-            // Not the text of the document, which may lack a byte order mark.
-            let mut text = fs::read_to_string(&file).map_err(Error::io("read", &file))?;
+            let bytes = fs::read(&file).map_err(Error::io("read", &file))?;
             // In reverse order a link comes before any other that is a prefix of it.
-            for (old, new) in links.iter().rev() {
-                text = text.replace(old, new);
-            }
-            fs::write(&file, text).map_err(Error::io("write", &file))?;
+            let bytes = text::edit(&bytes, |text| {
+                links.iter().rev().fold(text, |text, (old, new)| text.replace(old, new))
+            });
+            fs::write(&file, bytes).map_err(Error::io("write", &file))?;
         }
     }
     Ok(renewals)
