@@ -348,8 +348,9 @@ fn a_second_ctrl_c_ends_it_at_once_while_it_builds() {
     let mut lines = BufReader::new(program.stderr.take().unwrap()).lines().map_while(Result::ok);
     assert!(lines.any(|line| line.contains("watching")));
     // The next build reads this, which opens it for us, and reading never ends.
-    let endless = book.path().join("hugo.toml");
-    assert!(Command::new("mkfifo").arg(&endless).status().unwrap().success());
+    let (pipe, endless) = (book.path().join("pipe"), book.path().join("site.toml"));
+    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    fs::rename(pipe, &endless).unwrap();
     fs::write(book.path().join("content/new.md"), "# New").unwrap();
     let (opened, waiting) = mpsc::channel();
     std::thread::spawn(move || opened.send(fs::File::options().write(true).open(&endless).unwrap()));
