@@ -134,7 +134,7 @@ impl Compare {
             return Err(SettingsError {
                 key: "beside".to_owned(),
                 message: format!("`beside={text}` names no value"),
-                hint: Some("write an option and its value there, such as `beside=nodes:3`".to_owned()),
+                hint: Some("specify an option and its value, such as `beside=nodes:3`".to_owned()),
             });
         };
         let option = figure.options().iter().find(|spec| spec.name == name);

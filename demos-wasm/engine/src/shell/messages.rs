@@ -20,9 +20,10 @@ impl Shell {
         let by_hand = self.run.scheduler().is_by_hand();
         put!(
             html,
-            "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div class=\"post\">\
-             <button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver manually</button>\
-             <p class=\"hint\">Select a message to act on it. Drag it onto another message to reorder them, or onto its receiver to deliver it.</p>",
+            "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div \
+             class=\"post\"><button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver \
+             manually</button><p class=\"hint\">Select a message to act on it. Drag it onto another message \
+             to reorder the two, or onto its receiver to deliver it.</p>",
             if by_hand { "release" } else { "hold" },
             by_hand,
             self.inert()

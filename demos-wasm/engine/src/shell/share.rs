@@ -161,7 +161,7 @@ impl Shell {
     /// Goes to the run of a link or a trace that a reader has pasted, from whatever page it is.
     pub(super) fn import(&mut self, text: &str) {
         if !linked_states(text, &mut |state| self.take_over(state)) && self.notice.is_empty() {
-            self.say("This is no link or trace of this demo; both hold a piece that begins with #demo:");
+            self.say("The text contains no link or trace from this demo. Links and traces include “#demo:”.");
         }
     }
 
@@ -200,9 +200,7 @@ impl Shell {
             Err(refusal) => {
                 match refusal {
                     Refusal::Settings(problem) => self.refuse(problem),
-                    Refusal::TooLong => {
-                        self.say("This link leads further into a run than a page can follow it.")
-                    }
+                    Refusal::TooLong => self.say("This link goes further into a run than a page can follow."),
                 }
                 return None;
             }
@@ -278,8 +276,8 @@ pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, s
     let inert = Flag("disabled", !live);
     put!(
         html,
-        "<label>For a page of yours<textarea readonly rows=\"4\"{}>{}</textarea></label>\
-         <label>Paste a link or a text<textarea rows=\"4\" data-do=\"import\"{}></textarea></label></details>",
+        "<label>Embed in your page<textarea readonly rows=\"4\"{}>{}</textarea></label><label>Paste a link \
+         or trace<textarea rows=\"4\" data-do=\"import\"{}></textarea></label></details>",
         inert,
         frame,
         inert

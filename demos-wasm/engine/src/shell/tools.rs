@@ -43,7 +43,7 @@ pub(super) enum Tool {
 /// The tools that inject faults: the name in commands, the button's label, and the prompt.
 const FAULTS: [(Tool, &str, &str, &str); 8] = [
     (Tool::Crash, "crash", "Crash", "Select a node to crash or restart."),
-    (Tool::Cut, "cut", "Partition", "Select a node to isolate, or draw a line across the links to cut."),
+    (Tool::Cut, "cut", "Partition", "Select a node to isolate, or draw a line across links to cut them."),
     (Tool::Pause, "pause", "Pause node", "Select a node to pause or resume."),
     (Tool::Power, "power", "Power failure", "Select the node that loses power."),
     (Tool::Hurry, "hurry", "Force timeout", "Select the node whose timer fires now."),
@@ -315,7 +315,10 @@ impl Shell {
         match self.tool {
             Some(tool) => put!(html, "<p class=\"hint\" role=\"status\">{}</p>", self.hint(tool)),
             None if self.run.mission().is_some() && !self.playing && !self.is_done() => {
-                put!(html, "<p class=\"hint\">Time is stopped. Act, then select Play or Wait 1 s.</p>");
+                put!(
+                    html,
+                    "<p class=\"hint\">Time is stopped. Make your changes, then select Play or Wait 1 s.</p>"
+                );
             }
             None => {}
         }

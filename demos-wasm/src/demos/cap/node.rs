@@ -213,7 +213,7 @@ impl Node {
         let is_known = pending.found.values().all(|&found| found == newest);
         let version = match pending.ask {
             Ask::Price if is_known => {
-                explain!(out, "has heard from a majority that agrees on €{}", newest.price);
+                explain!(out, "has found that a majority agrees on €{}", newest.price);
                 return self.answer(Answer::Price(newest.price), out);
             }
             // Write it back, so that no later read returns an older version.

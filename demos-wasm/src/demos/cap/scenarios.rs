@@ -117,7 +117,9 @@ const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
                 _ if server == NodeId(0) => Judgement::answer(2, "There is no server on Ben’s side."),
                 _ => Judgement::answer(
                     2,
-                    format!("{server} has a price, but may not return it without hearing from a majority."),
+                    format!(
+                        "{server} has a price, but isn’t allowed to return it without hearing from a majority."
+                    ),
                 ),
             }
         },
@@ -228,7 +230,7 @@ const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
                     ),
                     (Some(Answer::Done), None) => {
                         format!(
-                            "Both writes were acknowledged, but €{price} wins wherever they meet. The other write is a lost update."
+                            "Both writes were acknowledged, but €{price} wins when the copies are compared. The other write is a lost update."
                         )
                     }
                     _ => format!("The price is €{price}, and Ben has to retry."),
@@ -250,7 +252,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
             if answers_alone(now) {
                 return Judgement::answer(
                     0,
-                    format!("It consulted no other server, so the read took {took} ms."),
+                    format!("Ben’s server consulted no other server, so the read took {took} ms."),
                 );
             }
             Judgement::answer(
@@ -284,7 +286,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
                 let why = if answers_alone(now) {
                     "Her server didn’t wait for any other server"
                 } else {
-                    "It needed two round trips to a majority: one to find the newest version, and one to store the next"
+                    "Her server needed two round trips to a majority: one to find the newest version, and one to store the next"
                 };
                 format!("Ann’s write took {} ms. {why}.", now.ghost.latest(ANN).0)
             },
@@ -308,7 +310,7 @@ fn both_guarantees(now: &NowOf<'_, Cap>) -> Standing {
     Standing::Open(match (set_by_ann(now), told(now, BEN)) {
         (None, _) => "Ann hasn’t changed the price yet.".to_owned(),
         (Some(price), None) => format!(
-            "Ann has set €{price}, and Ben is waiting. Select {} to respond or reject.",
+            "Ann has set €{price}, and Ben is waiting. Select {} to answer or reject his request.",
             beside_ben(now)
         ),
         (Some(price), Some(Answer::Price(read))) if read == price => {
@@ -338,7 +340,7 @@ fn two_down(now: &NowOf<'_, Cap>) -> Standing {
         (.., Some(client)) => {
             format!("{client}’s own server is down, and these clients don’t switch servers. Restart it.")
         }
-        _ if down != 2 => format!("Servers down: {down}. Crash exactly two."),
+        _ if down != 2 => format!("Crash exactly two servers (currently down: {down})."),
         (None, ..) => "Two servers are down. Now have Ann change the price.".to_owned(),
         (Some(_), ..) => "Ann’s write succeeded. Now have Ben read the price.".to_owned(),
     })
@@ -355,8 +357,9 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
         task: "A partition separates Ann’s side from Ben’s. Without healing it, have Ann change the price and Ben read the new price.",
         standing: |now, _, _| both_guarantees(now),
         solution: Solution::Nobody(
-            "No message has reached Ben’s side since the partition began. His server is in the same state as if Ann had never changed the \
-             price, so it must behave the same way. Any price that it returns is the old one. To stay consistent, it must not return one.",
+            "No message has reached Ben’s side since the partition began. His server is in the same state \
+             as if Ann had never changed the price, so it must behave the same way. It can only return the \
+             old price, so to stay consistent, it must not return a price at all.",
         ),
     },
     Mission {

@@ -197,7 +197,7 @@ pub(super) const EXAMPLES: &[Example] = &[
         diagram: "LLLA2sB5kB8cCb4M0-1M2-3",
         cut: &[1, 1, 0],
         task: Task::Achieve {
-            task: "Drag the dashed cut until it includes the arrival of a message but not its sending.",
+            task: "Drag the dashed cut until it includes the event that receives a message but not the event that sends it.",
             standing: impossible_state,
             solution: Solution::Run("cut-to:1 2;cut-to:1 1;cut-to:2 1"),
         },
@@ -351,7 +351,7 @@ fn uncaused_order(drawing: &Drawing) -> (Standing, Vec<EventId>) {
             }
             if numbers.0 != numbers.1 {
                 let because = format!(
-                    "Event {one} has timestamp {} and {other} has {}, yet no path joins them.",
+                    "Event {one} has timestamp {} and {other} has {}, yet no path joins the two events.",
                     numbers.0, numbers.1
                 );
                 return done(because, vec![one, other]);
@@ -390,13 +390,13 @@ fn impossible_state(drawing: &Drawing) -> (Standing, Vec<EventId>) {
     };
     if let Some(&Message { send, receive }) = cut.offenders(drawing.diagram(), &drawing.stamps).first() {
         let because = format!(
-            "The cut includes {receive} but not {send}, which sent its message. The system was never in this state."
+            "The cut includes {receive} but not {send}, which sent the message. The system was never in this state."
         );
         return done(because, vec![send, receive]);
     }
     open(match cut.under_way(drawing.diagram(), &drawing.stamps).first() {
         Some(Message { send, receive }) => format!(
-            "The message from {send} to {receive} is sent but not yet received, which is possible. You need the opposite."
+            "The message from {send} to {receive} is sent but not yet received, which is possible. You need one that is received but not yet sent."
         ),
         None => "No message crosses the cut, so it is consistent.".to_owned(),
     })

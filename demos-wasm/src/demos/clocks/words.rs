@@ -169,10 +169,10 @@ pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
             format!("{event} can’t move past {other}, because that would change their order")
         }
         Refusal::BeforeItsSend(Message { send, receive }) => {
-            format!("{receive} can’t come before {send}, which sends its message")
+            format!("{receive} can’t come before {send}, which sends the message")
         }
         Refusal::AfterItsReceive(Message { send, receive }) => {
-            format!("{send} can’t come after {receive}, which receives its message")
+            format!("{send} can’t come after {receive}, which receives the message")
         }
     }
 }

@@ -305,7 +305,7 @@ impl Drawing {
             Some(witness) if !witness.order.is_empty() => {
                 "The numbers give one order that explains every read."
             }
-            _ => "Each bar lasts from a request to its response.",
+            _ => "Each bar spans the time from a request to its response.",
         };
         put!(html, "<p>{}</p>", text);
     }

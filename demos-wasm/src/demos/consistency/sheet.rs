@@ -133,8 +133,8 @@ fn meaning(model: Model) -> (&'static str, &'static str) {
             "each client’s operations must stay in order",
         ),
         Model::WritesFollowReads => (
-            "a client that sees a write also sees what the writer had read before it",
-            "a write must come after the writes that its client had read",
+            "a client that sees a write also sees what the writer had read beforehand",
+            "a client’s write must come after the writes that the client has read",
         ),
         Model::MonotonicWrites => (
             "a client that sees a write also sees that writer’s earlier writes",
@@ -670,7 +670,9 @@ impl editor::Document for Drawing {
         self.is_opening().then(|| match (self.holds(holds), self.holds(fails)) {
             (true, false) => Standing::Done { because: told(fails), evidence: Vec::new() },
             (true, true) => Standing::Open(format!("Both models still hold. {}", told(fails))),
-            (false, _) => Standing::Open(format!("That violates the model that must hold. {}", told(holds))),
+            (false, _) => {
+                Standing::Open(format!("That edit violates the model that must still hold. {}", told(holds)))
+            }
         })
     }
 

@@ -248,7 +248,7 @@ impl Demo for Crdt {
             Some(found) => proof::write(rules, found, html),
             None => put!(
                 html,
-                "<p class=\"tally\">The rule that is turned off has no effect on this type with this kind of replication.</p>"
+                "<p class=\"tally\">The disabled rule has no effect on this combination of data type and replication mode.</p>"
             ),
         }
     }

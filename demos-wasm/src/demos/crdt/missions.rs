@@ -66,7 +66,7 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
                 Standing::Open("No replica has written an address yet.".to_owned())
             }
             None => Standing::Open(format!(
-                "{}. No write has lost to one that it had seen. The first writer’s clock must be ahead, and the second writer must write before its own clock catches up.",
+                "{}. No later write has lost to an earlier one yet. The first writer’s clock must be ahead, and the second writer must write before its own clock catches up.",
                 all_read(now)
             )),
         },

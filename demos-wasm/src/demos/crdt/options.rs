@@ -36,27 +36,27 @@ options! {
         pub(super) loss: u8 = OptionSpec::integer("loss", (0, 90, 0), "share of messages that are lost").with_unit("%"),
         pub(super) duplication: u8 =
             OptionSpec::integer("duplication", (0, 100, 0), "share of messages that are delivered twice").with_unit("%"),
-        max: bool = OptionSpec::rule("max", "counters: a merge takes the maximum of each entry (off: the sum)"),
+        max: bool = OptionSpec::rule("max", "a counter merge takes the maximum of each entry instead of the sum"),
         own_entries: bool =
-            OptionSpec::rule("own-entries", "counters: each replica has its own entry (off: all replicas share one)"),
+            OptionSpec::rule("own-entries", "each replica has its own counter entry instead of sharing one"),
         tombstones: bool =
-            OptionSpec::rule("tombstones", "2P-Set and LWW-Set: a removal leaves a tombstone (off: it deletes the entry)"),
-        tags: bool = OptionSpec::rule("tags", "OR-Set: every addition has a unique tag (off: one tag per item)"),
+            OptionSpec::rule("tombstones", "in a 2P-Set or LWW-Set, a removal leaves a tombstone instead of deleting the entry"),
+        tags: bool = OptionSpec::rule("tags", "in an OR-Set, every addition gets a unique tag instead of reusing the item’s tag"),
         context: bool = OptionSpec::rule(
             "context",
-            "OR-Set and MV-Register: a merge drops tags that either side has removed (off: it takes the union)",
+            "in an OR-Set or MV-Register, a merge drops tags that either side has removed instead of taking the union",
         ),
         tie_break: bool = OptionSpec::rule(
             "tie-break",
-            "LWW: the replica ID breaks timestamp ties (off: the last write to arrive wins, or in a set, the addition)",
+            "the replica ID breaks LWW timestamp ties; otherwise, the last write to arrive wins (in a set, the addition wins)",
         ),
         causal_stamps: bool = OptionSpec::rule(
             "causal-stamps",
-            "LWW: a new timestamp exceeds every timestamp that the replica has seen (off: it is the local clock time)",
+            "a new LWW timestamp exceeds every timestamp that the replica has seen; otherwise, the local clock time is used",
         ),
-        once: bool = OptionSpec::rule("once", "operations: duplicates are discarded (off: they are applied again)"),
+        once: bool = OptionSpec::rule("once", "duplicate operations are discarded instead of being applied again"),
         causal_order: bool =
-            OptionSpec::rule("causal-order", "operations: they are applied in causal order (off: in order of arrival)"),
+            OptionSpec::rule("causal-order", "operations are applied in causal order instead of arrival order"),
     }
 }
 

@@ -193,7 +193,7 @@ impl Replica {
             }
             Replication::State => explain!(routine, effects, "sends its full state to the other replicas"),
             Replication::Delta => {
-                explain!(routine, effects, "sends each replica the changes that it has not acknowledged");
+                explain!(routine, effects, "sends each peer the changes that the peer has not acknowledged");
             }
             Replication::Operation => {
                 explain!(routine, effects, "resends the unacknowledged operations");

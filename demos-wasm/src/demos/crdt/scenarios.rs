@@ -160,7 +160,7 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             act: nothing,
             say: |now| {
                 let first = now.world.ids().find_map(|id| tells(now, id)).unwrap_or_default();
-                format!("{first}. The receiver merges it into its own state, entry by entry.")
+                format!("{first}. The receiver merges the update into its own state, entry by entry.")
             },
         },
         Cue {
@@ -195,7 +195,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
                 Kind::TwoPhaseSet => "In a 2P-Set, a removed item can never be added again",
                 Kind::LwwSet => "The later timestamp wins, and the replica ID breaks a tie",
                 _ if is_in => "S1 removed only the tag that it had seen, so the addition on S2 survives",
-                _ => "The removal covered every tag of the milk",
+                _ => "The removal deleted all of the milk’s tags",
             };
             Judgement::answer(usize::from(!is_in), format!("{}. {why}.", all_read(now)))
         },
@@ -253,7 +253,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
     title: "A clock that is two seconds fast",
     questions: &[Question {
         id: "fast-clock",
-        text: "S1’s clock is two seconds fast. It sets the address to 12 Old Street. After that write has synced, S2 changes the address to 7 New Road. Which address do the replicas keep?",
+        text: "S1’s clock is two seconds fast. S1 sets the address to 12 Old Street. After that write has synced, S2 changes the address to 7 New Road. Which address do the replicas keep?",
         choices: Choices::Answers(&["12 Old Street", "7 New Road", "Both"]),
         judge: |now, _, _| {
             let value = now.world.node(S1).process.value();
@@ -266,7 +266,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
                     0,
                     "S2 wrote later, but its write has the earlier timestamp, so it was discarded.",
                 ),
-                _ => Judgement::answer(1, "S2 had seen the old address, so its write replaces it."),
+                _ => Judgement::answer(1, "S2 had seen the old address, so the new address replaces it."),
             }
         },
     }],
@@ -314,7 +314,7 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
     title: "The size of a sync message",
     questions: &[Question {
         id: "how-much-is-sent",
-        text: "Every replica has the same six items, and S2 adds a seventh. What does it send to the other replicas?",
+        text: "Every replica has the same six items, and S2 adds a seventh. What does S2 send to the other replicas?",
         choices: Choices::Answers(&["All seven items", "Only the new item"]),
         judge: |now, _, _| {
             let traffic = now.ghost.traffic();
@@ -392,7 +392,7 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
                         now.ghost.traffic().bytes_as_states
                     ),
                 };
-                format!("Every replica has seven items. They sent {}, {rest}.", sent(now))
+                format!("Every replica has seven items. The replicas sent {}, {rest}.", sent(now))
             },
         },
     ],

@@ -32,7 +32,7 @@ options! {
         loss: u8 = OptionSpec::integer("loss", (0, 90, 0), "share of messages that are lost").with_unit("%"),
         non_interleaving: bool = OptionSpec::rule(
             "non-interleaving",
-            "order characters with Fugue, which never interleaves concurrently typed words (off: use RGA)",
+            "order characters with Fugue, which never interleaves concurrently typed words, instead of RGA",
         ),
     }
 }

@@ -36,7 +36,7 @@ const STORIES: [Story; 4] = [
         said: [
             "Both editors go offline and type before the “!”. Each replica applies its own edits immediately.",
             "S1 sees “①” and S2 sees “②”. Neither has received the other’s edits, so the edits are concurrent.",
-            "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so it still applies after the text has changed.",
+            "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so the insertion still applies after the text has changed.",
         ],
     },
     Story {
@@ -75,7 +75,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         title: "Two words at the same position",
         questions: &[Question {
             id: "two-names",
-            text: "S1 and S2 go offline, and each types their own name before the “!”. What do they see after they reconnect?",
+            text: "S1 and S2 go offline, and each user types a name before the “!”. What do they see after they reconnect?",
             choices: Choices::Answers(&[
                 "Only the name that was typed last",
                 "Both names, one after the other",

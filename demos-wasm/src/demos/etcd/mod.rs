@@ -172,7 +172,8 @@ impl Demo for Etcd {
     }
 
     fn liveness(&self) -> Option<Liveness<Node, Truth>> {
-        let claim = "writes succeed, the watcher catches up, and exactly the registered clients have a key";
+        let claim =
+            "writes succeed, the watcher catches up, and a client has a key if and only if it is registered";
         let liveness = Liveness::new(claim, 4_000, |world, _, since| truth::unrecovered(world, since))
             .since(|world, _| truth::revision(world))
             .after(|_| vec![Intervention::Request(DESKS[0], RAISE)]);

@@ -194,7 +194,7 @@ impl Server {
                     let key = if rules.attach {
                         "deletes the attached key"
                     } else {
-                        "keeps the key, which is not attached to it"
+                        "keeps the key, which is not attached to the lease"
                     };
                     explain!(
                         out,
@@ -243,7 +243,10 @@ impl Server {
                 if self.leases.insert(from, lease).is_none()
                     && self.store.put(&key_of(from), "yes", rules.attach.then_some(lease)).is_ok()
                 {
-                    explain!(out, "grants {from} a lease and creates the key that marks it as online");
+                    explain!(
+                        out,
+                        "grants {from} a lease and creates the key that marks the client as online"
+                    );
                     out.persist(self.disk());
                     out.set_timer(Timer::lease_of(from), LEASE..=LEASE);
                 }

@@ -124,7 +124,7 @@ impl Outcome {
     fn reason(self) -> String {
         match self {
             Self::Complete => {
-                "The shop watched from the revision after its last one, and etcd still had that history."
+                "The shop resumed its watch from the next revision, and etcd still had that history."
                     .to_owned()
             }
             Self::Relisted => {
@@ -241,10 +241,14 @@ const RACE: ScenarioOf<Etcd> = Scenario {
         judge: |now, _, _| {
             let because = match (now.ghost.undone, now.ghost.beaten) {
                 (Some((client, price)), _) => {
-                    format!("{client} read the price before the other write, and set it to €{price} again.")
+                    format!(
+                        "{client} read the price before the other client’s write, and set the price to €{price} again."
+                    )
                 }
                 (None, Some(client)) => {
-                    format!("The transaction from {client} failed, so it read the price again and retried.")
+                    format!(
+                        "The transaction from {client} failed, so that client read the price again and retried."
+                    )
                 }
                 (None, None) => "One client finished before the other read the price.".to_owned(),
             };
@@ -286,8 +290,8 @@ const RACE: ScenarioOf<Etcd> = Scenario {
 const OWNER: ScenarioOf<Etcd> = Scenario {
     questions: &[Question {
         id: "is-it-there",
-        text: "A key marks client 1 as online. The client has a 500 ms lease for it, which it renews with keep-alives. Then it hits a long \
-               garbage-collection pause. What happens to the key?",
+        text: "A key marks client 1 as online. The key has a 500 ms lease, which the client renews with \
+               keep-alives. Then the client hits a long garbage-collection pause. What happens to the key?",
         choices: Choices::Answers(&["It stays, because the client is alive", "It is deleted"]),
         judge: |now, _, _| match now.ghost.mistaken {
             Some(client) => Judgement::answer(
@@ -329,7 +333,7 @@ const OWNER: ScenarioOf<Etcd> = Scenario {
             act: |_| vec![Intervention::Resume(DESKS[0])],
             say: |now| {
                 let key = if has_key(now) {
-                    "but the key is not attached to it and stays"
+                    "but the key remains because it is not attached to the lease"
                 } else {
                     "and etcd has deleted the key"
                 };

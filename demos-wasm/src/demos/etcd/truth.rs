@@ -46,7 +46,10 @@ pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
             .desk()
             .is_some_and(|client| client.is_open != store.get(&key_of(*id)).is_some())
     };
-    DESKS.into_iter().find(is_wrong).map(|id| format!("the key of {id} doesn’t show whether it is online"))
+    DESKS
+        .into_iter()
+        .find(is_wrong)
+        .map(|id| format!("the key of {id} doesn’t match that client’s online status"))
 }
 
 impl Truth {

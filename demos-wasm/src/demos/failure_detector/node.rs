@@ -176,7 +176,7 @@ impl Node {
         (peer.heard_at, peer.is_asked_for) = (clock, false);
         if peer.is_suspected && forgive {
             peer.is_suspected = false;
-            explain!(routine, out, "hears from {id} again and clears its suspicion");
+            explain!(routine, out, "hears from {id} again and stops suspecting it");
         }
         self.wait_for(id, out);
     }

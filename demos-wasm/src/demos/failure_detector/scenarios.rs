@@ -93,14 +93,15 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
                 }]
             },
             say: |_| {
-                "Heartbeats have been arriving on time. Now something happens to Payment behind the curtain."
+                "Heartbeats have been arriving on time. Now something happens to Payment, but you can’t see what."
                     .to_owned()
             },
         },
         wait(
             |now| suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG,
             |_| {
-                "The timeout expires, and the shop suspects Payment. It knows no more than you do.".to_owned()
+                "The timeout expires, and the shop suspects Payment. The shop knows no more than you do."
+                    .to_owned()
             },
         ),
         Cue {
@@ -199,7 +200,7 @@ const ASK: ScenarioOf<FailureDetector> = Scenario {
             },
             |now| match detector(now) {
                 Detector::Ask => {
-                    "The timeout expires. Before it suspects Payment, the shop asks Inventory to probe it."
+                    "The timeout expires. The shop asks Inventory to probe Payment before suspecting a crash."
                         .to_owned()
                 }
                 Detector::Timeout | Detector::Phi => {

@@ -244,9 +244,8 @@ impl Demo for Kubernetes {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Alive(known) => {
-                MessageView::new("beat", "").meaning(format!("heartbeat, with a cache at revision {known}"))
-            }
+            Message::Alive(known) => MessageView::new("beat", "")
+                .meaning(format!("a heartbeat; the sender’s cache is at revision {known}")),
             Message::Heard(id) => MessageView::new("beat", "").meaning(format!("{id} has renewed its lease")),
             Message::News(objects) => MessageView::new("sync", format!("revision {}", objects.revision))
                 .meaning(format!("watch event for revision {}", objects.revision)),

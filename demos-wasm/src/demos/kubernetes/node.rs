@@ -422,7 +422,7 @@ impl Node {
         if self.hears_nobody(now) {
             explain!(
                 out,
-                "receives no heartbeats from any node. The fault may be on its own side, so it evicts nothing"
+                "receives no heartbeats from any node. Its own connection may be at fault, so it evicts nothing"
             );
             for (other, machine) in &mut self.machines {
                 machine.health = machine.health.max(Health::Unknown);

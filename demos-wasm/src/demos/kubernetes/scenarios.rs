@@ -150,8 +150,8 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
             |now| is_evicted(now) || now.since_cue() > LONG,
             |now| match running(now.world).len() {
                 0 | 1 => format!(
-                    "After {} the pod is evicted, but node 1 can’t confirm that it has stopped. A StatefulSet starts no replacement until \
-                     it does.",
+                    "After {} the pod is evicted, but node 1 can’t confirm that the pod has stopped. A \
+                     StatefulSet starts no replacement without that confirmation.",
                     silence(now)
                 ),
                 _ => format!(
@@ -168,8 +168,9 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
 const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
     questions: &[Question {
         id: "moved-by-itself",
-        text: "This payment service is a StatefulSet, because its ledger must never have two writers. A partition isolates node 1, where \
-               it runs. Does Kubernetes eventually start it on node 2?",
+        text: "This payment service is a StatefulSet, because its ledger must never have two writers. A \
+               partition isolates node 1, where its pod runs. Does Kubernetes eventually start a \
+               replacement on node 2?",
         choices: Choices::Answers(&["Yes, after a few minutes", "Not unless an operator intervenes"]),
         judge: |now, _, _| match now.ghost.doubled {
             Some(_) => Judgement::answer(0, "The replacement started before the pod was force-deleted."),
@@ -201,7 +202,7 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
                         "The pod stays Terminating and has no replacement, so the Service has no endpoints"
                     }
                     _ => {
-                        "It doesn’t wait for confirmation that the pod has stopped, and starts another on node 2"
+                        "It starts a replacement on node 2 without confirmation that the old pod has stopped"
                     }
                 };
                 format!("After {} the controller evicts payment-0. {outcome}.", silence(now))
@@ -235,7 +236,7 @@ const UNHEARD: ScenarioOf<Kubernetes> = Scenario {
             if running(now.world).len() >= objects(now).wanted {
                 Judgement::answer(
                     0,
-                    "The controller saw one pod where two were desired. It didn’t need the event.",
+                    "The controller saw one pod where two were desired, so it didn’t need the event.",
                 )
             } else {
                 Judgement::answer(1, "The controller waited for an event that it had already missed.")
@@ -284,7 +285,7 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
                 Judgement::answer(
                     1,
                     format!(
-                        "{} ran it for {duration} before the controller’s correction arrived.",
+                        "{} ran the extra pod for {duration} before the controller’s correction arrived.",
                         shift.machine
                     ),
                 )
@@ -357,7 +358,7 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
             opening: has_opened,
             ..Scenario::new("same-name", "Two pods with one identity")
         },
-        task: "This StatefulSet must never run payment-0 twice. Use force deletion to make it run on both nodes at once.",
+        task: "This StatefulSet must never run payment-0 twice. Use force deletion to make that pod run on both nodes at once.",
         standing: |now, _, _| match doubled(now.world) {
             Some(name) => Standing::Done {
                 because: format!(
@@ -406,11 +407,11 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
             let is_missing = running(now.world).len() < objects(now).wanted;
             match idle(now.world).filter(|_| is_missing) {
                 Some(evidence) => Standing::Done {
-                    because: format!("It missed the event, so {evidence}."),
+                    because: format!("The event was missed, so {evidence}."),
                     evidence: vec![CONTROLLER],
                 },
                 None if !is_missing && now.ghost.shifts.len() > 1 => Standing::Open(format!(
-                    "{} The controller received the event and acted on it. When would it miss one?",
+                    "{} The controller received the event and acted on it. When would the controller miss an event?",
                     counts(now)
                 )),
                 None => Standing::Open(counts(now)),

@@ -118,7 +118,7 @@ fn harmful_hedging(drawing: &Drawing) -> Standing {
     let late = percentile(&drawing.pages, 99);
     let Some(without) = drawing.unhedged else {
         return Standing::Open(
-            "Hedging is off, so it can’t make the page slower. Turn it back on.".to_owned(),
+            "Hedging is off, so it can’t make the page slower. Turn hedging back on.".to_owned(),
         );
     };
     let both = format!("The p99 latency is {} with hedging and {} without it.", told(late), told(without));

@@ -163,7 +163,10 @@ impl Node {
                 out.send(next, Message::Highest(highest));
             }
             Event::Receive { message: Message::Highest(highest), .. } if highest == id => {
-                explain!(out, "receives its own number back, so it is the highest, and becomes leader");
+                explain!(
+                    out,
+                    "receives its own number back, which proves that the number is the highest, and becomes leader"
+                );
                 self.lead(out);
                 self.ring(Event::Timeout(()), out);
             }

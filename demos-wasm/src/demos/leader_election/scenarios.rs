@@ -77,7 +77,7 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
                     told(&believers(now.world))
                 ),
                 Algorithm::Lease => format!(
-                    "The old leader couldn’t renew its lease and stepped down when it expired. {}.",
+                    "The old leader couldn’t renew its lease and stepped down when the lease expired. {}.",
                     told(&believers(now.world))
                 ),
             },
@@ -107,9 +107,9 @@ const CRASH: ScenarioOf<LeaderElection> = Scenario {
             }
         },
     }],
-    answer: "The bully algorithm elects the highest-numbered server that responds. A ring must be repaired \
-        first, which this model doesn’t do. A lease must expire, and then goes to the first server that \
-        asks.",
+    answer: "The bully algorithm elects the highest-numbered server that responds. The ring algorithm needs \
+        the ring to be repaired, which this model doesn’t do. A lease must expire before it goes to the \
+        first server that asks.",
     now_try: "Restart the crashed server. Which server leads then?",
     cues: &[
         Cue {
@@ -150,7 +150,7 @@ const PAUSE: ScenarioOf<LeaderElection> = Scenario {
             act: |now| to_leader(now, Intervention::Pause),
             say: |now| {
                 format!(
-                    "{}. In the middle of its work, it hits a garbage-collection pause.",
+                    "{}. In the middle of its work, the leader hits a garbage-collection pause.",
                     told(&believers(now.world))
                 )
             },
@@ -235,7 +235,7 @@ fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> Stan
     match evidence.len() {
         0 => Standing::Open("No server acts as leader at the moment.".to_owned()),
         1 => Standing::Open(format!(
-            "Only {}. A second one must be elected before it steps down.",
+            "Only {}. A second leader must be elected before the first steps down.",
             told(&evidence)
         )),
         _ => Standing::Done {
@@ -262,8 +262,8 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
         standing: two_believe,
         solution: Solution::Nobody(
             "A number returns to its server only if every other server has forwarded it, and no server \
-                forwards a number lower than its own. Only the highest can win, regardless of partitions, \
-                lost messages or crashes.",
+                forwards a number lower than its own. Only the highest number can win, regardless of \
+                partitions, lost messages or crashes.",
         ),
     },
     Mission {

@@ -32,7 +32,7 @@ const TILLS: usize = 2;
 options! {
     /// The options of the demo.
     struct Options {
-        fencing: bool = OptionSpec::rule("fencing", "Storage rejects a write whose token is lower than the highest it has seen"),
+        fencing: bool = OptionSpec::rule("fencing", "Storage rejects a write whose token is lower than the highest token seen so far"),
         reads: bool = OptionSpec::rule("reads", "Storage also records the tokens of reads"),
         durable: bool = OptionSpec::rule("durable", "the lock service syncs each token to disk before it grants the lock"),
         clock: LeaseCheck = OptionSpec::choice("clock", LeaseCheck::NAMES, "whether a client checks that its lease is still valid just before it writes"),
@@ -241,7 +241,7 @@ impl Demo for Lock {
             }
             Message::Read(token) => MessageView::asks("read").meaning(format!("a read with token {token}")),
             Message::Contents(_, orders) => MessageView::new("client-answer", "orders")
-                .meaning(format!("the order file, of length {}", orders.len())),
+                .meaning(format!("the order file (number of orders: {})", orders.len())),
             Message::Write(token, _) => MessageView::carries(format!("write, token {token}"))
                 .meaning(format!("a write with token {token}")),
             Message::Written(_) => MessageView::agrees("OK").meaning("the write succeeded"),

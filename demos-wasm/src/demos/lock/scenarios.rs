@@ -153,8 +153,8 @@ const fn is_lost(id: &'static str, text: &'static str, answers: &'static [&'stat
 
 const SHORTEST_PAUSE: QuestionOf<Lock> = Question {
     id: "shortest-pause",
-    text: "The lease lasts 300 ms, and a client checks it just before writing. What is the shortest pause \
-        that can lose an order?",
+    text: "The lease lasts 300 ms, and a client checks its lease just before writing. What is the shortest \
+        pause that can lose an order?",
     choices: Choices::Line(&[
         "Under 0.1 s",
         "0.1 to 0.5 s",
@@ -215,8 +215,8 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
             ),
             SHORTEST_PAUSE,
         ],
-        answer: "There is always a gap between the check and the write, and a pause can fall into it. A delayed \
-            packet has the same effect.",
+        answer: "There is always a gap between the check and the write, and the client can pause during \
+            that gap. A delayed packet has the same effect.",
         now_try: "Turn on the “fencing” rule, then replay.",
         options: &[Options::fencing.off()],
         cues: LATE,
@@ -239,8 +239,8 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
     Scenario {
         questions: &[is_lost(
             "early-waking",
-            "Now Storage records the tokens of writes, but not of reads. The paused client resumes \
-                after the other client has read the file but before it has written. Can an order be lost?",
+            "Now Storage records the tokens of writes, but not of reads. The paused client resumes after \
+                the other client has read the file but before that client writes. Can an order be lost?",
             &["No, the writes arrive in token order", "Yes"],
         )],
         answer: "Writes can arrive in token order and still cause a lost update, if the second client read the \
@@ -287,14 +287,14 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> Standing {
         [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
         [(_, one)] => format!("Only {one} believes that it holds the lock. No order has been lost."),
         [(_, one), ..] if !has_stale_copy(*one) => format!(
-            "The lease of {one} has expired, but it has no write pending. Pause a client after it reads the file and before it writes."
+            "The lease of {one} has expired, but that client has no write pending. Pause a client after it reads the file and before it writes."
         ),
         [(_, one), ..]
             if tills(now)
                 .any(|(id, checks, till)| id == *one && checks && matches!(till.phase, Phase::Adds(_))) =>
         {
             format!(
-                "Too early: {one} has yet to check its lease, and will see that it has expired. Pause it after the check."
+                "Too early: {one} has yet to check its lease, and will see that the lease has expired. Pause the client after the check."
             )
         }
         [(_, one), (_, other), ..] => {

@@ -226,7 +226,7 @@ impl Demo for Paxos {
             Message::Chosen(value) => {
                 let value = name(*value);
                 MessageView::new("sync", format!("chosen: {value}"))
-                    .meaning(format!("the announcement that {value} is chosen"))
+                    .meaning(format!("an announcement that {value} is chosen"))
             }
         }
     }

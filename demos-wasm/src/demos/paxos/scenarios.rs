@@ -60,7 +60,7 @@ const A_IS_CHOSEN: CueOf<Paxos> = Cue {
     when: all_started,
     act: |_| vec![propose(S1, "a")],
     say: |_| {
-        "S1 proposes that Ann gets the last lamp. In phase 1, it asks the acceptors to promise its ballot."
+        "S1 proposes that Ann gets the last lamp. In phase 1, it asks the acceptors to promise to reject lower ballots."
             .to_owned()
     },
 };
@@ -162,7 +162,7 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "Paxos has two phases. The proposer first collects promises and learns of any accepted values, \
              and then asks the acceptors to accept a value. The value is chosen as soon as a majority \
-             accepts it, even before any server knows.",
+             accepts it, even before any server learns the outcome.",
     now_try: "Now propose Ben at S3. Can Ben still be chosen?",
     opening: all_started,
     cues: &[
@@ -171,8 +171,8 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
             when: |now| accepted(now, S1).is_some(),
             act: |_| Vec::new(),
             say: |_| {
-                "A majority has promised, and none of them had accepted a value. In phase 2, S1 may \
-                 therefore propose its own."
+                "A majority of acceptors have promised, and none had accepted a value. In phase 2, S1 may \
+                 therefore propose its own value."
                     .to_owned()
             },
         },
@@ -350,8 +350,8 @@ const DUEL: ScenarioOf<Paxos> = Scenario {
 const DISK: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "after-the-power-failure",
-        text: "S2 promises the ballot of S3 and then loses power. After restarting, does it still reject a \
-               lower ballot from S1?",
+        text: "S2 makes a promise for S3’s ballot and then loses power. After restarting, does S2 still \
+               reject a lower ballot from S1?",
         choices: Choices::Answers(&["Yes", "No: it has forgotten the promise"]),
         judge: |now, _, _| match now.ghost.broken_promise() {
             None => Judgement::answer(0, "S2 never accepted a ballot lower than its promise."),

@@ -78,12 +78,12 @@ options! {
     struct Options {
         read_quorum: usize = OptionSpec::integer("r", (1, 3, 2), "R: responses that a read waits for"),
         write_quorum: usize = OptionSpec::integer("w", (1, 3, 2), "W: acknowledgments that a write waits for"),
-        repair: Repair = OptionSpec::choice("repair", Repair::NAMES, "read repair: in the background (later) or before the read returns (first)"),
-        strict: bool = OptionSpec::rule("strict", "strict quorum: only the three replicas count, never the fallback node"),
+        repair: Repair = OptionSpec::choice("repair", Repair::NAMES, "whether read repair runs in the background (later) or before the read returns (first)"),
+        strict: bool = OptionSpec::rule("strict", "only the three replicas count toward a quorum, never the fallback node"),
         trees: TreesShown = OptionSpec::choice(
             "trees",
             TreesShown::NAMES,
-            "show Merkle trees that differ: never (hidden), permanently (below), or only during a comparison (instead)",
+            "when to show Merkle trees that differ: never (hidden), permanently (below), or only during a comparison (instead)",
         ),
     }
 }
@@ -103,7 +103,7 @@ const INVARIANTS: [Invariant<Node, Seen>; 3] = [
     ),
     Invariant::new(
         "Convergence",
-        "after a complete comparison, both replicas have every write that either had before",
+        "after a complete comparison, both replicas have every write that either one had beforehand",
         "DeCandia et al. 2007, §4.7",
         |_, seen, _| seen.comparisons.unequal.clone(),
     ),

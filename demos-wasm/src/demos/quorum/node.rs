@@ -228,7 +228,7 @@ impl Node {
                 explain!(
                     routine,
                     out,
-                    "starts to send order {} {address} by reading its current version",
+                    "reads the current version of order {} before sending the order {address}",
                     command.order
                 );
             }

@@ -142,7 +142,7 @@ fn judge_second_read(now: &NowOf<'_, Quorum>) -> Judgement {
         }
         None if strict && repair_first && overlaps => Judgement::answer(
             1,
-            format!("The first read wrote its result to W = {write} replicas before returning, and any R = {read} include one of them."),
+            format!("The first read wrote its result to W = {write} replicas before returning, and any R = {read} replicas include one of them."),
         ),
         None => Judgement {
             right: None,
@@ -208,15 +208,16 @@ const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
             }
             (Some(apart), _) => Judgement::answer(1, format!("The quorums didn’t overlap: {apart}.")),
             (None, Address::Office) => {
-                Judgement::answer(0, "A replica in his quorum had received the write.")
+                Judgement::answer(0, "A replica in Ben’s quorum had received the write.")
             }
             (None, Address::Home) => {
                 Judgement::answer(1, "Ann’s write couldn’t complete during the partition.")
             }
         },
     }],
-    answer: "Dynamo was designed to accept writes even during failures. Any reachable nodes can form a sloppy quorum, and a fallback node \
-             later passes its writes to their owner, which is called hinted handoff. The cost is that R + W > N no longer guarantees overlap.",
+    answer: "Dynamo was designed to accept writes even during failures. Any reachable nodes can form a \
+             sloppy quorum, and a fallback node later passes the writes to the intended replica, which is \
+             called hinted handoff. The cost is that R + W > N no longer guarantees overlap.",
     now_try: "Turn on the rule “strict”. What happens to Ann’s write?",
     options: &[Options::strict.off()],
     cues: &[
@@ -292,8 +293,9 @@ fn depth(now: &NowOf<'_, Quorum>) -> usize {
 const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     questions: &[Question {
         id: "how-many-sums",
-        text: "Each replica stores 1,024 addresses under a tree of hashes, in which every inner node has four children. One replica has \
-               missed one write. How many hashes do two replicas compare to find it?",
+        text: "Each replica stores 1,024 addresses under a tree of hashes, in which every inner node has \
+               four children. One replica has missed one write. How many hashes do two replicas compare to \
+               find that write?",
         choices: Choices::Answers(&["1", "21", "1,024"]),
         judge: |now, _, _| match compared(now) {
             Some((hashes, _)) => Judgement::answer(
@@ -332,13 +334,11 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
         Cue {
             when: |now| depth(now) >= 2 || now.since_cue() > 500,
             act: |_| Vec::new(),
-            say: |now| {
-                match depth(now) {
+            say: |now| match depth(now) {
                 0 | 1 => String::new(),
-                _ => "The roots differ, so the replicas compare the four hashes below, one for each quarter of the orders. Three match. \
-                      They descend into the fourth."
+                _ => "The roots differ, so the replicas compare the four hashes below, one for each quarter \
+                      of the orders. Three match, so the search descends into the fourth."
                     .to_owned(),
-            }
             },
         },
         Cue {
@@ -372,16 +372,17 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
             opening: settled,
             ..Scenario::new("new-then-old", "Read the new value, then the old")
         },
-        task: "Have Ann change the address. Then make Ben read the new address, followed by the old one, without changing it back.",
+        task: "Have Ann change the address. Then make Ben read the new address, followed by the old one, although Ann never changes the address back.",
         standing: |now, _, _| match (&now.ghost.older, updated(now).len(), now.ghost.newest(BEN, 1)) {
             (Some(older), ..) => Standing::Done { because: format!("{older}."), evidence: vec![BEN] },
             (None, 0, _) => Standing::Open("No replica has the new address yet.".to_owned()),
             (None, count, _) if count + rules(now).read > OWNERS.len() => Standing::Open(format!(
-                "Too late: {count} of 3 replicas have the new address, so every read quorum includes one. Undo, and let the write reach fewer."
+                "Too late: {count} of 3 replicas have the new address, so every read quorum includes one. Undo, and let the write reach fewer replicas."
             )),
             (None, _, Address::Home) => Standing::Open("Ben hasn’t read the new address yet.".to_owned()),
             (None, _, Address::Office) => Standing::Open(
-                "Ben has read the new address. His next read must avoid the replica that has it.".to_owned(),
+                "Ben has read the new address. His next read must avoid the replica that has that address."
+                    .to_owned(),
             ),
         },
         solution: Solution::Run(

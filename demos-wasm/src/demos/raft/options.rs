@@ -44,11 +44,11 @@ pub(super) const JITTER: OptionSpec = measure("jitter", (0, 200, 10), "ms", "ran
 pub(super) const LOSS: OptionSpec = measure("loss", (0, 90, 0), "%", "message loss rate");
 pub(super) const PRE_VOTE: OptionSpec = addition(
     "pre-vote",
-    "PreVote: a server checks that it could win before it starts a new term (dissertation §9.6)",
+    "with PreVote, a server checks that it could win before it starts a new term (dissertation §9.6)",
 );
 pub(super) const CHECK_QUORUM: OptionSpec = addition(
     "check-quorum",
-    "CheckQuorum: a leader steps down when it loses contact with a majority (dissertation §6.2)",
+    "with CheckQuorum, a leader steps down when it loses contact with a majority (dissertation §6.2)",
 );
 pub(super) const NO_OP: OptionSpec =
     addition("no-op", "a new leader appends a no-op entry (§8); always on for index and lease reads");
@@ -68,7 +68,7 @@ pub(super) const CONSISTENCY: OptionSpec = OptionSpec::rule(
 );
 pub(super) const COMMIT_RULE: OptionSpec = OptionSpec::rule(
     "commit-rule",
-    "a leader commits by counting replicas only for entries from its own term (§5.4.2)",
+    "a leader counts replicas to commit an entry only if the entry is from its own term (§5.4.2)",
 );
 pub(super) const CONFIRMATION: OptionSpec = OptionSpec::rule(
     "read-confirmation",

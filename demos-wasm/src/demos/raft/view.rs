@@ -162,38 +162,39 @@ pub(super) fn message(message: &Message) -> MessageView {
             ),
         ),
         Message::PreVote { term, granted: true } => {
-            (MessageView::new("maybe", "pre-vote ✓"), format!("a granted pre-vote; term {term}"))
+            (MessageView::new("maybe", "pre-vote ✓"), format!("a pre-vote granted in term {term}"))
         }
         Message::PreVote { term, granted: false } => {
-            (MessageView::refuses("denied"), format!("a denied pre-vote; term {term}"))
+            (MessageView::refuses("denied"), format!("a pre-vote denied in term {term}"))
         }
         Message::Vote { term, granted: true } => {
             (MessageView::agrees("vote ✓"), format!("a vote in term {term}"))
         }
         Message::Vote { term, granted: false } => {
-            (MessageView::refuses("denied"), format!("a denied vote; term {term}"))
+            (MessageView::refuses("denied"), format!("a vote denied in term {term}"))
         }
         Message::AppendEntries(sent) => entries(sent),
         Message::InstallSnapshot { term, snapshot, .. } => (
             MessageView::carries("snapshot"),
             format!(
-                "a snapshot up to index {} (term {}); from the leader of term {term}",
+                "a snapshot up to index {} (term {}) from the leader of term {term}",
                 snapshot.last_index, snapshot.last_term
             ),
         ),
         Message::Appended { term, agreement: Agreement::Matches(LogIndex(0)), .. } => {
-            (MessageView::new("ack", ""), format!("a heartbeat response; term {term}"))
+            (MessageView::new("ack", ""), format!("a heartbeat response in term {term}"))
         }
-        Message::Appended { term, agreement: Agreement::Matches(index), .. } => {
-            (MessageView::new("ack", ""), format!("an acknowledgment up to index {index}; term {term}"))
-        }
+        Message::Appended { term, agreement: Agreement::Matches(index), .. } => (
+            MessageView::new("ack", ""),
+            format!("an acknowledgment of entries up to index {index}, in term {term}"),
+        ),
         Message::Appended { term, agreement: Agreement::Conflicts { first_index, .. }, .. } => {
             let words = format!("a rejected AppendEntries in term {term}; retry from index {first_index}");
             (MessageView::refuses("rejected"), words)
         }
         Message::TimeoutNow { term } => (
             MessageView::asks("take over"),
-            format!("a leadership transfer (TimeoutNow); from the leader of term {term}"),
+            format!("a leadership transfer (TimeoutNow) from the leader of term {term}"),
         ),
         Message::Request { serial, operation } => (
             MessageView::new("client-ask", operation_label(*operation)),

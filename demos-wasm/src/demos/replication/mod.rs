@@ -279,7 +279,7 @@ impl Demo for Replication {
             }
             Message::Latest(_) => MessageView::asks("get log").meaning("a candidate requests the log"),
             Message::Has(_, (_, orders)) => MessageView::agrees(format!("my log: {}", tail(orders)))
-                .meaning(format!("its log has {}", told(orders))),
+                .meaning(format!("the sender’s log has {}", told(orders))),
         }
     }
 }

@@ -97,7 +97,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
         judge: |now, _, _| match now.ghost.lost(now.world)[..] {
             [] if way(now) == Way::SeveralLeaders => Judgement::answer(
                 0b11,
-                "Both survive: multi-leader replicas merge their logs, so the restarted replica passed order 2 on.",
+                "Both survive: multi-leader replicas merge their logs, so the restarted replica sent order 2 to the others.",
             ),
             [] => {
                 Judgement::answer(0b11, "Both survive: each order reached a second replica before the crash.")
@@ -251,8 +251,9 @@ const ALL_OF_THEM: ScenarioOf<Replication> = Scenario {
             ),
         },
     }],
-    answer: "Fully synchronous replication keeps every acknowledged write through a failover, but any one crash blocks all writes. Each \
-             added replica makes the system less available, so most systems wait for a subset, such as a majority.",
+    answer: "Fully synchronous replication keeps every acknowledged write through a failover, but a single \
+             crash blocks all writes. Each added replica makes the system less available, so most systems \
+             wait for a subset, such as a majority.",
     now_try: "Restart the crashed replica. What happens to Ben’s order?",
     options: &[Options::way.named("synchronous")],
     cues: &[
@@ -289,12 +290,11 @@ const OWN_ORDER: ScenarioOf<Replication> = Scenario {
                orders from a follower. Does she see the new order?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| match now.ghost.missing {
-            Some(_) => Judgement::answer(
-                1,
-                format!("{} served her read before it had received the order.", near(ANN)),
-            ),
+            Some(_) => {
+                Judgement::answer(1, format!("{} served Ann’s read before receiving her order.", near(ANN)))
+            }
             None => {
-                Judgement::answer(0, format!("{} already had the order when her read arrived.", near(ANN)))
+                Judgement::answer(0, format!("{} already had the order when Ann’s read arrived.", near(ANN)))
             }
         },
     }],
@@ -342,7 +342,7 @@ fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> Stand
         _ if now.ghost.confirmed.is_empty() => "No order has been acknowledged yet.".to_owned(),
         Some(leader) if way(now).has_leader() => {
             format!(
-                "The new leader, {leader}, lacks an order, but another replica still has it. Let the leader reach that replica."
+                "The new leader, {leader}, lacks an order, but another replica still has that order. Let the leader reach that replica."
             )
         }
         _ => "No acknowledged order is lost. Make a replica miss an order and then become the leader."
@@ -406,7 +406,7 @@ pub(super) const MISSIONS: &[MissionOf<Replication>] = &[
             }
             None => Standing::Open(match reply(now, ANN) {
                 Some(Reply::Orders(orders)) if orders.iter().any(|order| order.by == ANN) => {
-                    "Too late: S3 already had Ann’s order. Keep her next order from reaching it.".to_owned()
+                    "Too late: S3 already had Ann’s order. Keep her next order from reaching S3.".to_owned()
                 }
                 Some(Reply::Orders(_)) => {
                     "Too early: Ann must read after her order is acknowledged.".to_owned()

@@ -52,7 +52,7 @@ impl Demo for Token {
     const INFO: Info = Info {
         id: "token",
         title: "A token ring",
-        summary: "Servers take turns by passing a token. Crash them and see what happens to it.",
+        summary: "Servers take turns by passing a token. Crash a server and see what happens to the token.",
         source: "Le Lann, Distributed Systems: Towards a Formal Approach, 1977",
     };
     const VERSION: u32 = 1;

@@ -187,7 +187,7 @@ impl Demo for UncertainCall {
             Message::Charge(id) => MessageView::asks(format!("charge {} €{PRICE}", id.buyer))
                 .meaning(format!("a request to charge {} €{PRICE}", id.buyer)),
             Message::Paid(buyer) => MessageView::agrees(format!("OK ({buyer})"))
-                .meaning(format!("the response that {buyer} has paid")),
+                .meaning(format!("the response confirming {buyer}’s payment")),
             Message::Taken(buyer) => MessageView::carries(format!("−€{PRICE}"))
                 .meaning(format!("a notice that {buyer} was charged €{PRICE}")),
             Message::Thanks(buyer) => {

@@ -159,7 +159,10 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             };
             Judgement::answer(
                 right,
-                format!("Charged: {}. The shop saw the same timeout for all five.", people(buyers())),
+                format!(
+                    "Customers charged: {}. The shop saw the same timeout for all five.",
+                    people(buyers())
+                ),
             )
         },
     }],
@@ -257,7 +260,7 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
             when: |now| now.ghost.thanked().count() >= 3,
             act: |_| vec![Intervention::Pause(PAYMENT)],
             say: |_| {
-                "An order arrives every 40 ms and takes 16 ms to process, so Payment keeps up easily. Now it pauses.".to_owned()
+                "An order arrives every 40 ms and takes 16 ms to process, so Payment keeps up easily. Now Payment pauses.".to_owned()
             },
         },
         Cue {
@@ -363,8 +366,8 @@ pub(super) const MISSIONS: &[MissionOf<UncertainCall>] = &[
             options: &[Options::buyers.is(200), Options::retry.named("steady")],
             ..scenario("finish-off", "Start a retry storm")
         },
-        task: "Payment has spare capacity. Cause a brief fault after which it stays overloaded and every \
-            response comes too late.",
+        task: "Payment has spare capacity. Cause a brief fault that leaves Payment overloaded, so that \
+            every response comes too late.",
         standing: storm_rages,
         solution: Solution::Run("seed=0;do=22.195.z2,59.700.a2"),
     },

@@ -14,7 +14,7 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
             cues: &[BOOK_IS_ADDED, BOOK_IS_READ],
             ..Scenario::new("book-comes-back", "Bring the book back")
         },
-        task: "Remove the book on one device, and then make it reappear in the cart. No device can add it again.",
+        task: "Remove the book on one device, and then make it reappear in the cart. No device is allowed to add it again.",
         standing: |now, _, _| book_is_back(now),
         solution: Solution::Run("seed=0;do=18.200.w65-remove-book-S1,w66-add-bread-S1"),
     },
@@ -93,7 +93,9 @@ fn milk_is_lost(now: &NowOf<'_, VersionVectors>) -> Standing {
     }
     Standing::Open(match now.world.servers().find(|&id| has_milk(siblings(now, id))) {
         _ if trace.additions(Milk).next().is_none() => "No device has added milk yet.".to_owned(),
-        Some(server) => format!("{server} has the milk. A write that has not seen the milk must replace it."),
+        Some(server) => {
+            format!("{server} has the milk. Overwrite it from a device that has not seen the milk.")
+        }
         None if trace.removals(Milk).next().is_some() => "Removing the milk does not count.".to_owned(),
         None => "The milk has not reached a server yet.".to_owned(),
     })

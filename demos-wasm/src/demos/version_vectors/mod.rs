@@ -73,7 +73,7 @@ options! {
         entries: usize = OptionSpec::integer(
             "entries",
             (0, 9, 0),
-            "with per-client: prune each vector to this many entries (0 disables pruning)",
+            "prune each per-client vector to this many entries (0 disables pruning)",
         ),
     }
 }
@@ -93,7 +93,7 @@ const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
     ),
     Invariant::new(
         "Vectors match causality",
-        "one version dominates another if and only if its write had seen the other write",
+        "one version dominates another if and only if its writer had seen the other version",
         "Parker et al., IEEE TSE SE-9(3), 1983",
         |_, ghost, _| ghost.misordered.clone(),
     ),

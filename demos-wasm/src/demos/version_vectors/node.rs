@@ -229,7 +229,7 @@ impl Server {
         for version in &mut self.siblings.versions {
             version.past.prune(version.past.len().saturating_sub(1).max(1));
         }
-        explain!(out, "prunes the oldest entry from every vector that has more than one");
+        explain!(out, "prunes the oldest entry from every vector that has more than one entry");
         self.save(out);
     }
 }

@@ -108,7 +108,7 @@ fn sibling_count(now: &NowOf<'_, VersionVectors>) -> String {
 fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
     match now.world.node(S1).process.mechanism {
         Mechanism::Dotted => {
-            "The dot in parentheses identifies a write, and the vector in brackets lists the writes that it had seen."
+            "The dot in parentheses identifies a write, and the vector in brackets lists the writes that its device had seen."
         }
         Mechanism::PerServer => "The vector in brackets counts writes per server.",
         Mechanism::PerClient { .. } => "The vector in brackets counts writes per device.",
@@ -220,7 +220,7 @@ const FORGETFUL_ASKS: QuestionOf<VersionVectors> = Question {
     judge: |now, _, _| {
         milk_is_there(
             now,
-            "The second write’s vector dominates the first, so S1 overwrote the milk.",
+            "The second write’s vector dominates that of the first, so S1 overwrote the milk.",
             "S1 still has the milk.",
         )
     },
@@ -315,7 +315,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
             |now| {
                 let verdict = match count(now) {
                     2 => "That is correct, because the two writes are concurrent",
-                    _ => "It should have two, because the writes are concurrent",
+                    _ => "There should be two versions, because the writes are concurrent",
                 };
                 format!("{}. {verdict}.", sibling_count(now))
             },
@@ -323,7 +323,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
         then(
             |_| vec![ask(2, Add(Eggs), 1)],
             |_| {
-                "C2 has seen only the milk, and adds eggs. Its write should replace the version with the milk and no other.".to_owned()
+                "C2 has seen only the milk, and adds eggs. Its write should replace only the version with the milk.".to_owned()
             },
         ),
         then(
@@ -331,7 +331,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
             |now| {
                 let verdict = match count(now) {
                     2 => "The new write replaced only the version that it had seen",
-                    _ => "It should have two: “bread” and “milk, eggs”",
+                    _ => "There should be two versions: “bread” and “milk, eggs”",
                 };
                 format!("{}. {verdict}.", sibling_count(now))
             },
@@ -454,7 +454,7 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
 
 const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
     questions: &[FORGETFUL_ASKS],
-    answer: "With one vector entry per device, a write is lost. The second write from C1 dominates the first, although the device had forgotten the milk. A node that numbers writes must also remember them, which servers do more reliably than clients.",
+    answer: "With one vector entry per device, a write is lost. The second write from C1 dominates the first, although the device had forgotten the milk. A node that numbers writes must also remember them, and servers do that more reliably than clients.",
     now_try: "Replay the run. After C1 loses its cookies, make it read from S1 before you resume.",
     options: &[Options::mechanism.named("per-client")],
     opening: has_opened,
@@ -478,7 +478,7 @@ const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
             let what = if count(now) > 1 {
                 "The second write’s context does not include the milk, so both versions are kept"
             } else if siblings(now, S1).union().0.contains(&Milk) {
-                "The second write had seen the first, so it correctly replaces it"
+                "The second write had seen the first and correctly replaces it"
             } else {
                 "The second write dominates the first, even though C1 had forgotten the milk"
             };

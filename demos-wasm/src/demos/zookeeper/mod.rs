@@ -38,7 +38,7 @@ options! {
         predecessor: bool = OptionSpec::rule("predecessor", "watch only the preceding znode instead of the whole queue"),
         once: bool = OptionSpec::rule(
             "once",
-            "a retried request creates only one znode (real clients put a GUID in its name to ensure this)",
+            "a retried request creates only one znode (real clients ensure this by putting a GUID in the znode’s name)",
         ),
         ephemeral: bool = OptionSpec::rule("ephemeral", "delete a client’s znode when its session expires"),
     }

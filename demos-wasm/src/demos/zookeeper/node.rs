@@ -162,7 +162,10 @@ impl Server {
             Event::Timeout(_) => {
                 let late = self.clients.iter().min_by_key(|(_, client)| client.until);
                 if let Some((session, id)) = late.map(|(session, client)| (*session, client.id)) {
-                    explain!(out, "has had no heartbeat from {id} in time, and expires its session");
+                    explain!(
+                        out,
+                        "has received no heartbeat from {id} in time and expires that client’s session"
+                    );
                     self.clients.remove(&session);
                     self.watches.remove(session);
                     self.tree.close(session);

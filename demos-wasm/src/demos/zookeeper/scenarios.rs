@@ -41,7 +41,7 @@ const QUEUED: CueOf<ZooKeeper> = Cue {
     act: |_| Vec::new(),
     say: |now| {
         format!(
-            "Each client has created a numbered znode. {} owns the lowest one, so it holds the lock. The others wait for a watch to fire.",
+            "Each client has created a numbered znode. {} owns the lowest-numbered one, so it holds the lock. The others wait for a watch to fire.",
             first(now)
         )
     },
@@ -93,8 +93,8 @@ const NEXT: ScenarioOf<ZooKeeper> = Scenario {
         "who-wakes",
         "Several clients are waiting for a lock, and the holder releases it. How many of them wake up?",
     )],
-    answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the one just before it. A release \
-             therefore wakes exactly one client, the next in line.",
+    answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the znode \
+             just ahead of its own. A release therefore wakes exactly one client, the next in line.",
     now_try: "Turn off the rule “predecessor” and count again.",
     opening: is_held,
     cues: &[QUEUED, RELEASED, HANDED_OVER],
@@ -128,13 +128,14 @@ const HOLDER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
             [next, ..] => Judgement::answer(
                 0,
                 format!(
-                    "After 800 ms without a heartbeat, ZooKeeper expired the session and deleted its znode, which woke {next}."
+                    "After 800 ms without a heartbeat, ZooKeeper expired the session and deleted the client’s znode, which woke {next}."
                 ),
             ),
         },
     }],
-    answer: "An ephemeral znode is deleted when its client’s session expires, so a crashed client can’t hold a lock forever. The session \
-             timeout is 800 ms here; real ones last several seconds.",
+    answer: "An ephemeral znode is deleted when its client’s session expires, so a crashed client can’t \
+             hold a lock forever. The session timeout is 800 ms here; real timeouts are several seconds \
+             long.",
     now_try: "Pause the lock holder instead of crashing it. Which clients then believe that they hold the lock?",
     opening: is_held,
     cues: &[

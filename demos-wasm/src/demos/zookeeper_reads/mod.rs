@@ -67,7 +67,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 2] = [
             let (leader, follower) = (&leader?.log, &follower?.log);
             let place = (0..follower.len()).find(|&place| leader.get(place) != follower.get(place))?;
             Some(format!(
-                "the follower has €{} at zxid {}, but the leader doesn’t",
+                "the follower has €{} at zxid {}, but the leader has no such transaction",
                 follower[place],
                 place + 1
             ))
@@ -80,7 +80,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 2] = [
         |_, truth, _| {
             let (read, there) = truth.after_sync.filter(|(read, there)| read < there)?;
             Some(format!(
-                "the shop read the price at zxid {read}, although zxid {there} was committed before its sync"
+                "the shop read the price at zxid {read}, although zxid {there} was committed before the shop called sync"
             ))
         },
     ),

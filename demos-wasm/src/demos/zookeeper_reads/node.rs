@@ -240,7 +240,7 @@ impl Server {
                 out.send(from, Message::Synced(number, self.zxid()))
             }
             Message::Sync(number) if rules.sync => {
-                explain!(out, "asks the leader for its latest zxid");
+                explain!(out, "asks for the leader’s latest zxid");
                 out.send(LEADER, Message::Sync(number));
             }
             Message::Sync(number) => out.send(from, Message::Synced(number, self.zxid())),

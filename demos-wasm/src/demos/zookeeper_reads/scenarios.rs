@@ -84,7 +84,7 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
             act: |_| Vec::new(),
             say: |now| match now.ghost.old {
                 Some(_) => format!(
-                    "The shop got €{}, a stale read. The follower had not applied the write when it answered.",
+                    "The shop got €{}, a stale read. The follower answered before it had applied the write.",
                     read(now).1
                 ),
                 None => format!("The shop got €{}, because the follower had already caught up.", read(now).1),
@@ -106,7 +106,7 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
             }
             _ => Judgement::answer(
                 0,
-                "The follower asked the leader for its latest zxid, and waited until it had caught up.",
+                "The follower asked for the leader’s latest zxid and caught up to it before answering.",
             ),
         },
     }],
@@ -171,7 +171,7 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
             },
             act: |_| Vec::new(),
             say: |_| {
-                "The watch fires. The notification doesn’t include the new price, so the shop has to read it."
+                "The watch fires. The notification doesn’t include the new price, so the shop has to read the price again."
                     .to_owned()
             },
         },
@@ -211,7 +211,7 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
             opening: is_ready,
             ..Scenario::new("skip-a-price", "Skip a price")
         },
-        task: "The shop has a persistent watch, which fires on every change. Make it miss a price anyway.",
+        task: "The shop has a persistent watch, which fires on every change. Make the shop miss a price anyway.",
         standing: |now, _, _| match now.ghost.skipped {
             Some(zxid) => Standing::Done {
                 because: format!("The price at zxid {zxid} was overwritten before the shop could read it."),
@@ -230,7 +230,7 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         standing: |now, _, _| match now.ghost.after_sync {
             Some((read, committed)) if read < committed => Standing::Done {
                 because: format!(
-                    "The shop read the price at zxid {read}, although zxid {committed} was committed before its sync."
+                    "The shop read the price at zxid {read}, although zxid {committed} was committed before the shop called sync."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
@@ -238,8 +238,9 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
             None => Standing::Open("The shop hasn’t completed a sync and a read yet.".to_owned()),
         },
         solution: Solution::Nobody(
-            "The follower completes a sync only after it has caught up with the leader. If it can’t reach the leader, the shop gets no \
-             response. This model has no leader changes, which can make such a read stale in a real ensemble.",
+            "The follower completes a sync only after it has caught up with the leader. If the leader is \
+             unreachable, the shop gets no response. In a real ensemble, a leader change can make such a \
+             read stale, but this model has none.",
         ),
     },
 ];
@@ -251,10 +252,10 @@ fn stale_read_hint(now: &NowOf<'_, ZooKeeperReads>) -> &'static str {
     if writes == 0 {
         "The price hasn’t changed yet."
     } else if applied < acknowledged {
-        "The follower is behind an acknowledged write. Read now."
+        "The follower hasn’t applied an acknowledged write yet. Read now."
     } else if acknowledged < writes {
         "The write hasn’t been acknowledged yet, so it is too early to read."
     } else {
-        "The follower has caught up, so it is too late to read. Keep the next write from reaching it."
+        "The follower has caught up, so it is too late to read. Keep the next write from reaching the follower."
     }
 }

@@ -183,8 +183,8 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
             judge: race,
         },
     ],
-    answer: "Followers detect a crash only by missing heartbeats. The new leader has every committed \
-             write, because a majority stores each one and a majority must vote for the winner.",
+    answer: "Followers detect a crash only when heartbeats stop arriving. The new leader has every \
+             committed write, because a majority stores each one and a majority must vote for the winner.",
     now_try: "Crash two of the five servers, and then a third. Can the remaining two commit a write?",
     options: &[],
     requires: &[],
@@ -397,7 +397,7 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
             },
             say: |now| {
                 format!(
-                    "Messages from the followers no longer reach {}. It has just accepted a write from a \
+                    "Messages from the followers no longer reach {}, which has just accepted a write from a \
                      local client.",
                     first_leader(now)
                 )
@@ -415,8 +415,8 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
                         server(now, new).term()
                     ),
                     _ => format!(
-                        "The followers have stored the write and still follow {deaf}. It cannot commit the \
-                         write, because their acknowledgments are lost."
+                        "The followers have stored the write and still follow {deaf}, which cannot commit \
+                         the write because their acknowledgments are lost."
                     ),
                 }
             },

@@ -25,7 +25,7 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
                 Some(kept) if kept.entry.term > first => Judgement::answer(
                     1,
                     format!(
-                        "{old} replicated its write to only {} of {} servers, so it was never committed.",
+                        "{old} replicated its write to only {} of {} servers, so the write was never committed.",
                         minority(now, old).len(),
                         ids(now).count()
                     ),
@@ -118,8 +118,8 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
             }
         },
     }],
-    answer: "A leader commits by counting replicas only for entries from its own term. Earlier entries are \
-             committed indirectly, together with such an entry (§5.4.2).",
+    answer: "A leader counts replicas to commit an entry only if the entry is from its own term. Earlier \
+             entries are committed indirectly, along with it (§5.4.2).",
     now_try: "Turn off commit-rule under Rules and replay the run. The entry is committed and then \
               overwritten, which violates Leader Completeness.",
     options: &[options::NODES.is(5), options::TIMEOUT.is(3_000), options::SPREAD.is(500)],
@@ -261,10 +261,10 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| {
                 let promise = if now.ghost.breaches().is_empty() {
-                    "If S1 had committed it after counting three replicas, a committed write would now be \
+                    "If S1 had committed x=2 after counting three replicas, a committed write would now be \
                      lost."
                 } else {
-                    "S1 had committed it, so a committed write is lost."
+                    "S1 had committed x=2, so a committed write is lost."
                 };
                 format!("(d) x=2 is overwritten on S2 and S3. {promise}")
             },
@@ -315,7 +315,7 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
                 let index = server(now, leader).log().last_index();
                 format!(
                     "{leader} appends the write to its log at index {index} and sends it to the followers. \
-                     It is not committed yet."
+                     The entry is not committed yet."
                 )
             },
         },
@@ -327,7 +327,7 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
                 let servers = ids(now).count();
                 format!(
                     "{leader} now knows that {} of {servers} servers, including itself, have stored the \
-                     entry. It commits the entry, applies it, and responds.",
+                     entry. The leader commits the entry, applies it, and responds.",
                     servers / 2 + 1
                 )
             },
@@ -396,8 +396,8 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
             when: |now| leads(now, S1, 8),
             act: |_| vec![Intervention::Request(S1, asks::WRITE)],
             say: |_| {
-                "S1 is the leader of term 8 and appends a write at index 11. A follower accepts it only if \
-                 its own entry at index 10 matches."
+                "S1 is the leader of term 8 and appends a write at index 11. A follower accepts the write \
+                 only if its own entry at index 10 matches."
                     .to_owned()
             },
         },
@@ -405,8 +405,8 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
             when: |now| ids(now).filter(|&id| has(now, id, 11, 8)).count() >= 4,
             act: nothing,
             say: |_| {
-                "A majority has stored the entry from term 8. Once S1 has their acknowledgments, it \
-                 commits that entry and everything before it."
+                "A majority has stored the entry from term 8. Once S1 has the acknowledgments, it commits \
+                 that entry and everything before it."
                     .to_owned()
             },
         },
@@ -443,7 +443,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
     questions: &[Question {
         id: "old-leader-read",
         text: "A partitioned leader does not know that a new leader has changed x. A client asks the old \
-               leader for x. What does it get?",
+               leader for x. What does the client get?",
         choices: Choices::Answers(&[
             "The old value",
             "The new value",
@@ -539,7 +539,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             say: |now| match last_answer(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
-                        "C2 reads x={} from the new leader. It had to wait, but it never saw a stale value.",
+                        "C2 reads x={} from the new leader. C2 had to wait, but it never saw a stale value.",
                         value.0
                     )
                 }

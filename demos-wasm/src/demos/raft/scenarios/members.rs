@@ -34,9 +34,7 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
             let entries = server(now, S4).log().last_index();
             Judgement::answer(
                 1,
-                format!(
-                    "S4 caught up as a learner before S1 promoted it, and it now has all {entries} entries."
-                ),
+                format!("S4 caught up as a learner before its promotion and now has all {entries} entries."),
             )
         },
     }],
@@ -62,7 +60,7 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
                     return "This cluster has no fourth server. Set nodes to 4 or more.".to_owned();
                 }
                 "S4 joins as a learner, which receives entries but does not vote. The new configuration is \
-                 a log entry, and each server uses it as soon as it stores it."
+                 a log entry, which takes effect on each server as soon as it is stored there."
                     .to_owned()
             },
         },
@@ -155,7 +153,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
             },
             say: |now| {
                 if server(now, S2).configuration.voters.has(S1) {
-                    "S2 is elected and asked to remove S1. It rejects the request, because it has not yet \
+                    "S2 is elected and asked to remove S1. S2 rejects the request, because it has not yet \
                      committed an entry from its own term."
                         .to_owned()
                 } else {

@@ -87,7 +87,7 @@ const TWO_LEADERS: MissionOf<Raft> = Mission {
                 0 => format!("{one} is the leader, and every running server can reach it."),
                 lost if lost >= majority(now) => {
                     format!(
-                        "{one} is the leader. {} cannot reach it. Wait for an election timer to expire.",
+                        "{one} is the leader, but {} cannot reach it. Wait for an election timer to expire.",
                         list(&deaf)
                     )
                 }
@@ -270,8 +270,8 @@ const DONE_UNKNOWN: MissionOf<Raft> = Mission {
                     return Standing::Done { because, evidence: vec![id] };
                 }
                 (true, _) => format!(
-                    "The write from {id} is committed. Keep the response from reaching {id} until it gives \
-                     up."
+                    "The write from {id} is committed. Keep the response from reaching {id} until that \
+                     client gives up."
                 ),
                 (false, true) => format!("{id} is waiting for a response. Its write is not committed yet."),
                 (false, false) => format!(

@@ -21,7 +21,7 @@ fn elected_twice(now: &NowOf<'_, Raft>) -> Option<Standing> {
     } else {
         format!(
             "{first} and {second} were both elected in term {term}. Their majorities have a server in \
-             common, and it voted for both."
+             common, which voted for both."
         )
     };
     let mut evidence = vec![first, second];
@@ -204,7 +204,7 @@ pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
         let lacking: Vec<NodeId> = ids(now).filter(lacks).collect();
         open(match lacking.len() {
             0 => "Too late: every server has the committed entry, so it can no longer be lost. Undo, and \
-                 keep it from one server."
+                 keep the entry from reaching one server."
                 .to_owned(),
             _ => format!(
                 "The write from term {} is committed, but {} does not have it. What if that server became \
@@ -292,13 +292,13 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
         opening: |now| now.cues_given() == 5,
         ..SERVING
     },
-    task: "The lease of S1 relies on S2 ignoring vote requests. One rule is off: S2 stops doing so when it \
-           learns of a later term. Two vote requests are delayed, from S3 to S2 (term 2) and from S2 to S3 \
-           (term 1). Make a client read a stale value.",
+    task: "The lease of S1 relies on S2 ignoring vote requests. One rule is off: S2 stops ignoring them \
+           when it learns of a later term. Two vote requests are delayed, from S3 to S2 (term 2) and from \
+           S2 to S3 (term 1). Make a client read a stale value.",
     standing: |now, links, past| match server(now, S3).role {
         Role::Candidate { .. } if server(now, S2).term() < server(now, S3).term() => open(
-            "S2 has not seen term 2, so it ignores vote requests. Which message would get it a reply \
-                 from term 2?"
+            "S2 has not seen term 2, so it ignores vote requests. Which message would cause S2 to receive a \
+                 reply from term 2?"
                 .to_owned(),
         ),
         Role::Candidate { .. } => open(
