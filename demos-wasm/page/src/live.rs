@@ -7,7 +7,8 @@ use web_sys::{Element, Event};
 
 use crate::page;
 use crate::{family, open};
-use demos::shell::{PageRequest, Widget, parse_settings};
+use demos::figure::Value;
+use demos::shell::{COMPARISON_KEY, PageRequest, Widget, parse_settings};
 use demos::view::Html;
 
 /// Frames between two looks whether the demo can be seen.
@@ -40,7 +41,10 @@ pub(super) fn mount(figure: Element) -> Result<(), JsValue> {
     let demo =
         family::DEMOS.iter().find(|demo| demo.info().id == name).ok_or("this module has no such demo")?;
     let given = fact();
-    let settings = parse_settings(given);
+    let mut settings = parse_settings(given);
+    let comparison =
+        given.split(';').filter_map(|part| part.split_once('=')).find(|(key, _)| *key == COMPARISON_KEY);
+    settings.options.extend(comparison.map(|(key, value)| (key.to_owned(), Value::Text(value.to_owned()))));
     let (id, home, ask, solved) = (fact(), fact(), fact(), fact());
     let predict = Some(rest).filter(|text| !text.is_empty());
     let mut shell = open(*demo, id, settings, predict).map_err(|problem| JsValue::from(problem.message))?;

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use demos::editor::DemoEntry;
 use demos::figure::{self, Settings, SettingsError, Value};
+use demos::shell::COMPARISON_KEY;
 use demos::shell::share::{Replay, saved_run};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
@@ -15,7 +16,7 @@ use crate::base::diagnostic::{Severity, alternatives, nearest};
 pub struct DemoFence {
     /// Its id in the registry.
     pub id: String,
-    /// Seed, scenario and options.
+    /// Seed, scenario and options. A fence's `compare` is among the options, under [`COMPARISON_KEY`].
     pub settings: Settings,
     /// Which of the demo's own questions is asked.
     pub ask: Option<String>,
@@ -51,7 +52,7 @@ pub(super) struct Fault {
     pub(super) severity: Severity,
 }
 
-const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run"];
+const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run", "compare"];
 
 /// Reads a fence. The demo is returned only if no fault is an error.
 pub(super) fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
@@ -99,7 +100,24 @@ impl Reader {
         if let Some(run) = &run {
             settings = demos::shell::parse_settings(run);
         }
+        self.compare(table, figure, &mut settings);
         Some(DemoFence { id, settings, ask, predict, run, caption })
+    }
+
+    /// `compare` puts a second run next to the first, with one option changed.
+    fn compare(&mut self, table: &DeTable<'_>, figure: DemoEntry, settings: &mut Settings) {
+        let Some(wanted) = self.text(table, "compare") else { return };
+        let place = value_place(table, "compare");
+        let Some(played) = figure.run() else {
+            return self.fault(place, format!("`{}` has no runs to compare", figure.info().id), None);
+        };
+        // Invalid settings are already reported.
+        if played.validate(settings).is_ok() {
+            match demos::shell::comparison(played, settings, &wanted) {
+                Ok(value) => settings.options.push((COMPARISON_KEY.to_owned(), Value::Text(value))),
+                Err(error) => self.fault(place, error.message, error.hint),
+            }
+        }
     }
 
     /// A question is one of a guided run, which is then played if no other is named.
@@ -274,6 +292,32 @@ fn option_value(value: &DeValue<'_>) -> Option<Value> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn compare_names_a_flag_or_another_value_and_shows_two_scenes() {
+        for (wanted, stored) in [("commit-rule", "commit-rule:false"), ("nodes=3", "nodes:3")] {
+            let demo = read(&format!("id = \"raft-election\"\ncompare = \"{wanted}\"")).0.unwrap();
+            assert_eq!(demo.settings.options, [(COMPARISON_KEY.to_owned(), Value::Text(stored.to_owned()))]);
+            let still =
+                demos::shell::still(figure::find(&demo.id).unwrap(), &demo.settings, None, None, None)
+                    .unwrap();
+            assert_eq!(still.stage.matches("<svg class=\"demo-scene").count(), 2);
+        }
+    }
+
+    #[test]
+    fn a_comparison_that_cannot_be_played_is_an_error() {
+        for (id, wanted, message) in [
+            ("raft-election", "comit-rule", "there is no option `comit-rule`"),
+            ("raft-election", "nodes", "`nodes` is not a flag"),
+            ("raft-election", "nodes=5", "both runs would have `nodes = 5`"),
+            ("raft-election", "nodes=99", "`nodes = 99` is out of range"),
+            ("clocks", "nodes", "`clocks` has no runs to compare"),
+        ] {
+            let (demo, faults) = read(&format!("id = \"{id}\"\ncompare = \"{wanted}\""));
+            assert_eq!((demo, &*faults[0].message), (None, message));
+        }
+    }
 
     #[test]
     fn broken_toml_is_a_fault_at_its_place() {

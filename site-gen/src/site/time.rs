@@ -92,7 +92,9 @@ fn to_play(demo: &DemoFence, cache: &Cache) -> usize {
     let Some(figure) = figure else { return WITHOUT_ANSWER };
     let seconds = cache.block(&["time", &demo.id, &format!("{:?}", demo.settings)], || {
         let lasts = |run| pace::stretches(&run).iter().flatten().map(|beat| beat.lasts).sum::<u64>();
-        let lasts = tried(|| pace::guided(figure, &demo.settings).map(lasts)).flatten();
+        let mut settings = demo.settings.clone();
+        settings.options.retain(|(name, _)| name != demos::shell::COMPARISON_KEY);
+        let lasts = tried(|| pace::guided(figure, &settings).map(lasts)).flatten();
         lasts.map_or(WITHOUT_ANSWER.to_string(), |lasts| (lasts / 1_000_000).to_string())
     });
     seconds.parse().unwrap_or(WITHOUT_ANSWER)

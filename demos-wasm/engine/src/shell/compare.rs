@@ -1,5 +1,6 @@
 //! Two runs side by side: the same seed and the same deeds, with another value of one option.
 
+use super::front::Phase;
 use super::panels::field;
 use super::share::parse_value;
 use super::transport::choice;
@@ -230,6 +231,48 @@ fn told(run: &DemoRun, event: Option<&Record>, at: Tick) -> String {
     }
 }
 
+/// The key under which links and a fence's settings name the second run, as in `beside=fencing:false`.
+pub const COMPARISON_KEY: &str = "beside";
+
+/// Resolves a fence's `compare` value to the value of [`COMPARISON_KEY`].
+///
+/// `wanted` is the name of a flag, which is flipped in the second run, or `option=value`.
+///
+/// # Errors
+/// If the option is unknown, the scenario can't be played with the value, or both runs would be the same.
+pub fn comparison(figure: &dyn Figure, settings: &Settings, wanted: &str) -> Result<String, SettingsError> {
+    let error = |message, hint: &str| SettingsError {
+        key: "compare".to_owned(),
+        message,
+        hint: Some(hint.to_owned()),
+    };
+    let (name, value) =
+        wanted.split_once('=').map_or((wanted, None), |(name, value)| (name.trim(), Some(value.trim())));
+    let option = figure.options().iter().find(|spec| spec.name == name);
+    let option = option.ok_or_else(|| SettingsError::no_option(name, figure.options()))?;
+    let own = figure.open(settings)?.values().get(name);
+    let value = match (value, option.kind) {
+        (Some(value), _) => parse_value(value),
+        (None, OptionKind::Flag { .. }) => Value::Flag(own == 0),
+        (None, _) => {
+            return Err(error(
+                format!("`{name}` is not a flag"),
+                &format!("write `compare = \"{name}=VALUE\"`"),
+            ));
+        }
+    };
+    if Compare::open(figure, settings, option, value.clone())?.value() == own {
+        return Err(error(format!("both runs would have `{name} = {value}`"), "compare with another value"));
+    }
+    Ok(format!("{name}:{value}"))
+}
+
+/// Separates the comparison that a fence asks for from the demo's own settings.
+pub(super) fn split_comparison(mut settings: Settings) -> (Settings, Option<String>) {
+    let comparison = settings.options.extract_if(.., |(name, _)| name == COMPARISON_KEY).last();
+    (settings, comparison.map(|(_, value)| value.to_string()))
+}
+
 impl Shell {
     /// Puts a run beside this one in which an option has another value, and goes to where they begin to differ.
     fn put_beside(&mut self, option: &'static OptionSpec, value: Value) -> Result<(), SettingsError> {
@@ -362,6 +405,10 @@ impl Shell {
             if let Some(broken) = &verdict.broken {
                 put!(html, "<p class=\"violation\">{}</p>", broken_promise(verdict.name, Some(broken)));
             }
+        }
+        // Before the reader has answered, this would give the outcome away.
+        if self.phase() == Phase::Asking && !self.lab && compare.came_from.is_none() {
+            return put!(html, "</section>");
         }
         put!(html, "<p class=\"differs\" role=\"status\">");
         match &compare.difference {

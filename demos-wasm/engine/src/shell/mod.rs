@@ -23,6 +23,7 @@ mod typing;
 mod widget;
 mod words;
 
+pub use compare::{COMPARISON_KEY, comparison};
 pub use share::{LinkError, parse_settings, renewed_link, run_of_link, sound_settings, trace};
 pub use still::{Still, still};
 pub use widget::{Part, Widget, open, open_editor, open_run};
@@ -189,7 +190,8 @@ struct Left {
 const LEFT_MAX: usize = 4;
 
 impl Shell {
-    /// Opens a demo for the element `element_id`; `predict` takes the place of the scenario's own question.
+    /// Opens a demo for the element `element_id`; `predict` takes the place of the scenario's own question. The options may include
+    /// [`COMPARISON_KEY`].
     ///
     /// # Errors
     /// As [`Figure::validate`].
@@ -199,6 +201,8 @@ impl Shell {
         settings: Settings,
         predict: Option<&str>,
     ) -> Result<Self, SettingsError> {
+        let (settings, comparison) = compare::split_comparison(settings);
+        let compare = comparison.map(|text| Compare::read(figure, &settings, &text)).transpose()?;
         let run = figure.open(&settings)?;
         let mut shell = Self {
             figure,
@@ -232,11 +236,14 @@ impl Shell {
             help: false,
             live: true,
             groups: Groups::default(),
-            compare: None,
+            compare,
             quest: None,
             left: Vec::new(),
         };
         shell.cursor = shell.opening_cursor();
+        if shell.compare.is_some() {
+            shell.keep_up();
+        }
         Ok(shell)
     }
 
