@@ -26,6 +26,7 @@ mod fuzz;
 mod generator_bad_input;
 mod generator_dialects;
 mod generator_markdown;
+mod generator_playground;
 mod generator_site;
 mod markdown_features;
 mod search;

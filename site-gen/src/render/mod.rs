@@ -12,6 +12,7 @@ mod modules;
 mod navigation;
 mod outline;
 mod page;
+mod playground;
 pub(crate) mod search;
 mod single_page;
 mod site_files;
@@ -39,6 +40,7 @@ use crate::{Diagnostic, Output};
 use card::{Painter, Words};
 use navigation::Navigation;
 use page::Shared;
+use playground::Playground;
 use templates::Templates;
 use tokens::Tokens;
 
@@ -74,7 +76,8 @@ pub(crate) fn render(
         Ok(templates) => templates,
         Err(templates) => return Mistakes { templates, content: taken },
     };
-    let navigation = Navigation::new(site, &theme.words);
+    let playgrounds = Playground::all(site, config);
+    let navigation = Navigation::new(site, &theme.words, &playgrounds);
     let tokens = tokens_of(theme);
     let shared = Shared {
         site,
@@ -116,6 +119,7 @@ pub(crate) fn render(
         })
     });
     rendered.extend(own_pages(&shared, theme, &templates, destination));
+    rendered.extend(playgrounds.iter().flat_map(|it| playground_pages(&shared, it, &templates, destination)));
     // The search needs the room.
     highlight::forget();
     let mut mistakes = mistakes(rendered);
@@ -161,13 +165,35 @@ fn own_pages(
     if bundle.is_some() && theme.templates.contains_key("demo.html") && site.pages.iter().any(has_demo) {
         rendered.extend(parallel::map(demos::figure::REGISTRY, |demo| {
             let url = format!("{EMBEDDED}{}/index.html", demo.info().id);
-            Ok(add(&url, "demo.html", shared.demo(&url, *demo), &config.language))
+            Ok(add(&url, "demo.html", shared.demo(&url, *demo, &config.language), &config.language))
         }));
     }
     rendered
 }
 
-/// How a page came out: the outer error is a crash, the inner one a mistake of a template.
+/// Adds the pages of a playground, or reports the author's pages and files that are in their way.
+fn playground_pages(
+    shared: &Shared<'_>,
+    playground: &Playground<'_>,
+    templates: &Templates<'_>,
+    destination: &dyn Destination,
+) -> Vec<Rendered> {
+    let conflicts = playground.conflicts(shared.site);
+    if !conflicts.is_empty() {
+        return conflicts.into_iter().map(|conflict| Err(Box::new(conflict))).collect();
+    }
+    let add = |url: String, html: String| destination.add(&url, html.into());
+    let mut rendered = parallel::map(&playground.demos, |demo| {
+        Ok(shared
+            .playground_demo(playground, demo, templates)
+            .map(|html| add(playground.demo_url(demo), html)))
+    });
+    rendered
+        .push(Ok(shared.playground_overview(playground, templates).map(|html| add(playground.url(), html))));
+    rendered
+}
+
+/// How a page came out: the outer error is a crash or a problem in the content, the inner one a mistake of a template.
 type Rendered = Result<Result<(), Box<Diagnostic>>, Box<Diagnostic>>;
 
 /// Gathers why pages couldn't be made.

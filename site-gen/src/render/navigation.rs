@@ -15,6 +15,7 @@ use std::ops::Range;
 use foldhash::HashMap;
 
 use super::page::named;
+use super::playground::{self, Playground};
 use super::text::escaped;
 use crate::base::hash::{Key, Parts};
 use crate::base::parallel;
@@ -34,6 +35,8 @@ pub(super) struct Navigation {
     folders: HashMap<String, Vec<Vec<Part>>>,
     /// A hash of what each folder's pages are called.
     beside: HashMap<String, Key>,
+    /// The URL and title of each language's playground, by the language's folder.
+    playgrounds: HashMap<String, (String, String)>,
 }
 
 #[derive(Debug)]
@@ -48,7 +51,7 @@ enum Part {
 impl Navigation {
     /// Renders every folder's navigation.
     #[must_use]
-    pub(super) fn new(site: &Site, words: &Tables) -> Self {
+    pub(super) fn new(site: &Site, words: &Tables, playgrounds: &[Playground<'_>]) -> Self {
         let folders = parallel::map(&site.folders, |(path, folder)| {
             let stretches = (0..folder.children.len().max(1)).step_by(LISTED_MAX).map(|own| {
                 let mut writer = Writer { site, words, folder: path, own, parts: Vec::new() };
@@ -65,7 +68,15 @@ impl Navigation {
             folder.children.iter().for_each(|child| named(&mut parts, &site.pages[*child]));
             (path.clone(), parts.key())
         });
-        Self { folders: folders.into_iter().collect(), beside: beside.collect() }
+        let playgrounds = playgrounds.iter().map(|playground| {
+            let title = say(words.of(site.language(&site.pages[playground.home_page])), playground::TITLE);
+            (playground.home.to_owned(), (playground.url(), title.to_owned()))
+        });
+        Self {
+            folders: folders.into_iter().collect(),
+            beside: beside.collect(),
+            playgrounds: playgrounds.collect(),
+        }
     }
 
     /// A hash of what the pages of a folder are called.
@@ -77,6 +88,19 @@ impl Navigation {
     /// The navigation as seen from a page, which has or belongs to a place in the reading order.
     #[must_use]
     pub(super) fn html(&self, site: &Site, page: &Page, index: PageIndex) -> String {
+        let html = self.pages(site, page, index);
+        let Some((url, title)) = self.playgrounds.get(site.home(&page.folder)) else { return html };
+        let current = if page.url == *url { " aria-current=\"page\"" } else { "" };
+        format!(
+            "{}<li><a href=\"{}\"{current}>{}</a></li></ul>",
+            html.strip_suffix("</ul>").unwrap_or("<ul>"),
+            escaped(&relative_url(&page.url, url)),
+            escaped(title)
+        )
+    }
+
+    /// The list of the author's pages.
+    fn pages(&self, site: &Site, page: &Page, index: PageIndex) -> String {
         if !site.listed(page).is_empty() {
             return listed(site, page, index);
         }

@@ -1,6 +1,7 @@
 //! What a template gets, as `ARCHITECTURE.md` lists it.
 
 mod listing;
+mod playground;
 mod whole_track;
 
 use std::collections::BTreeMap;
@@ -132,7 +133,7 @@ impl Shared<'_> {
     pub(super) fn page(&self, index: PageIndex, card: Option<&str>, nav: &str) -> Context {
         let page = &self.site.pages[index];
         let mut context = self.any(&page.url, &page.root(), self.site.language(page));
-        context.insert_value("page", self.page_values(page, card));
+        context.insert_value("page", self.page_values(page, card, &self.body(page)));
         context.insert("languages", &self.translations(page));
         let link = |index: PageIndex| self.link(page, index);
         let crumbs =
@@ -202,10 +203,10 @@ impl Shared<'_> {
 
     /// The context of a page that shows a demo alone, as it begins when nobody sets anything.
     #[must_use]
-    pub(super) fn demo(&self, url: &str, figure: DemoEntry) -> Context {
+    pub(super) fn demo(&self, url: &str, figure: DemoEntry, language: &str) -> Context {
         let info = figure.info();
         let root = "../".repeat(url.matches('/').count());
-        let mut context = self.any(url, &root, &self.config.language);
+        let mut context = self.any(url, &root, language);
         context.insert("title", info.title);
         let fence = DemoFence {
             id: info.id.to_owned(),
@@ -299,7 +300,18 @@ impl Shared<'_> {
         context
     }
 
-    fn page_values(&self, page: &Page, card: Option<&str>) -> Value {
+    /// The HTML of a page below its title and metadata.
+    fn body(&self, page: &Page) -> String {
+        let document = page.document.as_deref();
+        let mut html =
+            document.map(|document| self.sheet(page, document).html(&document.pieces())).unwrap_or_default();
+        if document.is_none_or(|document| document.lists_pages) {
+            html += &self.listing(page);
+        }
+        html
+    }
+
+    fn page_values(&self, page: &Page, card: Option<&str>, html: &str) -> Value {
         let card = card.and_then(|file| site_files::published(self.config, file));
         let document = page.document.as_deref();
         let pieces = |pieces: &[Piece]| {
@@ -318,10 +330,6 @@ impl Shared<'_> {
             Some(document) if !document.title_id.is_empty() => pieces(&document.title_pieces),
             _ => escaped(&page.title),
         };
-        let mut html = document.map(|document| pieces(&document.pieces())).unwrap_or_default();
-        if document.is_none_or(|document| document.lists_pages) {
-            html += &self.listing(page);
-        }
         let source = document.map_or("", |document| document.path.as_str());
         let edit_url = self
             .config
@@ -344,7 +352,7 @@ impl Shared<'_> {
             ("is_outdated", Value::from(page.is_outdated)),
             ("canonical", site_files::canonical(self.config, page).map_or_else(Value::none, Value::from)),
             ("card", card.map_or_else(Value::none, Value::from)),
-            ("html", Value::safe_string(&html)),
+            ("html", Value::safe_string(html)),
             (
                 "toc",
                 Value::from_serializable(

@@ -35,6 +35,8 @@ pub struct Config {
     pub edit_url: Option<String>,
     /// Whether each track gets a page with all of its modules.
     pub one_page: bool,
+    /// Whether the site has a playground: an overview of its demos, and a full-window page for each.
+    pub(crate) playground: bool,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
     /// Whether quotes, dashes and ellipses are set as printers set them.
@@ -80,6 +82,7 @@ impl Default for Config {
             footer: String::new(),
             edit_url: None,
             one_page: false,
+            playground: false,
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
@@ -104,6 +107,7 @@ const KEYS: &[&str] = &[
     "footer",
     "edit_url",
     "one_page",
+    "playground",
     "trust_raw_html",
     "typography",
     "external",
@@ -196,6 +200,7 @@ impl Reader<'_> {
             "base_url" => config.base_url = self.url(key, value),
             "edit_url" => config.edit_url = self.url(key, value),
             "one_page" => self.flag_into(&mut config.one_page, key, value),
+            "playground" => self.flag_into(&mut config.playground, key, value),
             "trust_raw_html" => self.flag_into(&mut config.trust_raw_html, key, value),
             "typography" => self.flag_into(&mut config.typography, key, value),
             "external" => self.external(config, value),

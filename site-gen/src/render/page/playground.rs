@@ -1,0 +1,137 @@
+//! The template contexts of the playground's pages.
+
+use serde::Serialize;
+use tera::Value;
+
+use super::{LinkTo, Shared, Translation};
+use crate::Diagnostic;
+use crate::base::language;
+use crate::base::words::say;
+use crate::render::playground::{self, Playground, UsedDemo};
+use crate::render::site_files;
+use crate::render::templates::Templates;
+use crate::site::{Page, PageKind, relative_url};
+
+/// A demo in the overview.
+#[derive(Serialize)]
+struct Card<'a> {
+    title: &'a str,
+    summary: &'a str,
+    url: String,
+    /// HTML.
+    picture: String,
+    lessons: Vec<LinkTo<'a>>,
+}
+
+impl Shared<'_> {
+    /// The HTML of the overview. `playground.html` renders only its body, and `page.html` the rest, so that it fits any theme.
+    pub(in crate::render) fn playground_overview(
+        &self,
+        playground: &Playground<'_>,
+        templates: &Templates<'_>,
+    ) -> Result<String, Box<Diagnostic>> {
+        let page = self.overview_page(playground);
+        let mut context = self.any(&page.url, &page.root(), &page.language);
+        let cards = playground.demos.iter().map(|demo| {
+            let info = demo.entry.info();
+            let picture = self.cache.block(&["demo picture", info.id], || playground::picture(demo.entry));
+            Card {
+                title: info.title,
+                summary: info.summary,
+                url: relative_url(&page.url, &playground.demo_url(demo)),
+                picture: picture.to_string(),
+                lessons: lessons(&page.url, demo),
+            }
+        });
+        context.insert("cards", &cards.collect::<Vec<_>>());
+        let body = templates.render("playground.html", &context, &page.language)?;
+
+        context.insert_value("page", self.page_values(&page, None, &body));
+        context.insert("languages", &self.playground_translations(&page));
+        context.insert("breadcrumbs", &[self.link(&page, playground.home_page)]);
+        for absent in ["previous", "next", "whole"] {
+            context.insert_value(absent, Value::none());
+        }
+        for empty in ["children", "questions"] {
+            context.insert_value(empty, Value::from(Vec::<Value>::new()));
+        }
+        let nav = self.navigation.html(self.site, &page, playground.home_page);
+        context.insert_value("nav", Value::safe_string(&nav));
+        templates.render("page.html", &context, &page.language)
+    }
+
+    /// The HTML of a demo's full-window page.
+    pub(in crate::render) fn playground_demo(
+        &self,
+        playground: &Playground<'_>,
+        demo: &UsedDemo<'_>,
+        templates: &Templates<'_>,
+    ) -> Result<String, Box<Diagnostic>> {
+        let (url, info) = (playground.demo_url(demo), demo.entry.info());
+        let language = self.site.language(&self.site.pages[playground.home_page]);
+        let run =
+            |id: &str, title: &'static str| LinkTo { title, url: format!("#demo:{}:scenario={id}", info.id) };
+        let scenarios = demo.entry.scenarios().into_iter().map(|scenario| run(scenario.id, scenario.title));
+        let missions = demo.entry.missions().into_iter().map(|mission| run(mission.id, mission.title));
+
+        let mut context = self.demo(&url, demo.entry, language);
+        context.insert("url", &url);
+        context.insert("summary", info.summary);
+        context.insert("overview", &relative_url(&url, &playground.url()));
+        context.insert("scenarios", &scenarios.collect::<Vec<_>>());
+        context.insert("missions", &missions.collect::<Vec<_>>());
+        context.insert("lessons", &lessons(&url, demo));
+        templates.render("playground-demo.html", &context, language)
+    }
+
+    /// The overview as a page next to the first page of its language.
+    fn overview_page(&self, playground: &Playground<'_>) -> Page {
+        let language = self.site.language(&self.site.pages[playground.home_page]);
+        let words = self.tables.of(language);
+        let url = playground.url();
+        Page {
+            title: say(words, playground::TITLE).to_owned(),
+            label: None,
+            introduction: say(words, "Every demo on this site, with its guided runs and missions.")
+                .to_owned(),
+            language: language.to_owned(),
+            is_borrowed: false,
+            is_outdated: false,
+            kind: PageKind::Page,
+            folder: playground.home.to_owned(),
+            place: url.trim_end_matches("/index.html").to_owned(),
+            document: None,
+            targets: Vec::new(),
+            url,
+        }
+    }
+
+    /// The overview in every language; empty if the site has only one.
+    fn playground_translations(&self, page: &Page) -> Vec<Translation> {
+        let playgrounds = Playground::all(self.site, self.config);
+        let translations = playgrounds.iter().filter_map(|playground| {
+            let tag = self.site.homes.get(playground.home)?;
+            let other = self.overview_page(playground);
+            Some(Translation {
+                language: tag.clone(),
+                name: language::name(tag),
+                url: relative_url(&page.url, &other.url),
+                canonical: site_files::canonical(self.config, &other),
+                is_current: other.url == page.url,
+                is_borrowed: false,
+                notice: None,
+                home: page.root() + &self.home_url(tag),
+            })
+        });
+        translations.collect()
+    }
+}
+
+/// Links from the page at `from` to the demo in each page that shows it, except hidden pages.
+fn lessons<'a>(from: &str, demo: &UsedDemo<'a>) -> Vec<LinkTo<'a>> {
+    let id = demo.entry.info().id;
+    let listed = demo.pages.iter().copied().filter(|page| !page.is_hidden());
+    listed
+        .map(|page| LinkTo { title: &page.title, url: format!("{}#{id}", relative_url(from, &page.url)) })
+        .collect()
+}

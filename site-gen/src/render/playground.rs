@@ -1,0 +1,134 @@
+//! The playground: an overview of the demos that a site uses, and a full-window page for each.
+//!
+//! This module decides which pages exist. Their template contexts are in `page/playground.rs`.
+
+use std::collections::BTreeSet;
+
+use demos::editor::DemoEntry;
+use demos::figure::{self, Settings};
+
+use crate::Diagnostic;
+use crate::site::config::Config;
+use crate::site::{Page, PageIndex, Site};
+
+/// The title of the overview and of its navigation entry, in English.
+pub(super) const TITLE: &str = "Playground";
+
+/// The playground of one language.
+pub(super) struct Playground<'a> {
+    /// The folder of the language; empty for the root.
+    pub(super) home: &'a str,
+    /// The first page of the language.
+    pub(super) home_page: PageIndex,
+    /// In the order in which a reader meets them.
+    pub(super) demos: Vec<UsedDemo<'a>>,
+}
+
+/// A demo and the pages that show it, in reading order.
+pub(super) struct UsedDemo<'a> {
+    pub(super) entry: DemoEntry,
+    pub(super) pages: Vec<&'a Page>,
+}
+
+impl<'a> Playground<'a> {
+    /// One playground per language, or none unless `site.toml` turns it on.
+    pub(super) fn all(site: &'a Site, config: &Config) -> Vec<Self> {
+        if !config.playground {
+            return Vec::new();
+        }
+        let homes = site.homes.keys().map(String::as_str).chain(site.homes.is_empty().then_some(""));
+        let playgrounds = homes.filter_map(|home| {
+            Some(Self { home, home_page: site.folders.get(home)?.index, demos: used_demos(site, home) })
+        });
+        playgrounds.collect()
+    }
+
+    /// The URL of the overview.
+    pub(super) fn url(&self) -> String {
+        format!("{}/index.html", self.folder())
+    }
+
+    /// The URL of a demo's full-window page.
+    pub(super) fn demo_url(&self, demo: &UsedDemo<'_>) -> String {
+        format!("{}/{}/index.html", self.folder(), demo.entry.info().id)
+    }
+
+    fn folder(&self) -> String {
+        if self.home.is_empty() { "playground".to_owned() } else { format!("{}/playground", self.home) }
+    }
+
+    /// Reports the author's pages, files and aliases that occupy a URL of the playground, or one of its folders.
+    pub(super) fn conflicts(&self, site: &Site) -> Vec<Diagnostic> {
+        let urls: Vec<_> = self.demos.iter().map(|demo| self.demo_url(demo)).chain([self.url()]).collect();
+        let needed: BTreeSet<&str> =
+            urls.iter().flat_map(|url| [url.as_str(), url.trim_end_matches("/index.html")]).collect();
+        let pages = site.pages.iter().map(|page| {
+            (&page.url, page.file(), if page.document.is_some() { "this page" } else { "this folder" })
+        });
+        let files = site.files.keys().map(|file| (file, file.as_str(), "this file"));
+        let aliases =
+            site.redirects.iter().map(|(url, page)| (url, site.pages[*page].file(), "an alias of this page"));
+        let taken = pages.chain(files).chain(aliases).filter(|(url, ..)| needed.contains(url.as_str()));
+        let problems = taken.map(|(url, file, what)| {
+            Diagnostic::error(
+                "same-url",
+                file,
+                format!("{what} has the URL `{url}`, which the playground needs"),
+            )
+            .hint("rename it, or remove `playground = true` from `site.toml`")
+        });
+        problems.collect()
+    }
+}
+
+fn used_demos<'a>(site: &'a Site, home: &str) -> Vec<UsedDemo<'a>> {
+    let mut demos: Vec<UsedDemo<'a>> = Vec::new();
+    for page in site.pages.iter().filter(|page| site.home(&page.folder) == home) {
+        let fences = page.document.iter().flat_map(|document| &document.fences);
+        for entry in fences.filter_map(|fence| figure::find(&fence.demo.as_ref()?.id)) {
+            match demos.iter_mut().find(|demo| demo.entry.info().id == entry.info().id) {
+                Some(demo) if demo.pages.last().is_some_and(|last| last.url == page.url) => {}
+                Some(demo) => demo.pages.push(page),
+                None => demos.push(UsedDemo { entry, pages: vec![page] }),
+            }
+        }
+    }
+    demos
+}
+
+/// The picture of a demo's static preview, without its question and controls.
+pub(super) fn picture(entry: DemoEntry) -> String {
+    // The default settings are always valid.
+    let Ok(still) = demos::shell::still(entry, &Settings::default(), None, None, None) else {
+        return String::new();
+    };
+    let (class, region) = match entry {
+        DemoEntry::Run(_) => ("demo-shell", "<div class=\"picture\""),
+        DemoEntry::Editor(_) => ("demo-shell sheet", "<div class=\"layers\""),
+    };
+    format!("<div class=\"{class}\">{}</div>", div(&still.stage, region).unwrap_or_default())
+}
+
+/// The `div` element that begins with `start`. The engine escapes `<` in text, so every `<div` is a tag.
+fn div<'a>(html: &'a str, start: &str) -> Option<&'a str> {
+    const END: &str = "</div>";
+    let html = &html[html.find(start)?..];
+    let ends = html.match_indices(END).map(|(at, _)| at + END.len());
+    let (end, _) = ends.zip(1..).find(|(end, closed)| html[..*end].matches("<div").count() == *closed)?;
+    Some(&html[..end])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_demo_has_a_picture_without_the_playback_controls() {
+        for entry in figure::REGISTRY {
+            let (id, picture) = (entry.info().id, picture(*entry));
+            assert!(picture.contains("<svg"), "{id} has no picture");
+            assert!(!picture.contains("data-region=\"bar\""), "{id} has its controls");
+            assert_eq!(picture.matches("<div").count(), picture.matches("</div>").count(), "{id}");
+        }
+    }
+}
