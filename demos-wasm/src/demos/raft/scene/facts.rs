@@ -12,7 +12,7 @@ use crate::sim::{Action, Change, NodeId, World};
 
 /// A server voted. Numbers: term, candidate.
 pub(super) const VOTED: &str = "voted";
-/// A server was elected. Numbers: term.
+/// A server was elected. Numbers: term, the number of voters.
 pub(super) const ELECTED: &str = "elected";
 /// A running leader stepped down. Numbers: its term. Text: a clause that says why.
 pub(super) const STEPPED_DOWN: &str = "stepped down";
@@ -26,6 +26,8 @@ pub(super) const DELETED: &str = "deleted";
 pub(super) const CONFIGURED: &str = "configured";
 /// A leader rejected an administrator's request. Text: the request and the reason.
 pub(super) const REJECTED: &str = "rejected";
+/// A leader rejected adding or removing a server. Numbers: the index that the entry would have had. Text: the entry's label.
+pub(super) const NOT_APPENDED: &str = "not appended";
 /// A follower installed a snapshot. Numbers: its last index, the sender, the follower's last index before.
 pub(super) const INSTALLED: &str = "installed";
 /// A client sent a request or a retry. Numbers: the serial number.
@@ -71,7 +73,7 @@ fn elections(before: &Server, after: &Server, change: &Change<Member>, facts: &m
         facts.push(fact(VOTED, after).with_number(candidate.0));
     }
     if after.is_leader() && !before.is_leader() {
-        facts.push(fact(ELECTED, after));
+        facts.push(fact(ELECTED, after).with_number(after.configuration.electors().count()));
     }
     if before.is_leader() && !after.is_leader() {
         let id = after.id;
@@ -103,11 +105,13 @@ fn replication(before: &Server, after: &Server, change: &Change<Member>, facts: 
             .push(fact(CONFIGURED).with_number(configuration.voters.0).with_number(configuration.outgoing.0));
     }
     if let (Some(command), [Reply::Refused(reason)]) = (change.command, &change.replies[..]) {
-        let request = match command {
-            Command::Reconfigure(Reconfiguration::Add(id)) => format!("“add {id}”"),
-            Command::Reconfigure(Reconfiguration::Remove(id)) => format!("“remove {id}”"),
-            _ => format!("a {command}"),
+        let entry = match command {
+            Command::Reconfigure(Reconfiguration::Add(id)) => Some(format!("add {id}")),
+            Command::Reconfigure(Reconfiguration::Remove(id)) => Some(format!("remove {id}")),
+            _ => None,
         };
+        let request = entry.as_ref().map_or_else(|| format!("a {command}"), |entry| format!("“{entry}”"));
+        facts.extend(entry.map(|entry| fact(NOT_APPENDED).with_number(last.0 + 1).with_text(entry)));
         facts.push(fact(REJECTED).with_text(format!("{request}: {reason}")));
     }
     if let Some(received) = &change.envelope

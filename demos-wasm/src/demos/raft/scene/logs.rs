@@ -5,7 +5,7 @@ use crate::demos::raft::asks::X;
 use crate::demos::raft::log::{Entry, LogIndex, Payload};
 use crate::demos::raft::server::Server;
 use crate::demos::raft::view::label;
-use crate::scene::{Fact, Grid, GridRow, Item, Text, Tone};
+use crate::scene::{Fact, Grid, GridRow, Item, OutageKind, Text, Tone};
 
 /// No grid has room for more columns than this, so older ones are not built.
 const MAX_COLUMNS: u32 = 16;
@@ -13,13 +13,13 @@ const MAX_COLUMNS: u32 = 16;
 /// What a log grid shows besides the entries.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Style {
-    /// Overwritten entries.
+    /// Overwritten entries, and each server's latest vote.
     Election,
     /// The commit index, the leader's match index and the state machine.
     Replication,
     /// Only the term of each entry, as in Figure 7 of the paper.
     TermsOnly,
-    /// The state machine.
+    /// Rejected changes, and the state machine or, after a change of leader, each server's latest vote.
     Membership,
 }
 
@@ -38,8 +38,13 @@ pub(super) fn entries(cluster: Cluster<'_>, style: Style) -> Grid {
         _ => grid.cell_size(72, 20),
     };
     let grid = grid.focus(longest.saturating_sub(skipped + 1) as usize);
-    let has_state = matches!(style, Style::Replication | Style::Membership);
-    cluster.servers().fold(grid.note_heading(if has_state { "state" } else { "" }), |grid, server| {
+    let heading = match style {
+        _ if shows_votes(cluster, style) => "latest vote",
+        Style::Replication | Style::Membership => "state",
+        Style::Election | Style::TermsOnly => "",
+    };
+    let rejected = rejected_change(cluster);
+    cluster.servers().fold(grid.note_heading(heading), |grid, server| {
         let deleted = last_deletion(cluster, server);
         let cells = (skipped + 1..=last).map(|index| {
             let stored = cell(cluster, server, LogIndex(index), style, is_tall);
@@ -47,13 +52,48 @@ pub(super) fn entries(cluster: Cluster<'_>, style: Style) -> Grid {
             let words = |fact: &Fact| {
                 if style == Style::TermsOnly { fact.number(1).to_string() } else { fact.text.clone() }
             };
-            stored.or_else(|| Some(Item::new(words(gone?)).discarded()))
+            let refused = rejected.filter(|it| it.node == server.id && it.number(0) == u64::from(index));
+            stored.or_else(|| Some(Item::new(words(gone.copied().or(refused)?)).discarded()))
         });
         let row = GridRow::node(server.id, server.id.to_string())
             .cells(cells)
             .note(note(cluster, server, &deleted, style));
         grid.row(if style == Style::Replication { with_progress(cluster, server, row, skipped) } else { row })
     })
+}
+
+/// The latest rejected membership change, while the slot that it would have taken is empty.
+pub(super) fn rejected_change(cluster: Cluster<'_>) -> Option<&Fact> {
+    let fact = cluster.events.facts_of(facts::NOT_APPENDED).next_back()?;
+    let server = cluster.world.node(fact.node).process.server()?;
+    (u64::from(server.log().last_index().0) < fact.number(0)).then_some(fact)
+}
+
+fn shows_votes(cluster: Cluster<'_>, style: Style) -> bool {
+    style == Style::Election
+        || style == Style::Membership && cluster.events.facts_of(facts::ELECTED).nth(1).is_some()
+}
+
+/// The server's latest vote. For a winner, this is the tally, or the crash that ended its leadership.
+fn latest_vote(cluster: Cluster<'_>, server: &Server) -> Text {
+    let votes = || cluster.events.facts_of(facts::VOTED);
+    let Some(vote) = votes().rfind(|fact| fact.node == server.id) else { return Text::muted("none") };
+    let (term, candidate) = (vote.number(0), facts::node_in(vote, 1));
+    let is_this_term = |fact: &&Fact| fact.node == server.id && fact.number(0) == term;
+    let Some(elected) = cluster.events.facts_of(facts::ELECTED).find(is_this_term) else {
+        let name = if candidate == server.id { "itself".to_owned() } else { candidate.to_string() };
+        return Text::new(format!("term {term}: for {name}"));
+    };
+    let has_stepped_down = cluster.events.facts_of(facts::STEPPED_DOWN).any(|fact| is_this_term(&fact));
+    let outages = cluster.events.outages(server.id);
+    let has_crashed = outages.iter().any(|it| it.kind == OutageKind::Crashed && it.from >= elected.at);
+    let is_leading = cluster.world.is_up(server.id) && server.is_leader();
+    if has_crashed && !has_stepped_down && !is_leading {
+        return Text::new("crashed as leader").tone(Tone::Bad);
+    }
+    let tally = votes().filter(|fact| fact.numbers == vote.numbers).count();
+    let tone = if has_stepped_down { Tone::Neutral } else { Tone::Good };
+    Text::new(format!("term {term}: won {tally}/{}", elected.number(1))).tone(tone).bold()
 }
 
 /// The entries that the server deleted in its most recent conflict.
@@ -65,6 +105,9 @@ fn last_deletion<'a>(cluster: Cluster<'a>, server: &Server) -> Vec<&'a Fact> {
 
 fn note(cluster: Cluster<'_>, server: &Server, deleted: &[&Fact], style: Style) -> Text {
     match (style, deleted) {
+        (Style::Election, []) | (Style::Membership, _) if shows_votes(cluster, style) => {
+            latest_vote(cluster, server)
+        }
         (Style::Replication | Style::Membership, _) if cluster.world.is_up(server.id) => {
             Text::new(format!("x={}", server.store.value(X).0)).bold()
         }
@@ -104,7 +147,12 @@ fn cell(cluster: Cluster<'_>, server: &Server, index: LogIndex, style: Style, is
         _ => Item::new(Text::new(words).bold()).right(detail),
     };
     let item = item.tone(Tone::Group(entry.term.0));
-    Some(if is_committed(cluster, index, entry) { item.filled() } else { item.dashed() })
+    // Next to the commit index and the state machine, an entry shows what this server knows.
+    let is_solid = match style {
+        Style::Replication => index <= server.commit_index,
+        _ => is_committed(cluster, index, entry),
+    };
+    Some(if is_solid { item.filled() } else { item.dashed() })
 }
 
 /// Whether any server has committed this entry at this index.

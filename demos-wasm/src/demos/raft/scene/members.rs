@@ -1,6 +1,6 @@
 //! Configurations and their majorities.
 
-use super::{Cluster, facts, nodes, summary};
+use super::{Cluster, facts, logs, nodes, summary};
 use crate::demos::raft::configuration::{Configuration, Servers};
 use crate::demos::raft::log::LogIndex;
 use crate::demos::raft::safety::{Breach, Property};
@@ -10,7 +10,7 @@ use crate::scene::{Card, Fact, Network, Scene, Text, Tone};
 use crate::sim::NodeId;
 
 /// More servers than this do not fit side by side.
-const MAX_CARDS: usize = 5;
+pub(super) const MAX_CARDS: usize = 5;
 
 /// A set of servers and what it stands for.
 #[derive(Default)]
@@ -67,12 +67,12 @@ fn card(cluster: Cluster<'_>, server: &Server) -> Card {
         Role::Follower { .. } | Role::Candidate { .. } => Text::new(role(server).1).tone(tone),
     };
     let configuration = server.configuration;
-    let card = Card::node(server.id).tone(tone).text(role);
+    let card = Card::node(server.id).badge(format!("T{}", server.term())).tone(tone).text(role);
     if configuration.is_joint() {
         let line = |name, voters| Text::new(format!("{name} {}", numbers(voters, ""))).bold();
         card.text(line("old", configuration.outgoing)).text(line("new", configuration.voters))
     } else {
-        card.text(Text::muted("voters:")).text(Text::new(numbers(configuration.voters, " ")).bold())
+        card.text(Text::muted("voters:")).text(Text::new(numbers(configuration.voters, ",")).bold())
     }
 }
 
@@ -128,12 +128,17 @@ fn majorities(cluster: Cluster<'_>) -> [Group; 2] {
             group(now.voters, "and new voters:", Tone::Warn),
         ];
     }
+    let index = server.configuration_index;
+    let is_pending = server.log().get(index).is_some_and(|entry| !logs::is_committed(cluster, index, entry));
+    let is_voter_change = || server.configuration_up_to(index.previous()).1.voters != now.voters;
+    let (new, tone) = if is_pending && is_voter_change() {
+        ("new voters (uncommitted): a majority is", Tone::Info)
+    } else {
+        ("new voters: a majority is", Tone::Good)
+    };
     match previous_voters(server) {
         None => [group(now.voters, "voters: a majority is", Tone::Good), Group::default()],
-        Some(old) => [
-            group(old, "old voters: a majority was", Tone::Muted),
-            group(now.voters, "new voters: a majority is", Tone::Good),
-        ],
+        Some(old) => [group(old, "old voters: a majority was", Tone::Muted), group(now.voters, new, tone)],
     }
 }
 

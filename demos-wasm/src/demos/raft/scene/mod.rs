@@ -41,7 +41,7 @@ pub(super) fn election(cluster: Cluster<'_>) -> Scene {
     let scene = if cluster.servers().all(|server| server.log().last_index().0 == 0) {
         scene.with(logs::votes(cluster)).with(Text::muted("The arc around a server is its election timer."))
     } else {
-        let legend = "arc: election timer · solid entry: committed · dashed: not committed";
+        let legend = "arc: election timer · dot: heartbeat or ack · solid entry: committed";
         scene.with(logs::entries(cluster, logs::Style::Election)).with(Text::muted(legend))
     };
     scene.with(summary::leadership(cluster)).conclusion(summary::data(cluster))
@@ -49,7 +49,8 @@ pub(super) fn election(cluster: Cluster<'_>) -> Scene {
 
 /// The ring and the clients, above the logs with commit indexes and state machines.
 pub(super) fn replication(cluster: Cluster<'_>, figure_7: bool) -> Scene {
-    let servers = cluster.servers().map(|server| nodes::with_role(cluster, server));
+    let card = if cluster.servers().count() <= 3 { nodes::with_acknowledgments } else { nodes::with_role };
+    let servers = cluster.servers().map(|server| card(cluster, server));
     let clients = cluster.world.ids().filter(|id| id.is_client());
     let network = if cluster.servers().count() <= 3 {
         nodes::ring(servers).tier(clients.map(|id| nodes::client(cluster, id)))
@@ -59,7 +60,7 @@ pub(super) fn replication(cluster: Cluster<'_>, figure_7: bool) -> Scene {
     let (style, legend) = if figure_7 {
         (logs::Style::TermsOnly, "each box shows an entry’s term · solid: committed")
     } else {
-        (logs::Style::Replication, "solid: committed · bar: commit index · ▲ acknowledged to leader")
+        (logs::Style::Replication, "solid, up to the bar: server knows it’s committed · ▲ ack received")
     };
     let scene = Scene::new().with(network).with(logs::entries(cluster, style)).with(Text::muted(legend));
     scene.conclusion(summary::clients(cluster).unwrap_or_else(|| summary::data(cluster)))
@@ -67,9 +68,17 @@ pub(super) fn replication(cluster: Cluster<'_>, figure_7: bool) -> Scene {
 
 /// Each server's configuration and the old and new majorities, above the logs.
 pub(super) fn membership(cluster: Cluster<'_>) -> Scene {
+    let detail = if logs::rejected_change(cluster).is_some() {
+        "struck out: rejected change"
+    } else if cluster.servers().any(|server| server.log().base_index().0 > 0) {
+        "snap: snapshot"
+    } else {
+        "dashed: not committed"
+    };
+    let term = if cluster.servers().count() <= members::MAX_CARDS { "T: term · " } else { "" };
     members::servers(cluster)
         .with(logs::entries(cluster, logs::Style::Membership))
-        .with(Text::muted("solid: committed · dashed: not committed · snap: snapshot"))
+        .with(Text::muted(format!("{term}solid: committed · {detail}")))
         .conclusion(members::conclusion(cluster))
         .min_height(members::height(cluster))
 }

@@ -9,7 +9,7 @@ use crate::demos::raft::safety::{Breach, Property};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
-use crate::scene::{Card, Network, Text, Tone, duration};
+use crate::scene::{Card, Network, OutageKind, Text, Tone, duration};
 use crate::sim::NodeId;
 
 /// The smallest ring that has room for these nodes.
@@ -65,12 +65,27 @@ pub(super) fn with_role(cluster: Cluster<'_>, server: &Server) -> Card {
     disc(cluster, server).text(caption(cluster, server))
 }
 
-/// The same, with the election timer as an arc. A follower's caption gives the time that is left.
+/// The same, but a leader's caption counts the servers that it knows to have its last entry.
+pub(super) fn with_acknowledgments(cluster: Cluster<'_>, server: &Server) -> Card {
+    let last = server.log().last_index();
+    let Some(leader) = server.leader().filter(|_| last.0 > 0 && tone(cluster, server) == Tone::Good) else {
+        return with_role(cluster, server);
+    };
+    let known = 1 + leader.progress.iter().filter(|it| it.match_index >= last).count();
+    let words = format!("leader, {known}/{} acks", cluster.servers().count());
+    disc(cluster, server).text(Text::new(words).bold().tone(Tone::Good))
+}
+
+/// A server with the election timer as an arc. A follower's caption gives the time that is left.
 pub(super) fn with_timer(cluster: Cluster<'_>, server: &Server) -> Card {
     let Some((left, _)) = cluster.events.countdown(server.id, ELECTION) else {
         return with_role(cluster, server);
     };
+    let has_crashed = cluster.events.outages(server.id).iter().any(|it| it.kind == OutageKind::Crashed);
     let caption = match server.role {
+        Role::Follower { .. } if has_crashed => {
+            Text::new(format!("restarted, {} left", duration(left))).tone(Tone::Warn)
+        }
         Role::Follower { .. } => Text::new(format!("follower, {} left", duration(left))),
         _ => caption(cluster, server),
     };

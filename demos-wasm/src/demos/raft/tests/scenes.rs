@@ -38,6 +38,7 @@ fn elections_show_why_the_leader_changed_and_what_became_of_the_write() {
         &[
             ("split-vote", &["Split vote", "for itself", "candidate, 1/5 votes"]),
             ("leader-crash", &["crashed.", "won term 2", "x=1 was committed"]),
+            ("leader-crash", &["crashed as leader", "restarted, ", "term 2: won ", "term 2: for S"]),
             ("partition", &["deposed", "won term 2", "x=2 overwritten", "on 2 of 5 servers but never"]),
             ("rejoin", &["After a partition", "deposed"]),
             ("one-way", &["when a partition healed"]),
@@ -53,7 +54,7 @@ fn replication_shows_what_clients_saw() {
     assert_endings(
         "raft-log",
         &[
-            ("write", &["OK", "x=1 was committed"]),
+            ("write", &["OK", "x=1 was committed", "leader, 3/3 acks"]),
             ("figure-7", &["8 deleted", "deleted 13 entries"]),
             ("stale-read", &["value 2", "deposed S1 with term 2", "won term 2"]),
             ("stale-read;read-confirmation=false", &["stale: 1"]),
@@ -70,7 +71,10 @@ fn membership_shows_the_old_and_the_new_majority() {
         &[
             ("learner", &["promote S4", "was 2 of 3", "is 3 of 4"]),
             ("joint", &["joint", "removed", "the voters are S1, S4, S5"]),
-            ("two-changes", &["S2 rejected “remove S1”"]),
+            (
+                "two-changes",
+                &["S2 rejected “remove S1”", "struck out: rejected", "term 3: won ", "(uncommitted)"],
+            ),
             ("two-changes;membership-rule=false", &["majority for S1: 3 of 5", "majority for S2: 2 of 3"]),
             ("snapshot", &["S3 had only reached index 1, so S1 sent it a snapshot"]),
         ],
