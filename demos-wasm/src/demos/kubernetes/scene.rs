@@ -4,7 +4,7 @@ use super::node::{API, CONTROLLER, Command, Health, MACHINES, Message, Node, Obj
 use super::truth::{doubled, running};
 use super::{FORCE, Kubernetes, LESS, MORE, listed};
 use crate::figure::Moment;
-use crate::scene::{Card, Fact, Item, Network, Scene, Text, Tone, duration};
+use crate::scene::{Card, Fact, Item, Network, Outage, OutageKind, Scene, Text, Tone, duration};
 use crate::sim::world::place_of;
 use crate::sim::{Change, NodeId, World};
 
@@ -53,7 +53,10 @@ fn stored<'a>(moment: &Moment<'a, Kubernetes>) -> &'a Objects {
 fn cache(moment: &Moment<'_, Kubernetes>, id: NodeId) -> Text {
     let node = &moment.world.node(id).process;
     match node.objects.revision {
-        _ if !node.has_read || !moment.world.is_up(id) => Text::new("no cache"),
+        _ if !moment.world.is_up(id) || !node.has_read && !crashes(moment, id).is_empty() => {
+            Text::new(if id == CONTROLLER { "cache lost in the crash" } else { "cache lost" }).tone(Tone::Bad)
+        }
+        _ if !node.has_read => Text::new("no cache"),
         revision if revision < stored(moment).revision => {
             Text::new(format!("stale cache: rev {revision}")).tone(Tone::Warn)
         }
@@ -73,14 +76,33 @@ fn controller(moment: &Moment<'_, Kubernetes>) -> Card {
     let mut notes: Vec<Text> =
         MACHINES.into_iter().filter(|_| is_informed).filter_map(|id| silence(moment, id)).collect();
     if let Some(missed) = moment.log.facts_of(MISSED).next_back().filter(|_| notes.is_empty()) {
-        notes.push(
-            Text::new(format!("never received the event for revision {}", missed.number(0))).tone(Tone::Warn),
-        );
+        notes.push(missed_event(moment, missed, is_informed));
     }
     if let Some(name) = moment.ghost.unwanted.filter(|_| notes.is_empty()) {
         notes.push(Text::new(format!("acted on a stale cache when it created {name}")).tone(Tone::Warn));
     }
     notes.into_iter().fold(card.row("Replicas in its cache", counts), Card::text)
+}
+
+fn crashes(moment: &Moment<'_, Kubernetes>, id: NodeId) -> Vec<Outage> {
+    moment.log.outages(id).into_iter().filter(|outage| outage.kind == OutageKind::Crashed).collect()
+}
+
+/// Why the controller missed a watch event, and how far it has recovered.
+fn missed_event(moment: &Moment<'_, Kubernetes>, missed: &Fact, is_informed: bool) -> Text {
+    let revision = missed.number(0);
+    let covers = |crash: &Outage| crash.from <= missed.at && crash.to.is_none_or(|to| missed.at <= to);
+    let mut steps = match crashes(moment, CONTROLLER).into_iter().find(covers).map(|crash| crash.to) {
+        Some(Some(_)) => format!("crashed → missed revision {revision} → restarted"),
+        Some(None) => format!("crashed → missed revision {revision}"),
+        None => format!("missed the event for revision {revision}"),
+    };
+    let cached = moment.world.node(CONTROLLER).process.objects.revision;
+    let has_recovered = is_informed && u64::from(cached) >= revision;
+    if has_recovered {
+        steps.push_str(" → reread the state");
+    }
+    Text::new(steps).tone(if has_recovered { Tone::Info } else { Tone::Warn })
 }
 
 /// How long a node has been silent and what the controller does about it; `None` while heartbeats arrive.

@@ -317,7 +317,7 @@ fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<Kubernetes>("only-one", &["force-deleted", "payment-0 duplicate"]);
     assert_final_scene::<Kubernetes>(
         "unheard",
-        &["never received the event for revision 2", "actually running: 2"],
+        &["crashed → missed revision 2 → restarted → reread the state", "actually running: 2"],
     );
     assert_final_scene::<Kubernetes>("too-late", &["1 → 2 → 1", "acted on a stale cache", "stopped"]);
 }
