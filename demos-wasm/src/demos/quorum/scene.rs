@@ -1,10 +1,11 @@
 //! The scene: clients above replicas, and below them either the quorums of the latest operations or two Merkle trees.
 
+use super::comparisons::Trees;
 use super::node::{Address, Entry, HELPER, OWNERS, Rules};
 use super::operations::Logged;
 use super::{ANN, BEN, HOME, LOOK, OFFICE, Quorum, TreesShown, trees};
 use crate::figure::Moment;
-use crate::scene::{Card, Grid, GridRow, Item, Network, Scene, Text, Tone};
+use crate::scene::{Align, Card, Diagram, Grid, GridRow, Item, Network, Scene, Text, Tone, WIDTH};
 use crate::sim::NodeId;
 
 type View<'a> = Moment<'a, Quorum>;
@@ -21,8 +22,12 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     let members = if rules.strict { &SERVERS[1..] } else { &SERVERS[..] };
     let kind = if rules.strict { "" } else { " · sloppy quorum" };
     let repair = if rules.repair_first { " · blocking read repair" } else { "" };
-    let heading =
-        format!("Address of order {order} · N = 3, W = {}, R = {}{kind}{repair}", rules.write, rules.read);
+    let sizes = if rules.strict && !rules.repair_first {
+        format!("N = 3 copies, W = {} to write, R = {} to read", rules.write, rules.read)
+    } else {
+        format!("N = 3, W = {}, R = {}{kind}{repair}", rules.write, rules.read)
+    };
+    let heading = format!("Order {order} of 1,024 · {sizes}");
     let network = Network::new()
         .tier([ANN, BEN].map(|id| client(rules, moment, id, order)))
         .tier(SERVERS.map(|id| server(rules, moment, id, order)));
@@ -33,7 +38,7 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     if let Some(compared) = comparisons.drawn.as_ref().filter(|_| shows_trees) {
         return scene
             .with(network.cards_only())
-            .with(trees::draw(compared))
+            .with(compared_trees(moment, compared))
             .conclusion(trees::summary(compared));
     }
     let network = network
@@ -41,7 +46,32 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
         .keep_messages(0)
         .link_all(&[ANN, BEN], &OWNERS)
         .link_all(members, &OWNERS);
-    scene.with(network).with(table(&operations, members)).conclusion(conclusion(moment, &operations))
+    scene.with(network).with(table(&operations, order, members)).conclusion(conclusion(moment, &operations))
+}
+
+/// The hashes as they were compared, marked as such once the replicas agree again.
+fn compared_trees(moment: &View<'_>, compared: &Trees) -> Diagram {
+    let mut diagram = trees::draw(compared);
+    let Some(&(root, _)) = compared.levels.first().and_then(|level| level.first()) else { return diagram };
+    let [one, other] = compared.servers.map(|id| moment.world.node(id).process.checksum(root));
+    if one == other {
+        for (x, align) in [(8, Align::Start), (WIDTH - 8, Align::End)] {
+            diagram.text((x, 24), align, Text::new("before").tone(Tone::Info).bold());
+            diagram.text((x, 40), align, Text::new("repair").tone(Tone::Info).bold());
+        }
+    }
+    diagram
+}
+
+/// Whether the latest comparison found this order to differ, and the replica has since taken its peer's version.
+fn is_repaired(moment: &View<'_>, id: NodeId, order: u16) -> bool {
+    let Some(Trees { servers, levels }) = &moment.ghost.comparisons.drawn else { return false };
+    let Some(side) = servers.iter().position(|server| *server == id) else { return false };
+    levels.iter().flatten().any(|&(part, hashes)| {
+        part == (order, 1)
+            && hashes[0] != hashes[1]
+            && moment.world.node(id).process.checksum(part) == hashes[1 - side]
+    })
 }
 
 fn client(rules: Rules, moment: &View<'_>, id: NodeId, order: u16) -> Card {
@@ -72,7 +102,7 @@ fn client(rules: Rules, moment: &View<'_>, id: NodeId, order: u16) -> Card {
     };
     let card = Card::node(id).badge(badge).text(status);
     // The buttons act on order 1.
-    let card = card.button(LOOK, if order == 1 { "Read" } else { "Read order 1" });
+    let card = card.button(LOOK, if order == 1 { "Read" } else { "Read order 1 instead" });
     if order != 1 {
         return card;
     }
@@ -95,18 +125,19 @@ fn server(rules: Rules, moment: &View<'_>, id: NodeId, order: u16) -> Card {
     let (detail, tone) = match hint {
         Some(_) => (format!("v{version} · hinted"), Tone::Info),
         None if is_behind => (format!("v{version} · stale"), Tone::Warn),
+        None if is_repaired(moment, id, order) => (format!("v{version} · repaired"), Tone::Good),
         None => (format!("v{version}"), Tone::Neutral),
     };
     card.text(Text::new(entry.address.word()).large().tone(tone)).text(Text::new(detail).tone(tone))
 }
 
-/// One row per operation, with a box for each replica in its quorum.
-fn table(operations: &[Logged<'_>], members: &[NodeId]) -> Grid {
+/// One row per operation on `order`, with a box for each replica in its quorum.
+fn table(operations: &[Logged<'_>], order: u16, members: &[NodeId]) -> Grid {
     let width = if members.len() == OWNERS.len() { 76 } else { 56 };
     let grid = Grid::new("quorum of", members.iter().map(NodeId::to_string))
         .note_heading("result")
         .cell_size(width, 20);
-    let rows = operations.iter().map(|operation| {
+    let rows = operations.iter().filter(|operation| operation.order() == order).map(|operation| {
         let kind = if operation.is_write() { "write" } else { "read" };
         let result = match operation.result() {
             Some(_) if operation.is_write() => Text::new("OK").tone(Tone::Good).bold(),
