@@ -23,11 +23,20 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         |network: Network, tier: &[NodeId]| network.tier(tier.iter().map(|&id| replica(config, moment, id)));
     let network = ids.chunks(per_tier).fold(Network::new().tier_gap(44).keep_messages(2), tier);
     let table = merge_table::card(config, moment.ghost.trace.merge.as_ref(), moment.ghost.records());
+    let table = if has_lost_later_write(config, moment) {
+        table.text(Text::new("In real time, the lost write came after the winner").tone(Tone::Bad))
+    } else {
+        table
+    };
     Scene::new()
         .with(Text::new(title(config)).bold())
         .with(network.link_all(&ids, &ids))
         .with(Network::new().tier([table.min_height(127)]).cards_only())
         .conclusion(conclusion(config, moment))
+}
+
+fn has_lost_later_write(config: &Config, moment: &View<'_>) -> bool {
+    config.rules.kind == Kind::LwwRegister && moment.ghost.lost_writes().any(|(_, was_later)| was_later)
 }
 
 fn title(config: &Config) -> String {
@@ -46,7 +55,7 @@ fn title(config: &Config) -> String {
         Replication::Delta => "deltas",
         Replication::Operation => "operations",
     };
-    format!("{subject} · sends {sent}")
+    format!("{subject} · syncs {sent}")
 }
 
 fn state<'a>(moment: &View<'a>, id: NodeId) -> &'a Payload {
@@ -121,9 +130,15 @@ fn lww_register(card: Card, moment: &View<'_>, id: NodeId) -> Card {
     );
     let records = moment.ghost.records();
     let lost = moment.ghost.seen(id).map(|seen| lost_writes(records, seen)).unwrap_or_default();
+    // A write that lost on its own replica was never stored anywhere else.
+    let is_foreign = |record: &Record| {
+        record.dot.replica != id
+            && lost.iter().any(|one| record.dot == one.lost && record.past.contains(one.winner))
+    };
     let lost = records
         .iter()
         .rev()
+        .filter(|record| !is_foreign(record))
         .filter(|record| lost.iter().any(|one| record.dot == one.lost || record.dot == one.winner));
     // Without tie-breaking, a replica can hold another write than the one that should have won.
     let mut others = lost.filter_map(|record| Some((merge_table::tagged(record)?.1, record.request.clock)));
@@ -219,7 +234,7 @@ fn conclusion(config: &Config, moment: &View<'_>) -> Text {
     if ghost.records().is_empty() {
         return Text::default();
     }
-    if kind == Kind::LwwRegister && ghost.lost_writes().any(|(_, was_later)| was_later) {
+    if has_lost_later_write(config, moment) {
         return Text::new("The later write has the lower timestamp, so it is lost").tone(Tone::Bad);
     }
     if !world.ids().all(has_all) {

@@ -15,6 +15,8 @@ const HEADING_HEIGHT: i64 = 20;
 /// One of the two trees.
 struct Pane<'a> {
     title: String,
+    /// Whose state it is: one editor's, or the state that all editors share.
+    owner: String,
     document: &'a Document,
     algorithm: Algorithm,
 }
@@ -48,11 +50,15 @@ pub(super) fn draw(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Scene
         .copied()
         .find(|&id| document(id).elements(algorithm) != document(first).elements(algorithm));
     let panes = match differing {
-        Some(other) => {
-            [first, other].map(|id| Pane { title: NAMES.of(id), document: document(id), algorithm })
-        }
+        Some(other) => [first, other].map(|id| Pane {
+            title: NAMES.of(id),
+            owner: NAMES.of(id),
+            document: document(id),
+            algorithm,
+        }),
         None => [Algorithm::Fugue, Algorithm::Rga].map(|algorithm| Pane {
             title: name(algorithm).to_owned(),
+            owner: "Synced".to_owned(),
             document: document(first),
             algorithm,
         }),
@@ -76,8 +82,11 @@ fn trees(panes: &[Pane<'_>; 2]) -> Diagram {
     let mut diagram = Diagram::new(height, format!("{}. {}", describe(&panes[0]), describe(&panes[1])));
     diagram.line((WIDTH / 2, 0), (WIDTH / 2, height), Tone::Muted, true);
     for (pane, left) in panes.iter().zip([8, WIDTH - 8 - tree::WIDTH]) {
-        let heading =
-            fitted(&format!("{}’s tree: ", pane.title), &pane.document.text(pane.algorithm), tree::WIDTH);
+        let heading = fitted(
+            &format!("{}, {}: ", pane.owner, name(pane.algorithm)),
+            &pane.document.text(pane.algorithm),
+            tree::WIDTH,
+        );
         diagram.text((left + tree::WIDTH / 2, 7), Align::Center, heading);
         tree::draw(
             &mut diagram,
@@ -85,8 +94,25 @@ fn trees(panes: &[Pane<'_>; 2]) -> Diagram {
             pane.document.elements(pane.algorithm),
             pane.algorithm,
         );
+        if pane.algorithm == Algorithm::Rga && is_one_row_of_siblings(pane.document) {
+            let key = Text::muted("timestamps, newest first");
+            diagram.text((left + tree::WIDTH, height - 10), Align::End, key);
+        }
     }
     diagram
+}
+
+/// Whether RGA's tree is one run of text with single characters below it. Such a tree has timestamps, and room for a key below them.
+fn is_one_row_of_siblings(document: &Document) -> bool {
+    let elements = document.elements(Algorithm::Rga);
+    let Some(parent) = elements.last().map(|last| last.inserted.left) else { return false };
+    let count = elements.iter().rev().take_while(|element| element.inserted.left == parent).count();
+    let stem = &elements[..elements.len() - count];
+    count > 1
+        && stem.windows(2).all(|pair| {
+            pair[1].inserted.left == Some(pair[0].id)
+                && (pair[0].id.replica, pair[0].is_deleted) == (pair[1].id.replica, pair[1].is_deleted)
+        })
 }
 
 fn conclusion(algorithm: Algorithm, moment: &Moment<'_, CrdtText>, is_diverged: bool) -> Text {
