@@ -28,7 +28,7 @@ pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Vec<Fact> {
     let fact = match change.replies.first() {
         Some(&answer) => Fact::new(RESPONDED, id)
             .with_number(if answer == Answer::Done { written } else { 0 })
-            .with_text(format!("{} → {}", request(ask), result(answer))),
+            .with_text(format!("{}: {}", request(ask), result(answer))),
         None if node.disk.numbers != before.disk.numbers => Fact::new(REQUESTED, id).with_number(written),
         None => return Vec::new(),
     };
@@ -137,7 +137,7 @@ fn client(moment: &View<'_>, id: NodeId) -> Card {
         .max_width(160)
         .min_height(112)
         .row(request(node.asked.unwrap_or(Ask::Price)), Text::new(outcome).tone(tone).large())
-        .text(Text::muted(earlier.map(|fact| format!("before: {}", fact.text)).unwrap_or_default()))
+        .text(Text::muted(earlier.map(|fact| format!("earlier {}", fact.text)).unwrap_or_default()))
         .button(PRICE, "Read")
         .button(write, label)
 }
@@ -163,13 +163,18 @@ fn server(demo: &Cap, moment: &View<'_>, id: NodeId) -> Card {
         .tone(tone)
         .text(Text::new(format!("€{}", own.price)).large().tone(tone));
     let pending = node.process.pending.as_ref().filter(|_| node.up);
+    // Only the single server on Ben’s side is wide enough for buttons and longer labels.
+    let is_wide = demo.servers == 3 && id == beside(BEN, demo.servers);
     let progress = pending.map_or_else(Text::default, |pending| {
-        let words = format!("{} of {} replies", pending.responses(), demo.servers / 2 + 1);
+        let majority = demo.servers / 2 + 1;
+        let words = match pending.responses() {
+            1 if is_wide => format!("needs {majority}, has only itself"),
+            count => format!("{count} of {majority} replies"),
+        };
         Text::new(words).tone(if pending.tries > 0 { Tone::Bad } else { Tone::Info })
     });
     let status = Text::new(status).tone(if tone == Tone::Neutral { Tone::Muted } else { tone });
-    // Only the single server on Ben’s side is wide enough for buttons.
-    if demo.servers == 3 && id == beside(BEN, demo.servers) {
+    if is_wide {
         return card.badge(status).text(progress).button(ANSWER, "Respond").button(REFUSE, "Reject");
     }
     card.text(status).text(progress)

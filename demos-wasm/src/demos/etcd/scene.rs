@@ -130,7 +130,7 @@ fn connection(moment: &Moment<'_, Etcd>) -> Text {
     });
     match (moment.log.is_connected(SHOP, STORE), was_partitioned) {
         (false, _) => Text::new("offline").tone(Tone::Bad),
-        (true, true) => Text::new("was offline").tone(Tone::Warn),
+        (true, true) => Text::new("reconnected").tone(Tone::Warn),
         (true, false) => Text::new("watcher"),
     }
 }

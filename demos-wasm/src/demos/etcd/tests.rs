@@ -61,7 +61,7 @@ fn a_write_whose_response_is_lost_is_not_retried() {
 
 #[test]
 fn the_final_scene_shows_cause_and_outcome() {
-    assert_final_scene::<Etcd>("away", &["was offline", "caught up on revisions 4–6"]);
+    assert_final_scene::<Etcd>("away", &["reconnected", "caught up on revisions 4–6"]);
     assert_final_scene::<Etcd>("compacted", &["4: missed; 5: missed", "listed again at rev 6"]);
     assert_final_scene::<Etcd>("race", &["conflict", "€11→12"]);
     assert_final_scene::<Etcd>("owner", &["paused for", "4: client 1 expired"]);

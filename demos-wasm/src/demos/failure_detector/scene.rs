@@ -37,7 +37,8 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
         }
         let is_suspected = world.is_up(id) && after.suspects().any(|other| other == peer);
         if is_suspected != before.suspects().any(|other| other == peer) {
-            let label = format!("suspected after {} ms", change.clock.saturating_sub(after.heard_at(peer)));
+            let label =
+                format!("suspected: {} ms of silence", change.clock.saturating_sub(after.heard_at(peer)));
             facts.push(Fact::new(SUSPECTS, id).with_number(peer.0).with_text(if is_suspected {
                 label
             } else {
@@ -55,7 +56,7 @@ pub(super) fn scene(demo: &FailureDetector, moment: &Moment<'_, FailureDetector>
     let (watcher, peer) = focus(moment.world, hidden);
     let mut scene = Scene::new()
         .with(Network::new().tier(cards).link_all(&servers, &servers).keep_messages(0))
-        .with(Text::new(format!("Heartbeats from {peer} to {watcher}")).bold())
+        .with(Text::new(format!("Heartbeats (dots) from {peer} to {watcher}")).bold())
         .with(timeline(moment, watcher, peer, hidden));
     if demo.rules.detector == Detector::Timeout && !demo.has_curtain {
         scene = scene.with(trade_off(demo, moment));
@@ -111,7 +112,7 @@ fn timeline(
     let max = (timeout * 8 / 5).max(400);
     let points = sawtooth(earlier.last().map_or(0, |fact| fact.at.0), visible, from, now, max);
     let label = Text::new(format!("{name} {timeout} ms")).tone(Tone::Warn);
-    let mut received = Track::node(watcher, "time since received").plot(points, max, timeout, label);
+    let mut received = Track::node(watcher, "length of silence").plot(points, max, timeout, label);
     for fact in visible {
         received = received.mark(fact.at.0, Text::new(&fact.text).tone(Tone::Info));
     }

@@ -73,15 +73,20 @@ pub(super) fn scene(demo: &LeaderElection, moment: &Moment<'_, LeaderElection>) 
 
 fn server_card(moment: &Moment<'_, LeaderElection>, id: NodeId) -> Card {
     let server = &moment.world.node(id).process;
+    let is_stale = server.lease.is_some_and(|own| {
+        moment.world.ids().any(|other| moment.world.node(other).process.lease.is_some_and(|it| it > own))
+    });
     let (role, tone) = match (server.role, server.leader) {
         _ if !moment.world.is_up(id) => ("down".to_owned(), Tone::Neutral),
+        (Role::Leads, _) if is_stale => ("stale leader".to_owned(), Tone::Bad),
         (Role::Leads, _) => ("leader".to_owned(), Tone::Good),
         (Role::Asks | Role::Halts, _) => ("candidate".to_owned(), Tone::Warn),
         (_, Some(leader)) => (format!("follows {leader}"), Tone::Neutral),
         (_, None) => ("waiting".to_owned(), Tone::Neutral),
     };
     // With more than three servers, the cards are too narrow for a badge.
-    let lease = server.lease.filter(|_| tone == Tone::Good && moment.world.roster().len() <= 4);
+    let lease =
+        server.lease.filter(|_| matches!(tone, Tone::Good | Tone::Bad) && moment.world.roster().len() <= 4);
     Card::node(id)
         .badge(lease.map_or(String::new(), |lease| format!("lease {lease}")))
         .tone(tone)

@@ -22,7 +22,7 @@ const READ: &str = "read";
 const CHECKED: &str = "checked";
 /// Storage rejected a client's write. The numbers are its token and the highest one.
 const REJECTED: &str = "rejected";
-/// A client's write erased an order. The text is the product.
+/// A client's write erased an order. The text is the product, and the number is the token of the write.
 const ERASED: &str = "erased";
 
 /// What the order with this token is for. Tokens grow in steps of two.
@@ -74,9 +74,11 @@ fn storage_facts(after: &File, change: &Change<Node>) -> Vec<Fact> {
             Message::Refused(token) => {
                 facts.push(Fact::new(REJECTED, reply.to).with_number(token.0).with_number(after.seen.0));
             }
-            Message::Written(_) => facts.extend(
-                after.lost.iter().map(|order| Fact::new(ERASED, reply.to).with_text(product(order.token))),
-            ),
+            Message::Written(_) => {
+                let token = after.orders.last().map_or(0, |order| order.token.0);
+                let erased = || Fact::new(ERASED, reply.to).with_number(token);
+                facts.extend(after.lost.iter().map(|order| erased().with_text(product(order.token))));
+            }
             _ => {}
         }
     }
@@ -99,8 +101,11 @@ fn current_holder(world: &World<Node>) -> Option<(NodeId, Revision)> {
 
 fn client_card(moment: &Moment<'_, Lock>, id: NodeId) -> Card {
     let Node::Till(_, client) = &moment.world.node(id).process else { return Card::node(id) };
+    let is_holder = current_holder(moment.world).is_some_and(|(holder, _)| holder == id);
     let (badge, tone) = match client.phase {
         _ if !moment.world.is_up(id) => (String::new(), Tone::Neutral),
+        Phase::Rests if is_holder => ("done with the lock".to_owned(), Tone::Neutral),
+        Phase::Asks if is_holder => ("awaits the grant".to_owned(), Tone::Neutral),
         Phase::Rests => ("idle".to_owned(), Tone::Neutral),
         Phase::Asks => ("wants the lock".to_owned(), Tone::Neutral),
         _ if current_holder(moment.world) == Some((id, client.token)) => {
@@ -189,11 +194,15 @@ fn client_track(moment: &Moment<'_, Lock>, id: NodeId) -> Track {
 fn storage_track(moment: &Moment<'_, Lock>) -> Track {
     let log = &moment.log;
     let track = Track::node(FILE, FILE.to_string());
-    let rejected = log.facts_of(REJECTED).map(|fact| (fact, format!("token {} rejected", fact.number(0))));
-    let erased = log.facts_of(ERASED).map(|fact| (fact, format!("write erases {}", fact.text)));
+    let rejected =
+        log.facts_of(REJECTED).map(|fact| (fact, format!("token {} rejected", fact.number(0)), Tone::Bad));
+    // `Tone::Bad` would draw a cross, but this write succeeded.
+    let erased = log
+        .facts_of(ERASED)
+        .map(|fact| (fact, format!("token {} accepted, erases {}", fact.number(0), fact.text), Tone::Warn));
     rejected
         .chain(erased)
-        .fold(track, |track, (fact, label)| track.mark(fact.at.0, Text::new(label).tone(Tone::Bad)))
+        .fold(track, |track, (fact, label, tone)| track.mark(fact.at.0, Text::new(label).tone(tone)))
 }
 
 fn conclusion(moment: &Moment<'_, Lock>) -> Text {

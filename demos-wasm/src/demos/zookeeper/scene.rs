@@ -34,7 +34,8 @@ pub(super) fn scene(moment: &Moment<'_, ZooKeeper>) -> Scene {
         |row: &[NodeId]| row.iter().map(|id| client(moment, *id, row.len() == ROW_MAX)).collect::<Vec<_>>();
     let network = Network::new()
         .tier(cards(above))
-        .tier([Card::node(SERVER).badge(format!("open sessions: {}", server.clients.len()))])
+        .tier([Card::node(SERVER)
+            .badge(format!("dots are heartbeats · open sessions: {}", server.clients.len()))])
         .tier(cards(below))
         .link_all(&[SERVER], &clients)
         .tier_gap(if above.is_empty() { 64 } else { 40 })
@@ -65,11 +66,16 @@ fn client(moment: &Moment<'_, ZooKeeper>, id: NodeId, is_narrow: bool) -> Card {
             .text(Text::new(if is_narrow { "offline" } else { status(client) }).tone(Tone::Warn))
             .tone(Tone::Warn);
     }
-    if client.phase != Phase::Holds {
-        return card.text(status(client));
-    }
     let server = moment.world.node(SERVER).process.server();
     let is_valid = server.is_some_and(|server| server.tree.get(&client.place).is_some());
+    if client.phase != Phase::Holds {
+        let card = card.text(status(client));
+        return if is_valid && !client.place.is_empty() {
+            card.text(Text::muted(znode(&client.place)))
+        } else {
+            card
+        };
+    }
     let (words, tone) =
         if is_valid { (status(client), Tone::Good) } else { ("thinks it holds it", Tone::Bad) };
     card.text(Text::new(words).tone(tone).bold()).tone(tone).button(LEAVE, "Unlock")
@@ -108,7 +114,7 @@ fn queue(moment: &Moment<'_, ZooKeeper>, server: &Server) -> Diagram {
     diagram.item(
         (WIDTH / 2, 10),
         None,
-        Item::new(Text::new(format!("znodes under {QUEUE}: {count}")).bold()),
+        Item::new(Text::new(format!("queue under {QUEUE}, one znode per client: {count}")).bold()),
     );
     let first = slots.iter().position(|slot| !slot.is_deleted);
     for (index, slot) in slots.iter().enumerate() {
@@ -152,16 +158,21 @@ fn queue(moment: &Moment<'_, ZooKeeper>, server: &Server) -> Diagram {
 }
 
 /// Draws a watch from a client’s znode to `target`, or to the parent znode if there is none.
+/// A watch that has fired points the other way, at the client that it woke.
 fn watch(diagram: &mut Diagram, from: &Slot<'_>, target: Option<&Slot<'_>>, has_fired: bool, pitch: i64) {
-    let (words, tone) = if has_fired { ("fired", Tone::Warn) } else { ("watch", Tone::Info) };
+    let (words, tone) = if has_fired { ("wakes", Tone::Warn) } else { ("watch", Tone::Info) };
     let label = Text::new(words).tone(tone);
+    let mut arrow = |watcher, watched, bend| {
+        let (tail, head) = if has_fired { (watched, watcher) } else { (watcher, watched) };
+        diagram.arrow(tail, head, bend, tone, false);
+    };
     let Some(target) = target else {
-        diagram.arrow((from.x, TOP - 15), (WIDTH / 2 + (from.x - WIDTH / 2) / 3, PARENT + 1), 0, tone, false);
+        arrow((from.x, TOP - 15), (WIDTH / 2 + (from.x - WIDTH / 2) / 3, PARENT + 1), 0);
         return diagram.text((from.x, TOP - 8), Align::Center, label);
     };
     let distance = (from.x - target.x).abs() / pitch;
     let (inset, rise) = if distance > 1 { (0, 25) } else { (pitch / 8, 9) };
-    diagram.arrow((from.x - inset, TOP), (target.x + inset, TOP - 1), -rise, tone, false);
+    arrow((from.x - inset, TOP - 1), (target.x + inset, TOP - 1), -rise);
     // Longer arrows can share their midpoint with another one.
     if distance <= 2 {
         diagram.text(((from.x + target.x) / 2, TOP - rise - 7), Align::Center, label);

@@ -35,7 +35,8 @@ pub(super) fn scene(moment: &Moment<'_, ZooKeeperReads>) -> Scene {
         .tier([admin(moment), shop(moment)])
         .link(LEADER, FOLLOWER)
         .link(OFFICE, LEADER)
-        .link(SHOP, FOLLOWER);
+        .link(SHOP, FOLLOWER)
+        .keep_messages(2);
     let conclusion = match moment.world.node(SHOP).process.shop().and_then(|shop| shop.seen.last()) {
         Some((_, price)) => {
             let tone = if *price == leader.price() { Tone::Good } else { Tone::Warn };
@@ -56,7 +57,7 @@ fn zxid(server: &Server) -> String {
 
 fn primary(leader: &Server) -> Card {
     let card = Card::node(LEADER).badge(zxid(leader)).row("/price", euros(leader.price()).large());
-    card.text(Text::muted("Each write gets the next transaction ID (zxid)."))
+    card.text(Text::muted("zxid: the transaction ID of the latest write applied"))
 }
 
 fn replica(leader: &Server, follower: &Server) -> Card {
