@@ -453,3 +453,20 @@ fn renew_refuses_a_project_whose_configuration_cannot_be_read() {
         .unwrap();
     assert_eq!(output.status.code(), Some(2));
 }
+
+#[test]
+fn a_hugo_draft_without_a_title_is_not_published() {
+    for draft in [
+        "{\n\"draft\": true\n}\nSecret\n",
+        "\n---\ndraft: true\n---\nSecret\n",
+        "\n+++\ndraft = true\n+++\nSecret\n",
+    ] {
+        let files = [
+            ("hugo.toml", "title = \"Site\"\n"),
+            ("content/_index.md", "# Home\n"),
+            ("content/secret.md", draft),
+        ];
+        let built = build_with(&files, &[]);
+        assert!(built.has("index.html") && !built.has("secret/index.html"), "{draft:?}");
+    }
+}

@@ -148,25 +148,32 @@ fn colon(text: &str, place: &Range<usize>) -> Option<String> {
     is_bare.then(|| format!("a value with a colon needs quotes: `{key}: \"{}\"`", value.replace('"', "\\\"")))
 }
 
+/// The keys that distinguish JSON front matter from a page that starts with a brace.
+const TELLTALE_KEYS: [&str; 2] = ["title", "draft"];
+
 /// The fence's mark, the range between the fences, and the offset behind them.
 fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     // Hugo reads JSON, too, which is YAML.
     if text.starts_with("{\n") {
         let end = text.find("\n}")? + 2;
-        return yaml(&text[..end]).is_ok_and(|values| values.contains_key("title")).then_some((
-            "---",
-            0..end,
-            end,
-        ));
+        return yaml(&text[..end])
+            .is_ok_and(|values| TELLTALE_KEYS.iter().any(|key| values.contains_key(*key)))
+            .then_some(("---", 0..end, end));
     }
     let blank = text.len() - text.trim_start().len();
     let mark = ["---", "+++"].into_iter().find(|mark| text[blank..].starts_with(mark))?;
     // TOML may begin on the line of its mark.
     let is_begun = text.starts_with("+++ ") && text.lines().next()?.contains('=');
     let start = if is_begun { mark.len() } else { blank + text[blank..].find('\n')? + 1 };
-    // Hugo allows blank lines above it. For all others that is a rule, but no title follows one.
+    // Hugo allows blank lines above it. For other tools that is a thematic break, which no `title` or `draft` key follows.
     if text[..start].trim() != mark
-        || blank > 0 && !text[start..].split(mark).next()?.lines().any(|line| line.starts_with("title"))
+        || blank > 0
+            && !text[start..].split(mark).next()?.lines().any(|line| {
+                line.starts_with("title")
+                    || line
+                        .strip_prefix("draft")
+                        .is_some_and(|rest| rest.trim_start().starts_with([':', '=']))
+            })
     {
         return None;
     }
