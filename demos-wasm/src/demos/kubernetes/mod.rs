@@ -106,7 +106,8 @@ impl Demo for Kubernetes {
         id: "kubernetes",
         title: "Kubernetes: controllers, caches and node failures",
         summary: "Partition a node, crash the controller or scale the payment service, and compare desired, observed and actual state. \
-                  One controller stands in for the scheduler and all built-in controllers.",
+                  One controller stands in for the scheduler and all built-in controllers. It also polls the API server, whereas a real \
+                  controller resumes its watch. Pods start and stop instantly, and are never Pending.",
         source: "Kubernetes documentation: Controllers, Nodes, API Concepts",
     };
     const VERSION: u32 = 3;

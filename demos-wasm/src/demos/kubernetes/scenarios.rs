@@ -295,7 +295,8 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
     }],
     answer: "A controller acts on its cache, which can lag behind the API server. The mistake doesn’t last, because the next round of \
              reconciliation corrects it.",
-    now_try: "Turn off the rule “version” and replay with a few seeds. Sometimes a status update overwrites the deletion.",
+    now_try: "Turn off the rule “version” and replay with a few seeds. In this model, a status update can then overwrite the deletion. \
+              The real API server never lets an update undo a deletion.",
     opening: has_opened,
     cues: &[
         Cue {

@@ -103,7 +103,8 @@ impl Demo for ZooKeeper {
         id: "zookeeper",
         title: "ZooKeeper: a queue for a lock",
         summary: "Crash the lock holder or a waiting client, and see which clients wake up. The ensemble is drawn as one server, and the \
-                  session timeout is shortened to 800 ms.",
+                  session timeout is shortened to 800 ms. These clients stop using the lock when they are disconnected; your own code \
+                  must do the same, because ZooKeeper won’t stop it.",
         source: "Hunt, Konar, Junqueira and Reed, ZooKeeper, USENIX ATC 2010, §2.4",
     };
     const VERSION: u32 = 3;

@@ -94,7 +94,8 @@ impl Demo for ZooKeeperReads {
         id: "zookeeper-reads",
         title: "ZooKeeper: reading from a follower",
         summary: "Let a follower fall behind, read from it, and use sync to get the latest price. The second follower, which completes \
-                  the leader’s quorum, is not drawn.",
+                  the leader’s quorum, is not drawn. A real follower stops serving clients once it loses the leader; this one continues, \
+                  and its sessions never expire.",
         source: "Hunt, Konar, Junqueira and Reed, ZooKeeper, USENIX ATC 2010, §2.3 and §4.4",
     };
     const VERSION: u32 = 3;
