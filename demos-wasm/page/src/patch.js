@@ -410,7 +410,9 @@ function demoWatch(root) {
   [picture, ...strip.children].forEach((part) => sizes.observe(part));
   // Before the demo hears of it, and what was pressed may be gone.
   root.addEventListener("click", ({ target }) => {
-    demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
+    // A mission starts with its task in view.
+    const isMission = target.closest("[data-do^='mission:']");
+    demoWatched = (picture.contains(target) || strip.contains(target)) && !isMission ? root : null;
     requestAnimationFrame(follow);
   }, true);
   // The same listener twice is one.
