@@ -121,7 +121,8 @@ fn a_phone_has_little_to_wait_for_and_to_lay_out() {
 fn the_style_of_demos_is_linked_once_and_delays_nothing_above_the_first_demo() {
     let is_of_demos = |url: &&str| url.contains("assets/demo-");
     let mut met = 0;
-    for page in pages() {
+    // The playground's own layout is in that style sheet.
+    for page in pages().filter(|page| !page.starts_with("playground/")) {
         let html = text(page);
         let links = quoted(html, LINK);
         let Some((before, _)) = html.split_once("<figure class=\"demo\"") else {

@@ -154,8 +154,8 @@ fn scripts_of(name: &str) -> usize {
 fn a_page_loads_only_what_opens_search_and_that_is_small() {
     assert!(scripts_of("search-open") <= 1_600);
     for (name, bytes) in book().files.iter().filter(|(name, _)| name.ends_with("index.html")) {
-        // A demo alone, for pages of others, has nothing to search.
-        if name.starts_with("embed/") {
+        // A page that shows one demo alone has nothing to search.
+        if name.starts_with("embed/") || name.starts_with("playground/") && name != "playground/index.html" {
             continue;
         }
         let html = String::from_utf8_lossy(bytes);
