@@ -61,5 +61,5 @@ function demoFollow(host, at) {
     layers.scrollLeft += Math.max(0, part.getBoundingClientRect().right - layers.getBoundingClientRect().right + 30);
   }
   const to = at && at.closest("[role=button][tabindex]") && host.querySelector("[data-focus]");
-  if (to && to !== at) to.focus();
+  if (to && to !== at) to.focus({ preventScroll: demoPulled && !demoPulled.done });
 }
