@@ -124,8 +124,15 @@ impl Network {
         let recent =
             stage.log.messages().take(RECENT_MESSAGES).map(|(_, flight, _)| (flight.from, flight.to));
         let in_flight = stage.cluster.flights().into_iter().map(|(_, from, to)| (from, to));
+        // On a ring all nodes are peers, so a partition shows before any message has run into it.
+        let peers = self.tiers.first().filter(|_| self.ring_radius.is_some());
+        let peers =
+            || peers.into_iter().flatten().filter_map(|card| card.node).filter(|node| !node.is_client());
+        let all = peers().flat_map(|a| peers().map(move |b| (a, b)));
+        let is_cut =
+            |&(a, b): &(NodeId, NodeId)| a != b && !stage.hides(a, b) && !stage.log.is_connected(a, b);
         let mut pairs = Vec::new();
-        for (a, b) in self.links.iter().copied().chain(recent).chain(in_flight) {
+        for (a, b) in self.links.iter().copied().chain(recent).chain(in_flight).chain(all.filter(is_cut)) {
             let pair = (a.min(b), a.max(b));
             let is_drawn = |id| self.nodes().any(|node| node == id);
             if self.shows_messages && a != b && is_drawn(a) && is_drawn(b) && !pairs.contains(&pair) {

@@ -184,7 +184,7 @@ fn causal_memory_lies_strictly_between_sequential_and_pram() {
     assert_eq!(strongest("0w0.1.1.2-0r1.n.3.4-1w1.1.1.2-1r0.n.3.4"), Some(Model::Causal));
 }
 
-/// Climbs towards what costs most, for each model. `benches/README.md` says how long such histories take in a browser.
+/// Climbs towards what costs most, for each model. `docs/performance.md` says how long such histories take in a browser.
 #[test]
 fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
     let mut generator = Generator::new(3);
