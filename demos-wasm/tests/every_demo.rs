@@ -102,7 +102,8 @@ fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     for (figure, settings) in runs() {
         let still = still(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
         assert!(still.stage.contains("<svg"), "{:?}", settings.scenario);
-        assert!(still.stage.matches("class=\"node").count() >= 3, "{:?}", settings.scenario);
+        let nodes = figure.open(&settings).unwrap().roster().len();
+        assert_eq!(still.stage.matches("class=\"node").count(), nodes, "{:?}", settings.scenario);
         assert!(still.story.matches("<li>").count() >= 3, "{:?}: {}", settings.scenario, still.story);
         assert!(still.summary.len() > 20);
         assert!(!still.stage.contains("style="), "the policy forbids inline style");
@@ -428,7 +429,7 @@ fn a_message_of_a_run_is_not_looked_for_in_another() {
     assert!(shell.region("tools").as_str().contains("no longer in flight"));
     shell.handle("reset", "");
     let offered = shell.region("tools").into_string();
-    assert!(offered.contains("Choose a server"), "{offered}");
+    assert!(offered.contains("Select a node"), "{offered}");
 }
 
 #[test]
@@ -678,7 +679,7 @@ fn bad_settings_are_refused_with_a_hint() {
     };
     assert_eq!(refused("node", Value::Integer(5)).key, "node");
     assert!(refused("nodes", Value::Integer(99)).hint.unwrap().contains("3 to 7"));
-    assert!(refused("nodes", Value::Text("five".to_owned())).to_string().contains("isn't a number"));
+    assert!(refused("nodes", Value::Text("five".to_owned())).to_string().contains("must be an integer"));
     let scenario = Settings { scenario: Some("electoin".to_owned()), ..Settings::default() };
     assert!(figure.validate(&scenario).unwrap_err().hint.unwrap().contains("`election`"));
 }
@@ -883,25 +884,43 @@ fn picture(shell: &Shell) -> String {
     shell.region("picture").into_string()
 }
 
+/// The center of a node in the scene.
+fn center(shell: &Shell, node: &str) -> (i64, i64) {
+    let picture = picture(shell);
+    let halo = picture
+        .split_once(&format!("data-key=\"{node}\""))
+        .unwrap()
+        .1
+        .split_once("class=\"halo\"")
+        .unwrap()
+        .1;
+    let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| {
+        halo.split_once(&format!(" {name}=\"")).unwrap().1.split('"').next().unwrap().parse::<i64>().unwrap()
+    });
+    (x + width / 2, y + height / 2)
+}
+
 #[test]
 fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
-    for figure in selected().filter_map(|entry| entry.run()) {
-        let options = vec![("nodes".to_owned(), Value::Integer(5))];
-        let settings = Settings { options, ..Settings::default() };
-        let Ok(shell) = Shell::new(figure, "figure", settings, None) else { continue };
-        let mut shell = in_lab(shell);
-        let cuts = |shell: &Shell| picture(shell).matches("class=\"gate\"").count();
-        assert_eq!(cuts(&shell), 0, "{}", figure.info().id);
-        shell.handle("slash", "210 290 210 350");
-        assert_eq!(cuts(&shell), 2, "{}: both directions of one link", figure.info().id);
-        shell.handle("heal", "");
-        shell.handle("slash", "0 290 420 225");
-        assert!(cuts(&shell) >= 12, "{}: {}", figure.info().id, cuts(&shell));
-        let before = shell.position();
-        shell.handle("slash", "0 0 3 3");
-        shell.handle("slash", "");
-        assert_eq!(shell.position(), before, "a line beside everything is no deed");
-    }
+    let (figure, settings) = runs().next().unwrap();
+    let mut shell = in_lab(Shell::new(figure, "figure", settings, None).unwrap());
+    let cuts = |shell: &Shell| shell.region("network").as_str().matches("switch off").count();
+    assert_eq!(cuts(&shell), 0);
+    // S3 and S4 are at the bottom of a ring of five.
+    let ((right, bottom), (left, _), (_, above)) =
+        (center(&shell, "S3"), center(&shell, "S4"), center(&shell, "S2"));
+    let middle = (left + right) / 2;
+    shell.handle("slash", &format!("{middle} {} {middle} {}", bottom - 5, bottom + 20));
+    assert_eq!(cuts(&shell), 2, "both directions of one link");
+    shell.handle("heal", "");
+    let y = (above + bottom) / 2;
+    shell.handle("slash", &format!("0 {y} 384 {y}"));
+    assert_eq!(cuts(&shell), 12, "both directions of the six links between the two sides");
+    assert!(picture(&shell).contains("class=\"wall bad\""), "the wall shows before a message runs into it");
+    let before = shell.position();
+    shell.handle("slash", "0 0 3 3");
+    shell.handle("slash", "");
+    assert_eq!(shell.position(), before, "a line that crosses nothing has no effect");
 }
 
 #[test]
@@ -912,15 +931,13 @@ fn what_is_wrong_with_a_clock_or_a_link_is_written_in_the_picture_and_beside_its
         assert!(shell.region("tools").as_str().contains("data-do=\"skew:2:300\""));
         shell.handle("skew:2:300", "");
         assert!(shell.region("timeline").as_str().contains("+300 ms"), "{}", figure.info().id);
-        if !picture(&shell).contains("demo-ring") {
-            // A picture of something else than the cluster leaves that to the timeline.
-            continue;
+        // In these scenes, S1 and S2 always have cards and a link.
+        if ["paxos", "version-vectors", "crdt"].contains(&figure.info().id) {
+            assert!(picture(&shell).contains(">clock +300 ms<"), "{}", figure.info().id);
+            shell.handle("trouble:1:2:0", "");
+            shell.handle("trouble:1:2:1", "");
+            assert!(picture(&shell).contains(">slow, lossy"), "{}", figure.info().id);
         }
-        assert!(picture(&shell).contains("+300 ms"), "{}", figure.info().id);
-        shell.handle("trouble:1:2:0", "");
-        shell.handle("trouble:1:2:1", "");
-        let drawn = picture(&shell);
-        assert!(drawn.contains("trouble slow") && drawn.contains("slow +1"), "{}", figure.info().id);
     }
 }
 

@@ -128,7 +128,7 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             } else {
                 let copies = match copies {
                     0 => "No message was duplicated".to_owned(),
-                    _ => format!("The duplicates changed nothing"),
+                    _ => "The duplicates changed nothing".to_owned(),
                 };
                 Judgement::answer(0, format!("{}. {copies}.", all_read(now)))
             }

@@ -246,11 +246,11 @@ fn concurrent_events_each_know_more_of_their_own_process() {
     let stamps = Stamps::of(&diagram);
     assert_eq!(
         words::reason(&diagram, &stamps, event('c'), event('e')),
-        "c ∥ e: c knows 3 events of P1, e only 2; e knows 2 events of P2, c none. No path leads from one to the other."
+        "c ∥ e: c has seen 3 events on P1, but e has seen only 2; e has seen 2 events on P2, but c has seen none. They are concurrent."
     );
     assert_eq!(
         words::reason(&diagram, &stamps, event('h'), event('a')),
-        "h ← a: a comes before b on one process, then e receives what b sent, then e comes before f on one process, then h receives what f sent."
+        "h ← a: a comes before b on the same process, then e receives a message from b, then e comes before f on the same process, then h receives a message from f."
     );
     assert_eq!(words::vector(stamps.vector(event('h'))), "[2,3,2]");
 }

@@ -170,7 +170,10 @@ fn who_was_elected_twice_in_a_term_is_not_called_two_servers() {
     observe(&mut ghost, &servers, 0, before.clone());
     observe(&mut ghost, &servers, 0, before);
     let said = crate::demos::raft::invariants::breach(&ghost, Property::ElectionSafety);
-    assert_eq!(said.as_deref(), Some("S1 was elected twice in term 3, and had forgotten the first time"));
+    assert_eq!(
+        said.as_deref(),
+        Some("S1 was elected twice in term 3, because it lost its record of the first election")
+    );
 }
 
 #[test]
