@@ -15,8 +15,35 @@ from pathlib import Path
 # Corrections may change the state and message types of a protocol, so these are pinned by path only.
 PROTOCOL = re.compile(r"demos::(parts|demos::(?!clocks|consistency|latency|members)\w+)::")
 PRELUDE = set(
-    "Option Result Vec String Box Clone Copy Default Eq PartialEq Ord PartialOrd Send Sync Sized Iterator "
-    "IntoIterator DoubleEndedIterator ExactSizeIterator From Into AsRef Fn FnMut FnOnce FromIterator Extend".split()
+    [
+        "Option",
+        "Result",
+        "Vec",
+        "String",
+        "Box",
+        "Clone",
+        "Copy",
+        "Default",
+        "Eq",
+        "PartialEq",
+        "Ord",
+        "PartialOrd",
+        "Send",
+        "Sync",
+        "Sized",
+        "Iterator",
+        "IntoIterator",
+        "DoubleEndedIterator",
+        "ExactSizeIterator",
+        "From",
+        "Into",
+        "AsRef",
+        "Fn",
+        "FnMut",
+        "FnOnce",
+        "FromIterator",
+        "Extend",
+    ]
 )
 # Rustdoc names the private module that defines a standard item.
 PRIVATE_STD = re.compile(
@@ -161,7 +188,9 @@ def type_names(generics, lifetimes=True):
     names = [
         param["name"]
         for param in generics["params"]
-        if ("lifetime" in param["kind"] and lifetimes) or "const" in param["kind"] or param["kind"].get("type", {}).get("is_synthetic") is False
+        if ("lifetime" in param["kind"] and lifetimes)
+        or "const" in param["kind"]
+        or param["kind"].get("type", {}).get("is_synthetic") is False
     ]
     return f"<{', '.join(names)}>" if names else ""
 
@@ -299,7 +328,11 @@ def pins(crate, id):
         return [f"fn _static() {{ is::<{printer.type(inner['type'])}>(&{path}) }}"]
     if kind == "type_alias" and not is_protocol and UNNAMED not in printer.type(inner["type"]):
         params, own = printer.generics(inner["generics"])[0], path + type_names(inner["generics"])
-        if "resolved_path" in inner["type"] and not inner["generics"]["params"] or kind_of({"inner": inner["type"]})[0] != "function_pointer":
+        if (
+            "resolved_path" in inner["type"]
+            and not inner["generics"]["params"]
+            or kind_of({"inner": inner["type"]})[0] != "function_pointer"
+        ):
             return [f"fn _alias{params}(it: &{own}) {{ is::<{Printer(crate).type(inner['type'])}>(it) }}"]
     return list(trait(crate, path, inner)) if kind == "trait" else []
 

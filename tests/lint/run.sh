@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Lints and type-checks the JavaScript and Python files, except those in exempt.txt, which predate these checks.
+# Usage: tests/lint/run.sh SCRATCH_FOLDER
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+lint=tests/lint
+
+files() {
+  git ls-files --cached --others --exclude-standard "$@" | { grep -vxFf "$lint/exempt.txt" || true; }
+}
+
+npm ci --prefix "$lint" --ignore-scripts --no-audit --no-fund
+python3 -m venv "$1/venv"
+"$1/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$lint/requirements.txt"
+
+files '*.js' '*.mjs' | xargs -r "$lint/node_modules/.bin/eslint" --config "$lint/eslint.config.mjs" --max-warnings 0
+files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023
+files '*.py' | xargs -r "$1/venv/bin/ruff" check --no-cache
+files '*.py' | xargs -r "$1/venv/bin/mypy" --cache-dir "$1/mypy"
