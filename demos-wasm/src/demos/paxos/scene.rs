@@ -61,9 +61,22 @@ fn tallies<'a>(moment: &Moment<'a, Paxos>) -> Vec<Tally<'a>> {
 pub(super) fn scene(moment: &Moment<'_, Paxos>) -> Scene {
     let tallies = tallies(moment);
     let heading = ["ballot", "promises", "value", "accepted by", "result"].map(Text::muted);
-    let table =
-        Card::titled("Proposals").badge("ballot 2.3 is round 2 of S3").min_height(126).columns(heading);
-    let table = tallies.iter().fold(table, |table, tally| table.columns(row(moment, tally)));
+    let key = tallies.last().map(|Tally { ballot, .. }| {
+        format!("ballot {ballot} is round {} of {}", ballot.round, ballot.proposer)
+    });
+    let mut table = Card::titled("Proposals").badge(key.unwrap_or_default()).min_height(126).columns(heading);
+    // The reason for the latest change of value is shown while a row is free.
+    let adopted = tallies.iter().rposition(|tally| tally.requested != tally.proposed);
+    let adopted = adopted.filter(|_| tallies.len() < ROWS);
+    for (index, tally) in tallies.iter().enumerate() {
+        table = table.columns(row(moment, tally));
+        if adopted == Some(index) {
+            let (requested, proposed) = (name(tally.requested), name(tally.proposed));
+            let reason =
+                format!("↑ a promise said “already accepted {proposed}”, which overrides {requested}");
+            table = table.text(Text::new(reason).tone(Tone::Warn));
+        }
+    }
     Scene::new()
         .with(Text::new("Who gets the last lamp?").bold())
         .with(acceptors(moment))
