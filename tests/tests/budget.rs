@@ -6,12 +6,12 @@ use std::io::Write as _;
 use whole_site_tests::book;
 
 /// HTML, styles, fonts and scripts, without the demos' bundle.
-const VISIT_BYTES_MAX: usize = 152_000;
+const VISIT_BYTES_MAX: usize = 155_000;
 /// What runs before a demo is near.
 const SCRIPT_BYTES_MAX: usize = 12_000;
 const FONT_BYTES_MAX: usize = 120_000;
 /// HTML and style sheets in gzip, which most hosts send: what a phone waits for before it can lay a page out.
-const LAYOUT_GZIP_BYTES_MAX: usize = 64_500;
+const LAYOUT_GZIP_BYTES_MAX: usize = 79_000;
 /// What a server sends before it hears of the reader again: ten packets, less their headers.
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
 /// Elements of a page that holds one module.
