@@ -119,7 +119,7 @@ async function barriers(selector) {
   // tells in more words and another order. So the label is what that name has to begin with.
   const beginsWithItsLabel = ({ target }) => {
     const node = document.querySelector(target.at(-1));
-    const label = node.matches('.demo-ring .node') && node.querySelector('.name')?.textContent;
+    const label = node.matches(':is(.demo-ring, .demo-scene) .node') && node.querySelector('.demo-ring .name, .demo-scene text')?.textContent;
     return Boolean(label) && node.getAttribute('aria-label').startsWith(label);
   };
   for (const violation of violations.filter(({ id }) => id === 'label-content-name-mismatch')) {
