@@ -14,6 +14,7 @@ use site_gen::config::Config;
 use site_gen::model::{Page, PageKind, Site, module_number};
 use site_gen::parse::{DemoFence, Document, Fence, Heading, Link, ParseOptions, parse};
 use site_gen::source::SourceTree;
+use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use tempfile::TempDir;
 use whole_site_tests::{repository, required_in_ci};
 
@@ -114,6 +115,14 @@ fn lines_with_places(text: &str) -> impl Iterator<Item = (Range<usize>, &str)> {
         *start = place.end;
         Some((place, line))
     })
+}
+
+/// Notes never fail a build, not even with `--strict`, so only this test catches an outdated saved run or a wrong reading time.
+#[test]
+fn check_reports_nothing_for_the_book_not_even_a_note() {
+    let options = BuildOptions { demos: DemoMode::None, ..BuildOptions::new(repository().join("site.toml")) };
+    let diagnostics = generate(&options, &Silent).unwrap().report.diagnostics;
+    assert!(diagnostics.is_empty(), "{}", site_gen::diagnostic::for_people(&diagnostics, false).join("\n\n"));
 }
 
 // ---------------------------------------------------------------- the index

@@ -215,11 +215,11 @@ fn a_wrong_answer_looks_wrong_and_a_mission_counts_when_it_is_done_and_not_only_
         clocks.until_says("story", "Not quite. ").await;
         assert_eq!(browser.script(&looks_like(0, ".verdict.is-wrong")).await, true);
         clocks.click("choose:1").await;
-        clocks.until_says("story", "Right. ").await;
+        clocks.until_says("story", "Correct. ").await;
         assert_eq!(browser.script(&looks_like(1, ".verdict.is-right")).await, true);
         clocks.click("mission:uncaused-order").await;
         clocks.click("show").await;
-        clocks.until_says("story", "Done. ").await;
+        clocks.until_says("story", "Mission complete. ").await;
         let counts = "Object.values(localStorage).join().includes('uncaused-order')";
         assert_eq!(browser.script(&format!("return {counts}")).await, false, "it was only watched");
         for command in ["undo", "undo", "grow:0", "grow:0"] {
@@ -239,24 +239,24 @@ fn events_and_messages_are_drawn_moved_and_taken_back_by_mouse_and_by_finger() {
             let before = clocks.drawn().await;
             // a → c, from one event that is there to another.
             browser.drag(&dot(0), &dot(2), by_finger).await;
-            clocks.until_says("said", "a sends a message, c receives it: a → c.").await;
+            clocks.until_says("said", "Added a message from a to c.").await;
             assert!(clocks.link().await.ends_with("M0-2M3-4"), "{}", clocks.link().await);
             clocks.tap(0).await;
             clocks.tap(3).await;
             clocks.until_says("why", "a → d").await;
             clocks.click("let-go").await;
             clocks.click("undo").await;
-            clocks.until_says("said", "Taken back").await;
+            clocks.until_says("said", "Undone: ").await;
             assert!(clocks.drawn().await == before, "undo, by finger: {by_finger}");
             // Along its own line: to where the cut goes through it.
             clocks.click("cut").await;
             browser.drag(&dot(0), &handle(0), by_finger).await;
-            clocks.until_says("said", "a moves to ").await;
+            clocks.until_says("said", "Moved a to ").await;
             browser.expect_no_complaint("drawing").await;
         }
         let clocks = Clocks::open(&browser, &page(&server)).await;
         browser.click(&format!("{FIGURE} .band[data-do=\"add:2\"]")).await;
-        clocks.until_says("said", "f happens on P3 at ").await;
+        clocks.until_says("said", "Added f to P3 at ").await;
     });
 }
 
@@ -268,21 +268,21 @@ fn two_events_are_chosen_compared_and_joined_by_keyboard_alone() {
         browser.script(&format!("document.querySelector('{FIGURE} [data-focus]').focus()")).await;
         assert!(clocks.focused().await.starts_with("event a on P1"), "{}", clocks.focused().await);
         browser.press(&Key::Enter.to_string()).await;
-        clocks.until_says("why", "Choose a second event to compare.").await;
+        clocks.until_says("why", "Select a second event to compare them.").await;
         browser.press(&Key::Down.to_string()).await;
         browser.press(&Key::Right.to_string()).await;
         assert!(clocks.focused().await.starts_with("event c on P2"), "{}", clocks.focused().await);
         browser.press(" ").await;
         clocks
-            .until_says("why", "a ∥ c: a knows 1 event of P1, c none; c knows 2 events of P2, a none.")
+            .until_says("why", "a ∥ c: a has seen 1 event on P1, but c has seen none; c has seen 2 events on P2, but a has seen none.")
             .await;
         browser.press("m").await;
-        clocks.until_says("said", "a sends a message, c receives it: a → c.").await;
-        clocks.until_says("why", "a → c: c receives what a sent.").await;
+        clocks.until_says("said", "Added a message from a to c.").await;
+        clocks.until_says("why", "a → c: c receives a message from a.").await;
         browser.press(".").await;
-        clocks.until_says("said", "c moves to 210 ms.").await;
+        clocks.until_says("said", "Moved c to 210 ms.").await;
         browser.press(&Key::Delete.to_string()).await;
-        clocks.until_says("said", "c is gone, and its message with it.").await;
+        clocks.until_says("said", "Deleted c and its message.").await;
         for _ in 0..3 {
             clocks.click("undo").await;
         }
@@ -301,7 +301,7 @@ fn a_shared_link_restores_the_same_document_byte_for_byte() {
         clocks.click("process").await;
         clocks.click("grow:3").await;
         browser.drag(&dot(0), &dot(2), false).await;
-        clocks.until_says("said", "a → c").await;
+        clocks.until_says("said", "Added a message from a to c.").await;
         clocks.unfold("physical").await;
         clocks.paste("\"offset:1\"", "-150").await;
         clocks.until_says("said", "The clock of P2 starts 150 ms behind.").await;
@@ -330,7 +330,9 @@ fn a_cut_is_moved_by_mouse_by_finger_and_by_keyboard_and_judged() {
             .await;
             assert_eq!(clocks.count(".offender").await, 0, "that is the question");
             clocks.click("choose:1").await;
-            clocks.until_says("why", "✗ Not consistent: c receives in it what b has not sent yet").await;
+            clocks
+                .until_says("why", "✗ Inconsistent cut: c receives a message that b has not sent yet")
+                .await;
             assert_eq!((clocks.count(".offender").await, clocks.count(".underway").await), (1, 1));
             // To the right, past b.
             browser.drag(&handle(0), &handle(1), by_finger).await;
@@ -340,7 +342,7 @@ fn a_cut_is_moved_by_mouse_by_finger_and_by_keyboard_and_judged() {
         let clocks = Clocks { browser: &browser };
         browser.script(&format!("document.querySelector('{FIGURE} [data-do=\"cut-to:0\"]').focus()")).await;
         browser.press(&Key::Left.to_string()).await;
-        clocks.until_says("why", "✗ Not consistent").await;
+        clocks.until_says("why", "✗ Inconsistent cut").await;
         clocks.click("mend").await;
         clocks.until_says("why", "✓ Consistent").await;
         browser.expect_no_complaint("the cut").await;
@@ -356,9 +358,9 @@ fn the_quiz_takes_an_answer_before_it_tells() {
             clocks.click("ask").await;
             assert_eq!(clocks.count("[data-region=quiz] .answer").await, 0);
             browser.click(&format!("{FIGURE} [data-region=quiz] button")).await;
-            clocks.until_says("quiz", &format!("of {round} right.")).await;
+            clocks.until_says("quiz", &format!("of {round} correct.")).await;
             let told = clocks.text("quiz").await;
-            assert!(told.contains("Right. ") || told.contains("No. "), "{told}");
+            assert!(told.contains("Correct. ") || told.contains("Not quite. "), "{told}");
         }
         browser.expect_no_complaint("the quiz").await;
     });
@@ -401,15 +403,20 @@ fn what_is_wrong_with_a_log_is_said_with_its_line() {
         clocks.unfold("log").await;
         clocks.paste("log", "asks\nshop {\"shop\":1}\nasks\nshop {\"shop\":1}\n").await;
         clocks.click("draw").await;
-        clocks.until_says("log", "Not drawn: line 3: “shop” has its 1. event here and on line 1;").await;
+        clocks
+            .until_says(
+                "log",
+                "The log was not imported: line 3: event 1 of “shop” appears both here and on line 1;",
+            )
+            .await;
         clocks.paste("expression", "(?<event>.*) (?<host>\\S*) (?<clock>\\{.*").await;
         clocks.click("draw").await;
-        clocks.until_says("log", "The expression can’t be read: ").await;
+        clocks.until_says("log", "The regular expression is invalid: ").await;
         clocks.paste("expression", "(?<host>\\S+) (?<clock>\\{.*\\}) (?<event>.*)").await;
         clocks.paste("log", "shop {\"shop\":1} asks\n\nretry\nstock {\"shop\":1,\"stock\":1} looks\n").await;
         clocks.click("draw").await;
         clocks.until_says("said", "2 processes, 2 events, 1 message.").await;
-        clocks.until_says("log", "1 line doesn’t match the expression and is left out: 3.").await;
+        clocks.until_says("log", "1 line doesn’t match the expression and was skipped: 3.").await;
         browser.expect_no_complaint("a broken log").await;
     });
 }
@@ -448,7 +455,7 @@ fn a_log_of_2_000_events_stays_usable() {
         let tap = browser.script(&touched(".event[data-key=\"12\"]")).await;
         println!("a tap among 2,000 events: {tap}");
         assert!(tap[1].as_u64().unwrap() < 900, "a tap touches only what can be seen: {tap}");
-        clocks.until_says("why", "Before it happened 12, after it 1987; 0 concurrent with it.").await;
+        clocks.until_says("why", "12 events happened before m, 1987 after it, and 0 are concurrent.").await;
         // What comes into sight is drawn.
         let scroll = format!("document.querySelector('{FIGURE} .layers').scrollLeft = 44 * 1000");
         browser.script(&scroll).await;
@@ -487,7 +494,13 @@ fn nothing_but_the_drawing_scrolls_sideways_and_everything_is_large_enough_to_pr
             let scrolls = format!(
                 "const box = document.querySelector('{FIGURE} .layers'); return box.scrollWidth > box.clientWidth"
             );
-            assert_eq!(browser.script(&scrolls).await, json!(true), "the drawing has a box of its own");
+            assert_eq!(browser.script(&scrolls).await, json!(false), "a short diagram is scaled to its box");
+            let extend = format!(
+                "for (let added = 0; added < 30; added++) document.querySelector('{FIGURE} [data-do=\"grow:0\"]').click();
+                 return document.documentElement.scrollWidth <= innerWidth"
+            );
+            assert_eq!(browser.script(&extend).await, json!(true), "{width}: a long diagram widens the page");
+            assert_eq!(browser.script(&scrolls).await, json!(true), "a long diagram scrolls in its own box");
         }
     });
 }

@@ -1,7 +1,7 @@
 //! `raft-election` in the page: by mouse, by keyboard, by link, and the same run as natively.
 
-use demos::figure::REGISTRY;
-use demos::shell;
+use demos::figure::{REGISTRY, Settings};
+use demos::shell::{self, Shell};
 use fantoccini::key::Key;
 use site_gen::serve::{Mount, Server};
 use tempfile::TempDir;
@@ -282,7 +282,7 @@ fn the_module_is_fetched_only_when_a_demo_comes_near() {
         browser
             .script("document.getElementById('raft-election').scrollIntoView({ behavior: 'instant' })")
             .await;
-        browser.until(&format!("{fetched} === 'protocols,raft'")).await;
+        browser.until(&format!("{fetched} === 'coordination,raft'")).await;
     });
 }
 
@@ -335,7 +335,7 @@ fn a_run_in_a_page_opens_with_its_question_and_plays_to_what_it_breaks() {
         let opening = demo.position().await;
         assert!(opening < 10, "{opening}");
         let asked = browser.text(&format!("{} .ask", demo.figure)).await;
-        assert!(asked.contains("Predict") && asked.contains("S2 may say yes"), "{asked}");
+        assert!(asked.contains("Predict") && asked.contains("S2 may vote for every candidate"), "{asked}");
         demo.click("play").await;
         let violation = format!("{} .violation", demo.figure);
         browser.until(&format!("document.querySelector('{violation}')")).await;
@@ -372,9 +372,7 @@ fn the_link_that_is_copied_while_time_passes_is_of_that_moment() {
         browser.until("window.copied").await;
         let copied = browser.script("return window.copied").await;
         assert!(copied.as_str().unwrap().contains(&format!(";t={}", pressed[0])), "{copied} {pressed}");
-        browser
-            .until(&format!("{}.textContent.includes('The link is on the clipboard.')", demo.notice()))
-            .await;
+        browser.until(&format!("{}.textContent.includes('Link copied.')", demo.notice())).await;
     });
 }
 
@@ -394,12 +392,10 @@ fn where_the_clipboard_is_closed_the_link_is_there_to_be_copied_by_hand() {
         browser.until("getSelection().toString().includes('#demo:')").await;
         let (selected, url) = (browser.script("return getSelection().toString()").await, browser.url().await);
         assert_eq!(selected, url.as_str());
-        assert!(browser.text(&format!("{} .notice", demo.figure)).await.contains("Copy the link: "));
+        assert!(browser.text(&format!("{} .notice", demo.figure)).await.contains("Copy this link: "));
         browser.script("document.execCommand = () => true").await;
         demo.click("share").await;
-        browser
-            .until(&format!("{}.textContent.includes('The link is on the clipboard.')", demo.notice()))
-            .await;
+        browser.until(&format!("{}.textContent.includes('Link copied.')", demo.notice())).await;
     });
 }
 
@@ -527,8 +523,8 @@ fn a_field_does_not_keep_what_is_not_in_force() {
         let demo = Demo::open(&browser, &alone(&server, "raft-election")).await;
         let before = browser.script(&format!("return {}.value", demo.has("seed"))).await;
         for (command, value, why) in [
-            ("seed", "-5", "A seed is a whole number"),
-            ("seed", "1e3", "A seed is a whole number"),
+            ("seed", "-5", "The seed must be an integer"),
+            ("seed", "1e3", "The seed must be an integer"),
             ("option:nodes", "999", "is out of range"),
         ] {
             let field = demo.has(command);
@@ -567,7 +563,7 @@ fn a_search_waits_while_nobody_sees_it_and_goes_on_when_somebody_does() {
             }
             before = now;
         }
-        assert!(before.as_str().unwrap().contains("states seen"), "{before}");
+        assert!(before.as_str().unwrap().contains(" states in "), "{before}");
         browser.script("scrollTo({ top: 0, behavior: 'instant' })").await;
         let found = format!(
             "document.querySelector('{} .ask').textContent.includes('Without the rule')",
@@ -590,7 +586,7 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
                  outside.style.cssText = 'position: fixed; top: 0; left: 0; width: 6px; height: 6px'",
             )
             .await;
-        browser.drag(&format!("{} .demo-ring", demo.figure), "#outside", false).await;
+        browser.drag(&format!("{} .demo-scene", demo.figure), "#outside", false).await;
         browser.until(&format!("{} > {before}", demo.position_script())).await;
         assert_eq!(
             browser
@@ -602,5 +598,41 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
             false
         );
         browser.expect_no_complaint("a line out of the demo").await;
+    });
+}
+
+/// Plays every scenario of the demo on the page for a while, crashes a node, plays on, and returns the links that the demo copies.
+const COPY_LINKS: &str = "
+    const links = [];
+    navigator.clipboard.writeText = async (link) => links.push(link);
+    const find = (command) => document.querySelector(`[data-do='${command}']`);
+    const click = (command) => find(command).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    for (const { value } of [...find('scenario').options]) {
+      find('scenario').value = value;
+      find('scenario').dispatchEvent(new Event('change', { bubbles: true }));
+      ['pass', 'pass', 'pass', 'tool:crash', 'select:1', 'pass', 'share'].forEach(click);
+    }
+    return links";
+
+#[test]
+fn a_link_from_the_browser_replays_natively_with_the_same_fingerprint_and_no_notice() {
+    in_browser(|browser| async move {
+        let server = serve();
+        for figure in REGISTRY.iter().filter_map(|entry| entry.run()) {
+            let id = figure.info().id;
+            Demo::open(&browser, &alone(&server, id)).await;
+            let links: Vec<String> = serde_json::from_value(browser.script(COPY_LINKS).await).unwrap();
+            assert_eq!(links.len(), figure.scenarios().len(), "{id}");
+            for link in links {
+                let fragment = link.split_once('#').unwrap().1;
+                assert!(fragment.contains(";fp=") && fragment.contains(";do="), "{fragment}");
+                let mut native = Shell::new(figure, id, Settings::default(), None).unwrap();
+                assert!(native.restore(fragment), "{fragment}");
+                // Replaying within one version compares only half of the fingerprint, so compare the whole link here.
+                assert_eq!(native.fragment(), fragment);
+                let story = native.region("story").into_string();
+                assert!(!story.contains("class=\"notice\""), "{fragment}: {story}");
+            }
+        }
     });
 }

@@ -113,12 +113,12 @@ fn a_question_on_the_way_is_judged_by_the_page_and_offered_again_when_it_was_mis
         browser.click("#_ask-2 li:nth-child(1) .pick").await;
         let told = browser.text("#_ask-2 .outcome").await;
         assert!(
-            told.starts_with("Not quite. It’s only half of it"),
+            told.starts_with("Not quite. Ann had already seen the new address"),
             "only what is said of this choice: {told}"
         );
         browser.click("#_ask-2 li:nth-child(3) .pick").await;
         let told = browser.text("#_ask-2 .outcome").await;
-        assert!(told.starts_with("Right. One cause breaks two promises."), "{told}");
+        assert!(told.starts_with("Right. One stale read violates both guarantees."), "{told}");
         let guess = |value: &str| {
             format!(
                 "const form = document.querySelector('.guess');

@@ -33,6 +33,13 @@ async fn cards(browser: &Browser, to: &str) -> Vec<String> {
     serde_json::from_value(browser.script(&script).await).unwrap()
 }
 
+/// The versions that the first server keeps, as its card in the scene shows them.
+async fn versions(browser: &Browser) -> Vec<String> {
+    let script = "const items = document.querySelectorAll('.demo-scene [data-do=\"select:1\"] .item:not(.dashed)');
+                  return [...items].map((item) => [...item.querySelectorAll('text')].map((text) => text.textContent).join(' '))";
+    serde_json::from_value(browser.script(script).await).unwrap()
+}
+
 /// Puts the focus on an element without touching it otherwise.
 async fn focus(browser: &Browser, selector: &str) {
     let found = browser.script(&format!("const found = document.querySelector('{selector}'); found?.focus({{ preventScroll: true }}); return document.activeElement === found")).await;
@@ -44,33 +51,30 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &server, "version-vectors", "seed=5;scenario=lost-update").await;
-        assert!(region(&browser, "ask").await.contains("Is the milk still there?"));
+        assert!(region(&browser, "ask").await.contains("Is the milk still in the cart?"));
         focus(&browser, "[data-do=next]").await;
         for _ in 0..60 {
-            if region(&browser, "story").await.contains("Your turn:") {
+            if region(&browser, "story").await.contains("Try it:") {
                 break;
             }
             browser.press(ARROW_RIGHT).await;
         }
         let card = region(&browser, "story").await;
-        assert!(
-            card.contains("Your turn:") && card.contains("Invariant violated: freedom from lost updates"),
-            "{card}"
-        );
+        assert!(card.contains("Try it:") && card.contains("Invariant violated: no lost updates"), "{card}");
         assert_eq!(region(&browser, "lamps").await.matches('✗').count(), 2);
-        let bench = region(&browser, "bench").await;
-        assert!(bench.contains("{S1:2} bread") && !bench.contains("{S1:1} milk"), "{bench}");
+        assert_eq!(versions(&browser).await, ["bread [A:2]"]);
+        assert!(region(&browser, "picture").await.contains("lost update"));
         // With dots, the same run keeps both.
         let script = "const field = document.querySelector('[data-do=\"option:mechanism\"]'); field.value = 'dotted'; field.dispatchEvent(new Event('change', { bubbles: true }))";
         browser.script(script).await;
         focus(&browser, "[data-do=next]").await;
         for _ in 0..60 {
-            if region(&browser, "story").await.contains("Your turn:") {
+            if region(&browser, "story").await.contains("Try it:") {
                 break;
             }
             browser.press(ARROW_RIGHT).await;
         }
-        assert!(region(&browser, "bench").await.contains("(S1:1) {} milk(S1:2) {} bread"));
+        assert_eq!(versions(&browser).await, ["milk (A:1) [ ]", "bread (A:2) [ ]"]);
         assert!(!region(&browser, "lamps").await.contains('✗'));
         browser.expect_no_complaint("carts").await;
     });
@@ -99,7 +103,7 @@ fn cards_change_places_arrive_double_and_are_lost_by_mouse_finger_and_keyboard()
             assert_eq!(after[..2], [before[1].clone(), before[0].clone()], "by finger: {by_finger}");
         }
         // A drag is no choice.
-        assert!(!region(&browser, "tools").await.contains("Send twice"));
+        assert!(!region(&browser, "tools").await.contains("Duplicate"));
 
         // By keys alone: choose, earlier, send twice, lose, deliver.
         let row = cards(&browser, "S1").await;
@@ -115,7 +119,7 @@ fn cards_change_places_arrive_double_and_are_lost_by_mouse_finger_and_keyboard()
         focus(&browser, &format!("[data-do=\"deliver:{chosen}\"]")).await;
         browser.press(ENTER).await;
         assert!(!cards(&browser, "S1").await.contains(&chosen));
-        assert!(region(&browser, "now").await.contains("S1 merges what"));
+        assert!(region(&browser, "now").await.contains("Laptop merges the state from"));
 
         // By mouse: onto the receiver it arrives, onto "Lose" it is lost.
         let row = cards(&browser, "S1").await;
@@ -134,11 +138,14 @@ fn a_merge_that_adds_up_breaks_a_lamp_and_the_smallest_history_is_shown() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
         open(&browser, &server, "crdt", "seed=6;scenario=duplicates").await;
-        assert!(!region(&browser, "bench").await.contains("smallest"));
+        assert!(!region(&browser, "bench").await.contains("shortest"));
         browser.click("[data-do=\"option:max\"]").await;
         let bench = region(&browser, "bench").await;
-        assert!(bench.contains("Merging isn’t idempotent") && bench.contains("S1 counts one up"), "{bench}");
-        assert!(bench.contains("a ⊔ a = {S1: 2}, reads 2"), "{bench}");
+        assert!(
+            bench.contains("The merge is not idempotent") && bench.contains("Laptop adds a like"),
+            "{bench}"
+        );
+        assert!(bench.contains("a ⊔ a = {Laptop: 2}, which reads 2"), "{bench}");
         for _ in 0..10 {
             browser.click("[data-do=next]").await;
         }

@@ -2,13 +2,14 @@
 
 use site_gen::Output;
 use site_gen::serve::{Mount, Server};
-use whole_site_tests::browser::{Browser, in_browser};
+use whole_site_tests::browser::{Browser, in_blink_and_webkit, in_browser};
 use whole_site_tests::{book, served};
 
 /// The page that shows a demo alone.
 const PAGE: &str = "embed/raft-election/index.html";
 const FIGURE: &str = "#raft-election";
 const ENTER: &str = "\u{e007}";
+const ESCAPE: &str = "\u{e00c}";
 
 fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
@@ -99,18 +100,18 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
         open(&browser, &format!("{}{PAGE}{run}", server.url())).await;
         press(&browser, "[data-do=\"beside:commit-rule\"]").await;
         let told = region(&browser, "compare").await;
-        assert!(told.contains("So far both runs do the same in all that matters."), "{told}");
+        assert!(told.contains("The two runs match so far."), "{told}");
         browser.script("const speed = document.querySelector('[data-do=speed]'); speed.value = 5; speed.dispatchEvent(new Event('change', { bubbles: true }))").await;
         // From note to note.
         for _ in 0..14 {
             if region(&browser, "compare").await.contains("Invariant violated") {
                 break;
             }
-            browser.click(&format!("{FIGURE} .play")).await;
-            browser.until("document.querySelector('.transport .play').ariaLabel === 'Play'").await;
+            click(&browser, "play").await;
+            browser.until("document.querySelector('[data-do=play]').textContent === 'Play'").await;
         }
         let told = region(&browser, "compare").await;
-        assert!(told.contains("They differ from "), "{told}");
+        assert!(told.contains("The runs diverge at "), "{told}");
         assert!(told.contains("Invariant violated: Leader Completeness"), "there: {told}");
         assert!(!region(&browser, "story").await.contains("Invariant violated"), "and not here");
         press(&browser, ".other [data-do=beside]").await;
@@ -171,7 +172,122 @@ fn the_snippet_shows_the_run_on_a_page_of_another_site() {
         browser.enter_frame().await;
         browser.until(&format!("document.querySelector('{FIGURE}')?.dataset.live === 'true'")).await;
         browser.until(&format!("Number(document.querySelector('{FIGURE}').dataset.position) > 0")).await;
+        browser.open_lab().await;
         play_some(&browser, 1).await;
         browser.expect_no_complaint("the frame").await;
+    });
+}
+
+#[test]
+fn a_link_to_a_demo_in_a_collapsed_section_opens_the_section_and_scrolls_to_the_demo() {
+    in_blink_and_webkit(|browser| async move {
+        let server = serve();
+        let page = format!("{}module-5.2-consensus-and-coordination/index.html", server.url());
+        browser.resize(1_280, 900).await;
+        let figure = "document.getElementById('raft-election-2')";
+        let fragment = |nodes: u8| format!("#demo:raft-election-2:seed=7;nodes={nodes}");
+        let expect_shown = async |nodes: u8| {
+            let shown = format!(
+                "{figure}.closest('details').open && {figure}.querySelectorAll('.demo-scene .node').length === {nodes}
+                 && (({{ top, bottom }}) => top >= 0 && bottom <= innerHeight)({figure}.querySelector('.demo-scene').getBoundingClientRect())"
+            );
+            browser.until(&shown).await;
+            // The neighboring demos start next, and must not push this one out of the window.
+            let url = browser.url().await;
+            assert!(url.contains(&fragment(nodes)), "{url}");
+            browser.until(&shown).await;
+        };
+
+        browser.open(&format!("{page}{}", fragment(4))).await;
+        expect_shown(4).await;
+
+        // The fragment changes before the demo has started, and again afterward.
+        browser.open(&page).await;
+        let state = format!("return [{figure}.closest('details').open, {figure}.dataset.live ?? null]");
+        assert_eq!(browser.script(&state).await, serde_json::json!([false, null]));
+        for nodes in [3, 5] {
+            let follow = format!(
+                "{figure}.closest('details').open = false;
+                 scrollTo({{ top: 0, behavior: 'instant' }});
+                 location.hash = '{}'",
+                fragment(nodes)
+            );
+            browser.script(&follow).await;
+            expect_shown(nodes).await;
+        }
+        browser.expect_no_complaint("a link into a collapsed section").await;
+    });
+}
+
+/// Waits until the demo is in full screen and fills the window, or until it is back in the page.
+async fn until_full_screen(browser: &Browser, is_full: bool) {
+    let condition = format!(
+        "(() => {{
+           const stage = document.querySelector('.demo-stage');
+           const {{ top, left, width, height }} = stage.getBoundingClientRect();
+           const fills = top === 0 && left === 0 && Math.abs(width - innerWidth) < 1 && Math.abs(height - innerHeight) < 1;
+           const isPressed = stage.querySelector('.fullscreen').ariaPressed === 'true';
+           return [fills, isPressed, document.fullscreenElement === stage].every((state) => state === {is_full});
+         }})()"
+    );
+    browser.until(&condition).await;
+}
+
+#[test]
+fn a_simulation_and_an_editor_enter_and_leave_full_screen_by_mouse_and_by_keyboard() {
+    in_browser(|browser| async move {
+        let server = serve();
+        for id in ["raft-election", "clocks"] {
+            browser.open(&format!("{}embed/{id}/index.html", server.url())).await;
+            browser.until("document.querySelector('.demo').dataset.live === 'true'").await;
+            until_full_screen(&browser, false).await;
+            browser.click(".fullscreen").await;
+            until_full_screen(&browser, true).await;
+            // The demo still responds, and the button is reachable in the Lab.
+            browser.click("[data-do=lab]").await;
+            browser.until("document.querySelector('.demo-shell').dataset.lab === 'open'").await;
+            browser.click(".fullscreen").await;
+            until_full_screen(&browser, false).await;
+
+            browser.script("document.querySelector('.fullscreen').focus()").await;
+            for (key, is_full) in [(ENTER, true), (ESCAPE, false), (" ", true), (ENTER, false)] {
+                browser.press(key).await;
+                until_full_screen(&browser, is_full).await;
+            }
+            let has_focus = "return document.activeElement.matches('.fullscreen')";
+            assert_eq!(browser.script(has_focus).await, true, "{id}");
+            browser.expect_no_complaint(id).await;
+        }
+    });
+}
+
+#[test]
+fn a_button_on_a_card_sends_its_request_by_mouse_and_by_keyboard() {
+    in_blink_and_webkit(|browser| async move {
+        let server = serve();
+        browser
+            .open(&format!("{}embed/crdt/index.html#demo:crdt:seed=6;scenario=duplicates", server.url()))
+            .await;
+        browser.until("document.querySelector('.demo').dataset.live === 'true'").await;
+        let like = ".demo-scene [data-do=\"request:2:more\"]";
+        let label = format!("return document.querySelector('{like}').getAttribute('aria-label')");
+        assert_eq!(browser.script(&label).await, "Like on Phone");
+
+        browser.click(like).await;
+        browser.until("document.querySelector('.ask .kicker').textContent === 'Your run'").await;
+        browser.script(&format!("document.querySelector('{like}').focus()")).await;
+        for key in [ENTER, " "] {
+            browser.press(key).await;
+            let has_focus = format!("return document.activeElement.matches('{like}')");
+            assert_eq!(browser.script(&has_focus).await, true, "after {key:?}");
+        }
+
+        // The link lists what the reader did.
+        browser.open_lab().await;
+        let link = browser.script("return document.querySelector('.share textarea[readonly]').value").await;
+        assert_eq!(link.as_str().unwrap().matches("w2-more").count(), 3, "{link}");
+        let selected = "return document.querySelectorAll('.demo-scene .selected').length";
+        assert_eq!(browser.script(selected).await, 0, "the button doesn't select its card");
+        browser.expect_no_complaint("a button on a card").await;
     });
 }

@@ -81,7 +81,9 @@ fn without_script_a_demo_still_shows_its_first_frame_and_its_story() {
         let html = String::from_utf8_lossy(&book().files[page]);
         for figure in html.split("<figure class=\"demo\"").skip(1) {
             let figure = figure.split("</figure>").next().unwrap();
-            assert!(figure.contains("<svg"), "{page} has a demo without a first frame");
+            // The icon of the full-screen button, which comes last, doesn't count.
+            let stage = figure.split("class=\"fullscreen\"").next().unwrap();
+            assert!(stage.contains("<svg"), "{page} has a demo without a first frame");
             assert!(figure.contains("<li"), "{page} has a demo without a story");
         }
     }

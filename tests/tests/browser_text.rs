@@ -43,7 +43,7 @@ async fn play_at(browser: &Browser, speed: &str) {
 /// Waits until nothing is under way, and gives the text that all boxes then have.
 async fn agreed(browser: &Browser) -> String {
     play_at(browser, "8×").await;
-    browser.until(&format!("document.querySelector('{FIGURE} .transport .play').ariaLabel === 'Play'")).await;
+    browser.until(&format!("document.querySelector('{FIGURE} [data-do=play]').textContent === 'Play'")).await;
     play_at(browser, "1×").await;
     let values = values(browser).await;
     assert!(values.iter().all(|value| *value == values[0]), "{values:?}");
@@ -109,7 +109,7 @@ fn what_is_typed_offline_waits_and_both_ends_agree() {
         browser.press("Bob").await;
         assert_eq!(values(&browser).await, ["Hi Ann!", "Hi Bob!"]);
         let told = browser.text(&format!("{FIGURE} .editor .hint")).await;
-        assert!(told.contains("offline") && told.contains("3 not heard by all"), "{told}");
+        assert!(told.contains("offline") && told.contains("3 unsynced"), "{told}");
         click(&browser, "rejoin:1").await;
         assert_eq!(agreed(&browser).await, "Hi AnnBob!");
         browser.expect_no_complaint("offline").await;
@@ -203,7 +203,7 @@ fn undo_takes_back_what_was_done_in_this_box_and_leaves_what_came_from_others() 
         assert_eq!(agreed(&browser).await, "Hi !xyz");
         with_control(&browser, "z").await;
         let told = browser.text(&format!("{FIGURE} .notice")).await;
-        assert!(told.contains("Nothing was done here that could be taken back"), "{told}");
+        assert!(told.contains("There is nothing to undo in this editor."), "{told}");
         browser.expect_no_complaint("undo").await;
     });
 }
@@ -318,7 +318,7 @@ fn the_page_finds_the_anomaly_by_itself() {
         let violation = format!("{FIGURE} .story .violation");
         browser.until(&format!("document.querySelector('{violation}')")).await;
         let card = browser.text(&violation).await;
-        assert!(card.contains("was typed without knowledge of either"), "{card}");
+        assert!(card.contains("concurrently typed") && card.contains("appears between"), "{card}");
         browser.expect_no_complaint("the search").await;
     });
 }
