@@ -7,6 +7,7 @@ mod book;
 mod browser_clocks;
 mod browser_demo;
 mod browser_engines;
+mod browser_labels;
 mod browser_layout;
 mod browser_look;
 mod browser_patch;
