@@ -44,7 +44,8 @@
     const element = node.parentElement;
     if (!node.data.trim() || !isSeen(element)) continue;
     range.selectNodeContents(node);
-    for (const line of range.getClientRects()) {
+    // A range doesn't account for `textLength`.
+    for (const line of (element.hasAttribute("textLength") ? element : range).getClientRects()) {
       // Letters don't fill their line's height.
       const spare = line.height * 0.18;
       const whole = { ...area(line), top: line.top + spare, bottom: line.bottom - spare };
@@ -100,7 +101,9 @@
     // The label around a box is pressed as well.
     const label = control.type === "checkbox" && control.closest("label");
     if (label) ({ width, height } = label.getBoundingClientRect());
-    if (width < 43.5 || height < 43.5) {
+    // A control inside a scene scales with it and has a full-size equivalent among the tools, so WCAG's minimum of 24 applies to it.
+    const least = control.closest(".demo-scene") ? 24 * control.getScreenCTM().a : 43.5;
+    if (width < least || height < least) {
       const name = control.ariaLabel ?? control.textContent.trim();
       complaints.push(`"${name || control.dataset.do}" is ${Math.round(width)} by ${Math.round(height)} pixels`);
     }

@@ -115,7 +115,7 @@ fn hidden(parts: &str) -> String {
              return !seen || !(part.contains(seen) || seen.contains(part));
            }});
            return top < 0 || bottom > innerHeight + 1 || isCovered;
-         }}).map((part) => part.className)"
+         }}).map((part) => part.getAttribute('class') ?? part.textContent)"
     )
 }
 
@@ -127,7 +127,7 @@ fn question_picture_and_main_button_are_in_the_window_together_at_rest() {
             take(&browser, screen).await;
             for demo in ["raft-election", "raft-log", "raft-membership", "version-vectors", "crdt"] {
                 open_alone(&browser, &server, demo).await;
-                let seen = hidden(".ask .question, .demo-ring, .bar .main, .answers button");
+                let seen = hidden(".ask .question, .demo-scene, .bar .main, .answers button");
                 assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}: {demo}");
                 let height =
                     numbers(&browser, "return [document.querySelector('.demo-stage').offsetHeight]").await;
@@ -154,7 +154,7 @@ fn on_a_phone_every_module_has_its_first_question_and_the_choices_on_the_first_s
                 .until("document.querySelector('.prose > figure:first-of-type[data-live] .answers')")
                 .await;
             let seen =
-                hidden("h1, .prose > figure:first-of-type :is(.ask .question, .demo-ring, .answers button)");
+                hidden("h1, .prose > figure:first-of-type :is(.ask .question, .demo-scene, .answers button)");
             assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{page}");
         }
     });
@@ -168,8 +168,40 @@ fn on_a_phone_answers_do_not_float_above_their_question_with_the_lab_open() {
         open(&browser, &format!("{}module-5.3-eventual-consistency/index.html", server.url()), "").await;
         browser.until("document.querySelector('figure[data-live] .answers')").await;
         browser.open_lab().await;
-        let position = "return getComputedStyle(document.querySelector('figure[data-live] .strip')).position";
+        let position =
+            "return getComputedStyle(document.querySelector('figure[data-live] .strip > .bar')).position";
         assert_eq!(browser.script(position).await, "static");
+    });
+}
+
+#[test]
+fn the_lab_shows_scene_timeline_and_state_together_with_one_set_of_playback_controls() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Desk).await;
+        for demo in ["raft-election", "raft-log", "lock", "version-vectors"] {
+            open_alone(&browser, &server, demo).await;
+            press(&browser, "lab").await;
+            let to_answer = "for (let step = 0; step < 900 && !document.querySelector('.story .answer'); step++)
+                  document.querySelector('[data-do=next]').click();
+                const box = (part) => document.querySelector(part).getBoundingClientRect();
+                const count = (command) => document.querySelectorAll(`[data-do=${command}]`).length;
+                return [Math.max(box('.chart').bottom, box('.demo-state').bottom) - box('.demo-scene').top, count('play'), count('seek')]";
+            let measured = numbers(&browser, to_answer).await;
+            // In a chapter, the header takes 60 of the 900 pixels.
+            assert!(measured[0] <= 840.0 && measured[1..] == [1.0, 1.0], "{demo}: {measured:?}");
+        }
+    });
+}
+
+#[test]
+fn on_a_phone_both_text_editors_are_in_view_with_the_scene() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        open_alone(&browser, &server, "crdt-text").await;
+        assert_eq!(browser.script("return document.querySelectorAll('.editor').length").await, 2);
+        assert_eq!(browser.script(&hidden(".demo-scene, .editor")).await, serde_json::json!([]));
     });
 }
 
@@ -334,19 +366,17 @@ fn two_runs_stand_next_to_each_other_on_a_desk_and_one_above_the_other_on_a_phon
         in_browser(|browser| async move {
             let server = serve();
             take(&browser, screen).await;
-            for (demo, picture) in [("crdt-text", ".tree"), ("raft-election", ".demo-ring")] {
+            for demo in ["crdt-text", "raft-election"] {
                 open_alone(&browser, &server, demo).await;
                 browser.open_lab().await;
                 browser.script("document.querySelector('[data-do^=\"beside:\"]').click()").await;
                 browser.until("document.querySelector('.other')").await;
                 let places = numbers(
                     &browser,
-                    &format!(
                         "const box = (part) => document.querySelector(part).getBoundingClientRect();
-                         const [here, there, story] = ['.picture > {picture}', '.other > {picture}', '.story'].map(box);
+                         const [here, there, story] = ['.picture > .demo-scene', '.other > .demo-scene', '.story'].map(box);
                          return [there.left - here.left, there.left - here.right, there.top - here.top,
-                                 there.top - here.bottom, there.width - here.width, story.top - here.bottom]"
-                    ),
+                                 there.top - here.bottom, there.width - here.width, story.top - here.bottom]",
                 )
                 .await;
                 let &[indented, gap, lower, below, wider, story] = places.as_slice() else {
@@ -450,7 +480,7 @@ fn a_demo_on_paper_can_be_read_and_holds_nothing_to_press() {
                 &browser,
                 &format!(
                     "const figure = document.querySelector('figure[data-demo={demo}]');
-                     const texts = [...figure.querySelectorAll('.demo-ring text')].filter((text) => text.textContent);
+                     const texts = [...figure.querySelectorAll('svg text')].filter((text) => text.textContent);
                      const sizes = texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a);
                      const story = parseFloat(getComputedStyle(figure.querySelector('.demo-story li, .demo-story')).fontSize);
                      const body = parseFloat(getComputedStyle(document.querySelector('.prose')).fontSize);
@@ -476,15 +506,15 @@ const KINDS: &str =
     "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"])')]
   .filter((figure) => figure.checkVisibility()).map((figure) => figure.dataset.demo)";
 
-/// Answers the question of `figure` with half of its picture under the strip, goes on to the verdict, and says where the picture wasn't
-/// between the header and the strip, and whether the page moved after the reader had scrolled.
+/// Answers the question of `figure`, plays it with half of its picture below the window, goes on to the verdict, and says where the picture wasn't
+/// between the header and the playback bar, and whether the page moved after the reader had scrolled.
 const PLAYED: &str = "
   const part = (name) => figure.querySelector('.demo-shell > ' + name);
-  const [picture, strip] = [part(':is(.picture, .layers)'), part('.strip')];
+  const [picture, bar] = [part(':is(.picture, .layers)'), part('.strip > .bar')];
   const frames = async (count) => { while (count--) await new Promise(requestAnimationFrame); };
   const cover = () => {
     const { top, height } = picture.getBoundingClientRect();
-    scrollBy({ top: top + height / 2 - innerHeight + strip.offsetHeight, behavior: 'instant' });
+    scrollBy({ top: top + height / 2 - innerHeight + bar.offsetHeight, behavior: 'instant' });
   };
   const press = (selector) => figure.querySelector(selector)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   const key = (key) => part('.strip').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
@@ -492,17 +522,21 @@ const PLAYED: &str = "
   const look = async (when) => {
     await frames(3);
     const header = document.querySelector('.site-header').getBoundingClientRect().bottom;
-    const [{ top, bottom }, foot] = [picture.getBoundingClientRect(), strip.getBoundingClientRect().top];
+    const [{ top, bottom }, foot] = [picture.getBoundingClientRect(), Math.min(innerHeight, bar.getBoundingClientRect().top)];
     // What is too high for the room begins at its top.
     const isSeen = top >= header - 2 && (bottom <= foot + 2 || (top <= header + 2 && foot - top >= 250));
     if (!isSeen) wrong.push(`${when}: ${[header, top, bottom, foot].map(Math.round)}`);
   };
   const note = () => figure.querySelector('.story .note')?.textContent;
   const isOver = () => figure.querySelector('.story :is(.verdict, .answer)');
-  cover();
-  // A mark on a line isn't pressed.
+  // The answers are below the picture, so a reader has scrolled to them.
+  (figure.querySelector('.answers') ?? picture).scrollIntoView({ block: 'end', behavior: 'instant' });
+  scrollBy({ top: bar.offsetHeight, behavior: 'instant' });
   if (press('.answers button, .choosing [data-do^=\"select:\"]')) await look('answered');
-  if (!isOver()) press('[data-key=main]');
+  if (!isOver()) {
+    cover();
+    press('[data-key=main]');
+  }
   for (let step = 0; step < 3000 && !isOver(); step++) {
     const was = note();
     if (picture.matches('.picture')) key('ArrowRight');

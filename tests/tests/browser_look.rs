@@ -33,13 +33,14 @@ async fn open(browser: &Browser, server: &Server, id: &str) {
     browser.until("document.querySelector('figure.demo')?.dataset.live === 'true'").await;
 }
 
-/// Shows the page of a demo in a frame of any width, which a window can't have.
+/// Shows the page of a demo in a frame of any width, which a window can't have. The frame is tall enough that the sticky playback
+/// bar stays in its place.
 async fn open_framed(browser: &Browser, server: &Server, id: &str) {
     let url = format!("{}embed/{id}/index.html", server.url());
     browser.open(&url).await;
     let frame = format!(
         "const frame = document.createElement('iframe'); frame.src = '{url}';
-         frame.style.cssText = 'width: 1440px; max-width: none; height: 900px';
+         frame.style.cssText = 'width: 1440px; max-width: none; height: 2000px';
          document.body.replaceChildren(frame)"
     );
     browser.script(&frame).await;
@@ -188,13 +189,17 @@ fn the_look_at_a_demo_sees_what_is_wrong() {
                 "const figure = frames[0].document.querySelector('figure.demo');
                  const lab = figure.querySelector('[data-do=lab]');
                  if (lab.ariaExpanded === 'false') lab.click();
+                 figure.querySelector('details.scenario').open = true;
                  {how};
                  const look = {LOOK};
                  return look(figure)"
             )
         };
         for (how, what) in [
-            ("figure.querySelector('.node .caption').setAttribute('y', 0)", "overlap"),
+            (
+                "const label = figure.querySelector('.node text'); label.after(label.cloneNode(true))",
+                "overlap",
+            ),
             ("figure.querySelector('.ask').style.cssText = 'height: 50px; overflow: hidden'", "cut off"),
             (
                 "figure.querySelector('[data-do=reset]').style.minHeight = '20px'; figure.querySelector('[data-do=reset]').style.height = '20px'",
@@ -202,7 +207,7 @@ fn the_look_at_a_demo_sees_what_is_wrong() {
             ),
             ("figure.querySelector('[data-do=scenario]').style.width = '60px'", "in its menu"),
             (
-                "figure.querySelector('.title').style.cssText = 'position: relative; left: 1500px'",
+                "figure.querySelector('.question').style.cssText = 'position: relative; left: 1500px'",
                 "out of sight",
             ),
         ] {
@@ -344,7 +349,7 @@ fn without_motion_a_run_goes_event_by_event() {
                 "const figure = document.querySelector('figure.demo');
                  window.moments = new Set();
                  const note = () => { moments.add(figure.dataset.position + ' ' + figure.querySelector('.clock').textContent); requestAnimationFrame(note) };
-                 setInterval(() => document.querySelector('.transport [aria-label=Play]')?.click(), 50);
+                 setInterval(() => { const main = figure.querySelector('.bar .main'); if (main.textContent === 'Play') main.click() }, 50);
                  requestAnimationFrame(note)",
             )
             .await;
@@ -373,11 +378,11 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
     in_browser(|browser| async move {
         let server = serve();
         open(&browser, &server, "raft-election").await;
-        let gates = "document.querySelectorAll('.picture .gate').length";
+        let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // From the middle, past S1, to the title above.
-        browser.drag(&format!("{FIGURE} .demo-ring"), &format!("{FIGURE} .question"), false).await;
-        browser.until(&format!("{gates} >= 2")).await;
+        // From the corner of the table, between S3 and the others, to the words beside the scene.
+        browser.drag(&format!("{FIGURE} .demo-scene > g > text"), &format!("{FIGURE} .kicker"), false).await;
+        browser.until(&format!("{gates} >= 1")).await;
         assert_eq!(
             browser.script("return document.querySelector('.slash').hasAttribute('x1')").await,
             false,
@@ -396,14 +401,16 @@ fn what_is_pressed_can_be_read_under_the_mouse() {
         open(&browser, &server, "raft-election").await;
         browser.open_lab().await;
         browser
-            .script("document.querySelector('[data-do=\"link:1:2\"]').dispatchEvent(new MouseEvent('click', { bubbles: true }))")
+            .script("// A link is drawn once it has carried a message.
+                 for (let step = 0; step < 50 && !document.querySelector('.link'); step++) document.querySelector('[data-do=next]').click();
+                 document.querySelector('.link').dispatchEvent(new MouseEvent('click', { bubbles: true }))")
             .await;
         // The mouse stays where it has clicked.
-        browser.click("[data-do=\"trouble:1:2:0\"]").await;
-        browser.until("document.querySelector('[data-do=\"trouble:1:2:0\"]').ariaPressed === 'true'").await;
+        browser.click("[data-do^=trouble]").await;
+        browser.until("document.querySelector('[data-do^=trouble]').ariaPressed === 'true'").await;
         let colours = browser
             .script(
-                "const look = getComputedStyle(document.querySelector('[data-do=\"trouble:1:2:0\"]:hover'));
+                "const look = getComputedStyle(document.querySelector('[data-do^=trouble]:hover'));
                  return [look.color, look.backgroundColor]",
             )
             .await;
@@ -412,7 +419,12 @@ fn what_is_pressed_can_be_read_under_the_mouse() {
 }
 
 /// Families of marks that mean different things: what they are drawn in, and their classes.
-const FAMILIES: [(&str, &[&str]); 5] = [
+const FAMILIES: [(&str, &[&str]); 7] = [
+    (
+        "<svg class='demo-scene'><g class='node CLASS'><rect class='card'/></g></svg>",
+        &["", "crashed", "paused", "filled"],
+    ),
+    ("<svg class='demo-scene'><path class='wire CLASS'/></svg>", &["", "cut", "troubled"]),
     (
         "<svg class='demo-ring'><g class='node CLASS'><circle class='disc'/></g></svg>",
         &["follower", "candidate", "leader", "crashed", "paused", "outsider", "follower asking"],
@@ -475,11 +487,17 @@ fn marks_differ_by_shape_and_not_by_colour_alone_in_the_readers_own_colours_too(
 /// What a colour stands for: a rule of the style sheet may use it only where its selector, or the property it sets, has one
 /// of these words.
 const MEANINGS: [(&str, &[&str]); 7] = [
-    ("leader", &["leader"]),
+    ("leader", &["leader", "good"]),
     ("candidate", &["candidate", "asking"]),
     ("crashed", &["crashed"]),
     ("vote", &["ask", "yes", "maybe", "vote"]),
-    ("ok", &["lamp", "answer", "switch", "start", "right", "holds", "verdict"]),
+    (
+        "ok",
+        &[
+            "lamp", "answer", "switch", "start", "right", "holds", "verdict", "instant", "point", "written",
+            "second",
+        ],
+    ),
     (
         "bad",
         &[
@@ -497,10 +515,30 @@ const MEANINGS: [(&str, &[&str]); 7] = [
             "lamp",
             "wrong",
             "offender",
+            "bad",
+            "backward",
+            "invalid",
+            "objection",
+            "fails",
             "verdict",
         ],
     ),
-    ("warn", &["trouble", "troubled", "fault", "paused", "notice", "flash", "small", "held", "slow"]),
+    (
+        "warn",
+        &[
+            "trouble",
+            "troubled",
+            "fault",
+            "paused",
+            "notice",
+            "flash",
+            "small",
+            "held",
+            "slow",
+            "warn",
+            "straggler",
+        ],
+    ),
 ];
 
 #[test]
