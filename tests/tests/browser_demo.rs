@@ -583,7 +583,9 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
             .script(
                 "const outside = document.body.appendChild(document.createElement('div'));
                  outside.id = 'outside';
-                 outside.style.cssText = 'position: fixed; top: 0; left: 0; width: 6px; height: 6px'",
+                 // From the middle of the scene, the line runs up through the ring and passes left of S1.
+                 const { left, width } = document.querySelector('.demo-scene').getBoundingClientRect();
+                 outside.style.cssText = `position: fixed; top: 0; left: ${left + width / 4}px; width: 6px; height: 6px`",
             )
             .await;
         browser.drag(&format!("{} .demo-scene", demo.figure), "#outside", false).await;

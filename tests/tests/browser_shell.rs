@@ -273,7 +273,9 @@ fn a_button_on_a_card_sends_its_request_by_mouse_and_by_keyboard() {
         let label = format!("return document.querySelector('{like}').getAttribute('aria-label')");
         assert_eq!(browser.script(&label).await, "Like on Phone");
 
-        browser.click(like).await;
+        // WebKit's driver refuses to click an SVG group, so press and release the mouse button over it.
+        let outline = format!("{like} .box");
+        browser.drag(&outline, &outline, false).await;
         browser.until("document.querySelector('.ask .kicker').textContent === 'Your run'").await;
         browser.script(&format!("document.querySelector('{like}').focus()")).await;
         for key in [ENTER, " "] {

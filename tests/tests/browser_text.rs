@@ -241,7 +241,7 @@ fn what_is_being_composed_stays_untouched_until_it_is_settled() {
              fire(new CompositionEvent('compositionstart', {{ bubbles: true }}));
              box.setRangeText('k', 3, 3, 'end');
              fire(new InputEvent('input', {{ bubbles: true, isComposing: true }}));
-             document.querySelector('{FIGURE} [data-do=\"select:2\"]').click();
+             document.querySelector('{FIGURE} [data-do=\"select:2\"]').dispatchEvent(new MouseEvent('click', {{ bubbles: true }}));
              const between = [...document.querySelectorAll('[data-dots]')].map((box) => box.value);
              box.setRangeText('か', 3, 4, 'end');
              fire(new InputEvent('input', {{ bubbles: true, isComposing: true }}));
