@@ -40,7 +40,7 @@ async fn open_framed(browser: &Browser, server: &Server, id: &str) {
     browser.open(&url).await;
     let frame = format!(
         "const frame = document.createElement('iframe'); frame.src = '{url}';
-         frame.style.cssText = 'width: 1440px; max-width: none; height: 2000px';
+         frame.style.cssText = 'width: 1440px; max-width: none; height: 4000px';
          document.body.replaceChildren(frame)"
     );
     browser.script(&frame).await;
