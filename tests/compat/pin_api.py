@@ -14,37 +14,35 @@ from pathlib import Path
 
 # Corrections may change the state and message types of a protocol, so these are pinned by path only.
 PROTOCOL = re.compile(r"demos::(parts|demos::(?!clocks|consistency|latency|members)\w+)::")
-PRELUDE = set(
-    [
-        "Option",
-        "Result",
-        "Vec",
-        "String",
-        "Box",
-        "Clone",
-        "Copy",
-        "Default",
-        "Eq",
-        "PartialEq",
-        "Ord",
-        "PartialOrd",
-        "Send",
-        "Sync",
-        "Sized",
-        "Iterator",
-        "IntoIterator",
-        "DoubleEndedIterator",
-        "ExactSizeIterator",
-        "From",
-        "Into",
-        "AsRef",
-        "Fn",
-        "FnMut",
-        "FnOnce",
-        "FromIterator",
-        "Extend",
-    ]
-)
+PRELUDE = {
+    "Option",
+    "Result",
+    "Vec",
+    "String",
+    "Box",
+    "Clone",
+    "Copy",
+    "Default",
+    "Eq",
+    "PartialEq",
+    "Ord",
+    "PartialOrd",
+    "Send",
+    "Sync",
+    "Sized",
+    "Iterator",
+    "IntoIterator",
+    "DoubleEndedIterator",
+    "ExactSizeIterator",
+    "From",
+    "Into",
+    "AsRef",
+    "Fn",
+    "FnMut",
+    "FnOnce",
+    "FromIterator",
+    "Extend",
+}
 # Rustdoc names the private module that defines a standard item.
 PRIVATE_STD = re.compile(
     r"::(range|function|deref|index|arith|bit|traits(::\w+)?|socket_addr|tcp|btree::\w+|error(?=::Error$)(?<=io::error))(?=::)"
