@@ -765,13 +765,13 @@ fn nodes_go_from_group_to_group_by_drag_or_by_press_and_presets_fill_them() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
     let network = |shell: &Shell| shell.region("network").into_string();
-    assert!(network(&shell).contains("S1, group A; move on"));
+    assert!(network(&shell).contains("S1, group A; move to the next group"));
     shell.handle("group:0", "");
-    assert!(network(&shell).contains("S1, group B; move on"));
+    assert!(network(&shell).contains("S1, group B; move to the next group"));
     shell.handle("group:0", "3");
-    assert!(network(&shell).contains("S1, group D; move on"));
+    assert!(network(&shell).contains("S1, group D; move to the next group"));
     shell.handle("group:0", "");
-    assert!(network(&shell).contains("S1, group A; move on"), "round and round");
+    assert!(network(&shell).contains("S1, group A; move to the next group"), "round and round");
     shell.handle("split:0", "");
     let groups = network(&shell);
     assert!(groups.contains("S3, group A") && groups.contains("S4, group B"), "three against two");
