@@ -21,7 +21,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let asked = env::var("SITE_GEN_DEMOS").is_ok_and(|value| value == "embed");
     let mut list = String::from("&[\n");
     if is_installed || asked {
-        let workspace = package.parent().ok_or("the package lies in no workspace")?;
+        let workspace = package.parent().ok_or("the package is not in a workspace")?;
         println!("cargo::rerun-if-changed={}", workspace.join("demos-wasm").display());
         let manifest = fs::read_to_string(workspace.join("demos-wasm/page/Cargo.toml"))?;
         add_target(workspace)?;
@@ -54,7 +54,7 @@ fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
     if added.is_ok_and(|status| status.success()) {
         return Ok(());
     }
-    Err(format!("the demos need the Rust target {TARGET}: `rustup target add {TARGET}`").into())
+    Err(format!("the demos require the Rust target {TARGET}; run `rustup target add {TARGET}`").into())
 }
 
 /// A family's script and module, compressed.
@@ -69,7 +69,7 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
     bindgen.args(["run", "--package", "demos-bindgen", "--locked", "--"]);
     bindgen.arg(target.join(TARGET).join("wasm/demos_page.wasm")).arg(&folder);
     if !compile.status()?.success() || !bindgen.status()?.success() {
-        return Err(format!("the demos `{family}` do not compile").into());
+        return Err(format!("could not compile the `{family}` demos").into());
     }
     let files = ["demos.js", "demos_bg.wasm"].map(|name| folder.join(name));
     for file in &files {

@@ -91,7 +91,7 @@ fn check_says_how_long_each_module_takes() {
     let text = format!("# Module 1\n\n> **Time to Complete**: 5-10 minutes\n\n{}\n", "word ".repeat(220 * 7));
     fs::write(site.path().join("content/module-1-x.md"), text).unwrap();
     let told = String::from_utf8(run(site.path(), &["check"]).stderr).unwrap();
-    let expected = "content/module-1-x.md promises 5 to 10 minutes and takes 7: text 7 min\n";
+    let expected = "content/module-1-x.md: stated time 5 to 10 minutes, estimated 7 min: text 7 min\n";
     assert!(told.contains(expected), "{told}");
     let lines = lines(&run(site.path(), &["check", "--format", "json"]));
     let [module, summary] = lines.as_slice() else { panic!("{lines:?}") };
@@ -121,7 +121,7 @@ fn usage_and_environment_end_with_two() {
     fs::write(site.path().join("dist/mine.txt"), "mine").unwrap();
     let refused = run(site.path(), &["build", "--demos", "none"]);
     assert_eq!(code(&refused), 2);
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("was not made by site-gen"));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("was not created by site-gen"));
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn a_saved_run_of_another_version_gets_a_note_until_it_is_renewed() {
     let renewed = run(site.path(), &["renew"]);
     let told = String::from_utf8_lossy(&renewed.stderr).into_owned();
     assert_eq!(code(&renewed), 0, "{told}");
-    assert!(told.contains("content/README.md:5: run of `raft-election`: found anew"), "{told}");
+    assert!(told.contains("content/README.md:5: saved run of `raft-election`: updated"), "{told}");
     assert_eq!(lines(&run(site.path(), &["check", "--format", "json"])).len(), 1, "only the summary is left");
     let text = fs::read_to_string(site.path().join("content/README.md")).unwrap();
     let (before, after) = text.split_once("run = \"#demo:raft-election:").unwrap();
@@ -170,6 +170,9 @@ fn a_run_that_cannot_be_found_anew_stays_and_is_told() {
     let renewed = run(site.path(), &["renew"]);
     let told = String::from_utf8_lossy(&renewed.stderr).into_owned();
     assert_eq!(code(&renewed), 1, "{told}");
-    assert!(told.contains("README.md:5: run of `raft-election`: can't be found anew; play it"), "{told}");
+    assert!(
+        told.contains("README.md:5: saved run of `raft-election`: could not be updated; recreate it"),
+        "{told}"
+    );
     assert_eq!(fs::read_to_string(site.path().join("content/README.md")).unwrap(), page);
 }

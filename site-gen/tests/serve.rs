@@ -275,7 +275,7 @@ fn a_mistake_keeps_the_last_good_site_and_is_told_with_its_place_until_it_is_men
     events.find(|line| line == "event: state").unwrap();
     let broken = "# The other\n\n```demo\nid = \"no-such-demo\"\n```\n";
     fs::write(book.path().join("content/other.md"), broken).unwrap();
-    served.wait_for("stays served");
+    served.wait_for("still serving the last successful build");
     assert!(served.get("/other/").body.contains("Some text."));
     events.find(|line| line == "event: failed").unwrap();
     let data = events.next().unwrap();

@@ -87,19 +87,16 @@ fn mistakes_are_shown_over_the_page_and_go_when_they_are_mended() {
         let server = served(&site("one", "two", "111111"), Mount::live());
         open_first(&browser, &server).await;
         let text = "seed = 7\nid = \"raft-electoin\"\n";
-        let mistake = Diagnostic::error("demo", "content/a.md", "there is no demo `raft-electoin`")
+        let mistake = Diagnostic::error("demo", "content/a.md", "unknown demo `raft-electoin`")
             .at(text, 15..28)
             .hint("did you mean `raft-election`?");
         server.fail(vec![Problem::of_diagnostic(&mistake)]);
         browser.until("document.getElementById('site-gen-problems')").await;
         let shown = "return document.getElementById('site-gen-problems').shadowRoot.querySelector('section').innerText";
         let shown = browser.script(shown).await;
-        for part in [
-            "content/a.md:2:7",
-            "there is no demo `raft-electoin`",
-            "^^^^^^^^",
-            "did you mean `raft-election`?",
-        ] {
+        for part in
+            ["content/a.md:2:7", "unknown demo `raft-electoin`", "^^^^^^^^", "did you mean `raft-election`?"]
+        {
             assert!(shown.as_str().unwrap().contains(part), "no `{part}` in {shown}");
         }
         // A page that is opened meanwhile shows them, too, over the last good site.

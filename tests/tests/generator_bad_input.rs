@@ -311,7 +311,7 @@ fn mistakes_that_templates_make_together_are_told_at_their_files_and_lines() {
     );
     assert_eq!(
         told(&[("templates/page.html", "\n{% extends \"bas.html\" %}\n")]),
-        ["page.html:2:4: there is no template `bas.html` to extend (did you mean `base.html`?)"]
+        ["page.html:2:4: cannot extend `bas.html`: template not found (did you mean `base.html`?)"]
     );
     assert_eq!(
         told(&[
@@ -388,10 +388,11 @@ fn a_promised_time_that_the_page_contradicts_is_told_with_its_parts() {
     };
     // 220 words a minute.
     let words = |minutes: usize| "word ".repeat(220 * minutes - 50);
-    let message = |promised: &str, what: &str| format!("this module promises {promised} minutes, and {what}");
-    let open = message("15 to 20", "what stands open takes 21: text 21 min");
+    let message =
+        |promised: &str, what: &str| format!("this module's stated time is {promised} minutes, but {what}");
+    let open = message("15 to 20", "its content outside collapsed sections takes about 21 min: text 21 min");
     assert_eq!(told("15-20 min", &words(21)), Some(((3, 25), open)));
-    let all = message("90", "all there is takes 29: text 29 min");
+    let all = message("90", "its entire content takes about 29 min: text 29 min");
     assert_eq!(told("~1.5 hours", &words(29)), Some(((3, 25), all)));
     assert_eq!(told("15-20 min", &words(20)), None);
     assert_eq!(told("15-20 min", &words(5)), None);
@@ -399,13 +400,16 @@ fn a_promised_time_that_the_page_contradicts_is_told_with_its_parts() {
 
     let question = "Why?\n\n<details>\n<summary>Answer</summary>\n\n**Correct answer: 1**\n\n</details>\n\n";
     let both = format!("{}\n\n{}", words(19), question.repeat(4));
-    let parts = message("15 to 20", "what stands open takes 21: text 19 min, questions 2 min");
+    let parts = message(
+        "15 to 20",
+        "its content outside collapsed sections takes about 21 min: text 19 min, questions 2 min",
+    );
     assert_eq!(told("15-20 min", &both), Some(((3, 25), parts)));
     let folded = format!("{}\n\n<details>\n<summary>More</summary>\n\n{}\n\n</details>", words(19), words(9));
     assert_eq!(told("15-20 min", &folded), None);
     let marked = folded.replace("More", "More (9 minutes)");
     assert_eq!(told("15-20 min", &marked), None);
-    let less = message("20 to 25", "what stands open takes 19: text 19 min");
+    let less = message("20 to 25", "its content outside collapsed sections takes about 19 min: text 19 min");
     assert_eq!(told("20-25 min", &marked), Some(((3, 25), less)));
     let exercise = format!("{}\n\n## Exercise\n\n### Do it (9 minutes)\n\n{}", words(19), words(9));
     assert_eq!(told("15-20 min", &exercise), None);
@@ -422,8 +426,11 @@ fn a_fold_that_says_a_wrong_time_is_told_at_its_summary() {
     let report = page("2 minutes");
     let told = only(&report, "promised-time");
     assert_eq!(place(told), (4, 1));
-    assert_eq!(told.message, "this fold says 2 minutes, and takes 4: text 4 min");
-    assert_eq!(told.hint.as_deref(), Some("write `(4 minutes)`"));
+    assert_eq!(
+        told.message,
+        "this collapsible section's stated time is 2 minutes, but it takes about 4 min: text 4 min"
+    );
+    assert_eq!(told.hint.as_deref(), Some("change the stated time to `(4 minutes)`"));
     assert_eq!(page("4 min").diagnostics, []);
     assert_eq!(page("ask Ann").diagnostics, []);
 }
@@ -437,7 +444,10 @@ fn an_outline_with_holes_or_twins_is_told_but_every_question_may_have_its_answer
     let report = site.build();
     let skipped = only(&report, "skipped-level");
     assert_eq!(place(skipped), (5, 1));
-    assert_eq!(skipped.hint.as_deref(), Some("write 3 `#`, so that the outline has no hole"));
+    assert_eq!(
+        skipped.hint.as_deref(),
+        Some("start the heading with 3 `#` characters so that no level is skipped")
+    );
     let twin = only(&report, "duplicate-heading");
     assert_eq!(place(twin), (15, 1));
     assert!(twin.hint.as_deref().unwrap().contains("`#b-1`"));

@@ -605,7 +605,7 @@ fn pages_with_components_show_what_these_hold() {
     }
     assert!(!html.contains("import"), "{html}");
     let told: Vec<_> = site.report.diagnostics.iter().map(|told| told.message.as_str()).collect();
-    assert_eq!(told, ["`<Chart>` is a component of another tool, and isn't shown"]);
+    assert_eq!(told, ["the component `<Chart>` is not supported and is omitted"]);
 }
 
 #[test]

@@ -163,9 +163,12 @@ fn report_unread_folders(
         scripts.texts("path").map(|path| path.trim_start_matches("./")).filter(|path| is_plain(path));
     let mut unread: BTreeMap<_, _> =
         of_plugins.chain(["blog", "src/pages"]).map(|name| (name, MOVE)).collect();
-    unread.insert("versioned_docs", "build each version by itself, with `--content`");
+    unread.insert("versioned_docs", "build each version separately with `--content`");
     if project.layout.translations.is_empty() {
-        unread.insert("i18n", "move each language's pages into a folder of the content, such as `docs/uk/`");
+        unread.insert(
+            "i18n",
+            "move each language's pages into a subfolder of the content folder, such as `docs/uk/`",
+        );
     }
     unread.retain(|name, _| {
         let folder = main.path.with_file_name(name);
@@ -173,7 +176,7 @@ fn report_unread_folders(
     });
     let mut routes: Vec<String> = Vec::new();
     for (name, hint) in &unread {
-        let message = format!("`{name}/` lies outside the content folder, and isn't read");
+        let message = format!("`{name}/` is ignored because it is outside the content folder");
         let file = main.path.with_file_name(name).display().to_string();
         diagnostics.push(Diagnostic::warning("unsupported", file, message).hint(*hint));
         routes.push((*name).to_owned());

@@ -18,7 +18,7 @@ pub enum Error {
     },
     /// The output folder exists, is not empty and was not made by this program.
     #[error(
-        "`{}` is not empty and was not made by site-gen (it has no `{}`); name another folder with `--out`, or empty it yourself",
+        "`{}` is not empty and was not created by site-gen (it has no `{}`); choose another folder with `--out`, or empty this one",
         path.display(), crate::base::output::MARKER
     )]
     ForeignOutput {
@@ -26,7 +26,7 @@ pub enum Error {
         path: PathBuf,
     },
     /// The output folder would swallow the sources.
-    #[error("`{}` holds the content or the configuration; name another folder with `--out`", path.display())]
+    #[error("`{}` contains the content or the configuration; choose another output folder with `--out`", path.display())]
     OutputOverSource {
         /// The folder.
         path: PathBuf,

@@ -22,8 +22,8 @@ thread_local! {
 pub(crate) fn guarded<T>(file: &str, make: impl FnOnce() -> T) -> Result<T, Box<Diagnostic>> {
     caught(make).map_err(|said| {
         let problem =
-            Diagnostic::error("crash", file, format!("this page made site-gen itself fail: {said}"));
-        Box::new(problem.hint("this is a bug of site-gen; please report it with the page"))
+            Diagnostic::error("crash", file, format!("internal error while processing this page: {said}"));
+        Box::new(problem.hint("this is a bug in site-gen; please report it and attach the page"))
     })
 }
 
@@ -94,11 +94,11 @@ mod tests {
         for (problem, said) in [
             (
                 guarded("a.md", || -> () { panic!("no such note") }),
-                "fail: no such note (site-gen/src/base/guard.rs:",
+                "this page: no such note (site-gen/src/base/guard.rs:",
             ),
             (
                 guarded("a.md", || -> () { panic!("no {position}") }),
-                "fail: no 7 (site-gen/src/base/guard.rs:",
+                "this page: no 7 (site-gen/src/base/guard.rs:",
             ),
         ] {
             let problem = problem.unwrap_err();

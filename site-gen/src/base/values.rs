@@ -43,7 +43,7 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
     Err(Box::new(
         problem
             .at(text, at..at + 1)
-            .hint("fix the syntax; nothing is published while the configuration cannot be read"),
+            .hint("fix the syntax error; the site is not built until the configuration can be read"),
     ))
 }
 

@@ -12,9 +12,9 @@ pub(crate) fn for_people(figures: &[DemoEntry]) -> String {
     for figure in figures {
         let info = figure.info();
         // Writing to a `String` cannot fail.
-        let _ = writeln!(text, "{}: {}\n  {}\n  after {}", info.id, info.title, info.summary, info.source);
+        let _ = writeln!(text, "{}: {}\n  {}\n  based on {}", info.id, info.title, info.summary, info.source);
         let _ = writeln!(text, "  options");
-        let _ = writeln!(text, "    seed: whole number, 0 or more");
+        let _ = writeln!(text, "    seed: non-negative integer");
         for option in figure.options() {
             let unit = if option.unit.is_empty() { String::new() } else { format!(" {}", option.unit) };
             let _ = writeln!(text, "    {}: {}{unit}: {}", option.name, values(option.kind), option.summary);
@@ -35,10 +35,10 @@ pub(crate) fn for_programs(figures: &[DemoEntry]) -> String {
 
 fn values(kind: OptionKind) -> String {
     match kind {
-        OptionKind::Integer { min, max, default } => format!("{min} to {max}, else {default}"),
-        OptionKind::Flag { default } => format!("true or false, else {default}"),
+        OptionKind::Integer { min, max, default } => format!("{min} to {max} (default: {default})"),
+        OptionKind::Flag { default } => format!("true or false (default: {default})"),
         OptionKind::Choice { values } => {
-            format!("{}, else {}", values.join(" or "), values.first().unwrap_or(&""))
+            format!("{} (default: {})", values.join(" or "), values.first().unwrap_or(&""))
         }
     }
 }

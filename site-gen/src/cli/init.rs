@@ -22,13 +22,13 @@ fn add(files: &Dir<'_>, folder: &Path, said: &mut String) -> Result<(), Error> {
     for file in files.files() {
         let path = folder.join(file.path());
         if path.exists() {
-            said.push_str(&format!("kept     {}\n", path.display()));
+            said.push_str(&format!("skipped  {} (already exists)\n", path.display()));
             continue;
         }
         let parent = path.parent().unwrap_or(folder);
         fs::create_dir_all(parent).map_err(Error::io("create", parent))?;
         fs::write(&path, file.contents()).map_err(Error::io("write", &path))?;
-        said.push_str(&format!("written  {}\n", path.display()));
+        said.push_str(&format!("created  {}\n", path.display()));
     }
     files.dirs().try_for_each(|inner| add(inner, folder, said))
 }

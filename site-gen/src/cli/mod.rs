@@ -23,7 +23,7 @@ const DEFAULT_CONFIG: &str = "site.toml";
 /// So many modules are listed for people with the time that they take.
 const TIMES_SHOWN: usize = 12;
 
-/// Turns a folder of plain Markdown into a static site with living demos. Without a command, it builds the site.
+/// Build a static site with interactive demos from a folder of Markdown files. The default command is `build`.
 #[derive(Debug, Parser)]
 #[command(version, about, max_term_width = 100)]
 struct Arguments {
@@ -33,47 +33,47 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Write a first site: a track with a module, a demo and a quiz, its configuration, and a workflow to publish it
+    /// Create a starter site with a sample module, a configuration file and a GitHub Pages workflow
     Init {
-        /// Where to; files that are there stay
+        /// Folder to create the site in; existing files are not overwritten
         #[arg(default_value = ".")]
         folder: PathBuf,
     },
-    /// Generate the site
+    /// Build the site
     Build {
         #[command(flatten)]
         build: BuildArguments,
-        /// How problems are reported
+        /// Output format for diagnostics
         #[arg(long, value_enum, default_value_t)]
         format: Format,
     },
-    /// Generate the site, serve it on this machine and watch for changes
+    /// Build the site, serve it locally and rebuild it when files change
     Serve {
         #[command(flatten)]
         build: BuildArguments,
-        /// Port to listen on [default: the first free one from 8000 on]
+        /// Port to listen on [default: the first free port, starting at 8000]
         #[arg(long, value_name = "N")]
         port: Option<u16>,
         /// Open the site in a browser
         #[arg(long)]
         open: bool,
     },
-    /// Report everything wrong with the content; write nothing
+    /// Check the content for problems without writing the site
     Check {
         #[command(flatten)]
         source: SourceArguments,
-        /// How problems are reported
+        /// Output format for diagnostics
         #[arg(long, value_enum, default_value_t)]
         format: Format,
     },
-    /// Find runs anew that pages keep from other versions of a demo, and write their links into the pages
+    /// Update the saved runs in your pages after a demo has changed
     Renew {
         #[command(flatten)]
         source: SourceArguments,
     },
-    /// List the demos: ids, options with ranges and defaults, scenarios
+    /// List the available demos with their options and scenarios
     Demos {
-        /// How the list is written
+        /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: Format,
     },
@@ -81,16 +81,16 @@ enum Command {
 
 #[derive(Debug, Default, Args)]
 struct SourceArguments {
-    /// Configuration; `templates/` and `static/` are looked for beside it [default: site.toml, if it exists]
+    /// Configuration file; `templates/` and `static/` are read from the same folder [default: site.toml, if it exists]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// Folder of the Markdown [default: what the configuration says, or `content` beside it]
+    /// Folder that contains the Markdown files [default: set by the configuration, or `content` next to it]
     #[arg(long, value_name = "DIR")]
     content: Option<PathBuf>,
-    /// Folder with `templates/` and `static/` [default: `theme` of the configuration]
+    /// Theme folder that contains `templates/` and `static/` [default: `theme` in the configuration]
     #[arg(long, value_name = "DIR")]
     theme: Option<PathBuf>,
-    /// Let warnings fail, too
+    /// Treat warnings as errors
     #[arg(long)]
     strict: bool,
 }
@@ -99,16 +99,16 @@ struct SourceArguments {
 struct BuildArguments {
     #[command(flatten)]
     source: SourceArguments,
-    /// Folder to write the site to [default: `dist` beside the configuration]
+    /// Folder to write the site to [default: `dist` next to the configuration file]
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// How the demos are compiled
+    /// How to compile the demos
     #[arg(long, value_enum, default_value_t)]
     demos: Demos,
-    /// Where the site will be published [default: `base_url` of the configuration]
+    /// URL at which the site will be published [default: `base_url` in the configuration]
     #[arg(long, value_name = "URL", value_parser = address)]
     base_url: Option<String>,
-    /// Take in drafts, too
+    /// Include drafts
     #[arg(long)]
     drafts: bool,
 }
@@ -117,28 +117,28 @@ fn address(url: &str) -> Result<String, String> {
     if site_gen::config::is_address(url) {
         return Ok(url.to_owned());
     }
-    Err("an address starts with `https://` or `http://`".to_owned())
+    Err("the URL must start with `https://` or `http://`".to_owned())
 }
 
 #[derive(Debug, Clone, Copy, Default, ValueEnum)]
 enum Demos {
-    /// `wasm-pack` when it is installed, else built-in
+    /// Use `wasm-pack` if it is installed, and `built-in` otherwise
     #[default]
     Auto,
-    /// `wasm-pack`
+    /// Use `wasm-pack`
     WasmPack,
-    /// The compiler and `wasm-bindgen` as a library
+    /// Use cargo and the `wasm-bindgen` library, with no extra tools
     BuiltIn,
-    /// Not at all: demos stay pictures
+    /// Do not compile the demos; show static previews instead
     None,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
 enum Format {
-    /// For people
+    /// Human-readable text
     #[default]
     Human,
-    /// One object a line
+    /// One JSON object per line
     Json,
 }
 
@@ -164,7 +164,9 @@ pub(crate) fn run() -> ExitCode {
 
 fn begun(folder: &Path) -> Result<ExitCode, Error> {
     let written = init::write(folder)?;
-    printed(&format!("{written}\n`site-gen serve --open` shows it, and shows it again at every save.\n"))?;
+    printed(&format!(
+        "{written}\nRun `site-gen serve --open` to preview the site. It reloads whenever you save a file.\n"
+    ))?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -200,7 +202,10 @@ fn shown(
                 eprintln!("{module}");
             }
             if times.len() > TIMES_SHOWN {
-                eprintln!("… and {} more modules; `--format json` has all", times.len() - TIMES_SHOWN);
+                eprintln!(
+                    "… and {} more modules; use `--format json` to list them all",
+                    times.len() - TIMES_SHOWN
+                );
             }
             let counts = [(report.pages, "page"), (report.errors(), "error"), (report.warnings(), "warning")];
             let counts =
@@ -251,13 +256,15 @@ fn renewed(options: &BuildOptions) -> Result<ExitCode, Error> {
     let renewals = site_gen::renew(options, &ProgressLine::default())?;
     for Renewal { file, line, demo, is_renewed } in &renewals {
         let outcome = match is_renewed {
-            true => "found anew; play it before you publish it",
-            false => "can't be found anew; play it in the demo, press \"Copy link\", and put the link here",
+            true => "updated; replay it to check the result before you publish",
+            false => {
+                "could not be updated; recreate it in the demo, click \"Copy link\", and paste the new link here"
+            }
         };
-        eprintln!("{}:{line}: run of `{demo}`: {outcome}", file.display());
+        eprintln!("{}:{line}: saved run of `{demo}`: {outcome}", file.display());
     }
     if renewals.is_empty() {
-        eprintln!("every run is from today's version of its demo");
+        eprintln!("all saved runs are up to date");
     }
     let is_done = renewals.iter().all(|renewal| renewal.is_renewed);
     Ok(ExitCode::from(if is_done { 0 } else { CONTENT_FAULT }))

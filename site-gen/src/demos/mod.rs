@@ -151,8 +151,8 @@ pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
         .map(|folder| folder.canonicalize().map_err(Error::io("find", &folder)))
         .unwrap_or_else(|| {
             Err(Error::Environment(format!(
-                "the site has demos, but there is no `demos-wasm` beside `{}`; run from a checkout of the book, or \
-                 leave the demos as stills with `--demos none`",
+                "the site uses demos, but there is no `demos-wasm` folder next to `{}`; run from a \
+                 checkout of the book, or use `--demos none` to show static previews instead",
                 root.join("site.toml").display()
             )))
         })
@@ -189,7 +189,7 @@ fn compile(
     let (page_side, sheet_side) = (side(PAGE_SIDE)?, side(SHEET_SIDE)?);
     let place = Kept::place(workspace, sources, &made_by);
     let kept = place.as_ref().and_then(Kept::read).filter(|modules| modules.len() == FAMILIES.len());
-    let note = if kept.is_some() { "were compiled before" } else { "compiled" };
+    let note = if kept.is_some() { "loaded from the cache, compiled" } else { "compiled" };
     let made = match kept {
         Some(modules) => modules,
         None => {
@@ -246,19 +246,20 @@ fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Result<Option<S
     match (mode, version, bindgen.as_deref()) {
         (_, Some(version), Some(WASM_BINDGEN)) => Ok(Some(version)),
         (DemoMode::WasmPack, None, _) => Err(Error::Environment(
-            "`--demos wasm-pack` needs wasm-pack, and it is not on the PATH; install it with `cargo install wasm-pack \
-             --locked`, or use `--demos built-in`, which needs no tool and makes the same files"
+            "`--demos wasm-pack` requires wasm-pack, which was not found on the PATH; install it with \
+             `cargo install wasm-pack --locked`, or use `--demos built-in`, which produces the same files \
+             without it"
                 .to_owned(),
         )),
         (DemoMode::WasmPack, Some(_), other) => Err(Error::Environment(format!(
-            "`--demos wasm-pack` needs wasm-bindgen {WASM_BINDGEN} on the PATH, and {}; install it with `cargo install \
-             wasm-bindgen-cli --version {WASM_BINDGEN} --locked`, or use `--demos built-in`",
-            other.map_or_else(|| "there is none".to_owned(), |other| format!("the one there is {other}"))
+            "`--demos wasm-pack` requires wasm-bindgen {WASM_BINDGEN} on the PATH, but {}; install it \
+             with `cargo install wasm-bindgen-cli --version {WASM_BINDGEN} --locked`, or use `--demos \
+             built-in`",
+            other.map_or_else(|| "it was not found".to_owned(), |other| format!("version {other} was found"))
         ))),
         (_, Some(version), other) => {
             progress.note(&format!(
-                "wasm-pack {version} is installed, but not wasm-bindgen {WASM_BINDGEN} beside it ({}); compiling the \
-                 demos without it",
+                "wasm-pack {version} is installed, but wasm-bindgen {WASM_BINDGEN} is not (found {}); compiling the demos without wasm-pack",
                 other.map_or_else(|| "none".to_owned(), |other| format!("only {other}"))
             ));
             Ok(None)
@@ -280,33 +281,36 @@ fn with_wasm_pack(
     family: &Family,
     progress: &dyn Progress,
 ) -> Result<(Vec<u8>, Vec<u8>), Error> {
-    progress.stage(&format!("compiling the demos `{}` with wasm-pack", family.name));
+    progress.stage(&format!("compiling the `{}` demos with wasm-pack", family.name));
     let folder = temporary_folder()?;
     let mut command = Command::new("wasm-pack");
     command.args(["build", "demos-wasm/page", "--target", "no-modules", "--no-typescript", "--no-pack"]);
     command.args(["--mode", "no-install", "--profile", "wasm", "--out-name", "demos", "--out-dir"]);
     command.arg(folder.path()).args(["--", "--locked", "--features", family.name]).current_dir(workspace);
-    run(reproducible(&mut command, workspace), "the demos do not compile; wasm-pack says")?;
+    run(reproducible(&mut command, workspace), "could not compile the demos with wasm-pack")?;
     read(folder.path())
 }
 
 /// cargo, then `demos-bindgen`.
 fn built_in(workspace: &Path, family: &Family, progress: &dyn Progress) -> Result<(Vec<u8>, Vec<u8>), Error> {
-    progress.stage(&format!("compiling the demos `{}`", family.name));
+    progress.stage(&format!("compiling the `{}` demos", family.name));
     let mut command = Command::new("cargo");
     command.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", "wasm"]);
     command.args(["--target", TARGET, "--message-format", "json-render-diagnostics"]).current_dir(workspace);
     command.args(["--features", family.name]);
-    let output = run(reproducible(&mut command, workspace), "the demos do not compile; cargo says")?;
+    let output = run(reproducible(&mut command, workspace), "could not compile the demos with cargo")?;
     let module = compiled_module(&output.stdout).ok_or_else(|| {
         Error::Environment(
-            "cargo compiled the demos but named no `.wasm` file; is `demos-page` a cdylib?".to_owned(),
+            "cargo compiled the demos but did not produce a `.wasm` file; check that `demos-page` is a cdylib".to_owned(),
         )
     })?;
     let folder = temporary_folder()?;
     let mut bindgen = Command::new("cargo");
     bindgen.args(["run", "--package", "demos-bindgen", "--locked", "--"]).arg(module).arg(folder.path());
-    run(bindgen.current_dir(workspace), &format!("wasm-bindgen {WASM_BINDGEN} refused the compiled demos"))?;
+    run(
+        bindgen.current_dir(workspace),
+        &format!("wasm-bindgen {WASM_BINDGEN} could not process the compiled demos"),
+    )?;
     read(folder.path())
 }
 
@@ -332,7 +336,7 @@ fn compiled_module(messages: &[u8]) -> Option<PathBuf> {
 fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error> {
     let mut probe = Command::new("rustc");
     probe.args(["--print", "target-libdir", "--target", TARGET]).current_dir(workspace);
-    let output = run(&mut probe, "cannot ask rustc for its targets; it says")?;
+    let output = run(&mut probe, "could not query rustc for its installed targets")?;
     if Path::new(String::from_utf8_lossy(&output.stdout).trim()).is_dir() {
         return Ok(());
     }
@@ -341,7 +345,7 @@ fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error>
     add.args(["target", "add", TARGET]).current_dir(workspace);
     run(
         &mut add,
-        &format!("the Rust target {TARGET} is missing and `rustup target add {TARGET}` failed; it says"),
+        &format!("the Rust target {TARGET} is not installed, and `rustup target add {TARGET}` failed"),
     )?;
     progress.note(&format!("added the Rust target {TARGET} with rustup"));
     Ok(())
@@ -371,8 +375,8 @@ fn run(command: &mut Command, failed: &str) -> Result<Output, Error> {
     let tool = command.get_program().to_string_lossy().into_owned();
     let output = command.output().map_err(|error| match error.kind() {
         io::ErrorKind::NotFound => Error::Environment(format!(
-            "compiling the demos needs `{tool}`, and it is not on the PATH; install Rust with rustup, or leave the \
-             demos as stills with `--demos none`"
+            "compiling the demos requires `{tool}`, which was not found on the PATH; install Rust with \
+             rustup, or use `--demos none` to show static previews instead"
         )),
         _ => Error::Environment(format!("cannot run `{tool}`: {error}")),
     })?;

@@ -33,15 +33,17 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                     continue;
                 }
                 AnchorState::OtherDialect => (
-                    format!("link to `#{written}` uses another tool's name for a heading of `{title}`"),
-                    Some(format!("write `#{}`", anchor.id)),
+                    format!(
+                        "link to `#{written}` uses another generator's anchor format for a heading in `{title}`"
+                    ),
+                    Some(format!("use `#{}` instead", anchor.id)),
                 ),
                 AnchorState::Dead => {
                     let nearest = guesses
                         .nearest(&anchor.id, target.anchors())
                         .filter(|other| is_alike(&anchor.id, other));
                     (
-                        format!("link to `#{written}` has no heading in `{title}`"),
+                        format!("link to `#{written}` does not match any heading in `{title}`"),
                         nearest.map(|nearest| format!("did you mean `#{nearest}`?")),
                     )
                 }
@@ -61,17 +63,17 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let cause = match missed.get(original).map_or(0, HashSet::len) {
                 // Only a preprocessor takes a heading's text for its anchor, and looks for it in the whole book.
                 count if owner.is_some() && count < COMMON_CAUSE_MIN || !is_advice && is_text => {
-                    "links to headings of other pages".to_owned()
+                    "links to headings on other pages".to_owned()
                 }
                 ..COMMON_CAUSE_MIN => {
                     format!("links to `#{written}` in {}", name(site, target))
                 }
-                _ => format!("links to headings that {} lacks", name(site, target)),
+                _ => format!("links to missing headings in {}", name(site, target)),
             };
             let hint = hint.or_else(|| owner.map(|(file, id)| format!("did you mean `{file}#{id}`?")));
             let diagnostic = Diagnostic { hint, is_advice, ..diagnostic };
             found.push(match is_placeholder(document, link) {
-                true => diagnostic.one_of("such links around a symbol").note(),
+                true => diagnostic.one_of("placeholder links around a symbol").note(),
                 false => diagnostic.one_of(cause),
             });
         }

@@ -14,7 +14,7 @@ use crate::site::{MissingTargets, Site, Target, relative_url};
 /// So many anchors of a page are looked through for a hint.
 const ANCHORS_MAX: usize = 500;
 
-const ELSEWHERE: &str = "if it is published elsewhere, say where in `[external]` of `site.toml`";
+const ELSEWHERE: &str = "if it is published on another site, add its URL to `[external]` in `site.toml`";
 
 /// Schemes without `//` that browsers, or programs on a reader's machine, answer.
 const SCHEMES: &str = "about bitcoin blob callto chrome cid cursor data did doi edge ethereum facetime fax feed file ftp ftps geo \
@@ -70,7 +70,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             .filter(|_| !link.is_image && nearest.is_none() && problem.cause.is_none())
         {
             Some(folder) => {
-                problem.hint(format!("if a program writes `{folder}/`, run that first; {ELSEWHERE}"))
+                problem.hint(format!("if `{folder}/` is generated, generate it before building; {ELSEWHERE}"))
             }
             None => problem,
         };
@@ -90,20 +90,20 @@ fn odd_scheme(document: &Document, link: &Link, address: &str) -> Option<Diagnos
         let problem = document.warning(
             "dead-link",
             link.span.clone(),
-            format!("`{address}` is a path on a Windows drive"),
+            format!("`{address}` is an absolute Windows path"),
         );
         return Some(problem.hint(
-            r"copy the file into the project, and write a relative path with `/` for each backslash (`\`)",
+            r"copy the file into the project and use a relative path, with `/` instead of a backslash (`\`)",
         ));
     }
     let scheme = scheme.to_lowercase();
     if scheme.starts_with("ms-") || scheme.contains('+') || SCHEMES.split(' ').any(|usual| usual == scheme) {
         return None;
     }
-    let message = format!("link to `{address}` begins with `{scheme}:`, which browsers don't know");
+    let message = format!("link to `{address}` uses the unknown URL scheme `{scheme}:`");
     let problem = document
         .warning("dead-link", link.span.clone(), message)
-        .hint("if a plugin of another tool rewrites such links, write the address that it makes")
+        .hint("if another generator's plugin rewrites these links, use the resulting URL instead")
         .one_of("links with unknown schemes");
     // That is how an application is opened, in any site.
     Some(if rest.starts_with("//") { problem.note() } else { problem })
@@ -125,7 +125,9 @@ fn backslashes(document: &Document, link: &Link) -> Option<String> {
 fn slip(link: &Link, labels: &HashSet<String>) -> Option<String> {
     let written = link.destination.as_str();
     if labels.contains(&written.to_lowercase()) {
-        return Some(format!("did you mean `[{written}]`, in square brackets? the page defines it"));
+        return Some(format!(
+            "did you mean `[{written}]`, in square brackets? this page defines a link reference with that name"
+        ));
     }
     let first = written.split(['/', '#', '?']).next()?;
     let (name, ending) = first.rsplit_once('.').filter(|(name, _)| !name.is_empty())?;
@@ -136,29 +138,29 @@ fn slip(link: &Link, labels: &HashSet<String>) -> Option<String> {
 
 fn outside(document: &Document, link: &Link) -> Diagnostic {
     let message = format!(
-        "`{}` is a symbolic link in `static/` that leads out of the project, and isn't followed",
+        "`{}` is not published because it is a symbolic link in `static/` that points outside the project",
         link.destination
     );
     document
         .warning("dead-link", link.span.clone(), message)
-        .hint("run `site-gen` in a folder that has both ends of it, and name the pages with `--content`")
+        .hint("run `site-gen` from a folder that contains both the link and its target, and select the pages with `--content`")
         .one_of("such symbolic links")
 }
 
 fn draft(document: &Document, link: &Link) -> Diagnostic {
-    let message = format!("link to `{}` leads to a draft, which isn't published", link.destination);
+    let message = format!("link to `{}` points to a draft, which is not published", link.destination);
     document
         .warning("dead-link", link.span.clone(), message)
-        .hint("take `draft` out of that page's front matter, or the link out of this one")
+        .hint("remove `draft` from the target page's front matter, or remove this link")
 }
 
 fn generated(document: &Document, link: &Link) -> Diagnostic {
     let message = format!(
-        "link to `{}` leads to a page that the project's own tool generates, and that isn't made here",
+        "link to `{}` points to a page that only the project's original generator creates",
         link.destination
     );
     let problem = document.warning("dead-link", link.span.clone(), message);
-    problem.hint(format!("write a page at this address; or, {ELSEWHERE}"))
+    problem.hint(format!("create a page at this URL or, {ELSEWHERE}"))
 }
 
 /// Whether a file fits a link: no page is a picture, and a page without the heading that the link names is another one.
@@ -184,21 +186,21 @@ fn told(site: &Site, document: &Document, link: &Link, path: &str, nearest: Opti
         nearest.map(|nearest| format!("did you mean `{}`?", relative_url(document.path.as_str(), nearest)));
     let inside = path.trim_start_matches("../");
     if path == ".." || path.starts_with("../") {
-        let problem = warning("leads out of the content folder");
+        let problem = warning("points outside the content folder");
         let first = &path[..path.len() - inside.len() + inside.find('/').map_or(0, |end| end + 1)];
         return match guess {
             Some(guess) => problem.hint(guess),
             None => problem
                 .hint(format!("{ELSEWHERE}: `\"{first}\" = \"https://…\"`"))
-                .one_of("links that lead out"),
+                .one_of("links that point outside the content folder"),
         };
     }
     if path.split('/').any(|name| name.starts_with('.') && !name.starts_with(".."))
         || site.has_only_files(path)
     {
-        let problem = warning("leads to what isn't published: a hidden file, or a folder without pages");
+        let problem = warning("points to a hidden file or a folder without pages, which is not published");
         return problem.hint(ELSEWHERE).one_of("such links");
     }
-    warning(&format!("leads nowhere: there is no `{path}`"))
+    warning(&format!("is broken: `{path}` does not exist"))
         .hint(guess.unwrap_or_else(|| ELSEWHERE.to_owned()))
 }

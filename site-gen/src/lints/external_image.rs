@@ -41,16 +41,21 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
                 continue;
             }
             let message = match roles.get(&number) {
-                Some(Role::Source) => format!("`{}` lies on another site, and is left out", link.destination),
-                _ => format!("image `{}` lies on another site, and is shown as a link", link.destination),
+                Some(Role::Source) => {
+                    format!("`{}` is omitted because it is hosted on another site", link.destination)
+                }
+                _ => format!(
+                    "image `{}` is hosted on another site, so it is shown as a link",
+                    link.destination
+                ),
             };
-            let hint = "copy it into the content folder: pages fetch nothing from elsewhere";
+            let hint = "copy it into the content folder; pages do not load resources from other sites";
             let problem = document.warning("external-image", link.span.clone(), message).hint(hint);
             found.push(match roles.get(&number) {
-                Some(Role::Small) => problem.one_of("icons, and images in links").note(),
-                Some(Role::Source) => problem.one_of("such sources").note(),
+                Some(Role::Small) => problem.one_of("external icons and linked images").note(),
+                Some(Role::Source) => problem.one_of("external sources").note(),
                 None if EMBLEMS.iter().any(|word| address.contains(word)) => {
-                    problem.one_of("icons, and images in links").note()
+                    problem.one_of("external icons and linked images").note()
                 }
                 None => problem.one_of("images on other sites"),
             });

@@ -24,16 +24,19 @@ fn outline(document: &Document) -> Vec<Diagnostic> {
         if let Some((level, parent)) = above.last().filter(|(level, _)| heading.level > level + 1)
             && holes.insert(above.clone())
         {
-            let message =
-                format!("`{}` is at level {} right under `{parent}` at {level}", heading.text, heading.level);
-            let hint = format!("write {} `#`, so that the outline has no hole", level + 1);
+            let message = format!(
+                "heading `{}` is at level {}, but its parent `{parent}` is at level {level}",
+                heading.text, heading.level
+            );
+            let hint =
+                format!("start the heading with {} `#` characters so that no level is skipped", level + 1);
             found.push(document.warning("skipped-level", heading.span.clone(), message).hint(hint));
         }
         above.push((heading.level, &heading.text));
         // Siblings only: every question of a quiz may have an `Answer`. Deeper headings aren't in the outline.
         if heading.level <= 3 && !seen.insert(above.clone()) {
-            let message = format!("a second heading `{}` in the same section", heading.text);
-            let hint = format!("links to it have to say `#{}`; give it a name of its own", heading.id);
+            let message = format!("duplicate heading `{}` in the same section", heading.text);
+            let hint = format!("its anchor is `#{}`; give the heading a unique name", heading.id);
             repeated.push(document.warning("duplicate-heading", heading.span.clone(), message).hint(hint));
         }
     }

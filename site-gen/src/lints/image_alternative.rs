@@ -22,8 +22,8 @@ fn images(document: &Document) -> Vec<Diagnostic> {
     // In HTML, an empty `alt` is a decision: the image is decoration.
     let forgotten = silent.filter(|link| document.text[..link.span.start].ends_with("]("));
     let diagnostics = forgotten.map(|link| {
-        let message = format!("image `{}` has no text alternative", link.destination);
-        let hint = "say between the square brackets what it shows";
+        let message = format!("image `{}` has no alt text", link.destination);
+        let hint = "describe the image between the square brackets";
         document.warning("image-alternative", link.span.clone(), message).hint(hint)
     });
     diagnostics.collect()

@@ -46,9 +46,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let index = folder.and_then(|folder| site.pages[folder.index].document.as_ref());
             let hint = match index {
                 Some(index) => {
-                    format!("link it from `{}`, or say `draft: true` in its front matter", index.path)
+                    format!("link to it from `{}`, or set `draft: true` in its front matter", index.path)
                 }
-                None => "link it from a page that leads here".to_owned(),
+                None => "link to it from a related page".to_owned(),
             };
             let problem =
                 Diagnostic::warning("orphan-page", document.path.as_str(), "no page links to this one");

@@ -22,14 +22,15 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let path = file.split('/').take(depth + 1).collect::<Vec<_>>().join("/");
             let hint =
                 if path == file { "rename it".to_owned() } else { format!("rename the folder `{path}`") };
-            let problem = named(format!("Windows can't have this file: {reason}")).hint(hint);
+            let problem = named(format!("this path is not valid on Windows: {reason}")).hint(hint);
             found.push(problem.one_of(format!("files in `{path}`")));
         }
         // Pages with the very same URL are told as that.
         if let Some(other) = seen.insert(url.to_lowercase(), file).filter(|other| *other != file) {
             let is_other = other.to_lowercase() == file.to_lowercase();
-            let message =
-                format!("this name and `{other}` differ only in capitals, and are one file on many systems");
+            let message = format!(
+                "this name differs from `{other}` only in case, so the two collide on case-insensitive file systems"
+            );
             found.extend(is_other.then(|| named(message).hint("rename one of them")));
         }
     }
@@ -45,10 +46,10 @@ fn unwritable(name: &str) -> Option<String> {
     let odd =
         name.chars().find(|c| c.is_control() || matches!(c, '<' | '>' | ':' | '"' | '|' | '?' | '*' | '\\'));
     match odd {
-        Some(odd) => Some(format!("`{}` is no letter of a name there", odd.escape_default())),
-        None if is_device => Some(format!("`{stem}` is a device there")),
+        Some(odd) => Some(format!("`{}` is not allowed in file names", odd.escape_default())),
+        None if is_device => Some(format!("`{stem}` is a reserved device name")),
         None if name.ends_with(['.', ' ']) => {
-            Some("a name can't end in a full stop or a blank there".to_owned())
+            Some("file names cannot end with a period or a space".to_owned())
         }
         None => None,
     }

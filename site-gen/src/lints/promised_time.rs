@@ -27,7 +27,7 @@ pub struct ModuleTime {
 impl fmt::Display for ModuleTime {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { file, promised, open } = self;
-        write!(formatter, "{file} promises {} and takes {}: {open}", said(*promised), open.minutes())
+        write!(formatter, "{file}: stated time {}, estimated {} min: {open}", said(*promised), open.minutes())
     }
 }
 
@@ -82,17 +82,27 @@ fn broken(
     let ModuleTime { promised, open, .. } = *module;
     let (least, most) = promised;
     let (what, time, hint) = if open.minutes() > most {
-        ("what stands open", open, "promise more, fold away what goes deeper, or split the module")
+        (
+            "its content outside collapsed sections",
+            open,
+            "increase the stated time, move details into collapsible sections, or split the module",
+        )
     } else if is_marked && open.minutes() < least {
-        ("what stands open", open, "promise less, or let more of it stand open")
+        (
+            "its content outside collapsed sections",
+            open,
+            "reduce the stated time, or move content out of collapsible sections",
+        )
     } else {
         let all = Time::of(&cache.result(key("work", document), || Work::of(document)), document, cache);
-        let allowed =
-            "promise less; where the rest is exercise, `<!-- site-gen: allow promised-time -->` says so";
-        (all.minutes() * 3 < least).then_some(("all there is", all, allowed))?
+        let allowed = "reduce the stated time or, if the remaining time is for exercises, add `<!-- site-gen: allow promised-time -->`";
+        (all.minutes() * 3 < least).then_some(("its entire content", all, allowed))?
     };
-    let message =
-        format!("this module promises {}, and {what} takes {}: {time}", said(promised), time.minutes());
+    let message = format!(
+        "this module's stated time is {}, but {what} takes about {} min: {time}",
+        said(promised),
+        time.minutes()
+    );
     let finding = document.warning("promised-time", field.span.clone(), message).hint(hint);
     let (shortest, longest) = extremes(time);
     Some(if shortest.minutes() > most || longest.minutes() < least { finding } else { finding.note() })
@@ -106,8 +116,11 @@ fn untrue(fold: &Fold, document: &Document, cache: &Cache) -> Option<Diagnostic>
         return None;
     }
     let minutes = time.minutes();
-    let message = format!("this fold says {}, and takes {minutes}: {time}", said((least, most)));
-    let hint = format!("write `({})`", said((minutes, minutes)));
+    let message = format!(
+        "this collapsible section's stated time is {}, but it takes about {minutes} min: {time}",
+        said((least, most))
+    );
+    let hint = format!("change the stated time to `({})`", said((minutes, minutes)));
     let finding = document.warning("promised-time", fold.span.clone(), message).hint(hint);
     let (shortest, longest) = extremes(time);
     let is_certain = shortest.seconds() > most * 60 + 60 || longest.seconds() + 60 < least * 60;

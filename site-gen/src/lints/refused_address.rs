@@ -12,14 +12,17 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         for (link, _) in refused {
             // Its text stays, and no browser would follow it from a site.
             if !link.is_image && link.destination.starts_with("file:") {
-                let message = format!("`{}` is a file on one machine, and isn't linked", link.destination);
+                let message = format!(
+                    "`{}` is not shown as a link because it refers to a local file",
+                    link.destination
+                );
                 let diagnostic = document.warning("raw-html", link.span.clone(), message);
-                found.push(diagnostic.hint("write it as code").one_of("such addresses").note());
+                found.push(diagnostic.hint("format it as code").one_of("links to local files").note());
                 continue;
             }
-            let message = format!("the address `{}` could run script, and is left out", link.destination);
+            let message = format!("the URL `{}` was removed because it could run a script", link.destination);
             let diagnostic = document.warning("raw-html", link.span.clone(), message);
-            found.push(diagnostic.hint("`trust_raw_html = true` in `site.toml` keeps it"));
+            found.push(diagnostic.hint("to keep it, set `trust_raw_html = true` in `site.toml`"));
         }
     }
     found

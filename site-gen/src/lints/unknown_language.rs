@@ -20,7 +20,7 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
             // Kept, so that a build without new code needn't load the grammars.
             let known = || cache.result(key(&["label", label]), || hint(label));
             let Some(hint) = hints.entry(label).or_insert_with(known) else { continue };
-            let message = format!("`{label}` is no language we can highlight");
+            let message = format!("syntax highlighting is not available for `{label}`");
             let diagnostic = document.warning("unknown-language", fence.label_span.clone(), message);
             found.push(diagnostic.hint(hint.as_str()));
         }
@@ -31,7 +31,7 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 /// The advice for a label; none for one that is known.
 fn hint(label: &str) -> Option<String> {
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
-        Some(nearest) => format!("did you mean `{nearest}`? it is shown as plain text"),
-        None => "it is shown as plain text; `text` says so without a warning".to_owned(),
+        Some(nearest) => format!("did you mean `{nearest}`? the block is shown as plain text"),
+        None => "the block is shown as plain text; label it `text` to silence this warning".to_owned(),
     })
 }

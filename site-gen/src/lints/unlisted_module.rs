@@ -20,7 +20,7 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let module =
                 site.pages[*child].document.as_ref().filter(|_| site.pages[*child].kind == PageKind::Module);
             let Some(module) = module.filter(|_| !is_listed) else { continue };
-            let message = format!("this module isn't linked from its index `{}`", index_document.path);
+            let message = format!("this module is not linked from its index `{}`", index_document.path);
             let diagnostic = Diagnostic::warning("unlisted-module", module.path.as_str(), message);
             found.push(
                 diagnostic.hint(format!("add a row with `{}` to the index's table", module.path.name())),

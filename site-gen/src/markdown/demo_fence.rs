@@ -59,7 +59,7 @@ pub(super) fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
     let (table, problems) = DeTable::parse_recoverable(code);
     let mut reader = Reader { faults: Vec::new() };
     for problem in problems {
-        reader.fault(problem.span(), format!("this isn't TOML: {}", problem.message()), None);
+        reader.fault(problem.span(), format!("invalid TOML: {}", problem.message()), None);
     }
     if !reader.faults.is_empty() {
         return (None, reader.faults);
@@ -83,13 +83,13 @@ impl Reader {
         let Some(id) = id else {
             if !table.contains_key("id") {
                 let ids = alternatives(figure::REGISTRY.iter().map(|figure| figure.info().id));
-                self.fault(None, "this demo has no `id`".to_owned(), Some(format!("known demos: {ids}")));
+                self.fault(None, "this demo has no `id`".to_owned(), Some(format!("available demos: {ids}")));
             }
             return None;
         };
         let Some(figure) = figure::find(&id) else {
             let names = || figure::REGISTRY.iter().map(|figure| figure.info().id);
-            self.fault(value_place(table, "id"), format!("there is no demo `{id}`"), suggestion(&id, names));
+            self.fault(value_place(table, "id"), format!("unknown demo `{id}`"), suggestion(&id, names));
             return None;
         };
         let options = self.options(table, figure);
@@ -124,8 +124,8 @@ impl Reader {
     fn ask(&mut self, table: &DeTable<'_>, figure: DemoEntry, settings: &mut Settings) -> Option<String> {
         let ask = self.text(table, "ask")?;
         if let Some(predict) = table.get("predict") {
-            let hint = Some("leave out one of them".to_owned());
-            self.fault(Some(predict.span()), "`ask` and `predict` are two questions".to_owned(), hint);
+            let hint = Some("remove one of them".to_owned());
+            self.fault(Some(predict.span()), "`ask` and `predict` cannot be used together".to_owned(), hint);
         }
         let scenarios = figure.scenarios();
         let played =
@@ -141,7 +141,7 @@ impl Reader {
                 let hint = suggestion(&ask, || known().map(|(_, id)| id));
                 self.fault(
                     value_place(table, "ask"),
-                    format!("`{}` doesn't ask `{ask}`", figure.info().id),
+                    format!("the demo `{}` has no question `{ask}`", figure.info().id),
                     hint,
                 );
             }
@@ -154,19 +154,26 @@ impl Reader {
         let link = self.text(table, "run")?;
         for (key, _) in table {
             if !matches!(&**key.get_ref(), "id" | "run" | "predict" | "caption") {
-                let message = format!("`{}` is in the run already", key.get_ref());
-                self.fault(Some(key.span()), message, Some("leave it out, or leave out `run`".to_owned()));
+                let message = format!(
+                    "`{}` cannot be used with `run`, because a saved run includes its own settings",
+                    key.get_ref()
+                );
+                self.fault(Some(key.span()), message, Some("remove either this key or `run`".to_owned()));
             }
         }
         let place = value_place(table, "run");
         let Some(played) = figure.run() else {
-            self.fault(place, format!("`{}` is drawn and has no runs", figure.info().id), None);
+            self.fault(
+                place,
+                format!("`{}` is a drawing and does not support `run`", figure.info().id),
+                None,
+            );
             return None;
         };
         let id = figure.info().id;
         let Some(saved) = saved_run(played, &link) else {
-            let hint = "play it in the demo, press \"Copy link\", and put the link here";
-            self.fault(place, format!("this is not a playable run of `{id}`"), Some(hint.to_owned()));
+            let hint = "recreate the run in the demo, click \"Copy link\", and paste the link here";
+            self.fault(place, format!("this is not a valid saved run of `{id}`"), Some(hint.to_owned()));
             return None;
         };
         let outcome = match saved.replay {
@@ -199,7 +206,7 @@ impl Reader {
             match option_value(value.get_ref()) {
                 Some(value) => options.push((name.to_owned(), value)),
                 None => {
-                    let message = format!("`{name}` must be a whole number, a string, `true` or `false`");
+                    let message = format!("`{name}` must be an integer, a string, `true` or `false`");
                     self.fault(Some(value.span()), message, None);
                 }
             }
@@ -253,7 +260,7 @@ impl Reader {
         let Some(value) = table.get("seed") else { return 0 };
         let seed = integer(value.get_ref()).and_then(|seed| u64::try_from(seed).ok());
         if seed.is_none() {
-            self.fault(Some(value.span()), "`seed` must be a whole number, 0 or more".to_owned(), None);
+            self.fault(Some(value.span()), "`seed` must be a non-negative integer".to_owned(), None);
         }
         seed.unwrap_or_default()
     }
@@ -275,7 +282,7 @@ fn suggestion<'a, Names: Iterator<Item = &'a str>>(
     match nearest(written, names()) {
         Some(name) => Some(format!("did you mean `{name}`?")),
         None if names().next().is_none() => None,
-        None => Some(format!("known are {}", alternatives(names()))),
+        None => Some(format!("expected {}", alternatives(names()))),
     }
 }
 
@@ -350,9 +357,12 @@ mod tests {
     #[test]
     fn a_question_that_the_run_does_not_ask_is_a_fault_with_what_was_meant() {
         for (fence, message) in [
-            ("ask = \"next-leadr\"", "`raft-election` doesn't ask `next-leadr`"),
-            ("scenario = \"rejoin\"\nask = \"next-leader\"", "`raft-election` doesn't ask `next-leader`"),
-            ("ask = \"next-leader\"\npredict = \"Who?\"", "`ask` and `predict` are two questions"),
+            ("ask = \"next-leadr\"", "the demo `raft-election` has no question `next-leadr`"),
+            (
+                "scenario = \"rejoin\"\nask = \"next-leader\"",
+                "the demo `raft-election` has no question `next-leader`",
+            ),
+            ("ask = \"next-leader\"\npredict = \"Who?\"", "`ask` and `predict` cannot be used together"),
         ] {
             let (demo, faults) = read(&format!("id = \"raft-election\"\n{fence}\n"));
             assert_eq!(demo, None);
@@ -385,7 +395,10 @@ mod tests {
         let run = format!("run = \"#demo:raft:seed=2;nodes=3;v={version};do=8.264.g4\"\n");
         assert_eq!(
             fault(&format!("id = \"raft-election\"\nseed = 3\nnodes = 3\n{run}")),
-            ["`nodes` is in the run already", "`seed` is in the run already"]
+            [
+                "`nodes` cannot be used with `run`, because a saved run includes its own settings",
+                "`seed` cannot be used with `run`, because a saved run includes its own settings"
+            ]
         );
         for link in [
             "",
@@ -395,11 +408,11 @@ mod tests {
             "#demo:raft:nodes=90",
         ] {
             let found = fault(&format!("id = \"raft-election\"\nrun = \"{link}\"\n"));
-            assert_eq!(found, ["this is not a playable run of `raft-election`"], "{link}");
+            assert_eq!(found, ["this is not a valid saved run of `raft-election`"], "{link}");
         }
         assert_eq!(
             fault("id = \"clocks\"\nrun = \"#demo:c:seed=1\"\n"),
-            ["`clocks` is drawn and has no runs"]
+            ["`clocks` is a drawing and does not support `run`"]
         );
     }
 

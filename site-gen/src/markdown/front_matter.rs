@@ -145,7 +145,8 @@ fn colon(text: &str, place: &Range<usize>) -> Option<String> {
     let (key, value) = line.split_once(": ")?;
     let value = value.trim();
     let is_bare = value.contains(": ") && !value.starts_with(['"', '\'', '[', '{', '|', '>']);
-    is_bare.then(|| format!("a value with a colon needs quotes: `{key}: \"{}\"`", value.replace('"', "\\\"")))
+    is_bare
+        .then(|| format!("quote a value that contains a colon: `{key}: \"{}\"`", value.replace('"', "\\\"")))
 }
 
 /// The keys that distinguish JSON front matter from a page that starts with a brace.
@@ -210,7 +211,11 @@ fn unclosed(path: &SourcePath, text: &str) -> Option<Diagnostic> {
     }
     let problem =
         Diagnostic::warning("front-matter", path.as_str(), format!("this `{mark}` is never closed"));
-    Some(problem.at(text, 0..mark.len()).hint(format!("end the front matter with a line `{mark}`")))
+    Some(
+        problem
+            .at(text, 0..mark.len())
+            .hint(format!("end the front matter with a line containing only `{mark}`")),
+    )
 }
 
 type Values = BTreeMap<String, Value>;
@@ -232,13 +237,13 @@ fn yaml(source: &str) -> Result<Values, Failure> {
         // Its own position counts from the front matter's first line, and is told as the place.
         let message = message.split(" at line ").next().unwrap_or_default();
         let message = message.split_once(": line ").map_or(message, |(before, _)| before).to_owned();
-        (format!("this front matter isn't YAML: {message}"), place..place + 1)
+        (format!("invalid YAML in front matter: {message}"), place..place + 1)
     })
 }
 
 fn toml(source: &str) -> Result<Values, Failure> {
     toml::from_str::<Values>(source).map_err(|error| {
-        (format!("this front matter isn't TOML: {}", error.message()), error.span().unwrap_or_default())
+        (format!("invalid TOML in front matter: {}", error.message()), error.span().unwrap_or_default())
     })
 }
 
@@ -266,7 +271,7 @@ impl Reader<'_> {
                 .find_map(|key| values.get(key)?.as_str().map(str::to_owned)),
             is_front_page: values.get("slug").is_some_and(|slug| slug == "/"),
             slug: self.slug(&mut values),
-            aliases: self.take(&mut values, "aliases", "a list of addresses", strings).unwrap_or_default(),
+            aliases: self.take(&mut values, "aliases", "a list of URLs", strings).unwrap_or_default(),
             extra: values,
         }
     }
@@ -281,16 +286,16 @@ impl Reader<'_> {
         let first_step = path.split('/').next().unwrap_or(path);
         let is_from_root = path.contains('/') || self.path.folder().is_empty();
         let wrong = if !is_plain(path) {
-            "is no path from the site's root"
+            "is not a valid path relative to the site root"
         } else if is_from_root && OURS.contains(&first_step) {
-            "names a place that the site's own files have"
+            "uses a path that is reserved for generated files"
         } else {
             let is_rooted = slug.trim().starts_with('/') && !is_from_root;
             return Some(if is_rooted { format!("/{path}") } else { path.to_owned() });
         };
         let message = format!("the slug `{slug}` {wrong}");
         let problem = Diagnostic::error("front-matter", self.path.as_str(), message);
-        let hint = "write it as `place` or `some/place`, without `..`, `:`, `?`, `#` and `\\`";
+        let hint = "use a path such as `page` or `section/page`, without `..`, `:`, `?`, `#` or `\\`";
         self.problems.push(problem.at(self.text, self.place("slug")).hint(hint));
         None
     }
@@ -441,7 +446,7 @@ mod tests {
     fn a_value_with_a_colon_is_told_to_have_quotes() {
         let (_, _, problems) = read("---\ndraft: true\ntitle: Raft: the log\n---\n");
         let hint = problems[0].hint.as_deref();
-        assert_eq!(hint, Some("a value with a colon needs quotes: `title: \"Raft: the log\"`"));
+        assert_eq!(hint, Some("quote a value that contains a colon: `title: \"Raft: the log\"`"));
         let (_, _, problems) = read("---\ntitle: [a\n---\n");
         assert_eq!(problems[0].hint, None);
     }

@@ -54,7 +54,7 @@ impl Converter {
             .flatten()
             .filter(|tex| tex.len() <= LONGEST);
         let tex = expanded
-            .ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros have no end"))?;
+            .ok_or_else(|| format!("it is longer than {LONGEST} bytes, or its macros expand recursively"))?;
         if tex.trim().is_empty() {
             return Ok(String::new());
         }
@@ -68,10 +68,10 @@ impl Converter {
             converted.map(|result| result.mathml).map_err(|error| error.to_string())
         };
         let mathml = tried_on_stack(STACK_A_BYTE * tex.len().max(64), convert)
-            .ok_or("the converter fails on it")??;
+            .ok_or("the MathML converter failed")??;
         rewritten(&mathml)
             .map(equations::decode)
-            .ok_or_else(|| "it holds markup, a label or an address that no formula may".to_owned())
+            .ok_or_else(|| "it contains markup, a label or a URL that is not allowed in formulas".to_owned())
     }
 }
 

@@ -475,9 +475,10 @@ pub fn parse_with(
 /// What is told of a page whose front matter asks for a template of MkDocs. `is_much` says that this makes most of it.
 fn own_template(front_matter: &str, is_much: bool) -> Option<Problem> {
     let start = front_matter.find("\ntemplate:")? + 1;
-    let message = "this page has a template of its own, and what that adds isn't shown".to_owned();
+    let message =
+        "this page's custom template is not supported, so any content that it adds is omitted".to_owned();
     let problem = Problem::warning("unsupported", start..start + "template".len(), message)
-        .hint("write it as Markdown");
+        .hint("rewrite that content in Markdown");
     Some(if is_much { problem } else { problem.note() })
 }
 

@@ -62,9 +62,9 @@ impl Walker<'_> {
         let depth = self.html.depth;
         while let Some(open) = self.html.open.pop_if(|open| open.depth >= depth) {
             if !html::end_is_optional(&open.name) && !open.name.starts_with(BOX) {
-                let message = format!("`<{}>` is never closed here", open.name);
+                let message = format!("`<{}>` is never closed", open.name);
                 let problem = Problem::warning("unbalanced-tag", open.span.clone(), message);
-                let problem = problem.hint("close it at the same indentation as it was opened");
+                let problem = problem.hint("add a closing tag at the same indentation as the opening tag");
                 // Browsers mend the others as we do, but a fold hides all that follows.
                 self.body.problems.push(if open.name == "details" { problem } else { problem.advice() });
             }
@@ -304,7 +304,7 @@ impl Walker<'_> {
             None if tag.name == "script" && tag.attribute("setup").is_some() => {}
             None if html::is_document_structure(&tag.name) => {}
             None => {
-                let message = format!("`<{}>` is left out", tag.name);
+                let message = format!("`<{}>` is not allowed and was removed", tag.name);
                 let problem = refusal(span.clone(), &message, html::diagnostic_group(&tag.name));
                 let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
                 // A script there only serves components, which are told where they stand.
@@ -410,14 +410,18 @@ impl Walker<'_> {
     fn tell_dress(&mut self, tag: &Tag<'_>, refused: &[String], classes: &[&str], span: &Range<usize>) {
         // Vue's only says that this is plain HTML. Several on one tag are mostly one mistake with quotes.
         for attribute in refused.iter().filter(|name| *name != "v-pre").take(3) {
-            let message = format!("the attribute `{attribute}` of `<{}>` is left out", tag.name);
+            let message =
+                format!("the attribute `{attribute}` of `<{}>` is not allowed and was removed", tag.name);
             let problem = refusal(span.clone(), &message, html::diagnostic_group(attribute));
             self.body.problems.push(if html::has_behavior(attribute) { problem } else { problem.note() });
         }
         if classes.contains(&"mxgraph") {
-            let problem =
-                Problem::warning("unsupported", span.clone(), "a drawing of draw.io isn't shown".to_owned());
-            self.body.problems.push(problem.hint("export it as a picture"));
+            let problem = Problem::warning(
+                "unsupported",
+                span.clone(),
+                "embedded draw.io diagrams are not supported and are omitted".to_owned(),
+            );
+            self.body.problems.push(problem.hint("export the diagram as an image"));
         }
         if tag.name == "i" && classes.iter().any(|class| class.starts_with("fa-") || class.contains("icon")) {
             self.body.problems.push(foreign::icon(span.clone()));
@@ -504,11 +508,11 @@ impl Walker<'_> {
                 let problem = Problem::warning(
                     "unbalanced-tag",
                     span,
-                    format!("`</{name}>` closes nothing that is open here"),
+                    format!("`</{name}>` has no matching opening tag"),
                 );
                 self.body
                     .problems
-                    .push(problem.hint("open and close a tag at the same indentation").advice());
+                    .push(problem.hint("put the opening and closing tags at the same indentation").advice());
             }
             return;
         }
@@ -522,13 +526,13 @@ impl Walker<'_> {
 
     fn unknown_tag(&mut self, written: &str, span: Range<usize>) {
         let problem = Problem::warning("unknown-tag", span, format!("`{written}` is not an HTML element"));
-        let problem = problem.hint("it is shown as text; write it as `code` to say so");
-        self.body.problems.push(problem.one_of("such tags").note());
+        let problem = problem.hint("it is shown as text; format it as `code` if that is what you intended");
+        self.body.problems.push(problem.one_of("unknown tags").note());
     }
 }
 
 fn refusal(span: Range<usize>, message: &str, cause: Option<&'static str>) -> Problem {
     let problem =
         Problem { cause: cause.map(str::to_owned), ..Problem::warning("raw-html", span, message.to_owned()) };
-    problem.hint("`trust_raw_html = true` in `site.toml` keeps it")
+    problem.hint("to keep it, set `trust_raw_html = true` in `site.toml`")
 }

@@ -36,7 +36,7 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
     let found = discover(options)?;
     if found.is_incomplete {
         return Err(Error::Environment(
-            "the configuration cannot be read; `site-gen check` says why".to_owned(),
+            "cannot read the configuration; run `site-gen check` for details".to_owned(),
         ));
     }
     let inputs = stages::load(found, options, progress)?;

@@ -99,7 +99,7 @@ pub(super) struct Linked {
 
 /// Decides which documents and files are published, places them, and resolves their links.
 pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress: &dyn Progress) -> Linked {
-    progress.stage("connecting pages");
+    progress.stage("resolving links");
     let Context { config, folders, mut problems, .. } = context;
     let mut omitted = if config.trust_raw_html {
         Vec::new()
@@ -166,7 +166,7 @@ pub(super) fn check(
 
     let mut bundle = None;
     if options.demos != DemoMode::None && site.pages.iter().any(render::has_demo) {
-        progress.stage("making the demos");
+        progress.stage("building demos");
         bundle = Some(demos::bundle_with(options, folders.statics.as_deref(), progress)?)
             .filter(|bundle| !bundle.files.is_empty());
     }

@@ -536,7 +536,7 @@ pub(super) fn undrawn(document: &Document, cache: &Cache) -> Vec<Diagnostic> {
         let fault = mermaid::figure(fence.code()).err()?;
         let place = if fault.at.is_empty() { fence.label_span.clone() } else { fence.in_file(&fault.at) };
         let diagnostic = document.warning("diagram", place, fault.message);
-        Some(diagnostic.hint("the diagram isn't drawn; its source is shown"))
+        Some(diagnostic.hint("the diagram's source is shown instead"))
     };
     undrawn.filter_map(fault).collect()
 }

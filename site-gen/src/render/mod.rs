@@ -132,8 +132,11 @@ fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
     let mut taken = Vec::new();
     for (name, bytes) in &site.files {
         if output.files.contains_key(name) || name == search::INDEX {
-            let problem =
-                Diagnostic::error("same-url", name, "the site has a file of its own at this address");
+            let problem = Diagnostic::error(
+                "same-url",
+                name,
+                "this file has the same URL as a file that site-gen generates",
+            );
             taken.push(problem.hint("rename it"));
         } else {
             output.files.insert(name.clone(), bytes.clone());
@@ -299,7 +302,7 @@ pub fn unknown_tokens(site: &Site, theme: &Theme) -> Vec<Diagnostic> {
     let mut problems = Vec::new();
     for (document, fence) in fences.filter(|(_, fence)| fence.label == tokens::LABEL) {
         for name in tokens.unknown(fence.code()) {
-            let message = format!("`{name}` is no token of `style.css`");
+            let message = format!("the design token `{name}` is not defined in `style.css`");
             let problem = Diagnostic::error("style-token", document.path.as_str(), message);
             problems
                 .push(problem.at(&document.text, fence.place_of(name)).did_you_mean(name, tokens.names()));

@@ -1,4 +1,4 @@
-//! What a template gets, as `ARCHITECTURE.md` lists it.
+//! The variables that templates receive, as listed in `templates/README.md`.
 
 mod listing;
 mod playground;

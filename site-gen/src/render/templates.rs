@@ -78,7 +78,7 @@ impl<'a> Templates<'a> {
                 self.error(name, report.message()).at(self.text(name), self.range(name, line, column, length))
             }
             ErrorKind::MissingParent { current, parent } => {
-                let message = format!("there is no template `{parent}` to extend");
+                let message = format!("cannot extend `{parent}`: template not found");
                 self.at_tag(current, "extends", message).did_you_mean(parent, self.names())
             }
             ErrorKind::CircularExtend { tpl, inheritance_chain } => {
@@ -155,5 +155,5 @@ impl<'a> Templates<'a> {
 /// `, over `a.html``: the other templates of a circle.
 fn over(chain: &[String], name: &str) -> String {
     let others: Vec<&str> = chain.iter().map(String::as_str).filter(|other| *other != name).collect();
-    if others.is_empty() { String::new() } else { format!(", over `{}`", others.join("`, `")) }
+    if others.is_empty() { String::new() } else { format!(" through `{}`", others.join("`, `")) }
 }

@@ -62,10 +62,10 @@ impl Changes {
     pub fn describe(&self) -> String {
         let files = super::count(self.files, "file");
         match (self.files, self.reload.len(), self.stylesheets.len()) {
-            (0, ..) => "the site is the same".to_owned(),
-            (_, 0, 0) => format!("{files} changed, no page looks different"),
-            (_, 0, _) => format!("{files} changed, only stylesheets are swapped"),
-            (_, pages, _) => format!("{files} changed, {} to load again", super::count(pages, "page")),
+            (0, ..) => "output unchanged".to_owned(),
+            (_, 0, 0) => format!("{files} changed, no pages affected"),
+            (_, 0, _) => format!("{files} changed, reloading stylesheets only"),
+            (_, pages, _) => format!("{files} changed, reloading {}", super::count(pages, "page")),
         }
     }
 }

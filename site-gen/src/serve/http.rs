@@ -27,8 +27,7 @@ const SCRIPT: &str = include_str!("live.js");
 const STYLE: &str = include_str!("live.css");
 
 /// Stands in for the site until there is one.
-const NOTHING_YET: &str = "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\">\
-    <title>Nothing to show yet</title></head><body><p>The site is not built yet.</p></body></html>";
+const NOTHING_YET: &str = "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>Nothing to show yet</title></head><body><p>The site has not been built yet.</p></body></html>";
 
 /// Events that wait for a slow page; one that misses more is told to load itself again.
 const EVENTS_KEPT: usize = 16;
@@ -247,13 +246,13 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
     }
     let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
     if !host.is_none_or(is_this_machine) {
-        return plain(StatusCode::FORBIDDEN, "this server answers to `localhost` only");
+        return plain(StatusCode::FORBIDDEN, "this server only accepts requests for `localhost`");
     }
     if shared.mount.live && !is_asked_here(request.headers(), host) {
-        return plain(StatusCode::FORBIDDEN, "this server answers to its own pages only");
+        return plain(StatusCode::FORBIDDEN, "this server does not accept cross-origin requests");
     }
     let Some(path) = request.uri().path().strip_prefix(&shared.mount.prefix) else {
-        return plain(StatusCode::NOT_FOUND, "the site lies elsewhere on this host");
+        return plain(StatusCode::NOT_FOUND, "this path is outside the site's base path");
     };
     if shared.mount.live
         && let Some(own) = path.strip_prefix(RESERVED)
@@ -262,7 +261,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
             "live.js" => file(StatusCode::OK, "live.js", SCRIPT.into()),
             "live.css" => file(StatusCode::OK, "live.css", STYLE.into()),
             "events" => events(&shared),
-            _ => plain(StatusCode::NOT_FOUND, "the server has no such file"),
+            _ => plain(StatusCode::NOT_FOUND, "file not found"),
         };
     }
     // One look: the page and its version belong to one build.
@@ -282,7 +281,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
             Some(page) => {
                 file(StatusCode::NOT_FOUND, "404.html", with_script(page, "", &version, &shared.mount))
             }
-            None => plain(StatusCode::NOT_FOUND, "no such page"),
+            None => plain(StatusCode::NOT_FOUND, "page not found"),
         },
     }
 }
@@ -377,7 +376,7 @@ fn plain(status: StatusCode, text: &str) -> Response<Body> {
 fn redirect(mount: &Mount, path: &str, query: Option<&str>) -> Response<Body> {
     let query = query.map(|query| format!("?{query}")).unwrap_or_default();
     let Ok(location) = HeaderValue::from_str(&format!("{}{path}{query}", mount.prefix)) else {
-        return plain(StatusCode::NOT_FOUND, "no such page");
+        return plain(StatusCode::NOT_FOUND, "page not found");
     };
     let headers =
         [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];

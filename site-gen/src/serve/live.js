@@ -80,8 +80,8 @@
     close.addEventListener("click", hide);
     const list = element("ol", "", "");
     list.append(...problems.map(shown));
-    const title = problems.length === 1 ? "One thing to mend" : `${problems.length} things to mend`;
-    box.append(close, element("h1", "", title), list, element("p", "note", "The page below is the last one that could be built."));
+    const title = problems.length === 1 ? "Build failed with 1 error" : `Build failed with ${problems.length} errors`;
+    box.append(close, element("h1", "", title), list, element("p", "note", "The page below is from the last successful build."));
     shadow.append(style, box);
     document.body.append(host);
   };

@@ -77,12 +77,14 @@ pub fn run(
     let has_to_wait = demos::need_compiling(options);
     let stills = BuildOptions { demos: DemoMode::None, ..options.clone() };
     session.build_first(if has_to_wait { &stills } else { options })?;
-    progress.note(&format!("serving on {} (Ctrl-C stops)", server.url()));
+    progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
     if open_browser && let Err(error) = open::that_detached(server.url()) {
-        progress.note(&format!("cannot open a browser: {error}; open {} yourself", server.url()));
+        progress.note(&format!("cannot open a browser: {error}; open {} manually", server.url()));
     }
     if has_to_wait {
-        progress.note("demos are pictures until they are compiled; open pages come alive by themselves");
+        progress.note(
+            "demos are shown as static previews while they compile; open pages will reload automatically",
+        );
         session.build_first(options)?;
     }
     while let Some(changed) = watch::next_batch(&events) {
@@ -119,15 +121,14 @@ impl Session<'_> {
         self.progress.note(&format!("changed: {why}"));
         if changed.iter().any(|path| is_demo_source(path)) {
             self.progress.note(
-                "compiling the demos again, because their sources changed; the first frames in the pages are drawn by \
-                 this program, which still has the old ones: restart it to draw them anew",
+                "recompiling the demos because their source code changed; restart `site-gen serve` to update their static previews too",
             );
         }
         let built = self.build(self.options);
         let Made { pages, .. } = self.builder.made();
         match built {
             Ok(Some((_, changes))) => self.progress.note(&format!(
-                "rebuilt in {} because of {why}, {} read anew: {}",
+                "rebuilt in {} after changes to {why} ({} parsed): {}",
                 seconds(start),
                 count(pages, "page"),
                 changes.describe()
@@ -135,7 +136,7 @@ impl Session<'_> {
             Ok(None) => {}
             Err(error) => {
                 self.progress.rest();
-                self.progress.note(&format!("error: {error}\nwhat could be built last stays served"));
+                self.progress.note(&format!("error: {error}\nstill serving the last successful build"));
                 self.server.fail(vec![Problem::of_error(&error)]);
             }
         }
@@ -157,10 +158,10 @@ impl Session<'_> {
         if report.failed(self.options.strict) {
             let faults = faults(&report, self.options.strict);
             self.progress.note(&format!(
-                "{} to mend; {}",
+                "build failed with {}; {}",
                 count(faults.len(), "error"),
                 if self.server.has_site() {
-                    "the site as it was before stays served"
+                    "still serving the last successful build"
                 } else {
                     "nothing to serve yet"
                 }
@@ -193,7 +194,8 @@ impl Session<'_> {
             ));
         }
         if !known.is_empty() {
-            self.progress.note(&format!("{} as before", count(known.len(), "problem")));
+            self.progress
+                .note(&format!("{} unchanged since the previous build", count(known.len(), "problem")));
         }
         self.said = diagnostics.to_vec();
     }
@@ -243,8 +245,7 @@ fn listen(port: Option<u16>, progress: &dyn Progress) -> Result<TcpListener, Err
     if let Some(port) = port {
         return bind(port).map_err(|error| {
             Error::Environment(format!(
-                "cannot listen on port {port}: {error}; name another with `--port N`, or leave `--port` out to take \
-                 the next free one"
+                "cannot listen on port {port}: {error}; choose another port with `--port N`, or omit `--port` to use the next free one"
             ))
         });
     }
@@ -252,7 +253,7 @@ fn listen(port: Option<u16>, progress: &dyn Progress) -> Result<TcpListener, Err
         match bind(port) {
             Ok(listener) => {
                 if port != PORT {
-                    progress.note(&format!("port {PORT} is taken; using {port}"));
+                    progress.note(&format!("port {PORT} is in use; using {port} instead"));
                 }
                 return Ok(listener);
             }
@@ -262,14 +263,14 @@ fn listen(port: Option<u16>, progress: &dyn Progress) -> Result<TcpListener, Err
     }
     let last = PORT + PORTS_TRIED - 1;
     Err(Error::Environment(format!(
-        "the ports {PORT} to {last} are all taken; name a free one with `--port N`"
+        "ports {PORT} to {last} are all in use; choose a free port with `--port N`"
     )))
 }
 
 /// Ctrl-C, and on Unix the polite request to end, stop the main thread once it has finished what it's at; a second one
 /// doesn't wait for that.
 fn stop_on_interrupt(server: &Server, sender: mpsc::Sender<Event>) -> Result<(), Error> {
-    let cannot = |error| Error::Environment(format!("cannot watch for Ctrl-C: {error}"));
+    let cannot = |error| Error::Environment(format!("cannot install the Ctrl-C handler: {error}"));
     #[cfg(unix)]
     let mut signals = server.within(|| {
         use tokio::signal::unix::{SignalKind, signal};
@@ -328,7 +329,9 @@ mod tests {
         let ports = [one, two].map(|listener| listener.local_addr().unwrap().port());
         assert!(PORT <= ports[0] && ports[0] < ports[1], "{ports:?}");
         let notes = notes.0.lock().unwrap();
-        assert!(notes.iter().any(|note| note.contains(&format!("port {PORT} is taken; using {}", ports[1]))));
+        assert!(
+            notes.iter().any(|note| note.contains(&format!("port {PORT} is in use; using {}", ports[1])))
+        );
     }
 
     #[test]

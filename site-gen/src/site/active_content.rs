@@ -30,9 +30,9 @@ pub(crate) fn without_script(tree: &mut SourceTree, project: &Project) -> Vec<Di
             && runs_script(bytes)
     });
     let reported = active.map(|(path, _)| {
-        let message = "this file could run script on the site's address, and is left out";
+        let message = "this file is not published because it could run scripts on the site's origin";
         let diagnostic = Diagnostic::warning("raw-html", path.as_str(), message);
-        diagnostic.hint("`trust_raw_html = true` in `site.toml` publishes it")
+        diagnostic.hint("to publish it, set `trust_raw_html = true` in `site.toml`")
     });
     reported.collect()
 }

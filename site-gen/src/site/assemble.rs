@@ -137,10 +137,10 @@ impl Site {
         let unlinked = self.files.keys().filter(|file| !linked.contains(file.as_str()));
         let unread = unlinked.filter_map(|file| {
             let ending = [".rst", ".adoc", ".ipynb"].into_iter().find(|ending| file.ends_with(ending))?;
-            let message = format!("a `{ending}` file isn't Markdown, and doesn't become a page");
+            let message = format!("`{ending}` files are not Markdown and are not converted to pages");
             Some(
                 Diagnostic::warning("unsupported", file.as_str(), message)
-                    .hint("convert it to Markdown, or link it"),
+                    .hint("convert it to Markdown, or link to it to offer it as a download"),
             )
         });
         unread.collect()

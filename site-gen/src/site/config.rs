@@ -160,7 +160,7 @@ impl Config {
         let mut config = Self::default();
         let (table, problems) = DeTable::parse_recoverable(text);
         for problem in problems {
-            let message = format!("this isn't TOML: {}", problem.message());
+            let message = format!("invalid TOML: {}", problem.message());
             reader.problem(problem.span().unwrap_or_default(), message);
         }
         for (key, value) in table.get_ref() {
@@ -210,7 +210,7 @@ impl Reader<'_> {
                 let problem = problem.did_you_mean(unknown, KEYS.iter().copied());
                 self.problems.push(match problem.hint {
                     Some(_) => problem,
-                    None => problem.hint(format!("known keys are {}", alternatives(KEYS.iter().copied()))),
+                    None => problem.hint(format!("valid keys are {}", alternatives(KEYS.iter().copied()))),
                 });
             }
         }
@@ -218,7 +218,10 @@ impl Reader<'_> {
 
     fn external(&mut self, config: &mut Config, value: &Value<'_>) {
         let Some(table) = value.get_ref().as_table() else {
-            return self.problem(value.span(), "`external` must be a table of prefix = address".to_owned());
+            return self.problem(
+                value.span(),
+                "`external` must be a table that maps path prefixes to URLs".to_owned(),
+            );
         };
         for (prefix, address) in table {
             if let Some(address) = self.url(prefix.get_ref(), address) {
@@ -230,7 +233,10 @@ impl Reader<'_> {
 
     fn rules(&mut self, config: &mut Config, value: &Value<'_>) {
         let Some(table) = value.get_ref().as_table() else {
-            return self.problem(value.span(), "`rules` must be a table of rule = severity".to_owned());
+            return self.problem(
+                value.span(),
+                "`rules` must be a table that maps rule names to severities".to_owned(),
+            );
         };
         for (rule, level) in table {
             let name: &str = rule.get_ref();
@@ -277,7 +283,7 @@ impl Reader<'_> {
         match value.get_ref().as_str() {
             Some(url) if is_address(url) => Some(as_folder(url)),
             _ => {
-                let message = format!("`{key}` must be an address that starts with `https://` or `http://`");
+                let message = format!("`{key}` must be a URL that starts with `https://` or `http://`");
                 self.problem(value.span(), message);
                 None
             }

@@ -72,12 +72,15 @@ pub(super) fn group_by_folder(
 
 /// The warning for a second index of a folder.
 fn duplicate_index(left: &SourcePath, kept: &SourcePath, config: &Config) -> Diagnostic {
-    let problem =
-        Diagnostic::warning("same-url", left.as_str(), format!("`{kept}` stands for this folder already"));
+    let problem = Diagnostic::warning(
+        "same-url",
+        left.as_str(),
+        format!("this folder already has an index page, `{kept}`"),
+    );
     // At the top of another tool's content, nobody meant it as a page.
     let is_advice = config.project.has_tool() && left.as_str().eq_ignore_ascii_case("readme.md");
-    let problem = problem.hint("this page is left out; rename it to have both");
-    Diagnostic { is_advice, ..problem.one_of(format!("`{}` beside `{}`", left.name(), kept.name())) }
+    let problem = problem.hint("this page is not published; rename it to publish both");
+    Diagnostic { is_advice, ..problem.one_of(format!("`{}` files next to `{}`", left.name(), kept.name())) }
 }
 
 /// Makes `guide.md` the index of the folder `guide` next to it, if that has none.

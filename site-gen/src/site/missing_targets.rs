@@ -62,7 +62,7 @@ impl<'a> MissingTargets<'a> {
         } else if explained(self.site, path) == Some(Absence::Reported) {
             UNREAD.to_owned()
         } else if self.site.rejects_dead_links {
-            "links to pages that aren't among the Markdown".to_owned()
+            "links to pages that have no Markdown source".to_owned()
         } else {
             self.place(path)
         }
@@ -98,7 +98,7 @@ fn around_gone(folder: &str, is_there: bool) -> Option<&str> {
 pub(super) const DEPTH_MAX: usize = 8;
 
 /// What entries of the navigation are one of, where it is told already that their pages aren't read.
-const UNREAD: &str = "entries for pages that aren't read";
+const UNREAD: &str = "entries for ignored pages";
 
 /// What has an address and is no page here: what the other tool has beside the content, and drafts.
 pub(super) fn beside(documents: &[Arc<Document>], config: &Config) -> BTreeMap<String, Absence> {

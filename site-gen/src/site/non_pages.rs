@@ -47,9 +47,9 @@ pub(crate) fn remove_non_documentation(documents: &mut Vec<Arc<Document>>) -> Ve
         }
     }
     documents.retain(|document| !aside.contains_key(document.path.as_str()));
-    let message = "this isn't written for the project's readers, and is left out";
+    let message = "this file is not published because it does not appear to be documentation for readers";
     let reported = aside.into_keys().map(|path| Diagnostic::warning("unsupported", path, message));
-    reported.map(|problem| problem.hint("link to it from a page to have it published").note()).collect()
+    reported.map(|problem| problem.hint("to publish it, link to it from a page").note()).collect()
 }
 
 /// Takes away what pages have `brought` in, unless it is meant as a page, too. To mdBook only its summary can say so.
@@ -76,11 +76,12 @@ pub(crate) fn remove_partials(
     };
     let parts = documents.extract_if(.., |document| brought.contains(&document.path) && !is_page(document));
     let reported = parts.map(|part| {
-        let message = "other pages bring this in and nothing leads to it, so it is no page of its own";
+        let message =
+            "this file is not published as a separate page because it is only included by other pages";
         let problem = Diagnostic::warning("unsupported", part.path.as_str(), message).note();
         // Nor would the other tool have published it.
         let is_advice = is_book || part.path.as_str().split('/').any(|name| name.starts_with('_'));
-        Diagnostic { is_advice, ..problem.hint("name it in the navigation to have it published") }
+        Diagnostic { is_advice, ..problem.hint("to publish it, add it to the navigation") }
     });
     reported.collect()
 }

@@ -73,7 +73,7 @@ impl Site {
         }
         let used = self.not_found.as_ref().map_or(URL, Page::file);
         let message =
-            format!("this page is not published: a site has one page for missing URLs, and that is `{used}`");
+            format!("this page is not published because the site already uses `{used}` as its 404 page");
         found
             .map(|unused| Diagnostic::warning("unsupported", unused.path.as_str(), &message).note())
             .collect()

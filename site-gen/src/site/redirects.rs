@@ -27,9 +27,9 @@ pub(super) fn redirects(
         let Some(document) = page.document.as_ref().filter(|_| !page.is_borrowed) else { continue };
         for alias in &document.front_matter.aliases {
             let Some(url) = url(&from_root(page, alias, project)) else {
-                let message = format!("the alias `{alias}` is no path from the site's root");
+                let message = format!("the alias `{alias}` is not a valid path relative to the site root");
                 let problem = problem(document, alias, "front-matter", message);
-                problems.push(problem.hint("write it as `old/place/` or `old/place.html`"));
+                problems.push(problem.hint("use a path such as `old/page/` or `old/page.html`"));
                 continue;
             };
             let url = site.in_language(page, &url);
@@ -51,9 +51,9 @@ pub(super) fn redirects(
                     redirects.insert(url, index);
                 }
                 Some(what) => {
-                    let message = format!("the alias `{alias}` has the URL of {what}, `{url}`");
+                    let message = format!("the alias `{alias}` conflicts with {what} at `{url}`");
                     let problem = problem(document, alias, "same-url", message);
-                    problems.push(problem.hint("remove the alias, or rename what is there"));
+                    problems.push(problem.hint("remove the alias, or rename the conflicting page or file"));
                 }
             }
         }

@@ -121,7 +121,7 @@ fn is_withheld<'a>(
         let message = format!(
             "this page is not published: a `cascade` may hide it, and `{unknown}` in its target cannot be evaluated"
         );
-        let hint = "use only `path`, `kind`, `lang` and `environment` in the target, or decide in the page's own front matter";
+        let hint = "use only `path`, `kind`, `lang` and `environment` in the target, or set `draft` in the page's own front matter";
         problems.push(Diagnostic::warning("unsupported", document.path.as_str(), message).hint(hint));
     }
     visibility.is_withheld() || doubt.is_some()
@@ -195,7 +195,7 @@ impl Site {
         let indexes = paths.iter().filter(|path| matches!(name_and_language(path).0, "index" | "_index"));
         self.unread_indexes = indexes.map(|path| path.folder().to_owned()).collect();
         let reported = paths.iter().map(|path| {
-            let message = "a page in HTML with front matter isn't Markdown, and is left out";
+            let message = "this page is not published because HTML pages with front matter are not supported";
             Diagnostic::warning("unsupported", path.as_str(), message).hint("convert it to Markdown")
         });
         reported.collect()

@@ -91,7 +91,8 @@ impl Site {
             }
         }
         let reported = moved.into_iter().map(|(old, new)| {
-            let message = format!("a page needs this file's address, so links to the file lead to `{new}`");
+            let message =
+                format!("this file has the same URL as a page, so it is published as `{new}` instead");
             Diagnostic::warning("same-url", old, message)
                 .hint("rename one of them")
                 .one_of("such files")
@@ -114,7 +115,7 @@ impl Site {
 
     /// Where a file would have to be a folder as well, such as `LICENSE` beside `LICENSE.md`.
     fn files_as_folders(&self) -> Vec<Diagnostic> {
-        let ours = OUR_FOLDERS.map(|folder| (folder, "", "what the site itself is made of".to_owned()));
+        let ours = OUR_FOLDERS.map(|folder| (folder, "", "the site's generated files".to_owned()));
         let pages =
             self.pages.iter().map(|page| (page.url.as_str(), page.file(), format!("`{}`", page.file())));
         let files = self.files.keys().map(|file| (file.as_str(), file.as_str(), format!("`{file}`")));
@@ -130,7 +131,7 @@ impl Site {
             for folder in folders_of(url) {
                 let Some(source) = known.get(folder).filter(|_| reported.insert(folder)) else { continue };
                 let message = format!(
-                    "`{folder}` can't be published beside {inner}, for which it would have to be a folder"
+                    "cannot publish `{folder}` as a file because that path must be a folder for {inner}"
                 );
                 problems.push(Diagnostic::error("same-url", *source, message).hint("rename one of them"));
             }
@@ -145,10 +146,10 @@ impl Site {
             let file = page.file();
             if let Some(first) = seen.insert(&page.url, page) {
                 let other = first.file();
-                let message = format!("this page and `{other}` have one URL, `{}`", page.url);
+                let message = format!("this page and `{other}` have the same URL, `{}`", page.url);
                 problems.push(Diagnostic::error("same-url", file, message).hint("rename one of them"));
             } else if self.files.contains_key(&page.url) {
-                let message = format!("this page and the file `{0}` have one URL, `{0}`", page.url);
+                let message = format!("this page and the file `{0}` have the same URL, `{0}`", page.url);
                 problems.push(Diagnostic::error("same-url", file, message).hint("rename one of them"));
             }
         }

@@ -217,13 +217,7 @@ fn a_page_shows_the_values_of_its_front_matter() {
     let head = "---\ntitle: Votes\ndescription: A *few* <b>\nparams: {nodes: {most: 5}}\n---\n";
     let text = format!("{head}{{{{< param description >}}}} of {{{{% param \"nodes.most\" %}}}}\n");
     check_in(HUGO, &text, &["A *few* &lt;b&gt; of 5"], &[], &[]);
-    check_in(
-        HUGO,
-        "Of {{% param nodes %}}\n",
-        &[],
-        &["param"],
-        &["`param` is for another tool, and isn't shown"],
-    );
+    check_in(HUGO, "Of {{% param nodes %}}\n", &[], &["param"], &["`param` is not supported and is omitted"]);
     check_in(VITEPRESS, &format!("{head}On {{{{ $frontmatter.title }}}}.\n"), &["On Votes."], &[], &[]);
     assert!(heading(&format!("{head}# {{{{ $frontmatter.title }}}}\n"), true).0.contains("Votes"));
 }
@@ -264,7 +258,7 @@ fn what_python_markdown_forgives_is_read_as_it_is_meant() {
         check_in(MKDOCS, text, &[has], &[lacks], &[]);
     }
     check_in(MKDOCS, "A WAL.\n\n*[WAL]: write-ahead log\n", &["A WAL"], &["*["], &["abbreviation"]);
-    check_in(MKDOCS, "text\n\n## ::: log.Entry\n", &["<code>log.Entry"], &[":::"], &["reference"]);
+    check_in(MKDOCS, "text\n\n## ::: log.Entry\n", &["<code>log.Entry"], &[":::"], &["API documentation"]);
 }
 
 #[test]
@@ -422,13 +416,13 @@ fn a_film_can_be_started_or_gone_to_and_takes_no_text_with_it() {
 
 #[test]
 fn what_a_plugin_would_draw_or_fetch_is_told() {
-    check_in(DOCUSAURUS, "```d2\na -> b\n```\n", &["<pre"], &[], &["isn't drawn"]);
+    check_in(DOCUSAURUS, "```d2\na -> b\n```\n", &["<pre"], &[], &["diagrams are not supported"]);
     check_in(
         DOCUSAURUS,
         "```go reference\nhttps://a.org/a.go\n```\n",
         &["href="],
         &["<pre"],
-        &["isn't fetched"],
+        &["is not fetched"],
     );
     check_in(MDBOOK, "{{#bits 8 >\n  7:\"On\"\n}}\n\na\n", &["<p>a"], &["On"], &["`{{#bits`"]);
 }
@@ -477,8 +471,8 @@ fn what_a_shell_or_a_yaml_reader_forgives_stays_text() {
 
 #[test]
 fn what_mkdocs_would_run_or_draw_for_a_page_is_told() {
-    check_in(MKDOCS, "```python exec=\"true\"\nprint(1)\n```\n", &["<pre"], &[], &["isn't run"]);
-    check_in(MKDOCS, "---\ntemplate: home.html\n---\n", &[], &[], &["template of its own"]);
+    check_in(MKDOCS, "```python exec=\"true\"\nprint(1)\n```\n", &["<pre"], &[], &["executable code blocks"]);
+    check_in(MKDOCS, "---\ntemplate: home.html\n---\n", &[], &[], &["custom template"]);
     check_in(
         (MKDOCS.0, "plugins: [macros]\nextra:\n  v: !ENV [V, '2.1']\n", MKDOCS.2),
         "{{ v }}",

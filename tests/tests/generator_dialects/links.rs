@@ -394,7 +394,7 @@ fn links_to_pages_that_a_tool_generates_are_told_as_such_and_once() {
         let pages = [("src/pages/shop.astro", ""), ("src/pages/people/[name].astro", "")];
         let site = project(&[&pages[..], &[(config, ""), ("content/a.md", links)]].concat());
         let [only] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
-        assert!(only.message.contains("generates"), "{only:?}");
+        assert!(only.message.contains("original generator"), "{only:?}");
     }
 }
 
@@ -405,7 +405,7 @@ fn no_hint_names_another_version_another_topic_or_a_place_of_ours() {
     let files = ["content/v2/guide.md", "content/lib/LICENSE.md", "e.png"].map(|path| (path, ""));
     let all = told(&project(&[&files[..], &[("content/a.md", text)]].concat()));
     assert!(all.iter().all(|found| found.hint.as_ref().is_none_or(|hint| !hint.contains("mean"))), "{all:?}");
-    assert!(all.iter().any(|found| found.message.ends_with("no `static/f.gif`")), "{all:?}");
+    assert!(all.iter().any(|found| found.message.ends_with("`static/f.gif` does not exist")), "{all:?}");
 }
 
 #[test]

@@ -75,20 +75,20 @@ fn entries_and_links_into_unread_folders_are_not_told_again() {
         ("docs/page.md", "[a](../site/src/pages/news.md)"),
         ("src/pages/news.md", "News"),
     ];
-    check_said(&files, &["`src/pages/` lies outside"]);
+    check_said(&files, &["`src/pages/` is ignored because it is outside"]);
 }
 
 #[test]
 fn a_missing_folder_is_one_cause_below_the_base_path() {
     let config = "site_url: https://example.org/base/\nnav:\n  - index.md\n  - api/c.md\n";
     let files = [("mkdocs.yml", config), ("docs/index.md", "[a](/base/api/a/) [b](/base/api/b/)")];
-    check_said(&files, &["3 dead links into `api/`); if a program writes `api/`"]);
+    check_said(&files, &["3 dead links into `api/`); if `api/` is generated"]);
 }
 
 #[test]
 fn a_link_to_a_draft_says_so() {
     let draft = ("content/soon.md", "---\ndraft: true\n---\nText");
-    check_said(&[(HUGO.0, HUGO.1), (HUGO.2, "[a](/soon/)"), draft], &["leads to a draft"]);
+    check_said(&[(HUGO.0, HUGO.1), (HUGO.2, "[a](/soon/)"), draft], &["points to a draft"]);
 }
 
 #[test]

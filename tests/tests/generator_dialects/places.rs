@@ -24,7 +24,7 @@ fn pages_above_the_project_are_one_error_that_says_what_to_type() {
     {
         let site = project(&[config, ("../text/a.md", ""), ("README.md", "[gone](gone.md)")]);
         assert_eq!(severities(&site), [Error]);
-        assert!(told(&site)[0].hint.as_ref().unwrap().ends_with("../text`"));
+        assert!(told(&site)[0].hint.as_ref().unwrap().contains("../text` from this folder"));
     }
 }
 
@@ -132,5 +132,5 @@ fn a_link_that_is_no_path_gets_its_own_hint() {
     ] {
         assert!(told(&project(&[("index.md", markdown)]))[0].hint.as_ref().unwrap().contains(hint), "{hint}");
     }
-    assert!(told(&project(&[("index.md", "[a](..up/x)")]))[0].message.contains("leads nowhere"));
+    assert!(told(&project(&[("index.md", "[a](..up/x)")]))[0].message.contains("is broken"));
 }

@@ -212,17 +212,20 @@ fn matters_of_taste_are_told_to_tracks_and_to_whoever_asks_for_them() {
 #[test]
 fn what_has_one_cause_is_told_once() {
     for (text, cause) in [
-        ("[a](../std/a.html) [b](../core/b.html)", "one of 2 links that lead out"),
+        ("[a](../std/a.html) [b](../core/b.html)", "one of 2 links that point outside the content folder"),
         ("[a](/api/x/a) [b](api/b.md)", "one of 2 dead links into `api/`"),
         ("[a](d/k.md) [b](d/l.md) [c](d/m.md) [d](d/n.md)", "one of 4 dead links into `d/`"),
         ("[a](gone.md) [b](gone.md#b)", "one of 2 links to `gone.md`"),
-        ("[a](#k) [b](#l) [c](#m) [d](#n)", "one of 4 links to headings"),
+        ("[a](#k) [b](#l) [c](#m) [d](#n)", "one of 4 links to missing headings"),
         ("[a](.github/a.md) [b](code)", "one of 2 such links"),
         ("![a](https://a.org/a.png) ![b](https://b.org/b.png)", "one of 2 images"),
         ("<b style='a'>a</b> <i style='b'>b</i>\n\n<style></style>", "one of 3 styles"),
-        ("a <one> b <two>", "one of 2 such tags"),
-        ("a <mdi-one /> b <mdi-two class='b' />", "icons of another tool aren't shown (2 times"),
-        ("{{#include a.rs}}\n{{#include b.rs}}", "one of 2 files"),
+        ("a <one> b <two>", "one of 2 unknown tags"),
+        (
+            "a <mdi-one /> b <mdi-two class='b' />",
+            "icons from other generators are not supported and are omitted (2 times",
+        ),
+        ("{{#include a.rs}}\n{{#include b.rs}}", "one of 2 failed includes"),
     ] {
         let site = project(&[("index.md", text), ("d/index.md", ""), ("code/a.rs", "")]);
         let [only] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
@@ -330,7 +333,7 @@ fn a_link_with_an_unknown_part_is_text_and_told_once() {
 fn nothing_is_told_where_nothing_is_lost() {
     check_in(HUGO, "{{< row gap=2 >}}\nwords\n{{< /row >}}\n", &["words"], &["row"], &[]);
     check_in(HUGO, "{{< row who=Ann >}}\nwords\n{{< /row >}}\n", &["words"], &[], &["only its text"]);
-    check_in(HUGO, "Version {{< newest >}}\n", &[], &[], &["isn't shown"]);
+    check_in(HUGO, "Version {{< newest >}}\n", &[], &[], &["is omitted"]);
 }
 
 #[test]
@@ -378,15 +381,25 @@ fn a_mistake_of_a_front_page_is_told_in_its_front_matter() {
 
 #[test]
 fn a_fence_that_swallows_the_ends_of_boxes_is_the_one_mistake() {
-    check_in(MDX, "<Tabs>\n<TabItem>\n````\na\n</TabItem>\n</Tabs>\n\n## B\n", &[], &[], &["this fence"]);
+    check_in(
+        MDX,
+        "<Tabs>\n<TabItem>\n````\na\n</TabItem>\n</Tabs>\n\n## B\n",
+        &[],
+        &[],
+        &["this code fence"],
+    );
     check_in(VITEPRESS, "::: code-group\n```\na\n```\n\n## B\n", &[], &[], &[]);
 }
 
 #[test]
 fn what_would_be_left_raw_or_empty_is_told() {
     for (config, text, told) in [
-        ("plugins:\n- macros: {j2_variable_start_string: '[['}", "[[ a ]] {{ b }}", "macros begin with `[[`"),
-        ("", "{%\n  include-markdown \"a.md\"\n%}\n", "a macro"),
+        (
+            "plugins:\n- macros: {j2_variable_start_string: '[['}",
+            "[[ a ]] {{ b }}",
+            "macros that start with `[[`",
+        ),
+        ("", "{%\n  include-markdown \"a.md\"\n%}\n", "the macro syntax"),
         ("", "```\n--8<-- \"https://a.org/a\"\n```\n", "another site"),
         ("", "<div class=\"mxgraph\"></div>\n", "draw.io"),
     ] {

@@ -15,7 +15,7 @@ fn mkdocs_keeps_a_pipe_inside_code() {
 
 #[test]
 fn cells_beyond_the_header_are_reported() {
-    let dropped = "3: this row has more cells than the table's header: `optional` is left out";
+    let dropped = "3: this row has more cells than the table header, so `optional` is omitted";
     Page::build(&[PLAIN], TABLE).reports(&[dropped]);
     Page::build(&[MKDOCS], "> a | b\n> --|--\n> c | d | optional\n").reports(&[dropped]);
     Page::build(&[PLAIN, ("t.md", TABLE)], "\n\n{{#include ../t.md}}\n").reports(&[dropped]);

@@ -22,6 +22,9 @@ fn an_unclosed_comment_is_reported() {
 #[test]
 fn a_script_ends_at_its_end_tag_whatever_it_contains() {
     let text = "<div><script>if (a <b && c) d('<!--')</script>After</div>";
-    Page::build(&[PLAIN], text).has(&["After"]).lacks("&&").reports(&["`<script>` is left out"]);
+    Page::build(&[PLAIN], text)
+        .has(&["After"])
+        .lacks("&&")
+        .reports(&["`<script>` is not allowed and was removed"]);
     Page::build(&[("site.toml", "trust_raw_html = true")], text).has(&[text]);
 }

@@ -1,5 +1,6 @@
-# Publishes the site on GitHub Pages at every push to `main`.
-# Once: Settings → Pages → Source: GitHub Actions, and the address of the generator's repository below.
+# Publishes the site to GitHub Pages on every push to `main`.
+# Before the first run, set Settings → Pages → Source to "GitHub Actions",
+# and set SITE_GEN below to the URL of the site-gen repository.
 name: Pages
 on:
   push:

@@ -53,8 +53,8 @@ pub(super) fn read(
             .links
             .absent
             .extend([target.to_owned(), format!("{url}/")].map(|url| (url, Absence::Reported)));
-        let message = format!("the mount `{source}` is hidden or lies outside the project, and isn't read");
-        let hint = "move it to a folder of the project that has no dot before its name";
+        let message = format!("the mount `{source}` is ignored because it is hidden or outside the project");
+        let hint = "move it to a folder inside the project whose name does not start with a dot";
         diagnostics.push(Diagnostic::warning("unsupported", &file, message).hint(hint).one_of("such mounts"));
     }
 }

@@ -106,8 +106,8 @@ fn inherit(child: &mut Value, parent: Value) {
 /// An error if `INHERIT` is left after [`read`]. The file that it names may exclude pages.
 fn missing_parent(settings: &Settings) -> Option<Diagnostic> {
     settings.values.get("INHERIT")?;
-    let problem = settings.error_at("INHERIT", "cannot read the file that `INHERIT` names".to_owned())?;
-    Some(problem.hint("name a file inside the project by a literal path, without a cycle"))
+    let problem = settings.error_at("INHERIT", "cannot read the file specified by `INHERIT`".to_owned())?;
+    Some(problem.hint("use a literal path to a file inside the project, and make sure that the files do not inherit from each other"))
 }
 
 /// The top-level keys of a file. Zensical has them in the table `project`.
@@ -162,10 +162,10 @@ fn read_dialect(settings: &Settings, dialect: &mut Dialect) {
 /// A warning if the macros plugin uses its own delimiters, which we do not look for.
 fn custom_delimiters(settings: &Settings, file: &ConfigFile) -> Option<Diagnostic> {
     let start = settings.text(&["plugins.macros.j2_variable_start_string"])?;
-    let message = format!("macros begin with `{start}` here, and are shown as they are written");
+    let message = format!("macros that start with `{start}` are not supported and are shown as plain text");
     Some(
         Diagnostic::warning("unsupported", file.path.display().to_string(), message)
-            .hint("write what they should say"),
+            .hint("replace each macro with the text that it produces"),
     )
 }
 

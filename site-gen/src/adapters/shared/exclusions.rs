@@ -12,7 +12,7 @@ use crate::site::project::{Exclusion, ExclusionScope};
 use crate::{Diagnostic, Severity};
 
 const HINT: &str =
-    "write it with plain patterns; nothing is published until it is known which pages it hides";
+    "use a list of simple patterns; the site is not built until the excluded pages can be determined";
 
 /// How many expressions are evaluated for one setting. Variables can refer to each other.
 const STEPS_MAX: usize = 10_000;
@@ -80,7 +80,7 @@ impl Setting {
             ));
             diagnostics.push(Diagnostic {
                 severity: Severity::Warning,
-                ..problem.hint("remove the condition to choose")
+                ..problem.hint("remove the condition and keep only the patterns that you want")
             });
         }
         self.compile(evaluator.patterns)

@@ -84,7 +84,7 @@ impl Files {
             let text = if is_allowed {
                 text::read(path).map_err(|error| Box::new(error.diagnostic(name)))
             } else {
-                let message = "this is not a regular file inside the project, so it is not read";
+                let message = "this file is ignored because it is not a regular file inside the project";
                 Err(Box::new(
                     Diagnostic::error("config", name, message)
                         .hint("replace it with a copy of the file that it refers to"),

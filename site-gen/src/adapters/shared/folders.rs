@@ -41,9 +41,9 @@ pub(in crate::adapters) fn scripted_front_page(folder: &Folder<'_>, pages: &Path
     if file.text.contains("<Redirect") || file.text.contains("Astro.redirect") {
         return None;
     }
-    let message = "this front page is a program, and isn't read";
+    let message = "this home page is ignored because it is written in code rather than Markdown";
     let problem = Diagnostic::warning("unsupported", file.path.display().to_string(), message);
-    Some(problem.hint("the site begins with the content's `index.md`, or else with a list of its pages"))
+    Some(problem.hint("the site uses `index.md` in the content folder as its home page, or a list of pages if there is no such file"))
 }
 
 /// An error if `name`, the content folder that `config` asks for, is above the project's root. Only the user can allow reading it.
@@ -62,8 +62,8 @@ pub(in crate::adapters) fn content_outside(
     if !argument.chars().all(|c| c.is_alphanumeric() || "./\\:_-".contains(c)) {
         argument = format!("'{}'", argument.replace('\'', "'\\''"));
     }
-    let message = format!("the pages lie in `{name}/`, outside the project, and are only read if you say so");
-    let hint =
-        format!("stay in this folder, and add `--content {argument}`: `site-gen build --content {argument}`");
+    let message =
+        format!("the pages are in `{name}/`, which is outside the project and is not read by default");
+    let hint = format!("run `site-gen build --content {argument}` from this folder");
     Some(Diagnostic::error("config", config.display().to_string(), message).hint(hint))
 }

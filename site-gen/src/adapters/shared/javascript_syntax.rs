@@ -38,7 +38,7 @@ pub(super) fn first_error(text: &str) -> Option<(usize, &'static str)> {
                 Err(_) => return Some((at, "this string is never closed")),
             },
             (_, b'(' | b'[' | b'{' | b'`') => open.push(at),
-            (_, b')' | b']' | b'}') => return Some((at, "this bracket does not match the one that is open")),
+            (_, b')' | b']' | b'}') => return Some((at, "mismatched closing bracket")),
             _ => {}
         }
         at += length;
@@ -46,7 +46,7 @@ pub(super) fn first_error(text: &str) -> Option<(usize, &'static str)> {
             last = at;
         }
     }
-    open.last().map(|start| (*start, "this is never closed"))
+    open.last().map(|start| (*start, "unclosed delimiter"))
 }
 
 /// Whether an operand, and not an operator, follows some code.

@@ -161,9 +161,9 @@ impl Scripts {
                     format!("this file is not valid JavaScript: {reason}"),
                 );
                 Some(
-                    problem
-                        .at(&file.text, at..at + 1)
-                        .hint("fix the syntax; nothing is published while the configuration cannot be read"),
+                    problem.at(&file.text, at..at + 1).hint(
+                        "fix the syntax error; the site is not built until the configuration can be read",
+                    ),
                 )
             })
         })

@@ -147,7 +147,7 @@ pub type Rule = &'static str;
 fn known_rule<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Rule, D::Error> {
     let name = <&str>::deserialize(deserializer)?;
     let rule = crate::base::rules::RULES.iter().copied().find(|rule| *rule == name);
-    rule.ok_or_else(|| serde::de::Error::custom("no such rule"))
+    rule.ok_or_else(|| serde::de::Error::custom("unknown rule"))
 }
 
 impl Diagnostic {
@@ -293,7 +293,7 @@ pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, col
     let notes = listed(diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note));
     let mut texts = Vec::from_iter(
         (!notes.is_empty())
-            .then(|| format!("note: small things that are left out, or shown otherwise:{notes}")),
+            .then(|| format!("note: some minor content was omitted or is displayed differently:{notes}")),
     );
     for (severity, shown) in SHOWN {
         let mut by_rule: BTreeMap<&str, Vec<&Diagnostic>> = BTreeMap::new();

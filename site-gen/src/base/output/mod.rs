@@ -205,7 +205,7 @@ impl Place {
             // Put the old site back; if even that fails, it is kept where it is rather than removed.
             if fs::rename(&old_site, &self.folder).is_err() {
                 let kept = old.keep();
-                return Err(Error::io("put back the site kept in", &kept)(error));
+                return Err(Error::io("restore the previous site from", &kept)(error));
             }
             return Err(Error::io("replace", &self.folder)(error));
         }

@@ -126,7 +126,7 @@ impl Staged {
     ) -> Result<(), Error> {
         // Whatever a name was made from: nothing outside the folder is ever written.
         if !Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
-            return Err(Error::Environment(format!("`{name}` would lie outside the output folder")));
+            return Err(Error::Environment(format!("refusing to write `{name}` outside the output folder")));
         }
         let path = self.fresh.path().join(name);
         let _turn = self.turns[usize::from(key[0])].lock();

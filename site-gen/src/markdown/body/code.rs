@@ -71,17 +71,18 @@ impl Walker<'_> {
         let is_address = info.contains(" reference") && code.starts_with("https://") && !code.contains('\n');
         let message = match label {
             "d2" | "plantuml" | "puml" => {
-                format!("a `{label}` diagram isn't drawn: its source is shown")
+                format!("`{label}` diagrams are not supported, so the source is shown instead")
             }
             _ if matches!(attributes::value(info, "exec"), Some("1" | "on" | "true" | "yes")) => {
-                "this code isn't run: it is shown in the place of what it would write".to_owned()
+                "executable code blocks are not supported, so the code is shown instead of its output"
+                    .to_owned()
             }
-            _ if is_address => "code from another site isn't fetched: it is shown as a link".to_owned(),
+            _ if is_address => "code from another site is not fetched, so a link is shown instead".to_owned(),
             // It only holds code for other fences.
             _ => return info.starts_with("twoslash include"),
         };
         let problem = Problem::warning("unsupported", span.clone(), message);
-        self.body.problems.push(problem.hint("put what it should show into the page"));
+        self.body.problems.push(problem.hint("add the intended content directly to the page"));
         if is_address {
             self.fragment(code, |_| span.start..span.start);
         }

@@ -24,7 +24,7 @@ impl Walker<'_> {
         }
         self.body.problems.extend(self.labels.undefined().map(|(label, span)| {
             Problem::warning("math", span, format!("no equation on this page has the label `{label}`"))
-                .hint("add `\\label{…}` to a numbered equation; references don't reach other pages")
+                .hint("add `\\label{…}` to a numbered equation; references work only within a page")
         }));
     }
 
@@ -63,12 +63,13 @@ impl Walker<'_> {
             Err(message) => {
                 let hint = match message.contains("Unknown command") {
                     true => {
-                        "its source is shown; `\\newcommand` defines it, on the page or in `macros.tex` beside `site.toml`"
+                        "the source is shown instead; define the command with `\\newcommand`, either on \
+                         this page or in `macros.tex` next to `site.toml`"
                     }
-                    false => "its source is shown",
+                    false => "the formula's source is shown instead",
                 };
                 self.body.problems.push(
-                    Problem::warning("math", span.clone(), format!("this formula can't be read: {message}"))
+                    Problem::warning("math", span.clone(), format!("cannot render this formula: {message}"))
                         .hint(hint),
                 );
                 self.piece(Piece::Markdown(Event::Code(tex.trim().to_owned().into())));

@@ -36,9 +36,9 @@ impl Walker<'_> {
 
     /// Reports a reference link without a definition, and adds its text.
     pub(super) fn undefined_link(&mut self, inside: &[Located], span: &Range<usize>) {
-        let message = "a link `[…][name]` names what only another tool can find: only its text is shown";
+        let message = "the reference link `[…][name]` has no definition, so only its text is shown";
         let problem = Problem::warning("unsupported", span.clone(), message.to_owned());
-        self.body.problems.push(problem.hint("say on the page where it leads: `[name]: address`"));
+        self.body.problems.push(problem.hint("define it on this page: `[name]: URL`"));
         self.walk(inside);
     }
 }

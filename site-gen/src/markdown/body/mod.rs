@@ -272,12 +272,13 @@ impl<'a> Walker<'a> {
             }
             Tag::Paragraph if attributes::is_list(self.written(span)) => {}
             Tag::FootnoteDefinition(label) if !self.notes.insert(label.to_lowercase()) => {
-                let message = format!("the footnote `{label}` is there already");
+                let message = format!("the footnote `{label}` is defined more than once");
                 let problem =
                     Problem::warning("duplicate-id", span.start..span.start + label.len() + 3, message);
-                self.body
-                    .problems
-                    .push(problem.hint("the first one counts, as on GitHub; this one is left out"));
+                self.body.problems.push(
+                    problem
+                        .hint("only the first definition is used, as on GitHub; rename or remove this one"),
+                );
             }
             Tag::BlockQuote(_) => return self.quote(events, span),
             Tag::Heading { .. } => {

@@ -49,12 +49,12 @@ pub(super) fn dropped_cells(
         }
         let start = cell.end + rest.find(dropped)?;
         let shown = &dropped[..dropped.floor_char_boundary(SHOWN_MAX)];
-        let message = format!("this row has more cells than the table's header: `{shown}` is left out");
+        let message = format!("this row has more cells than the table header, so `{shown}` is omitted");
         let problem = Problem::warning("unsupported", place(start..start + dropped.len()), message);
         Some(
             problem
                 .one_of("rows with too many cells")
-                .hint("write a pipe inside a cell as `\\|`, even in code, or add a column"),
+                .hint("escape a pipe inside a cell as `\\|`, even in code, or add a column"),
         )
     });
     problems.collect()

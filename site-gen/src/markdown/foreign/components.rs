@@ -98,7 +98,7 @@ impl<'a> Found<'a> {
             // `Map<Key, Value>`
             _ if tag.contains(", ") => return None,
             _ => {
-                self.unsupported(start..end, tag, "write what it should show as Markdown");
+                self.unsupported(start..end, tag, "replace it with the equivalent Markdown");
                 return Some(end);
             }
         };
@@ -125,9 +125,10 @@ impl<'a> Found<'a> {
                         || before.ends_with(" src") && self.text[tag.start..].starts_with("<img")
                     {
                         let message =
-                            "an address in `{…}` is computed by another tool, and is left out".to_owned();
+                            "URLs computed by a `{…}` expression are not supported, so this one is omitted"
+                                .to_owned();
                         let problem = Problem::warning("unsupported", tag.clone(), message);
-                        self.problems.push(problem.hint("write the address itself"));
+                        self.problems.push(problem.hint("use a literal URL"));
                     }
                     html.push_str(
                         before.rsplit_once(char::is_whitespace).map_or(before, |(before, _)| before),
@@ -207,9 +208,9 @@ impl<'a> Found<'a> {
     fn member(&mut self, range: Range<usize>, tag: &Tag<'_>, member: &str) {
         let family = &tag.source[1..=tag.name.len()];
         let message =
-            format!("`<{family}.…>` is a component of another tool: only its text or name is shown");
+            format!("`<{family}.…>` components are not supported, so only their text or name is shown");
         let problem = Problem::warning("unsupported", range.clone(), message);
-        self.problems.push(problem.hint("write what it should show as Markdown"));
+        self.problems.push(problem.hint("replace it with the equivalent Markdown"));
         let words = words(tag);
         let is_bare = words.is_empty() && tag.source.ends_with("/>");
         self.change(range, if is_bare { member.to_owned() } else { words });
@@ -272,9 +273,9 @@ pub(in crate::markdown) fn lost(tag: &Tag<'_>, is_empty: bool, span: Range<usize
     if is_of_set || is_only_sized || tag.name.contains("icon") {
         return Some(icon(span));
     }
-    let message = format!("`<{name}>` is a component of another tool, and isn't shown");
+    let message = format!("the component `<{name}>` is not supported and is omitted");
     let problem =
-        Problem::warning("unsupported", span, message).hint("write what it should show as Markdown");
+        Problem::warning("unsupported", span, message).hint("replace it with the equivalent Markdown");
     Some(if is_ornament(name) { problem.note() } else { problem })
 }
 

@@ -98,7 +98,11 @@ impl Found<'_> {
         }
         if content.starts_with("--8<--") || content.starts_with("<<< ") {
             let name = content.split(' ').next().unwrap_or_default();
-            return self.unsupported(0..line.trim_end().len(), name, "paste what it should bring in");
+            return self.unsupported(
+                0..line.trim_end().len(),
+                name,
+                "paste the included content into the page",
+            );
         }
         // What a preprocessor of mdBook would replace may take several lines.
         if content.starts_with("{{#")
@@ -109,7 +113,7 @@ impl Found<'_> {
             return self.unsupported(
                 0..call.len() + "}}".len(),
                 name,
-                "write what it should show as Markdown",
+                "replace it with the equivalent Markdown",
             );
         }
         let is_program = match self.page.is_loose {
@@ -241,7 +245,7 @@ impl Found<'_> {
             match quoted.or(inside.is_empty().then_some("")) {
                 Some(text) if !text.contains("${") => self.change(start..end, text.to_owned()),
                 _ if let Some(value) = self.value(inside) => self.change(start..end, literal(&value)),
-                _ => self.unsupported(start..end, "{…}", "write what it should say"),
+                _ => self.unsupported(start..end, "{…}", "replace it with the text that it produces"),
             }
             return Some(end);
         }
@@ -268,11 +272,11 @@ impl Found<'_> {
         }
         let words = shortcode.words();
         let fate =
-            if holds_text || !words.is_empty() { ": only its text is shown" } else { ", and isn't shown" };
-        let message = format!("the shortcode `{}` is for another tool{fate}", shortcode.name);
+            if holds_text || !words.is_empty() { ", so only its text is shown" } else { " and is omitted" };
+        let message = format!("the shortcode `{}` is not supported{fate}", shortcode.name);
         let problem = Problem::warning("unsupported", range.clone(), message);
         let problem = problem.one_of(&format!("uses of `{}`", shortcode.name));
-        let problem = problem.hint("write what it should show as Markdown");
+        let problem = problem.hint("replace it with the equivalent Markdown");
         let is_picture = ["img", "image", "video"].iter().any(|word| shortcode.name.contains(word));
         let is_small = (holds_text || !words.is_empty()) && !is_picture
             || is_ornament(shortcode.name)
@@ -304,7 +308,7 @@ impl Found<'_> {
 
     fn unsupported(&mut self, range: Range<usize>, what: &str, hint: &str) {
         let shown: String = what.lines().next().unwrap_or_default().chars().take(60).collect();
-        let message = format!("`{shown}` is for another tool, and isn't shown");
+        let message = format!("`{shown}` is not supported and is omitted");
         self.problems.push(Problem::warning("unsupported", range.clone(), message).hint(hint));
         self.changes.push((range, String::new()));
     }
@@ -349,14 +353,19 @@ pub(super) fn raw_edge(text: &str) -> Option<usize> {
 
 /// The note for an icon that isn't shown.
 pub(super) fn icon(span: Range<usize>) -> Problem {
-    let problem = Problem::warning("unsupported", span, "icons of another tool aren't shown".to_owned());
-    problem.hint("where one says something, write a word or an emoji").note()
+    let problem = Problem::warning(
+        "unsupported",
+        span,
+        "icons from other generators are not supported and are omitted".to_owned(),
+    );
+    problem.hint("if the icon conveys meaning, replace it with a word or an emoji").note()
 }
 
 /// The warning for a macro of some kind.
 pub(super) fn unfilled(kind: &str, span: Range<usize>) -> Problem {
-    let message = format!("a macro `{kind}` is for another tool, and is shown as it is written");
-    Problem::warning("unsupported", span, message).hint("write what it should say, or write it as `code`")
+    let message = format!("the macro syntax `{kind}` is not supported and is shown as plain text");
+    Problem::warning("unsupported", span, message)
+        .hint("replace it with the text that it produces, or format it as `code`")
 }
 
 /// Whether a line is a tag such as `<div markdown>`, under which blocks of Markdown begin without a blank line.

@@ -209,9 +209,9 @@ pub(in crate::markdown) fn is_presentation(tag: &Tag<'_>) -> bool {
 pub(in crate::markdown) fn diagnostic_group(name: &str) -> Option<&'static str> {
     match name {
         "style" | "link" => Some("styles"),
-        _ if name == "script" || name.starts_with("on") => Some("scripts and forms"),
-        "meta" | "title" | "base" => Some("tags for a page's head"),
-        "form" | "input" | "option" | "select" | "textarea" => Some("scripts and forms"),
+        _ if name == "script" || name.starts_with("on") => Some("scripts and form elements"),
+        "meta" | "title" | "base" => Some("metadata tags"),
+        "form" | "input" | "option" | "select" | "textarea" => Some("scripts and form elements"),
         _ if DROPPED.contains(&name) => None,
         _ => Some("such attributes"),
     }

@@ -48,7 +48,7 @@ impl Scanner<'_> {
         }
         if self.prepared.dialect.syntax().snippets && content.starts_with("--8<--") && content.contains("://")
         {
-            let message = "what lies on another site isn't brought in".to_owned();
+            let message = "content from another site cannot be included".to_owned();
             let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
             self.prepared.problems.push(problem.hint("copy it into the project"));
         }
@@ -76,9 +76,9 @@ impl Scanner<'_> {
         let is_for_reader =
             ["@annotate", "@error:", "@log", "@ts-", "@warn"].iter().any(|word| comment.starts_with(word));
         if comment == "^?" || comment.starts_with("@errors") {
-            let message = "the types and errors that Twoslash would find aren't shown".to_owned();
+            let message = "Twoslash type and error annotations are not supported and are omitted".to_owned();
             let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
-            self.prepared.problems.push(problem.hint("write them in a comment").note());
+            self.prepared.problems.push(problem.hint("add them to the code as comments").note());
         }
         *is_cut
             || cut.is_some()

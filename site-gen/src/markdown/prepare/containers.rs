@@ -178,10 +178,12 @@ impl<'a> Scanner<'a> {
             return false;
         }
         self.copy(self.at + prefix.len() + content.len() - name.len() - "::: ".len());
-        let message = "`:::` asks another tool to write a reference from source code: only the name is shown";
+        let message = "generating API documentation with `:::` is not supported, so only the name is shown";
         let problem = Problem::warning("unsupported", self.at..end, message.to_owned());
         self.prepared.problems.push(
-            problem.hint("write it as Markdown; until then, links into it lead to the top of its page"),
+            problem.hint(
+                "write the documentation in Markdown; until then, links to it go to the top of the page",
+            ),
         );
         self.prepared.is_incomplete = true;
         self.insert(&format!("`{name}`\n"));
@@ -200,8 +202,9 @@ impl<'a> Scanner<'a> {
             let (name, behind) =
                 name.split_at(name.find([' ', '{', '[']).filter(|end| *end > 0).unwrap_or(name.len()));
             let title = behind.split('{').next().unwrap_or_default().trim().trim_matches(['[', ']']);
-            let problem = Problem::warning("unsupported", place, format!("no box is called `{name}`"));
-            let problem = problem.hint("what it holds is shown, in a plain one where it has a title");
+            let problem = Problem::warning("unsupported", place, format!("unknown admonition type `{name}`"));
+            let problem =
+                problem.hint("its content is still shown, inside a plain admonition if it has a title");
             let is_typo = admonitions::look(name.trim_end_matches('s')).is_some();
             // An element with a class only affects layout.
             let is_element = matches!(name, "div" | "section");
@@ -293,9 +296,11 @@ impl<'a> Scanner<'a> {
             let problem = Problem::warning(
                 "unbalanced-tag",
                 self.fences.opening.clone(),
-                "this fence is never closed".to_owned(),
+                "this code fence is never closed".to_owned(),
             );
-            self.prepared.problems.push(problem.hint(&format!("close it with {length} signs or more")));
+            self.prepared
+                .problems
+                .push(problem.hint(&format!("close it with a fence of at least {length} characters")));
             is_reported = true;
             self.insert(&format!("{}{}\n", self.fences.prefix, String::from(mark).repeat(length)));
         }
@@ -320,7 +325,7 @@ impl<'a> Scanner<'a> {
                     open.has_visible_end && self.prepared.source[open.place.end..].contains("\n#");
                 let is_advice = is_reported || open.column > 0 || !contains_section;
                 is_reported |= !is_advice;
-                let problem = problem.hint(&format!("close it with a line `{end}`"));
+                let problem = problem.hint(&format!("close it with a line containing only `{end}`"));
                 self.prepared.problems.push(Problem { is_advice, ..problem });
             }
         }

@@ -82,24 +82,24 @@ impl Refusal {
     fn problem(self, file: &str, place: Range<usize>) -> Problem {
         let (message, hint) = match self {
             Self::OverLimit => (
-                "the includes of this page exceed the limit of 1 MiB or 10,000 directives; the rest is left out".to_owned(),
-                "include less, or split the page",
+                "this page's includes exceed the limit of 1 MiB or 10,000 directives, so the rest are omitted".to_owned(),
+                "include less content, or split the page",
             ),
             Self::TooDeep => (format!("`{file}` is nested more than {MAX_DEPTH} levels deep"), "include it from a file closer to the page"),
-            Self::Cycle => (format!("`{file}` includes itself"), "remove one include of the cycle"),
-            Self::NoPart => (format!("`{file}` has no part of this name"), "name a part that the file has"),
+            Self::Cycle => (format!("`{file}` includes itself"), "remove one of the includes to break the cycle"),
+            Self::NoPart => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
             Self::NoFile => (
-                format!("`{file}` can't be brought in: it is missing, hidden, or outside the project"),
+                format!("cannot include `{file}`: it is missing, hidden, or outside the project"),
                 if file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) {
-                    "what has a dot before its name may be a secret, and is never read: move it, or rename it"
+                    "hidden files and folders are never read because they may contain secrets; move or rename the file"
                 } else if file.starts_with("../") {
-                    "to reach above the project's folder, run from there with `--content`"
+                    "to include files from a parent folder, run `site-gen` from that folder and select the pages with `--content`"
                 } else {
-                    "if a program writes it, run that first"
+                    "if the file is generated, generate it before building"
                 },
             ),
         };
-        Problem::warning("unsupported", place, message).one_of("files that aren't brought in").hint(hint)
+        Problem::warning("unsupported", place, message).one_of("failed includes").hint(hint)
     }
 }
 
@@ -263,7 +263,10 @@ impl<'a> Scanner<'a> {
         let lost = prepared.problems.into_iter().filter(|problem| problem.rule == "unsupported");
         self.prepared.problems.extend(lost.filter(|problem| said.insert(problem.message.clone())).map(
             |problem| {
-                let hint = format!("it stands in `{file}`; {}", problem.hint.as_deref().unwrap_or_default());
+                let hint = format!(
+                    "this comes from the included file `{file}`; {}",
+                    problem.hint.as_deref().unwrap_or_default()
+                );
                 Problem { span: place.clone(), ..problem.hint(&hint) }
             },
         ));

@@ -28,9 +28,11 @@ impl Scanner<'_> {
             return false;
         }
         if content.starts_with("*[") && content.contains("]:") {
-            let message = "what an abbreviation stands for isn't shown".to_owned();
+            let message = "abbreviation definitions are not supported and are omitted".to_owned();
             let problem = Problem::warning("unsupported", self.at + prefix.len()..end, message);
-            self.prepared.problems.push(problem.hint("write it out where it first stands").note());
+            self.prepared
+                .problems
+                .push(problem.hint("spell out the abbreviation where it is first used").note());
             self.at = end;
             return true;
         }

@@ -29,13 +29,15 @@ impl Scanner<'_> {
             .match_indices("{{")
             .filter(|(at, _)| text[at + 2..].starts_with(['<', '%']) && !text[at + 3..].starts_with("/*"));
         if let Some((at, _)) = calls.find(|(at, _)| self.prepared.filled(&text[*at..]).is_none()) {
-            let message = "a shortcode in code is for another tool, and is shown as it is written".to_owned();
+            let message = "shortcodes inside code are not expanded and are shown as plain text".to_owned();
             let problem = Problem::warning("unsupported", code.start + at..code.start + at + 3, message);
             let name =
                 Shortcode::at(&text[at..]).map_or("", |shortcode| shortcode.name.trim_start_matches('/'));
-            self.prepared
-                .problems
-                .push(problem.hint("write what it should say").one_of(&format!("uses of `{name}`")));
+            self.prepared.problems.push(
+                problem
+                    .hint("replace it with the text that it produces")
+                    .one_of(&format!("uses of `{name}`")),
+            );
         }
     }
 

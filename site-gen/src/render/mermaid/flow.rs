@@ -99,10 +99,8 @@ impl<'a> Reader<'a> {
     fn lost<T>(&self) -> Result<T, Fault> {
         let word = self.rest().split(char::is_whitespace).next().unwrap_or_default();
         match word {
-            "" => self.fault(self.at..self.at, "the diagram ends too early"),
-            word => {
-                self.fault(self.at..self.at + word.len(), format!("`{word}` isn't understood in a flowchart"))
-            }
+            "" => self.fault(self.at..self.at, "unexpected end of diagram"),
+            word => self.fault(self.at..self.at + word.len(), format!("unexpected `{word}` in a flowchart")),
         }
     }
 
@@ -190,7 +188,7 @@ impl<'a> Reader<'a> {
         } else if self.keyword("end") {
             match self.open.pop() {
                 Some(group) => self.groups.push(group),
-                None => return self.fault(start..self.at, "this `end` ends no `subgraph`"),
+                None => return self.fault(start..self.at, "this `end` has no matching `subgraph`"),
             }
         } else if self.keyword("direction") {
             self.blanks();
@@ -294,7 +292,7 @@ impl<'a> Reader<'a> {
                 return Err(Fault::too_large(
                     self.at.saturating_sub(1)..self.at,
                     PARTS_MAX,
-                    "nodes and arrows",
+                    "nodes and edges",
                 ));
             }
             for src in &from {
@@ -340,7 +338,7 @@ impl<'a> Reader<'a> {
             self.diagram.vertices.push(FlowVertex::new(id, escaped(id), Shape::Rect));
         }
         if self.diagram.vertices.len() > PARTS_MAX {
-            return Err(Fault::too_large(self.at - id.len()..self.at, PARTS_MAX, "nodes and arrows"));
+            return Err(Fault::too_large(self.at - id.len()..self.at, PARTS_MAX, "nodes and edges"));
         }
         if let Some(group) = self.open.last_mut() {
             group.members.push(id.to_owned());
@@ -364,7 +362,7 @@ impl<'a> Reader<'a> {
         let Some((open, closes, shape)) = found else { return Ok(None) };
         self.at += open.len();
         let Some((text, close)) = until(self.rest(), closes) else {
-            return self.fault(start..start + open.len(), format!("this `{open}` isn't closed"));
+            return self.fault(start..start + open.len(), format!("this `{open}` is never closed"));
         };
         self.at += text.len() + close.len();
         // The slants of both sides say which way a box leans.
@@ -390,7 +388,7 @@ impl<'a> Reader<'a> {
             line if line.starts_with("==") => (StrokeType::Thick, "=="),
             line if line.starts_with("-.") => (StrokeType::Dotted, "-."),
             line if line.starts_with("~~~") => {
-                return self.fault(self.at..self.at + 3, "an edge that isn't seen (`~~~`) can't be drawn");
+                return self.fault(self.at..self.at + 3, "invisible edges (`~~~`) are not supported");
             }
             _ => return Ok(None),
         };
@@ -418,7 +416,7 @@ impl<'a> Reader<'a> {
             }
             searched = at + 1;
         }
-        self.fault(here..line_at + opening.len(), "this edge has no end, such as `-->`")
+        self.fault(here..line_at + opening.len(), "this edge is incomplete; expected an ending such as `-->`")
     }
 
     /// `|text|` behind a line.
@@ -432,7 +430,7 @@ impl<'a> Reader<'a> {
         }
         let from = quoted(self.rest());
         let Some(length) = self.rest()[from..].find('|') else {
-            return self.fault(start..start + 1, "this `|` isn't closed");
+            return self.fault(start..start + 1, "this `|` is never closed");
         };
         let text = &self.rest()[..from + length];
         self.at += text.len() + 1;
@@ -460,8 +458,7 @@ impl<'a> Reader<'a> {
         let mut ids: HashMap<&str, &Group> = HashMap::default();
         for group in &self.groups {
             if ids.insert(&group.id, group).is_some() {
-                return self
-                    .fault(group.place.clone(), format!("another `subgraph` is called `{}`, too", group.id));
+                return self.fault(group.place.clone(), format!("duplicate `subgraph` name `{}`", group.id));
             }
         }
         let mut parents: HashMap<&str, &str> = HashMap::default();
@@ -474,7 +471,7 @@ impl<'a> Reader<'a> {
                 let mut above = Some(group.id.as_str());
                 while let Some(id) = above {
                     if id == member {
-                        let message = format!("the `subgraph` `{}` would lie in itself", group.id);
+                        let message = format!("the `subgraph` `{}` cannot contain itself", group.id);
                         return self.fault(group.place.clone(), message);
                     }
                     above = parents.get(id).copied();
@@ -493,7 +490,10 @@ impl<'a> Reader<'a> {
                 while let Some(id) = above {
                     if id == other {
                         let place = ids.get(id).map_or(0..0, |group| group.place.clone());
-                        return self.fault(place, format!("an edge leads from `{id}` into itself"));
+                        return self.fault(
+                            place,
+                            format!("an edge cannot connect the subgraph `{id}` to its own contents"),
+                        );
                     }
                     above = parents.get(id).copied();
                 }

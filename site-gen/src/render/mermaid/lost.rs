@@ -68,7 +68,7 @@ pub(super) fn check(kind: DiagramKind, text: &str, names: &Names<'_>) -> Result<
         };
         if !is_kept {
             let message =
-                format!("`{}` isn't understood in this kind of diagram", written.replace(BLANK, " "));
+                format!("`{}` is not supported in this type of diagram", written.replace(BLANK, " "));
             return Err(Fault { at: place, message });
         }
     }
@@ -139,7 +139,7 @@ fn namespaces(text: &str, known: &Names<'_>) -> Result<(), Fault> {
     let Some(member) = members.find(|id| names.contains(id.as_str())) else { return Ok(()) };
     let member = known.written(member);
     let at = text.find(&member).unwrap_or_default();
-    let message = format!("`{member}` is the name of a class and of a namespace");
+    let message = format!("`{member}` is used as both a class name and a namespace name");
     Err(Fault { at: at..at + member.len(), message })
 }
 

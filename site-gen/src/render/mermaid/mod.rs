@@ -63,7 +63,7 @@ pub(super) struct Fault {
 impl Fault {
     /// Past a limit, a diagram would take seconds, and nobody could read it.
     fn too_large(at: Range<usize>, most: usize, what: &str) -> Self {
-        Self { at, message: format!("a diagram can have {most} {what} at most") }
+        Self { at, message: format!("a diagram can have at most {most} {what}") }
     }
 
     fn whole(message: impl Into<String>) -> Self {
@@ -83,7 +83,7 @@ pub(super) fn figure(source: &str) -> Result<String, Fault> {
             let start = text.find(word).unwrap_or_default();
             let message = match word {
                 "" => "the diagram is empty".to_owned(),
-                word => format!("`{word}` is no kind of diagram that can be drawn"),
+                word => format!("unsupported diagram type `{word}`"),
             };
             Fault { at: start..start + word.len(), message }
         })?;
@@ -126,7 +126,7 @@ fn scene(kind: DiagramKind, text: &str, names: &Names<'_>) -> Result<Scene, Faul
     });
     let scene = scene.transpose()?.flatten();
     let scene = scene.filter(|scene| scene.width.is_finite() && scene.height.is_finite());
-    scene.ok_or_else(|| Fault::whole("this diagram can't be laid out"))
+    scene.ok_or_else(|| Fault::whole("cannot lay out this diagram"))
 }
 
 fn name(kind: DiagramKind) -> &'static str {
@@ -481,10 +481,10 @@ mod tests {
     fn what_cannot_be_drawn_stays_its_source_and_says_why() {
         for (source, why) in [
             ("", "the diagram is empty"),
-            ("grph TD\n A-->B", "`grph` is no kind of diagram that can be drawn"),
-            ("pie title x\n \"a\" : 1\n", "`pie` is no kind of diagram that can be drawn"),
-            ("flowchart TD\n  A -->\n  (((", "`(((` isn't understood in a flowchart"),
-            ("graph TD\nsubgraph q\nA --> q\nend\n", "the `subgraph` `q` would lie in itself"),
+            ("grph TD\n A-->B", "unsupported diagram type `grph`"),
+            ("pie title x\n \"a\" : 1\n", "unsupported diagram type `pie`"),
+            ("flowchart TD\n  A -->\n  (((", "unexpected `(((` in a flowchart"),
+            ("graph TD\nsubgraph q\nA --> q\nend\n", "the `subgraph` `q` cannot contain itself"),
         ] {
             assert_eq!(figure(source).expect_err(source).message, why, "{source}");
         }

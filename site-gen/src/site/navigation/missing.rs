@@ -24,7 +24,7 @@ impl Contents {
             let problem = Diagnostic::warning(
                 "dead-link",
                 file,
-                format!("the navigation lists `{path}`, and there is no such page"),
+                format!("the navigation lists `{path}`, but that page does not exist"),
             );
             let mut starts = text.match_indices(path.as_str()).map(|(start, _)| start);
             let start = starts.find(|start| !text[..*start].ends_with(char::is_alphanumeric));

@@ -24,8 +24,9 @@ use crate::base::url::is_address;
 pub(super) const SIBLINGS_MAX: usize = 300;
 
 /// The hint for an entry without a page, and the name of the group of such diagnostics.
-pub(super) const MISSING_HINT: &str = "if a program writes it, run that first; else take it off the list";
-pub(super) const MISSING_ENTRIES: &str = "entries without a page";
+pub(super) const MISSING_HINT: &str =
+    "if the page is generated, generate it before building; otherwise, remove the entry";
+pub(super) const MISSING_ENTRIES: &str = "entries for missing pages";
 
 /// A label in other languages, by lowercase tag.
 type Translations = BTreeMap<String, String>;

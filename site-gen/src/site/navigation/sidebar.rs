@@ -81,8 +81,8 @@ impl Sidebar {
             resolver.missing.into_iter().take(SIBLINGS_MAX).map(|(link, path)| (path, self.missing(link)));
         resolver.contents.with_unlisted_pages(missing.collect()).ok_or_else(|| {
             let message =
-                "this sidebar is computed, or names no page that is here: the navigation follows the folders";
-            let hint = "list the pages in a `SUMMARY.md`, or give them an `order` in their front matter";
+                "this sidebar is computed by code or lists no existing pages, so the navigation follows the folder structure instead";
+            let hint = "list the pages in `SUMMARY.md`, or set `order` in their front matter";
             Box::new(
                 Diagnostic::warning("unsupported", &self.sources[self.defined_in].name, message).hint(hint),
             )
@@ -92,7 +92,7 @@ impl Sidebar {
     /// The warning for a link without a page.
     fn missing(&self, SidebarLink { url, source, .. }: &SidebarLink) -> Diagnostic {
         let SourceFile { name, text } = &self.sources[*source];
-        let message = format!("the navigation lists `{url}`, and there is no such page");
+        let message = format!("the navigation lists `{url}`, but that page does not exist");
         let start = ['\'', '"', '`'].iter().find_map(|quote| text.find(&format!("{quote}{url}{quote}")));
         let span = start.map_or(0..0, |start| start + 1..start + 1 + url.len());
         Diagnostic::warning("dead-link", name, message)

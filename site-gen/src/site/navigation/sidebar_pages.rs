@@ -29,7 +29,7 @@ pub(super) fn take_sidebars(documents: &mut Vec<Arc<Document>>) -> Option<Conten
                 if unresolved.len() == SIBLINGS_MAX || written.is_empty() || written.contains(':') {
                     return String::new();
                 }
-                let message = format!("the navigation lists `{written}`, and there is no such page");
+                let message = format!("the navigation lists `{written}`, but that page does not exist");
                 let problem = sidebar.warning("dead-link", link.span.clone(), message);
                 let path = normal(sidebar.path.folder(), written);
                 unresolved.push((path.clone(), problem.hint(MISSING_HINT).one_of(MISSING_ENTRIES)));

@@ -36,7 +36,7 @@ impl SourceTree {
         let moved = |path: SourcePath| SourcePath::new(inside(path.as_str()));
         for (path, text) in other.pages.into_iter().map(|(path, text)| (moved(path), text)) {
             if self.pages.insert(path.clone(), text).is_some() {
-                let message = format!("this page is shown in the place of `{path}` in the content folder");
+                let message = format!("this page overrides `{path}` in the content folder");
                 self.problems
                     .push(Diagnostic::warning("same-url", path.as_str(), message).hint("remove one of them"));
             }
@@ -75,8 +75,9 @@ impl SourceTree {
             path.as_str().split_once('[').is_some_and(|(_, rest)| rest.contains(']'))
         });
         self.problems.extend(templates.map(|(path, _)| {
-            let message = "this is a template from which a script makes pages, and is left out";
-            Diagnostic::warning("unsupported", path.as_str(), message).hint("write those pages as files")
+            let message = "this file is ignored because it is a template for pages that a script generates";
+            Diagnostic::warning("unsupported", path.as_str(), message)
+                .hint("create those pages as Markdown files")
         }));
     }
 

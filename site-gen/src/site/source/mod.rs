@@ -77,8 +77,9 @@ impl SourceTree {
                 {
                     let message = format!("this symbolic link {why}");
                     let problem = Diagnostic::warning("symlink", relative(&root, entry.path()), message);
-                    tree.problems
-                        .push(problem.hint("it isn't followed; copy what it points to, or remove it"));
+                    tree.problems.push(problem.hint(
+                        "the link is not followed; replace it with a copy of its target, or remove it",
+                    ));
                     if entry.file_type().is_dir() {
                         walk.skip_current_dir();
                     }
@@ -137,29 +138,30 @@ fn relative(root: &Path, path: &Path) -> String {
 fn refused(root: &Path, link: &DirEntry, folders: &mut usize) -> Option<&'static str> {
     let target = fs::canonicalize(link.path()).ok()?;
     if !target.starts_with(root) {
-        return Some("leads out of the content folder");
+        return Some("points outside the content folder");
     }
     if !is_open(root, &target) && !is_open(&root.join(WELL_KNOWN), &target) {
-        return Some("leads to what is hidden");
+        return Some("points to a hidden file or folder");
     }
     *folders += usize::from(link.file_type().is_dir());
-    (link.file_type().is_dir() && *folders > LINKED_FOLDERS_MAX).then_some("is one to a folder too many")
+    (link.file_type().is_dir() && *folders > LINKED_FOLDERS_MAX)
+        .then_some("exceeds the limit on the number of linked folders")
 }
 
 fn unwalkable(root: &Path, problem: &walkdir::Error) -> Diagnostic {
     let path = problem.path().map_or_else(String::new, |path| relative(root, path));
     if problem.loop_ancestor().is_some() {
-        return Diagnostic::warning("symlink", path, "this symbolic link leads in a circle")
-            .hint("it isn't followed; remove it");
+        return Diagnostic::warning("symlink", path, "this symbolic link forms a loop")
+            .hint("the link is not followed; remove it");
     }
     let is_link =
         problem.path().is_some_and(|path| fs::symlink_metadata(path).is_ok_and(|meta| meta.is_symlink()));
     let cause = problem.io_error().map_or_else(String::new, |cause| format!(": {cause}"));
     if is_link {
-        return Diagnostic::warning("symlink", path, format!("this symbolic link leads nowhere{cause}"))
-            .hint("remove it, or create what it points to");
+        return Diagnostic::warning("symlink", path, format!("this symbolic link is broken{cause}"))
+            .hint("remove the link, or create its target");
     }
-    Diagnostic::error("unreadable", path, format!("cannot read this{cause}"))
+    Diagnostic::error("unreadable", path, format!("cannot read this path{cause}"))
 }
 
 #[cfg(test)]

@@ -71,7 +71,7 @@ impl Theme {
                 let problem = Diagnostic::error(
                     "template",
                     place(name),
-                    format!("this isn't a table of words: {}", error.message()),
+                    format!("invalid translation file: {}", error.message()),
                 );
                 theme.problems.push(problem.at(&text, error.span().unwrap_or_default()));
             }
