@@ -137,7 +137,9 @@ fn to_regex(syntax: PatternSyntax, pattern: &str) -> Result<String, String> {
             let is_extended =
                 ["!(", "@(", "+(", "*(", "?(", "|"].iter().any(|operator| pattern.contains(operator));
             if is_extended || pattern.starts_with('!') || pattern.contains('{') && pattern.contains("..") {
-                return Err("negation, ranges and extended globs are not supported".to_owned());
+                let reason = "negation (`!a`), brace ranges (`{1..3}`) and extended globs (`@(a|b)`) are not \
+                              supported; list the pages to omit in a setting such as `exclude`";
+                return Err(reason.to_owned());
             }
             let pattern = pattern.trim_start_matches("./").trim_end_matches('/').replace(", ", ",");
             let names = pattern

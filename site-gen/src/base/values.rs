@@ -40,11 +40,34 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
     let reason = reason.lines().next().and_then(|line| line.split(" at line ").next()).unwrap_or_default();
     let name = format!("{format:?}").to_uppercase();
     let problem = Diagnostic::error("config", file, format!("this file is not valid {name}: {reason}"));
-    Err(Box::new(
-        problem
-            .at(text, at..at + 1)
-            .hint("fix the syntax error; the site is not built until the configuration can be read"),
-    ))
+    let hint = (format == Format::Yaml).then(|| colon_hint(text, at)).flatten().unwrap_or_else(|| {
+        "fix the syntax error; the site is not built until the configuration can be read".to_owned()
+    });
+    Err(Box::new(problem.at(text, at..at + 1).hint(hint)))
+}
+
+/// A hint for a YAML error at byte offset `at`, if its line has an unquoted colon in the value or no space after the key.
+pub(crate) fn colon_hint(text: &str, at: usize) -> Option<String> {
+    let before = text.get(..at)?;
+    let line = text[before.rfind('\n').map_or(0, |newline| newline + 1)..].lines().next()?.trim();
+    let Some((key, value)) = line.split_once(": ") else {
+        let (key, value) = line.split_once(':')?;
+        let is_key = !key.is_empty() && key.chars().all(|c| c.is_alphanumeric() || matches!(c, '_' | '-'));
+        return (is_key && !value.is_empty() && !value.starts_with("//"))
+            .then(|| format!("add a space after the colon: `{key}: {value}`"));
+    };
+    let value = value.trim();
+    if !value.contains(": ") || value.starts_with(['"', '\'', '[', '{', '|', '>']) {
+        return None;
+    }
+    let quoted = |text: &str| format!("\"{}\"", text.replace('"', "\\\""));
+    // In a list item such as `- Draft: A: a.md`, the colon belongs to the title, which is the key.
+    Some(match line.strip_prefix("- ").and_then(|item| item.rsplit_once(": ")) {
+        Some((title, page)) if page.rsplit_once('.').is_some_and(|(_, extension)| extension == "md") => {
+            format!("quote a title that contains a colon: `- {}: {page}`", quoted(title))
+        }
+        _ => format!("quote a value that contains a colon: `{key}: {}`", quoted(value)),
+    })
 }
 
 /// On failure, returns the reason and its byte offset.
@@ -91,5 +114,21 @@ pub(crate) fn scalar(value: &Value) -> Option<String> {
         Value::String(text) => Some(text.clone()),
         Value::Number(_) | Value::Bool(_) => Some(value.to_string()),
         Value::Null | Value::Array(_) | Value::Object(_) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Format, parse};
+
+    #[test]
+    fn an_unquoted_colon_in_a_yaml_configuration_gets_a_hint() {
+        let hint = |text| parse("mkdocs.yml", text, Format::Yaml).unwrap_err().hint.unwrap();
+        assert_eq!(
+            hint("nav:\n  - Draft: A: a.md\n"),
+            "quote a title that contains a colon: `- \"Draft: A\": a.md`"
+        );
+        assert_eq!(hint("site_name: A: B\n"), "quote a value that contains a colon: `site_name: \"A: B\"`");
+        assert!(hint("nav: [a\n").starts_with("fix the syntax error"));
     }
 }

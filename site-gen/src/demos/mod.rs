@@ -259,7 +259,8 @@ fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Result<Option<S
         ))),
         (_, Some(version), other) => {
             progress.note(&format!(
-                "wasm-pack {version} is installed, but wasm-bindgen {WASM_BINDGEN} is not (found {}); compiling the demos without wasm-pack",
+                "wasm-pack {version} is installed, but wasm-bindgen {WASM_BINDGEN} is not (found {}); \
+                 compiling the demos without wasm-pack",
                 other.map_or_else(|| "none".to_owned(), |other| format!("only {other}"))
             ));
             Ok(None)

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::Diagnostic;
 use crate::base::path::SourcePath;
+use crate::base::values::colon_hint;
 
 /// What an author said about a page above its text.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -124,7 +125,7 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
         }
         Err((message, place)) => {
             let place = range.start + place.start..range.start + place.end;
-            let colon = (mark == "---").then(|| colon(text, &place)).flatten();
+            let colon = (mark == "---").then(|| colon_hint(text, place.start)).flatten();
             let problem = Diagnostic::error("front-matter", path.as_str(), message).at(text, place);
             let problem = match colon {
                 Some(hint) => problem.hint(hint),
@@ -136,17 +137,6 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
             (FrontMatter::default(), end, vec![Diagnostic { severity, ..problem }])
         }
     }
-}
-
-/// What to do where a value has a colon of its own, which YAML takes for a key's.
-fn colon(text: &str, place: &Range<usize>) -> Option<String> {
-    let before = text.get(..place.start)?;
-    let line = text[before.rfind('\n').map_or(0, |newline| newline + 1)..].lines().next()?;
-    let (key, value) = line.split_once(": ")?;
-    let value = value.trim();
-    let is_bare = value.contains(": ") && !value.starts_with(['"', '\'', '[', '{', '|', '>']);
-    is_bare
-        .then(|| format!("quote a value that contains a colon: `{key}: \"{}\"`", value.replace('"', "\\\"")))
 }
 
 /// The keys that distinguish JSON front matter from a page that starts with a brace.
@@ -449,6 +439,12 @@ mod tests {
         assert_eq!(hint, Some("quote a value that contains a colon: `title: \"Raft: the log\"`"));
         let (_, _, problems) = read("---\ntitle: [a\n---\n");
         assert_eq!(problems[0].hint, None);
+    }
+
+    #[test]
+    fn a_missing_space_after_a_key_gets_a_hint() {
+        let (_, _, problems) = read("---\ndraft:true\n---\n");
+        assert_eq!(problems[0].hint.as_deref(), Some("add a space after the colon: `draft: true`"));
     }
 
     #[test]

@@ -121,7 +121,8 @@ impl Session<'_> {
         self.progress.note(&format!("changed: {why}"));
         if changed.iter().any(|path| is_demo_source(path)) {
             self.progress.note(
-                "recompiling the demos because their source code changed; restart `site-gen serve` to update their static previews too",
+                "recompiling the demos because their source code changed; restart `site-gen serve` to \
+                 update their static previews too",
             );
         }
         let built = self.build(self.options);

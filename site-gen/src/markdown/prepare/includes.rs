@@ -89,7 +89,7 @@ impl Refusal {
             Self::Cycle => (format!("`{file}` includes itself"), "remove one of the includes to break the cycle"),
             Self::NoPart => (format!("cannot find the requested section in `{file}`"), "specify a section that exists in the file"),
             Self::NoFile => (
-                format!("cannot include `{file}`: it is missing, hidden, or outside the project"),
+                format!("cannot include `{file}`: it is missing, unreadable, hidden, or outside the project"),
                 if file.split('/').any(|name| name.starts_with('.') && !name.ends_with('.')) {
                     "hidden files and folders are never read because they may contain secrets; move or rename the file"
                 } else if file.starts_with("../") {
