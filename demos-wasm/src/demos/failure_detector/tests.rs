@@ -81,7 +81,7 @@ fn the_curve_and_the_story_count_the_same_false_alarms() {
     for seed in 0..20 {
         let mut run = open("timeout", 5, 300, seed);
         while run.now().0 < 3_000 && run.forward() {
-            if run.position() % 5 > 0 {
+            if !run.position().is_multiple_of(5) {
                 continue;
             }
             let scene = run.describe();

@@ -11,6 +11,17 @@ use crate::markdown::html::{self, Tag, Token};
 use crate::markdown::include::fenced;
 use crate::markdown::{DEPTH_MAX, Problem, attributes};
 
+/// The code of a component as a code block if only whitespace comes `before` it on its line, and otherwise as inline code.
+fn code_as_markdown(before: &str, label: &str, code: &str) -> String {
+    let code = code.replace("\\`", "`");
+    let code = code.trim_start_matches(['\r', '\n']).trim_end();
+    if before.len() < DEPTH_MAX && before.trim().is_empty() {
+        fenced(label, &format!("{code}\n")).trim_end().replace('\n', &format!("\n{before}")) + "\n"
+    } else {
+        format!("<code>{}</code>", literal(code).replace('\n', " "))
+    }
+}
+
 impl<'a> Found<'a> {
     /// A tag of MDX: one with a capital is a component, and another may have expressions among its attributes.
     pub(super) fn tag(&mut self, start: usize) -> Option<usize> {
@@ -33,16 +44,7 @@ impl<'a> Found<'a> {
         let end = start + component(rest)?;
         let tag = &self.text[start..end];
         if let Some((length, label, code)) = self.code(tag, &self.text[end..]) {
-            let code = code.replace("\\`", "`");
-            let code = code.trim_start_matches(['\r', '\n']).trim_end();
-            let before = &self.text[..start];
-            let shown = match before.len() < DEPTH_MAX && before.trim().is_empty() {
-                true => {
-                    fenced(&label, &format!("{code}\n")).trim_end().replace('\n', &format!("\n{before}"))
-                        + "\n"
-                }
-                false => format!("<code>{}</code>", literal(code).replace('\n', " ")),
-            };
+            let shown = code_as_markdown(&self.text[..start], &label, &code);
             self.change(start..end + length, shown);
             return Some(end + length);
         }
