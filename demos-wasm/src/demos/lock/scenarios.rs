@@ -312,7 +312,7 @@ pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
             options: &[Options::fencing.off(), Options::clock.named("ignores")],
             ..scenario("lose-an-order", "Lose an order")
         },
-        task: "Only one client holds the lock at a time. Lose a saved order anyway.",
+        task: "Only one client holds the lock at a time. Can you still make the system lose a saved order?",
         standing: order_is_lost,
         solution: Solution::Run("seed=0;do=9.360.z4,23.810.a4"),
     },
@@ -321,7 +321,7 @@ pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
             options: &[Options::fencing.off()],
             ..scenario("in-spite-of-clocks", "Lose an order despite lease checks")
         },
-        task: "Each client checks its lease just before writing. Lose a saved order anyway.",
+        task: "Each client checks its lease just before writing. Can you still make the system lose a saved order?",
         standing: order_is_lost,
         solution: Solution::Run("seed=0;do=10.416.z4,27.910.a4"),
     },

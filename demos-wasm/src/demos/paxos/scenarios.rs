@@ -360,7 +360,7 @@ const DISK: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "An acceptor must sync its promise to disk before it replies. Otherwise, it could accept a \
              ballot that it had promised to reject, and two values could be chosen.",
-    now_try: "Turn off the durable rule and search for a counterexample.",
+    now_try: "Turn off the “durable” rule and search for a counterexample.",
     opening: all_started,
     cues: &[
         Cue {

@@ -145,7 +145,7 @@ impl Server {
                 // Worth a pause: somebody's write is about to vanish.
                 explain!(
                     out,
-                    "deletes {} in conflict with the log of {from} and stores {stored} from {from}",
+                    "replaces {} with {stored} from {from} because their logs conflict",
                     count(deleted)
                 );
             } else {

@@ -119,7 +119,7 @@ fn client(moment: &View<'_>, id: NodeId, lost: &[Order]) -> Card {
     {
         (Some((order, ..=1)), _) => item(order, "waiting").tone(Tone::Info).dashed(),
         (Some((order, _)), _) => item(order, "retrying").tone(Tone::Warn).dashed(),
-        (None, Some(order)) if lost.contains(order) => item(*order, "got OK, but lost").tone(Tone::Bad),
+        (None, Some(order)) if lost.contains(order) => item(*order, "acknowledged, lost").tone(Tone::Bad),
         (None, Some(order)) if leader_log(moment).is_some_and(|log| !log.contains(order)) => {
             item(*order, "got OK, at risk").tone(Tone::Warn)
         }

@@ -91,7 +91,7 @@ pub(super) const ALL: &[ScenarioOf<ZooKeeper>] = &[NEXT, HERD, HOLDER_CRASHES, W
 const NEXT: ScenarioOf<ZooKeeper> = Scenario {
     questions: &[how_many_wake(
         "who-wakes",
-        "Several clients are waiting for a lock, and the holder releases it. How many of them wake up?",
+        "Several clients are waiting for a lock, and the holder releases it. How many clients wake up?",
     )],
     answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the znode \
              just ahead of its own. A release therefore wakes exactly one client, the next in line.",
@@ -104,7 +104,7 @@ const NEXT: ScenarioOf<ZooKeeper> = Scenario {
 const HERD: ScenarioOf<ZooKeeper> = Scenario {
     questions: &[how_many_wake(
         "how-many-now",
-        "This time, every waiting client watches the whole queue. The holder releases the lock. How many of them wake up?",
+        "This time, every waiting client watches the whole queue. The holder releases the lock. How many clients wake up?",
     )],
     answer: "If every client watches the whole queue, every change wakes them all, although only one can get the lock. With a thousand \
              clients, that means a thousand notifications and a thousand reads. This is called a thundering herd.",
