@@ -73,7 +73,7 @@ fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
     let mut other = Shell::new(figure, "f", Settings::default(), None).unwrap();
     assert!(other.restore(&link) && asks(&other, dare) && asks(&other, mission.title), "{link}");
     assert_eq!(other.position(), open(figure, mission).position(), "from the beginning: {link}");
-    assert!(!other.region("story").as_str().contains("<strong>Solved"));
+    assert!(!other.region("story").as_str().contains("<strong>Mission complete"));
     let mut later = Shell::new(figure, "f", Settings::default(), None).unwrap();
     assert!(later.restore(&other.fragment()) && asks(&later, dare), "the address keeps it");
     other.handle("reset", "");
@@ -180,7 +180,7 @@ fn three_seconds_of_the_servers_time_pass_with_a_few_taps() {
     for command in ["select:2", "tool:crash", "pass", "pass"] {
         shell.handle(command, "");
     }
-    assert!(shell.region("story").as_str().contains("<strong>Solved"), "{}", shell.region("story").as_str());
+    assert!(shell.region("story").as_str().contains("<strong>Mission complete"), "{}", shell.region("story").as_str());
 }
 
 #[test]

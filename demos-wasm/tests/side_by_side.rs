@@ -202,7 +202,7 @@ fn an_option_goes_beside_any_value_of_its_own_and_undo_takes_it_away() {
     for nodes in ["3", "4", "5", "6", "7"] {
         shell.handle("beside:nodes", nodes);
         assert_eq!(beside(&shell), Some(format!("nodes:{nodes}")), "{}", notice(&shell));
-        assert_eq!(shell.region("compare").as_str().matches("class=\"node ").count().to_string(), nodes);
+        assert_eq!(shell.region("compare").as_str().matches("class=\"node").count().to_string(), nodes);
         let field = format!("value=\"{nodes}\" data-do=\"beside:nodes\">");
         assert!(shell.region("head").as_str().contains(&field), "{}", shell.region("head").as_str());
     }
@@ -258,7 +258,7 @@ fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing(
         ("beside=nodes:3:4", "must be an integer"),
         ("beside=nodes:99999999999999999999", "must be an integer"),
         ("beside=nodes:-1", "out of range"),
-        ("beside=commit-rule:2", "isn't true or false"),
+        ("beside=commit-rule:2", "must be true or false"),
         ("beside=nodes:3;scenario=figure-8", "can't be played with"),
         ("beside=nodes:3;at=99999999999;v=3", "further into a run"),
     ] {
