@@ -199,7 +199,7 @@ fn a_stale_leader_steps_down_after_the_heal_and_its_write_is_gone() {
     let run = play("partition", 7, &[]);
     let said = |part: &str| run.records().iter().any(|record| record.sentence.contains(part));
     assert!(said("steps down"));
-    assert!(said("deletes 1 entry"));
+    assert!(said("replaces 1 entry"));
     let logs = column(&run, 2);
     assert!(logs.iter().all(|log| *log == logs[0]), "{logs:?}");
 }

@@ -84,7 +84,7 @@ fn membership_shows_the_old_and_the_new_majority() {
 #[test]
 fn an_overwritten_entry_is_marked_from_that_step_on() {
     let mut run = play("raft-election", "scenario=partition;seed=7;nodes=3");
-    let step = run.records().iter().position(|record| record.sentence.contains("deletes 1 entry")).unwrap();
+    let step = run.records().iter().position(|record| record.sentence.contains("replaces 1 entry")).unwrap();
     assert_eq!(run.records()[step].weight, Weight::Important, "playback waits for it");
     for (position, marks) in [(step, 0), (step + 1, 1), (step + 2, 1), (step, 0)] {
         run.seek(position);
