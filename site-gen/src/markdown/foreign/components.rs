@@ -44,7 +44,7 @@ impl<'a> Found<'a> {
         let end = start + component(rest)?;
         let tag = &self.text[start..end];
         if let Some((length, label, code)) = self.code(tag, &self.text[end..]) {
-            let shown = code_as_markdown(&self.text[..start], &label, &code);
+            let shown = code_as_markdown(&self.text[..start], &label, code);
             self.change(start..end + length, shown);
             return Some(end + length);
         }

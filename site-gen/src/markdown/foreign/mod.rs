@@ -150,6 +150,11 @@ impl Found<'_> {
         if holds_blocks(content) {
             return self.change(line.len()..line.len(), "\n".to_owned());
         }
+        self.inline_syntax(line, prose, is_mdx);
+    }
+
+    /// Handles the expressions, tags and formulas within the `prose` range of a line.
+    fn inline_syntax(&mut self, line: &str, prose: Range<usize>, is_mdx: bool) {
         let signs: &[char] = if is_mdx { &['{', '\\', '$', '<'] } else { &['{', '\\', '$'] };
         if !line.contains(signs) {
             return;
