@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{Target, time};
 use crate::markdown::Document;
 
-/// A page's place in [`Site::pages`], which is its place in the reading order.
+/// A page's place in [`Site::pages`](super::Site::pages), which is its place in the reading order.
 pub type PageIndex = usize;
 
 /// One page.
