@@ -59,7 +59,7 @@ const names = (await readdir(dist, { recursive: true })).map((name) => name.spli
 const pages = names
   .filter((name) => name.endsWith('index.html') && new RegExp(options.only).test(name))
   // A demo alone on a page, and all modules on one, ask search engines not to list them.
-  .filter((name) => !/^embed\/|(^|\/)all\/index\.html$/.test(name))
+  .filter((name) => !/^(embed|playground\/[^/]+)\/|(^|\/)all\/index\.html$/.test(name))
   .sort();
 if (pages.length === 0) {
   console.error(`no page of ${dist} matches '${options.only}'`);

@@ -32,7 +32,7 @@ const textOf = (html) => {
 
 // A demo alone, for pages of others, isn't a page of the book; all modules on one page are found as themselves.
 const pages = (await readdir(dist, { recursive: true })).filter(
-  (name) => name.endsWith('index.html') && !name.startsWith('embed') && !/(^|\/)all\/index\.html$/.test(name),
+  (name) => name.endsWith('index.html') && !/^(embed|playground)/.test(name) && !/(^|\/)all\/index\.html$/.test(name),
 );
 let words = 0;
 const lost = [];
