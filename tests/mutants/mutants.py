@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the mutants that `cargo mutants` would make of files of `demos-wasm`, all compiled at once.
 
-    python3 tests/mutants/mutants.py --work /tmp/mutants demos-wasm/src/sim/clock.rs ...
+    python3 tests/mutants/mutants.py --work /tmp/mutants demos-wasm/src/demos/raft/log.rs ...
 
 `cargo mutants --list` says which there are. Compiling each by itself would take most of the time, so a copy of the tree gets all
 of them: the body of a function with mutants becomes a `match` whose arms are the body and its mutated versions, and a variable of
