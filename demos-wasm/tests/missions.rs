@@ -180,7 +180,11 @@ fn three_seconds_of_the_servers_time_pass_with_a_few_taps() {
     for command in ["select:2", "tool:crash", "pass", "pass"] {
         shell.handle(command, "");
     }
-    assert!(shell.region("story").as_str().contains("<strong>Mission complete"), "{}", shell.region("story").as_str());
+    assert!(
+        shell.region("story").as_str().contains("<strong>Mission complete"),
+        "{}",
+        shell.region("story").as_str()
+    );
 }
 
 #[test]
