@@ -1,4 +1,4 @@
-//! The demos that an installed program brings: compiled by `build.rs`, and finished here as those of a checkout are.
+//! The demos that an installed program brings: compiled by the build script, and finished here as those of a checkout are.
 
 use miniz_oxide::inflate::decompress_to_vec;
 
@@ -8,9 +8,11 @@ use super::{FAMILIES, Modules};
 static MODULES: &[(&str, [&[u8]; 2])] = include!(concat!(env!("OUT_DIR"), "/modules.rs"));
 
 /// What the demos do in plain script.
-pub(super) const PAGE_SIDE: &str = include_str!("../../../demos-wasm/page/src/patch.js");
+pub(super) const PAGE_SIDE: &str =
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/patch.js"));
 /// As above, for those that are drawn.
-pub(super) const SHEET_SIDE: &str = include_str!("../../../demos-wasm/page/src/sheet.js");
+pub(super) const SHEET_SIDE: &str =
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/sheet.js"));
 
 /// Whether this program has any.
 pub(super) fn are_there() -> bool {

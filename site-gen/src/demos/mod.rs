@@ -6,13 +6,15 @@
 
 mod installed;
 mod kept;
+pub(crate) mod sources;
+mod toolchain;
+mod workspace;
 
 use std::collections::BTreeMap;
-use std::ffi::OsString;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Command;
 use std::sync::Mutex;
 
 use base64::Engine as _;
@@ -20,6 +22,11 @@ use base64::engine::general_purpose::STANDARD;
 use demos::demos::{FAMILIES, Family};
 
 use self::kept::{Kept, Modules};
+#[doc(hidden)]
+pub use self::sources::write_engine;
+use self::toolchain::{TARGET, ensure_target, reproducible, run, temporary_folder, tool_version};
+use self::workspace::fingerprint;
+pub use self::workspace::workspace;
 use crate::base::hash::hashed_name;
 use crate::base::minify;
 use crate::{BuildOptions, DemoMode, Error, Progress};
@@ -27,16 +34,13 @@ use crate::{BuildOptions, DemoMode, Error, Progress};
 /// The version of `wasm-bindgen` on both sides of the page; `Cargo.toml` pins it.
 pub const WASM_BINDGEN: &str = "0.2.128";
 
-/// What the page runs on.
-const TARGET: &str = "wasm32-unknown-unknown";
-
 /// What the demos do in plain script, beside the crate; it joins the glue, so that nothing more is fetched.
 const PAGE_SIDE: &str = "demos-wasm/page/src/patch.js";
 /// What those do besides that are drawn.
 const SHEET_SIDE: &str = "demos-wasm/page/src/sheet.js";
 
 /// Used where the site has no `static/demo-loader.js` of its own.
-const LOADER: &str = include_str!("../../../static/demo-loader.js");
+const LOADER: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/static/demo-loader.js"));
 
 /// The files that make demos live, and what each is for. Empty names where there is no bundle.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -137,27 +141,6 @@ fn remembered(workspace: &Path, mode: DemoMode, progress: &dyn Progress) -> Resu
     Ok(compiled)
 }
 
-/// The folder whose `demos-wasm` is compiled: beside the configuration or, for a site kept elsewhere, where this
-/// program was built.
-///
-/// # Errors
-/// When neither has one.
-pub fn workspace(root: &Path) -> Result<PathBuf, Error> {
-    let home = Path::new(env!("CARGO_MANIFEST_DIR")).parent().map(Path::to_path_buf);
-    [Some(root.to_path_buf()), home]
-        .into_iter()
-        .flatten()
-        .find(|folder| folder.join("demos-wasm/Cargo.toml").is_file())
-        .map(|folder| folder.canonicalize().map_err(Error::io("find", &folder)))
-        .unwrap_or_else(|| {
-            Err(Error::Environment(format!(
-                "the site uses demos, but there is no `demos-wasm` folder next to `{}`; run from a \
-                 checkout of the book, or use `--demos none` to show static previews instead",
-                root.join("site.toml").display()
-            )))
-        })
-}
-
 /// What one of the two ways left behind.
 #[derive(Debug, Clone)]
 struct Compiled {
@@ -198,7 +181,13 @@ fn compile(
                 Some(_) => with_wasm_pack(workspace, family, progress),
                 None => built_in(workspace, family, progress),
             };
-            let modules = FAMILIES.iter().map(make).collect::<Result<Modules, Error>>()?;
+            let modules = std::thread::scope(|scope| {
+                // The first module keeps only one core busy. A failure here is reported when the tool is run.
+                if wasm_pack.is_none() {
+                    scope.spawn(|| bindgen_command("build", workspace).output());
+                }
+                FAMILIES.iter().map(make).collect::<Result<Modules, Error>>()
+            })?;
             if let Some(place) = place {
                 place.write(&modules);
             }
@@ -269,13 +258,6 @@ fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Result<Option<S
     }
 }
 
-/// What `<tool> --version` says after the tool's name; none when it cannot be run.
-fn tool_version(tool: &str) -> Option<String> {
-    let output =
-        Command::new(tool).arg("--version").output().ok().filter(|output| output.status.success())?;
-    String::from_utf8(output.stdout).ok()?.split_whitespace().nth(1).map(str::to_owned)
-}
-
 /// `wasm-pack` in a folder of its own, forbidden to download anything.
 fn with_wasm_pack(
     workspace: &Path,
@@ -306,17 +288,18 @@ fn built_in(workspace: &Path, family: &Family, progress: &dyn Progress) -> Resul
         )
     })?;
     let folder = temporary_folder()?;
-    let mut bindgen = Command::new("cargo");
-    bindgen.args(["run", "--package", "demos-bindgen", "--locked", "--"]).arg(module).arg(folder.path());
     run(
-        bindgen.current_dir(workspace),
+        bindgen_command("run", workspace).arg("--").arg(module).arg(folder.path()),
         &format!("wasm-bindgen {WASM_BINDGEN} could not process the compiled demos"),
     )?;
     read(folder.path())
 }
 
-fn temporary_folder() -> Result<tempfile::TempDir, Error> {
-    tempfile::tempdir().map_err(Error::io("create a folder in", &std::env::temp_dir()))
+/// `cargo build` or `cargo run` for `demos-bindgen`.
+fn bindgen_command(subcommand: &str, workspace: &Path) -> Command {
+    let mut command = Command::new("cargo");
+    command.args([subcommand, "--package", "demos-bindgen", "--locked"]).current_dir(workspace);
+    command
 }
 
 /// The `.wasm` file in cargo's messages.
@@ -331,80 +314,6 @@ fn compiled_module(messages: &[u8]) -> Option<PathBuf> {
         .flatten()
         .filter_map(|name| name.as_str().map(PathBuf::from))
         .find(|path| path.extension().is_some_and(|extension| extension == "wasm"))
-}
-
-/// Adds the target when the toolchain lacks it.
-fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error> {
-    let mut probe = Command::new("rustc");
-    probe.args(["--print", "target-libdir", "--target", TARGET]).current_dir(workspace);
-    let output = run(&mut probe, "could not query rustc for its installed targets")?;
-    if Path::new(String::from_utf8_lossy(&output.stdout).trim()).is_dir() {
-        return Ok(());
-    }
-    progress.stage("adding the target wasm32-unknown-unknown to the Rust toolchain");
-    let mut add = Command::new("rustup");
-    add.args(["target", "add", TARGET]).current_dir(workspace);
-    run(
-        &mut add,
-        &format!("the Rust target {TARGET} is not installed, and `rustup target add {TARGET}` failed"),
-    )?;
-    progress.note(&format!("added the Rust target {TARGET} with rustup"));
-    Ok(())
-}
-
-/// Makes the module depend on nothing of this machine: no compiler flags of the person's, no absolute paths.
-fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'a mut Command {
-    // Half the stack that is the default puts all data below 2^20, where an address takes three bytes in code, not four.
-    let mut flags = OsString::from("-Clink-arg=-zstack-size=524288");
-    for (path, name) in [(Some(workspace.to_path_buf()), "/book"), (cargo_home(), "/cargo")] {
-        let Some(path) = path else { continue };
-        flags.push("\u{1f}--remap-path-prefix=");
-        flags.push(path);
-        flags.push("=");
-        flags.push(name);
-    }
-    command.env("CARGO_ENCODED_RUSTFLAGS", flags).env_remove("RUSTFLAGS")
-}
-
-fn cargo_home() -> Option<PathBuf> {
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo")))
-}
-
-/// Runs a tool with its output kept back; shown only when the tool fails.
-fn run(command: &mut Command, failed: &str) -> Result<Output, Error> {
-    let tool = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(|error| match error.kind() {
-        io::ErrorKind::NotFound => Error::Environment(format!(
-            "compiling the demos requires `{tool}`, which was not found on the PATH; install Rust with \
-             rustup, or use `--demos none` to show static previews instead"
-        )),
-        _ => Error::Environment(format!("cannot run `{tool}`: {error}")),
-    })?;
-    if output.status.success() {
-        return Ok(output);
-    }
-    let said = String::from_utf8_lossy(&output.stderr);
-    Err(Error::Environment(format!("{failed}:\n{}", said.trim_end())))
-}
-
-/// Everything that decides what the module is, short of the toolchain: those of the demos' sources that cargo reads.
-fn fingerprint(workspace: &Path) -> Result<blake3::Hash, Error> {
-    let mut hasher = blake3::Hasher::new();
-    let crate_files = walkdir::WalkDir::new(workspace.join("demos-wasm")).sort_by_file_name().into_iter();
-    let is_read = |entry: &walkdir::DirEntry| {
-        let name = entry.file_name().to_string_lossy();
-        !(name.ends_with(".md") || matches!(&*name, "tests" | "tests.rs" | "benches"))
-    };
-    let crate_files =
-        crate_files.filter_entry(is_read).filter_map(Result::ok).map(walkdir::DirEntry::into_path);
-    let manifests = ["Cargo.toml", "Cargo.lock", "rust-toolchain.toml"].map(|name| workspace.join(name));
-    for path in manifests.into_iter().chain(crate_files).filter(|path| path.is_file()) {
-        let bytes = fs::read(&path).map_err(Error::io("read", &path))?;
-        hasher.update(path.as_os_str().as_encoded_bytes());
-        hasher.update(blake3::hash(&bytes).as_bytes());
-    }
-    Ok(hasher.finalize())
 }
 
 /// All that decides what [`bundle`] gives, as a text; none where there is nothing to compile, or no compiler.

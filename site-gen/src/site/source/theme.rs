@@ -13,9 +13,9 @@ use crate::base::text;
 use crate::base::words::Tables;
 use crate::{Diagnostic, Error};
 
-static BUILT_IN_TEMPLATES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../templates");
+static BUILT_IN_TEMPLATES: Dir<'_> = include_dir!("$INCLUDE_ROOT/templates");
 
-static BUILT_IN_STATIC: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../static");
+static BUILT_IN_STATIC: Dir<'_> = include_dir!("$INCLUDE_ROOT/static");
 
 /// The extensions of templates.
 const TEMPLATES: [&str; 5] = ["html", "htm", "xml", "svg", "tera"];

@@ -1,7 +1,4 @@
-//! Makes the demos a part of an installed program: their modules are compiled here, and `src/demos/installed.rs` has them.
-//!
-//! In a checkout there is nothing to do, because they are compiled anew there whenever their sources change; unless
-//! `SITE_GEN_DEMOS=embed` asks for a program that can be taken elsewhere.
+//! Compiles the demos into the program, for `src/demos/installed.rs`, so that it runs without a Rust toolchain.
 
 use std::env;
 use std::error::Error;
@@ -11,29 +8,19 @@ use std::process::Command;
 
 const TARGET: &str = "wasm32-unknown-unknown";
 
-fn main() -> Result<(), Box<dyn Error>> {
-    println!("cargo::rerun-if-env-changed=SITE_GEN_DEMOS");
-    println!("cargo::rerun-if-changed=build.rs");
-    let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
-    let out = PathBuf::from(env::var("OUT_DIR")?);
-    // Where `cargo install --git` compiles; the folder may be gone when the program runs.
-    let is_installed = package.components().any(|part| part.as_os_str() == "checkouts");
-    let asked = env::var("SITE_GEN_DEMOS").is_ok_and(|value| value == "embed");
-    let mut list = String::from("&[\n");
-    if is_installed || asked {
-        let workspace = package.parent().ok_or("the package is not in a workspace")?;
-        println!("cargo::rerun-if-changed={}", workspace.join("demos-wasm").display());
-        let manifest = fs::read_to_string(workspace.join("demos-wasm/page/Cargo.toml"))?;
-        add_target(workspace)?;
-        for family in families(&manifest) {
-            let [glue, module] = compiled(workspace, &out, family)?;
-            list.push_str(&format!(
-                "({family:?}, [include_bytes!({glue:?}), include_bytes!({module:?})]),\n"
-            ));
-        }
+/// Returns a Rust expression: a slice of family names, each with its compressed script and module.
+pub(crate) fn list(workspace: &Path, out: &Path) -> Result<String, Box<dyn Error>> {
+    let manifest = workspace.join("demos-wasm/page/Cargo.toml");
+    for file in [&manifest, &workspace.join("Cargo.toml"), &workspace.join("Cargo.lock")] {
+        println!("cargo::rerun-if-changed={}", file.display());
     }
-    fs::write(out.join("modules.rs"), list + "]")?;
-    Ok(())
+    add_target(workspace)?;
+    let mut list = String::from("&[\n");
+    for family in families(&fs::read_to_string(manifest)?) {
+        let [glue, module] = compiled(workspace, out, family)?;
+        list.push_str(&format!("({family:?}, [include_bytes!({glue:?}), include_bytes!({module:?})]),\n"));
+    }
+    Ok(list + "]")
 }
 
 /// The features of the page's crate that stand for a family of demos: those that say how they are played.
@@ -63,8 +50,7 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
     let mut compile = cargo(workspace, &target)?;
     compile.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", "wasm"]);
     compile.args(["--target", TARGET, "--features", family]);
-    // As `src/demos.rs` has them.
-    compile.env("CARGO_ENCODED_RUSTFLAGS", "-Clink-arg=-zstack-size=524288");
+    compile.env("CARGO_ENCODED_RUSTFLAGS", flags(workspace));
     let mut bindgen = cargo(workspace, &target)?;
     bindgen.args(["run", "--package", "demos-bindgen", "--locked", "--"]);
     bindgen.arg(target.join(TARGET).join("wasm/demos_page.wasm")).arg(&folder);
@@ -76,6 +62,16 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
         fs::write(file, miniz_oxide::deflate::compress_to_vec(&fs::read(file)?, 3))?;
     }
     Ok(files)
+}
+
+/// The flags of `src/demos/toolchain.rs`, which keep this machine's paths out of the module.
+fn flags(workspace: &Path) -> String {
+    let mut flags = String::from("-Clink-arg=-zstack-size=524288");
+    let cargo_home = env::var_os("CARGO_HOME").map(PathBuf::from);
+    for (path, name) in [(Some(workspace), "/book"), (cargo_home.as_deref(), "/cargo")] {
+        flags.extend(path.map(|path| format!("\u{1f}--remap-path-prefix={}={name}", path.display())));
+    }
+    flags
 }
 
 /// Cargo with a target folder of its own: it holds the other one while this runs.

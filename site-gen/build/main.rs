@@ -1,0 +1,36 @@
+//! Collects what the program includes from outside its crate: the theme, the demos, and where it was built from.
+
+mod modules;
+mod origin;
+mod sources;
+
+use std::env;
+use std::error::Error;
+use std::fs;
+use std::path::PathBuf;
+
+fn main() -> Result<(), Box<dyn Error>> {
+    println!("cargo::rerun-if-env-changed=SITE_GEN_DEMOS");
+    let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let checkout = package.parent().filter(|parent| parent.join("demos-wasm/engine/Cargo.toml").is_file());
+    let root = checkout.map_or_else(|| package.join("packaged"), PathBuf::from);
+    println!("cargo::rustc-env=INCLUDE_ROOT={}", root.display());
+    // `include_dir!` does not notice new files.
+    for folder in [root.join("templates"), root.join("static"), package.join("first-site")] {
+        println!("cargo::rerun-if-changed={}", folder.display());
+    }
+    fs::write(out.join("sources.rs"), sources::list(&root)?)?;
+
+    // `cargo install --git` builds in a folder that may be gone when the program runs.
+    let is_from_git = package.components().any(|part| part.as_os_str() == "checkouts");
+    let embeds = is_from_git || env::var("SITE_GEN_DEMOS").is_ok_and(|value| value == "embed");
+    let modules = match (embeds, checkout) {
+        (true, Some(checkout)) => modules::list(checkout, &out)?,
+        (true, None) => return Err("`SITE_GEN_DEMOS=embed` only works in a checkout; unset it".into()),
+        (false, _) => "&[]".to_owned(),
+    };
+    fs::write(out.join("modules.rs"), modules)?;
+    origin::record(&package, checkout);
+    Ok(())
+}

@@ -1,0 +1,77 @@
+//! Runs the Rust toolchain and related tools.
+
+use std::ffi::OsString;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use crate::{Error, Progress};
+
+/// The compilation target for browsers.
+pub(super) const TARGET: &str = "wasm32-unknown-unknown";
+
+/// What `<tool> --version` says after the tool's name; none when it cannot be run.
+pub(super) fn tool_version(tool: &str) -> Option<String> {
+    let output =
+        Command::new(tool).arg("--version").output().ok().filter(|output| output.status.success())?;
+    String::from_utf8(output.stdout).ok()?.split_whitespace().nth(1).map(str::to_owned)
+}
+
+pub(super) fn temporary_folder() -> Result<tempfile::TempDir, Error> {
+    tempfile::tempdir().map_err(Error::io("create a folder in", &std::env::temp_dir()))
+}
+
+/// Adds the target when the toolchain lacks it.
+pub(super) fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result<(), Error> {
+    let mut probe = Command::new("rustc");
+    probe.args(["--print", "target-libdir", "--target", TARGET]).current_dir(workspace);
+    let output = run(&mut probe, "could not query rustc for its installed targets")?;
+    if Path::new(String::from_utf8_lossy(&output.stdout).trim()).is_dir() {
+        return Ok(());
+    }
+    progress.stage("adding the target wasm32-unknown-unknown to the Rust toolchain");
+    let mut add = Command::new("rustup");
+    add.args(["target", "add", TARGET]).current_dir(workspace);
+    run(
+        &mut add,
+        &format!("the Rust target {TARGET} is not installed, and `rustup target add {TARGET}` failed"),
+    )?;
+    progress.note(&format!("added the Rust target {TARGET} with rustup"));
+    Ok(())
+}
+
+/// Makes the module depend on nothing of this machine: no compiler flags of the person's, no absolute paths.
+pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'a mut Command {
+    // Half the stack that is the default puts all data below 2^20, where an address takes three bytes in code, not four.
+    let mut flags = OsString::from("-Clink-arg=-zstack-size=524288");
+    for (path, name) in [(Some(workspace.to_path_buf()), "/book"), (cargo_home(), "/cargo")] {
+        let Some(path) = path else { continue };
+        flags.push("\u{1f}--remap-path-prefix=");
+        flags.push(path);
+        flags.push("=");
+        flags.push(name);
+    }
+    command.env("CARGO_ENCODED_RUSTFLAGS", flags).env_remove("RUSTFLAGS")
+}
+
+fn cargo_home() -> Option<PathBuf> {
+    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo")))
+}
+
+/// Runs a tool with its output kept back; shown only when the tool fails.
+pub(super) fn run(command: &mut Command, failed: &str) -> Result<Output, Error> {
+    let tool = command.get_program().to_string_lossy().into_owned();
+    let output = command.output().map_err(|error| match error.kind() {
+        io::ErrorKind::NotFound => Error::Environment(format!(
+            "compiling the demos requires `{tool}`, which was not found on the PATH; install Rust with \
+             rustup, or use `--demos none` to show static previews instead"
+        )),
+        _ => Error::Environment(format!("cannot run `{tool}`: {error}")),
+    })?;
+    if output.status.success() {
+        return Ok(output);
+    }
+    let said = String::from_utf8_lossy(&output.stderr);
+    Err(Error::Environment(format!("{failed}:\n{}", said.trim_end())))
+}
