@@ -29,6 +29,8 @@ pub mod names;
 pub mod narration;
 pub mod options;
 pub mod order;
+pub mod pack;
+pub mod page;
 pub mod run;
 pub mod scene;
 pub mod settings;

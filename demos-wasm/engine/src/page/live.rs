@@ -1,0 +1,182 @@
+//! The event loop of one demo.
+
+use super::{FigureFacts, Host};
+use crate::shell::{PageRequest, Widget};
+use crate::view::Html;
+
+/// Frames between two checks of whether the demo is in the viewport.
+const FRAMES_PER_VISIBILITY_CHECK: u32 = 20;
+/// The most time that one frame can advance, in microseconds, so that a run doesn't jump after its tab was in the background.
+const FRAME_TIME_MAX: u64 = 100_000;
+
+/// A demo that is running in a page.
+pub struct LiveDemo<H> {
+    host: H,
+    widget: Box<dyn Widget>,
+    element_id: String,
+    /// When the previous frame was drawn, while frames follow each other.
+    last_frame: Option<u64>,
+    frames: u32,
+    is_frame_due: bool,
+}
+
+impl<H: Host> LiveDemo<H> {
+    /// Prepares a widget that was opened for this figure. The page doesn't change until [`LiveDemo::start`].
+    pub fn new(mut widget: Box<dyn Widget>, facts: &FigureFacts<'_>, host: H) -> Self {
+        widget.set_home(facts.home.into());
+        widget.ask(facts.ask);
+        widget.set_solved(facts.solved);
+        // The author has saved a run in the fence.
+        if facts.setting("do").is_some() {
+            let mut fragment = String::from("run:");
+            for piece in [facts.element_id, ":", facts.raw_settings] {
+                fragment.push_str(piece);
+            }
+            widget.restore(&fragment);
+        }
+        let element_id = facts.element_id.into();
+        Self { host, widget, element_id, last_frame: None, frames: 0, is_frame_due: false }
+    }
+
+    /// The host.
+    pub fn host_mut(&mut self) -> &mut H {
+        &mut self.host
+    }
+
+    /// Replaces the static preview. If `hash`, the fragment of the page's URL, is a link to this figure, its run is restored.
+    pub fn start(&mut self, hash: &str) {
+        self.show(true);
+        self.restore(hash);
+        self.host.set_figure_attribute("data-live", "true");
+    }
+
+    /// Handles a command, followed by a space and its value if it has one. Returns whether it was a key press that the demo used,
+    /// in which case the browser's default action must be prevented.
+    pub fn input(&mut self, input: &str) -> bool {
+        let (command, value) = input.split_once(' ').unwrap_or((input, ""));
+        match command {
+            "" => {}
+            "restore" => self.restore(value),
+            "key" => {
+                let Some(request) = self.widget.key(value) else { return false };
+                self.fulfill(request);
+                return true;
+            }
+            _ => {
+                let request = self.widget.handle(command, value);
+                self.fulfill(request);
+            }
+        }
+        false
+    }
+
+    /// Draws an animation frame. `time` is in microseconds since any fixed instant.
+    pub fn frame(&mut self, time: u64) {
+        self.is_frame_due = false;
+        let elapsed = self.last_frame.replace(time).map_or(0, |last| time.saturating_sub(last));
+        self.frames = self.frames.wrapping_add(1);
+        if self.frames.is_multiple_of(FRAMES_PER_VISIBILITY_CHECK) && !self.host.is_visible() {
+            return self.pause_offscreen();
+        }
+        let before = self.widget.position();
+        let elapsed = elapsed.min(FRAME_TIME_MAX);
+        if self.host.prefers_reduced_motion() {
+            self.widget.stride(elapsed);
+        } else {
+            self.widget.advance(elapsed);
+        }
+        let is_busy = self.widget.is_busy();
+        self.show(self.widget.position() != before || !is_busy);
+        if is_busy {
+            self.request_frame();
+        } else {
+            self.last_frame = None;
+            self.host.set_fragment(&self.widget.fragment());
+        }
+    }
+
+    /// Tells the reader that the link is on the clipboard.
+    pub fn link_copied(&mut self) {
+        self.widget.say("Link copied.");
+        self.show(true);
+    }
+
+    /// Shows a link that could not be put on the clipboard.
+    pub fn copy_blocked(&mut self, link: &str) {
+        let mut notice = String::from("The browser blocked clipboard access. Copy this link: ");
+        notice.push_str(link);
+        self.widget.say(&notice);
+        self.show(true);
+    }
+
+    fn pause_offscreen(&mut self) {
+        self.last_frame = None;
+        if self.widget.is_playing() {
+            self.widget.handle("play", "");
+            self.show(true);
+        }
+        // A search resumes when the demo is visible again, so every following frame checks.
+        if self.widget.is_busy() {
+            self.frames = self.frames.wrapping_sub(1);
+            self.request_frame();
+        }
+    }
+
+    /// Opens the run in a link to this figure, or shows what is wrong with the link.
+    fn restore(&mut self, hash: &str) {
+        let fragment = hash.strip_prefix('#').unwrap_or(hash);
+        let target = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
+        if target.is_some_and(|(element_id, _)| self.element_id == element_id) {
+            self.widget.restore(fragment);
+            self.refresh();
+            self.host.reveal_figure();
+        }
+    }
+
+    fn fulfill(&mut self, request: PageRequest) {
+        self.refresh();
+        match request {
+            PageRequest::None => {}
+            PageRequest::CopyLink => self.host.copy_link(&self.widget.fragment()),
+            PageRequest::CopyChallenge => self.host.copy_link(&self.widget.challenge()),
+            PageRequest::Look => self.host.scroll_to_scene(),
+            PageRequest::Download => self.host.download("trace.txt", &self.widget.export()),
+        }
+    }
+
+    /// Redraws everything, and updates the URL unless the demo is playing.
+    fn refresh(&mut self) {
+        self.show(true);
+        if self.widget.is_busy() {
+            self.request_frame();
+        } else {
+            self.host.set_fragment(&self.widget.fragment());
+        }
+    }
+
+    /// Redraws all regions, or only the animated ones.
+    fn show(&mut self, everything: bool) {
+        let mut index = 0;
+        while let Some(part) = self.widget.part(index) {
+            if everything || part.moves {
+                let mut html = Html::new();
+                self.widget.write(part.name, &mut html);
+                self.host.show(part.name, html.as_str());
+            }
+            index += 1;
+        }
+        if everything {
+            self.host.set_shell_attribute("data-lab", if self.widget.is_lab() { "open" } else { "" });
+            self.host.set_solved(&self.widget.solved());
+            self.host.set_figure_attribute("data-position", &self.widget.position().to_string());
+        }
+        self.host.set_figure_attribute("data-time", &self.widget.cursor().to_string());
+    }
+
+    fn request_frame(&mut self) {
+        if !self.is_frame_due {
+            self.is_frame_due = true;
+            self.host.request_frame();
+        }
+    }
+}
