@@ -1,0 +1,16 @@
+// The functions of patch.js that pack.js calls. page.rs declares the same ones for Rust, and documents them.
+
+declare function demoShow(root: Element, region: string, html: string): void;
+declare function demoWish(event: Event): string;
+declare function demoFacts(figure: Element): string;
+declare function demoListen(root: Element, listener: (event: Event) => void): void;
+declare function demoNote(fragment: string): void;
+declare function demoHash(): string;
+declare function demoCopy(fragment: string, done: (uncopiedLink: string) => void): void;
+declare function demoPick(root: Element): boolean;
+declare function demoReveal(figure: Element): void;
+declare function demoSolved(figure: Element, missions: string): void;
+declare function demoLook(root: Element): void;
+declare function demoDownload(name: string, text: string): void;
+declare function demoIsCalm(): boolean;
+declare function demoIsSeen(root: Element): boolean;

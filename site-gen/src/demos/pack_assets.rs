@@ -1,0 +1,65 @@
+//! The files that make a demo pack live in the browser.
+//!
+//! To the loader, a pack looks like one more family of built-in demos: a script, a module, and the module as a script.
+
+use std::collections::BTreeMap;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+
+use super::Module;
+use super::installed::{PAGE_SIDE, SHEET_SIDE};
+use crate::base::hash::hashed_name;
+use crate::base::minify;
+
+/// Drives a pack through its `page.*` operations.
+const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/pack.js"));
+
+/// Replays the clicks that a preview received while its module was loading. Built-in modules include it too.
+pub(super) const TAKE_OVER: &str =
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/take-over.js"));
+
+/// The assets of one pack.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PackAssets {
+    /// The name by which figures and the loader's tag refer to the pack; see [`family`].
+    pub(crate) family: String,
+    /// The names of its files.
+    pub(crate) module: Module,
+    /// File name in `assets/` → bytes.
+    pub(crate) files: BTreeMap<String, Vec<u8>>,
+}
+
+/// The `data-family` of a pack's figures. It is also part of an attribute name and of JavaScript identifiers, so `pack_name` must
+/// consist of lowercase ASCII letters, digits and hyphens.
+pub(crate) fn family(pack_name: &str) -> String {
+    format!("pack_{}", pack_name.replace('-', "_"))
+}
+
+/// Makes the assets for a compiled pack. Each file is named after its content.
+pub(crate) fn assets(pack_name: &str, wasm: &[u8]) -> PackAssets {
+    let family = family(pack_name);
+    let base64 = format!("globalThis.{family}WasmBase64=\"{}\";\n", STANDARD.encode(wasm));
+    let mut files = BTreeMap::new();
+    let mut add = |extension: &str, bytes: Vec<u8>| {
+        let url = hashed_name(&format!("{family}.{extension}"), &bytes);
+        let name = url.strip_prefix("assets/").unwrap_or(&url).to_owned();
+        files.insert(name.clone(), bytes);
+        name
+    };
+    let module = Module {
+        glue: add("js", glue(&family).into_bytes()),
+        wasm: add("wasm", wasm.to_vec()),
+        wasm_base64: add("wasm.js", base64.into_bytes()),
+    };
+    PackAssets { family, module, files }
+}
+
+/// The script that defines `<family>_bindgen` for the loader.
+fn glue(family: &str) -> String {
+    // A page can load several packs and built-in modules, so each script has its own scope.
+    minify::script(&format!(
+        "var {family}_bindgen=(()=>{{\n{PAGE_SIDE}\n{SHEET_SIDE}\n{TAKE_OVER}\n{RUNTIME}\n\
+         return withTakeOver(packBindings())}})();\n"
+    ))
+}
