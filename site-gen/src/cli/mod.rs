@@ -2,6 +2,7 @@
 
 mod demo_list;
 mod init;
+mod new;
 mod progress_line;
 
 use std::io::{IsTerminal, Write};
@@ -39,6 +40,9 @@ enum Command {
         #[arg(default_value = ".")]
         folder: PathBuf,
     },
+    /// Add a crate of your own to the site
+    #[command(subcommand)]
+    New(new::New),
     /// Build the site
     Build {
         #[command(flatten)]
@@ -147,6 +151,7 @@ pub(crate) fn run() -> ExitCode {
     let build = || Command::Build { build: BuildArguments::default(), format: Format::Human };
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
         Command::Init { folder } => begun(&folder),
+        Command::New(new) => new.run().and_then(|text| printed(&text)).map(|()| ExitCode::SUCCESS),
         Command::Build { build, format } => built(&build.options(), format),
         Command::Serve { build, port, open } => {
             let progress = ProgressLine::default();

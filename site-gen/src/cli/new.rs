@@ -1,0 +1,38 @@
+//! `site-gen new`: adds a crate to a site, together with its entry in `site.toml` and a page that embeds it.
+
+mod demo;
+mod name;
+mod plan;
+mod site;
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use site_gen::Error;
+
+use name::Name;
+use site::Site;
+
+#[derive(Debug, Subcommand)]
+pub(super) enum New {
+    /// Create a Rust crate with a working protocol demo in `demos/NAME`, and a page that embeds it
+    Demo(NewArguments),
+}
+
+#[derive(Debug, Args)]
+pub(super) struct NewArguments {
+    /// Lowercase letters, digits and hyphens, such as `token-ring`
+    name: String,
+    /// Configuration file of the site
+    #[arg(long, value_name = "FILE", default_value = super::DEFAULT_CONFIG)]
+    config: PathBuf,
+}
+
+impl New {
+    /// Writes the files and returns the text to print. If it fails, the site is unchanged.
+    pub(super) fn run(&self) -> Result<String, Error> {
+        match self {
+            Self::Demo(new) => demo::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
+        }
+    }
+}

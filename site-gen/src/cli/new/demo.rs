@@ -1,0 +1,49 @@
+//! `site-gen new demo`: a crate with a token ring for the author to turn into another protocol.
+
+use site_gen::Error;
+use site_gen::demos::write_engine;
+
+use super::name::Name;
+use super::plan::Plan;
+use super::site::Site;
+
+/// The files of the crate. `cargo package` would skip the templates if one of them were named `Cargo.toml`.
+const FILES: [(&str, &str); 8] = [
+    (".gitignore", "/target\n"),
+    ("Cargo.toml", include_str!("../../../scaffolds/demo/Cargo.toml.in")),
+    ("src/lib.rs", include_str!("../../../scaffolds/demo/src/lib.rs.in")),
+    ("src/node.rs", include_str!("../../../scaffolds/demo/src/node.rs.in")),
+    ("src/scene.rs", include_str!("../../../scaffolds/demo/src/scene.rs.in")),
+    ("src/lessons.rs", include_str!("../../../scaffolds/demo/src/lessons.rs.in")),
+    ("src/main.rs", include_str!("../../../scaffolds/demo/src/main.rs.in")),
+    ("tests/conformance.rs", include_str!("../../../scaffolds/demo/tests/conformance.rs.in")),
+];
+
+const PAGE: &str = include_str!("../../../scaffolds/demo/page.md.in");
+
+/// Writes the crate, the engine, the entry in `site.toml` and the page. Returns the text to print.
+pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
+    if demos::demos::find(name.as_str()).is_some() {
+        return Err(Error::Environment(format!(
+            "cannot use the name `{name}`: a built-in demo has that ID; choose another name, such as `my-{name}`"
+        )));
+    }
+    let mut plan = Plan::default();
+    site.add_crate(&mut plan, "packs", "demos", name, &FILES)?;
+    plan.generate(site.path("demos/.engine"), write_engine);
+    let page = site.add_page(&mut plan, name, PAGE)?;
+    let changes = plan.apply()?;
+
+    let folder = site.path(&format!("demos/{name}"));
+    Ok(format!(
+        "{changes}\nNext steps:\n  \
+         1. Run `{}`, and go to the page \"{}\" ({}).\n  \
+         2. Edit the protocol in {}. The page reloads whenever you save.\n  \
+         3. In {}, run `cargo test` to check the demo, and `cargo run -- hunt` to search for bugs.\n",
+        site.serve_command(),
+        name.title(),
+        page.display(),
+        folder.join("src/node.rs").display(),
+        folder.display(),
+    ))
+}

@@ -1,0 +1,121 @@
+//! A list of changes to files that is applied completely or not at all.
+
+use std::fs::{self, File};
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+
+use site_gen::Error;
+use tempfile::NamedTempFile;
+
+/// Writes generated files into a folder.
+type Generator = fn(&Path) -> Result<(), Error>;
+
+enum Change {
+    Create { text: String },
+    Edit { old: String, new: String },
+    Generate(Generator),
+}
+
+/// Reverts one step.
+enum Undo<'a> {
+    RemoveFile(&'a Path),
+    RemoveFolder(&'a Path),
+    Restore(&'a Path, &'a str),
+}
+
+/// Changes that have not been written yet.
+#[derive(Default)]
+pub(super) struct Plan {
+    changes: Vec<(PathBuf, Change)>,
+}
+
+impl Plan {
+    /// Adds a file that must not exist yet.
+    pub(super) fn create(&mut self, path: PathBuf, text: String) {
+        self.changes.push((path, Change::Create { text }));
+    }
+
+    /// Replaces the text of an existing file.
+    pub(super) fn edit(&mut self, path: PathBuf, old: String, new: String) {
+        self.changes.push((path, Change::Edit { old, new }));
+    }
+
+    /// Creates or refreshes a folder of generated files. If a later change fails, a refreshed folder stays refreshed.
+    pub(super) fn generate(&mut self, folder: PathBuf, generator: Generator) {
+        self.changes.push((folder, Change::Generate(generator)));
+    }
+
+    /// Makes the changes and returns one line for each. If one fails, the earlier ones are reverted.
+    pub(super) fn apply(mut self) -> Result<String, Error> {
+        // Edits come last, so that a running `serve` never sees a reference to a file that does not exist yet.
+        self.changes.sort_by_key(|(_, change)| matches!(change, Change::Edit { .. }));
+        let mut undo = Vec::new();
+        let lines = self.changes.iter().map(|(path, change)| {
+            let verb = change.apply(path, &mut undo)?;
+            Ok(format!("{verb}  {}\n", path.display()))
+        });
+        let report: Result<String, Error> = lines.collect();
+        report.map_err(|error| {
+            let failures = undo.iter().rev().filter_map(|step| step.run().err());
+            failures.fold(error, |error, failure| Error::Environment(format!("{error}\nerror: {failure}")))
+        })
+    }
+}
+
+impl Change {
+    fn apply<'a>(&'a self, path: &'a Path, undo: &mut Vec<Undo<'a>>) -> Result<&'static str, Error> {
+        match self {
+            Self::Create { text } => {
+                create_folders(path.parent().unwrap_or(Path::new("")), undo)?;
+                let mut file = File::create_new(path).map_err(Error::io("create", path))?;
+                undo.push(Undo::RemoveFile(path));
+                file.write_all(text.as_bytes()).map_err(Error::io("write", path))?;
+                Ok("created")
+            }
+            Self::Edit { old, new } => {
+                replace(path, new).map_err(Error::io("write", path))?;
+                undo.push(Undo::Restore(path, old));
+                Ok("updated")
+            }
+            Self::Generate(generator) => {
+                let verb = if path.exists() { "updated" } else { "created" };
+                create_folders(path, undo)?;
+                generator(path)?;
+                Ok(verb)
+            }
+        }
+    }
+}
+
+impl Undo<'_> {
+    fn run(&self) -> Result<(), Error> {
+        match *self {
+            Self::RemoveFile(path) => fs::remove_file(path).map_err(Error::io("remove", path)),
+            Self::RemoveFolder(path) => fs::remove_dir_all(path).map_err(Error::io("remove", path)),
+            Self::Restore(path, text) => replace(path, text).map_err(Error::io("restore", path)),
+        }
+    }
+}
+
+fn create_folders<'a>(folder: &'a Path, undo: &mut Vec<Undo<'a>>) -> Result<(), Error> {
+    let missing = folder.ancestors().take_while(|path| !path.as_os_str().is_empty() && !path.is_dir());
+    for path in missing.collect::<Vec<_>>().into_iter().rev() {
+        fs::create_dir(path).map_err(Error::io("create", path))?;
+        undo.push(Undo::RemoveFolder(path));
+    }
+    Ok(())
+}
+
+/// Replaces a file in one step. It keeps its permissions, and a symbolic link keeps pointing to it.
+fn replace(path: &Path, text: &str) -> io::Result<()> {
+    let path = path.canonicalize()?;
+    let permissions = path.metadata()?.permissions();
+    if permissions.readonly() {
+        return Err(io::Error::new(io::ErrorKind::PermissionDenied, "the file is read-only"));
+    }
+    let mut file = NamedTempFile::new_in(path.parent().unwrap_or(&path))?;
+    file.write_all(text.as_bytes())?;
+    file.as_file().set_permissions(permissions)?;
+    file.persist(&path)?;
+    Ok(())
+}
