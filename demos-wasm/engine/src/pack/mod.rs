@@ -17,9 +17,11 @@
 
 #[doc(hidden)]
 pub mod export;
+pub mod provider;
 pub mod wire;
 
 mod browser;
+mod provider_wire;
 
 use crate::editor::DemoEntry;
 
@@ -41,6 +43,6 @@ fn dispatch(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String>, String
     match request.first() {
         None => Err("the request is empty".to_owned()),
         Some(operation) if operation.starts_with("page.") => browser::answer(demos, request),
-        Some(operation) => Err(format!("unknown operation `{operation}`")),
+        Some(_) => provider::answer(demos, request),
     }
 }

@@ -1,0 +1,264 @@
+//! The operations that the site generator needs at build time, on plain data.
+//!
+//! The generator calls these functions directly for its built-in demos. For a pack, [`answer`] calls them inside the module.
+
+pub use super::provider_wire::Message;
+use crate::editor::DemoEntry;
+use crate::figure::{OptionKind, OptionSpec, Settings, SettingsError};
+use crate::shell::share::{SavedRun, saved_run};
+use crate::shell::{self, COMPARISON_KEY, LinkError, Still, pace};
+
+/// The description of a demo.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Manifest {
+    /// The name used in fences and URLs.
+    pub id: String,
+    /// The title.
+    pub title: String,
+    /// A one-sentence summary.
+    pub summary: String,
+    /// The work that it implements.
+    pub source: String,
+    /// Whether readers edit it instead of playing it.
+    pub is_editor: bool,
+    /// Its options.
+    pub options: Vec<OptionManifest>,
+    /// Its guided runs. The first is the default.
+    pub scenarios: Vec<ScenarioManifest>,
+    /// Its missions.
+    pub missions: Vec<Titled>,
+}
+
+/// The description of an option.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OptionManifest {
+    /// The key in fences and links.
+    pub name: String,
+    /// The unit of an integer; may be empty.
+    pub unit: String,
+    /// A one-line summary.
+    pub summary: String,
+    /// The values that it accepts.
+    pub values: OptionValues,
+}
+
+/// The values that an option accepts. This is [`OptionKind`] with owned data.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OptionValues {
+    /// An integer in a closed range.
+    Integer {
+        /// The smallest value.
+        min: i64,
+        /// The largest value.
+        max: i64,
+        /// The default.
+        default: i64,
+    },
+    /// `true` or `false`.
+    Flag {
+        /// The default.
+        default: bool,
+    },
+    /// One of these names. The first is the default.
+    Choice(Vec<String>),
+}
+
+impl Default for OptionValues {
+    fn default() -> Self {
+        Self::Choice(Vec::new())
+    }
+}
+
+/// The description of a guided run.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ScenarioManifest {
+    /// The name used in fences and links.
+    pub id: String,
+    /// The title.
+    pub title: String,
+    /// The questions that a fence can select with `ask`.
+    pub questions: Vec<Titled>,
+}
+
+/// A question or a mission.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Titled {
+    /// The name used in fences and links.
+    pub id: String,
+    /// The text of a question, or the title of a mission.
+    pub title: String,
+}
+
+/// What a fence asks for. Each operation reads only the fields that it needs.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Request {
+    /// The demo's id.
+    pub demo: String,
+    /// The seed, scenario and options.
+    pub settings: Settings,
+    /// The id of one of the demo's questions.
+    pub ask: Option<String>,
+    /// The author's own question.
+    pub predict: Option<String>,
+    /// A saved run: a link for [`validate`] and [`migrate`], and its [state](SavedRun::state) for [`preview`].
+    pub run: Option<String>,
+    /// The fence's `compare`, as written.
+    pub compare: Option<String>,
+}
+
+impl Request {
+    /// A request for a demo with its default settings.
+    pub fn new(demo: &str) -> Self {
+        Self { demo: demo.to_owned(), ..Self::default() }
+    }
+}
+
+/// The result of [`validate`].
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Validation {
+    /// Every setting that the demo rejects.
+    pub errors: Vec<SettingsError>,
+    /// For a valid `compare`: the value to add to the options under [`COMPARISON_KEY`].
+    pub comparison: Option<String>,
+    /// The saved run, if the request has one that can be played.
+    pub run: Option<SavedRun>,
+}
+
+/// The result of [`migrate`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Migration {
+    /// The link is current, or is not a link to this demo.
+    Unchanged,
+    /// The link is outdated. This is its replacement, without the leading `#`.
+    Renewed(String),
+    /// The link is outdated, and no equivalent run was found.
+    Failed,
+}
+
+/// Describes a demo.
+pub fn manifest(entry: DemoEntry) -> Manifest {
+    let info = entry.info();
+    let titled = |id: &str, title: &str| Titled { id: id.to_owned(), title: title.to_owned() };
+    let scenarios = entry.scenarios().into_iter().map(|scenario| ScenarioManifest {
+        id: scenario.id.to_owned(),
+        title: scenario.title.to_owned(),
+        questions: scenario.questions.iter().map(|question| titled(question.id, question.text)).collect(),
+    });
+    Manifest {
+        id: info.id.to_owned(),
+        title: info.title.to_owned(),
+        summary: info.summary.to_owned(),
+        source: info.source.to_owned(),
+        is_editor: entry.sheet().is_some(),
+        options: entry.options().iter().map(option_manifest).collect(),
+        scenarios: scenarios.collect(),
+        missions: entry.missions().iter().map(|mission| titled(mission.id, mission.title)).collect(),
+    }
+}
+
+fn option_manifest(spec: &OptionSpec) -> OptionManifest {
+    let values = match spec.kind {
+        OptionKind::Integer { min, max, default } => OptionValues::Integer { min, max, default },
+        OptionKind::Flag { default } => OptionValues::Flag { default },
+        OptionKind::Choice { values } => {
+            OptionValues::Choice(values.iter().map(|&value| value.to_owned()).collect())
+        }
+    };
+    OptionManifest {
+        name: spec.name.to_owned(),
+        unit: spec.unit.to_owned(),
+        summary: spec.summary.to_owned(),
+        values,
+    }
+}
+
+/// Checks the settings, the comparison and the saved run of a fence. An editor ignores the last two.
+pub fn validate(entry: DemoEntry, request: &Request) -> Validation {
+    let mut validation =
+        Validation { errors: settings_errors(entry, &request.settings), ..Validation::default() };
+    let Some(figure) = entry.run() else { return validation };
+    if let Some(wanted) = request.compare.as_deref().filter(|_| validation.errors.is_empty()) {
+        match shell::comparison(figure, &request.settings, wanted) {
+            Ok(value) => validation.comparison = Some(value),
+            Err(error) => validation.errors.push(SettingsError { key: "compare".to_owned(), ..error }),
+        }
+    }
+    validation.run = request.run.as_deref().and_then(|link| saved_run(figure, link));
+    validation
+}
+
+/// A demo stops at the first invalid setting. Authors want to see all of them, so each is tried on its own first.
+fn settings_errors(entry: DemoEntry, settings: &Settings) -> Vec<SettingsError> {
+    let bare = || Settings { seed: settings.seed, ..Settings::default() };
+    let mut errors = Vec::new();
+    for option in &settings.options {
+        errors.extend(entry.validate(&Settings { options: vec![option.clone()], ..bare() }).err());
+    }
+    if settings.scenario.is_some() {
+        errors.extend(entry.validate(&Settings { scenario: settings.scenario.clone(), ..bare() }).err());
+    }
+    if errors.is_empty() {
+        errors.extend(entry.validate(settings).err());
+    }
+    errors
+}
+
+/// Renders the static preview.
+///
+/// # Errors
+/// If the settings are invalid.
+pub fn preview(entry: DemoEntry, request: &Request) -> Result<Still, String> {
+    let Request { settings, ask, predict, run, .. } = request;
+    shell::still(entry, settings, ask.as_deref(), predict.as_deref(), run.as_deref())
+        .map_err(|error| error.message)
+}
+
+/// The playing time of the guided run at normal speed, in seconds. `None` if only the reader decides when the demo is over.
+pub fn duration(entry: DemoEntry, request: &Request) -> Option<u64> {
+    let figure = entry.run().filter(|_| request.run.is_none())?;
+    let mut settings = request.settings.clone();
+    settings.options.retain(|(name, _)| name != COMPARISON_KEY);
+    let run = pace::guided(figure, &settings)?;
+    Some(pace::stretches(&run).iter().flatten().map(|beat| beat.lasts).sum::<u64>() / 1_000_000)
+}
+
+/// Updates the link to a saved run that was recorded with another version of the demo.
+pub fn migrate(entry: DemoEntry, request: &Request) -> Migration {
+    match entry.run().zip(request.run.as_deref()) {
+        Some((figure, link)) if shell::run_of_link(figure, link) == Err(LinkError::Outdated) => {
+            shell::renewed_link(figure, link).map_or(Migration::Failed, Migration::Renewed)
+        }
+        _ => Migration::Unchanged,
+    }
+}
+
+/// Handles a build-time request to a pack, and returns the fields that follow `ok`.
+///
+/// # Errors
+/// If the operation or the demo is unknown, or the request is malformed.
+pub fn answer(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String>, String> {
+    let (operation, fields) = request.split_first().ok_or("the request is empty")?;
+    let target = || {
+        let request = Request::from_fields(fields)?;
+        match demos.iter().find(|entry| entry.info().id == request.demo) {
+            Some(entry) => Ok((*entry, request)),
+            None => Err(format!("this pack has no demo `{}`", request.demo)),
+        }
+    };
+    match *operation {
+        "manifest" => Ok(demos.iter().map(|entry| manifest(*entry)).collect::<Vec<_>>().to_fields()),
+        "validate" => target().map(|(entry, request)| validate(entry, &request).to_fields()),
+        "preview" => target().and_then(|(entry, request)| Ok(preview(entry, &request)?.to_fields())),
+        "duration" => target().map(|(entry, request)| duration(entry, &request).to_fields()),
+        "migrate" => target().map(|(entry, request)| migrate(entry, &request).to_fields()),
+        _ => Err(format!("unknown operation `{operation}`")),
+    }
+}
