@@ -19,5 +19,6 @@ pub use base::options::{BuildOptions, DemoMode};
 pub use base::output::Output;
 pub use base::progress::{Progress, Silent};
 pub use lints::ModuleTime;
+pub use pipeline::demo_list::{DemoList, list_demos};
 pub use pipeline::renew::{Renewal, renew};
 pub use pipeline::{BuildReport, Builder, Generated, Made, build, generate};

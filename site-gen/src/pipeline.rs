@@ -2,6 +2,7 @@
 
 mod build_record;
 mod builder;
+pub(crate) mod demo_list;
 pub(crate) mod discover;
 pub(crate) mod renew;
 mod report;
@@ -14,6 +15,7 @@ use self::build_record::Record;
 use self::discover::discover;
 use self::stages::{Checked, Inputs};
 use crate::base::output::{self, Staged};
+use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
 use crate::{BuildOptions, Error, Progress};
 
@@ -25,7 +27,7 @@ pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildRep
     let out = options.out_dir();
     let found = discover(options)?;
     output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
-    let inputs = stages::load(found, options, progress)?;
+    let inputs = stages::load(found, &mut Loader::new(Purpose::Build), options, progress)?;
 
     let mut cache = Cache::default();
     let (mut record, ()) = rayon::join(|| Record::of(options, &inputs), || cache.open(options));

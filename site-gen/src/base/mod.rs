@@ -1,5 +1,6 @@
 //! Building blocks that know nothing about Markdown or sites. Every other layer may import them.
 
+pub(crate) mod catalog;
 pub(crate) mod diagnostic;
 pub(crate) mod disk_cache;
 pub(crate) mod error;

@@ -40,6 +40,7 @@ rules! {
     LongLine = "long-line",
     Math = "math",
     OrphanPage = "orphan-page",
+    Pack = "pack",
     PortableName = "portable-name",
     PromisedTime = "promised-time",
     RawHtml = "raw-html",

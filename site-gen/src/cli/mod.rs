@@ -77,6 +77,9 @@ enum Command {
     },
     /// List the available demos with their options and scenarios
     Demos {
+        /// Configuration file whose packs are listed too [default: site.toml, if it exists]
+        #[arg(long, value_name = "FILE")]
+        config: Option<PathBuf>,
         /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: Format,
@@ -159,7 +162,9 @@ pub(crate) fn run() -> ExitCode {
         }
         Command::Check { source, format } => checked(&source.options(), format),
         Command::Renew { source } => renewed(&source.options()),
-        Command::Demos { format } => listed(format),
+        Command::Demos { config, format } => {
+            listed(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
+        }
     };
     outcome.unwrap_or_else(|error| {
         eprintln!("error: {error}");
@@ -275,13 +280,16 @@ fn renewed(options: &BuildOptions) -> Result<ExitCode, Error> {
     Ok(ExitCode::from(if is_done { 0 } else { CONTENT_FAULT }))
 }
 
-fn listed(format: Format) -> Result<ExitCode, Error> {
-    let figures = demos::figure::REGISTRY;
+fn listed(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
+    let list = site_gen::list_demos(options, &ProgressLine::default())?;
     printed(&match format {
-        Format::Human => demo_list::for_people(figures),
-        Format::Json => demo_list::for_programs(figures),
+        Format::Human => demo_list::for_people(&list.demos),
+        Format::Json => demo_list::for_programs(&list.demos),
     })?;
-    Ok(ExitCode::SUCCESS)
+    for text in site_gen::diagnostic::for_people(&list.diagnostics, false) {
+        eprintln!("{text}\n");
+    }
+    Ok(ExitCode::from(if list.diagnostics.is_empty() { 0 } else { CONTENT_FAULT }))
 }
 
 /// Prints to standard output. A reader that has had enough, such as `head`, is no error.

@@ -6,6 +6,9 @@
 
 mod installed;
 mod kept;
+mod pack_assets;
+pub(crate) mod packs;
+mod published;
 pub(crate) mod sources;
 mod toolchain;
 mod workspace;
@@ -22,6 +25,8 @@ use base64::engine::general_purpose::STANDARD;
 use demos::demos::{FAMILIES, Family};
 
 use self::kept::{Kept, Modules};
+use self::pack_assets::TAKE_OVER;
+pub(crate) use self::published::LiveDemos;
 #[doc(hidden)]
 pub use self::sources::write_engine;
 use self::toolchain::{TARGET, ensure_target, reproducible, run, temporary_folder, tool_version};
@@ -74,11 +79,15 @@ pub struct Module {
 /// When there is no `demos-wasm` to compile, a tool for it is missing, or it does not compile.
 pub fn bundle(options: &BuildOptions, progress: &dyn Progress) -> Result<Bundle, Error> {
     let statics = options.config.exists().then(|| options.beside("static"));
-    bundle_with(options, statics.as_deref(), progress)
+    bundle_of(&|_| true, options, statics.as_deref(), progress)
 }
 
-/// Like [`bundle`]. `statics` is the site's own folder of static files, which may have a loader.
-pub(crate) fn bundle_with(
+/// Selects the families whose modules are needed.
+type Wanted<'a> = &'a dyn Fn(&Family) -> bool;
+
+/// Like [`bundle`], for some of the families. `statics` is the site's own folder of static files, which may have a loader.
+fn bundle_of(
+    is_wanted: Wanted<'_>,
     options: &BuildOptions,
     statics: Option<&Path>,
     progress: &dyn Progress,
@@ -87,14 +96,20 @@ pub(crate) fn bundle_with(
         return Ok(Bundle::default());
     }
     let loader = loader(statics)?;
-    if let Some(modules) = is_alone(options).then(installed::modules).flatten() {
+    let compiled = if !FAMILIES.iter().any(is_wanted) {
+        Compiled { modules: Modules::new(), made_by: String::new() }
+    } else if let Some(modules) = is_alone(options).then(installed::modules).flatten() {
         let made_by = format!("the installed program, with wasm-bindgen {WASM_BINDGEN}");
-        let modules = finished(modules, installed::PAGE_SIDE, installed::SHEET_SIDE);
-        return Ok(name(&Compiled { modules, made_by }, loader));
-    }
-    let workspace = workspace(options.root())?;
-    let compiled = remembered(&workspace, options.demos, progress)?;
-    Ok(name(&compiled, loader))
+        Compiled { modules: finished(modules, installed::PAGE_SIDE, installed::SHEET_SIDE), made_by }
+    } else {
+        remembered(&workspace(options.root())?, options.demos, is_wanted, progress)?
+    };
+    Ok(name(&compiled, is_wanted, loader))
+}
+
+/// Whether a wanted family has not been compiled, which an empty module stands for.
+fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
+    FAMILIES.iter().zip(modules).any(|(family, (_, wasm))| is_wanted(family) && wasm.is_empty())
 }
 
 /// Whether the site lies in a checkout whose demos aren't compiled as they are now.
@@ -124,7 +139,12 @@ fn is_alone(options: &BuildOptions) -> bool {
 type Memory = BTreeMap<(PathBuf, DemoMode), (blake3::Hash, Compiled)>;
 
 /// Compiles, unless this process has done so from the same sources.
-fn remembered(workspace: &Path, mode: DemoMode, progress: &dyn Progress) -> Result<Compiled, Error> {
+fn remembered(
+    workspace: &Path,
+    mode: DemoMode,
+    is_wanted: Wanted<'_>,
+    progress: &dyn Progress,
+) -> Result<Compiled, Error> {
     static MEMORY: Mutex<Memory> = Mutex::new(BTreeMap::new());
 
     let sources = fingerprint(workspace)?;
@@ -133,10 +153,11 @@ fn remembered(workspace: &Path, mode: DemoMode, progress: &dyn Progress) -> Resu
     let mut memory = MEMORY.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
     if let Some((known, compiled)) = memory.get(&key)
         && *known == sources
+        && !lacks(&compiled.modules, is_wanted)
     {
         return Ok(compiled.clone());
     }
-    let compiled = compile(workspace, mode, &sources, progress)?;
+    let compiled = compile(workspace, mode, &sources, is_wanted, progress)?;
     memory.insert(key, (sources, compiled.clone()));
     Ok(compiled)
 }
@@ -144,7 +165,7 @@ fn remembered(workspace: &Path, mode: DemoMode, progress: &dyn Progress) -> Resu
 /// What one of the two ways left behind.
 #[derive(Debug, Clone)]
 struct Compiled {
-    /// Script and module of each of [`FAMILIES`].
+    /// Script and module of each of [`FAMILIES`]. The module is empty if it has not been needed yet.
     modules: Modules,
     made_by: String,
 }
@@ -161,6 +182,7 @@ fn compile(
     workspace: &Path,
     mode: DemoMode,
     sources: &blake3::Hash,
+    is_wanted: Wanted<'_>,
     progress: &dyn Progress,
 ) -> Result<Compiled, Error> {
     let wasm_pack = wasm_pack_version(mode, progress)?;
@@ -172,28 +194,30 @@ fn compile(
     let (page_side, sheet_side) = (side(PAGE_SIDE)?, side(SHEET_SIDE)?);
     let place = Kept::place(workspace, sources, &made_by);
     let kept = place.as_ref().and_then(Kept::read).filter(|modules| modules.len() == FAMILIES.len());
-    let note = if kept.is_some() { "loaded from the cache, compiled" } else { "compiled" };
-    let made = match kept {
-        Some(modules) => modules,
-        None => {
-            ensure_target(workspace, progress)?;
-            let make = |family: &Family| match wasm_pack {
-                Some(_) => with_wasm_pack(workspace, family, progress),
-                None => built_in(workspace, family, progress),
-            };
-            let modules = std::thread::scope(|scope| {
-                // The first module keeps only one core busy. A failure here is reported when the tool is run.
-                if wasm_pack.is_none() {
-                    scope.spawn(|| bindgen_command("build", workspace).output());
-                }
-                FAMILIES.iter().map(make).collect::<Result<Modules, Error>>()
-            })?;
-            if let Some(place) = place {
-                place.write(&modules);
+    let mut made = kept.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
+    let is_incomplete = lacks(&made, is_wanted);
+    let note = if is_incomplete { "compiled" } else { "loaded from the cache, compiled" };
+    if is_incomplete {
+        ensure_target(workspace, progress)?;
+        std::thread::scope(|scope| {
+            // The first module keeps only one core busy. A failure here is reported when the tool is run.
+            if wasm_pack.is_none() {
+                scope.spawn(|| bindgen_command("build", workspace).output());
             }
-            modules
+            for (family, module) in FAMILIES.iter().zip(&mut made) {
+                if is_wanted(family) && module.1.is_empty() {
+                    *module = match wasm_pack {
+                        Some(_) => with_wasm_pack(workspace, family, progress)?,
+                        None => built_in(workspace, family, progress)?,
+                    };
+                }
+            }
+            Ok::<(), Error>(())
+        })?;
+        if let Some(place) = place {
+            place.write(&made);
         }
-    };
+    }
     let modules = finished(made, &page_side, &sheet_side);
     progress.note(&format!("demos {note} by {made_by}"));
     Ok(Compiled { modules, made_by })
@@ -217,7 +241,8 @@ fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> Modules {
         let sheet_side = if family.is_drawn() { sheet_side } else { "" };
         // Several can be on one page, so each keeps its names to itself.
         let glue = minify::script(&format!(
-            "var {}_bindgen=(()=>{{\n{glue}\n{page_side}\n{sheet_side}\nreturn wasm_bindgen}})();\n",
+            "var {}_bindgen=(()=>{{\n{glue}\n{page_side}\n{sheet_side}\n{TAKE_OVER}\n\
+             return withTakeOver(wasm_bindgen)}})();\n",
             family.name
         ));
         (glue.into_bytes(), wasm)
@@ -342,7 +367,7 @@ fn loader(statics: Option<&Path>) -> Result<Vec<u8>, Error> {
 }
 
 /// Names every file after its content, so that a page never meets a file of another build.
-fn name(compiled: &Compiled, loader: Vec<u8>) -> Bundle {
+fn name(compiled: &Compiled, is_wanted: Wanted<'_>, loader: Vec<u8>) -> Bundle {
     let mut bundle = Bundle { made_by: compiled.made_by.clone(), ..Bundle::default() };
     let mut add = |name: &str, bytes: Vec<u8>| {
         let url = hashed_name(name, &bytes);
@@ -351,7 +376,8 @@ fn name(compiled: &Compiled, loader: Vec<u8>) -> Bundle {
         name
     };
     let mut families = BTreeMap::new();
-    for (Family { name, .. }, (glue, wasm)) in FAMILIES.iter().zip(&compiled.modules) {
+    let modules = FAMILIES.iter().zip(&compiled.modules).filter(|(family, _)| is_wanted(family));
+    for (Family { name, .. }, (glue, wasm)) in modules {
         let base64 = format!("globalThis.{name}WasmBase64=\"{}\";\n", STANDARD.encode(wasm)).into_bytes();
         let module = Module {
             glue: add(&format!("{name}.js"), glue.clone()),
@@ -373,7 +399,7 @@ mod tests {
     fn a_name_changes_with_the_content_and_with_nothing_else() {
         let compiled =
             |glue: &str| Compiled { modules: vec![(glue.into(), b"\0asm".to_vec())], made_by: String::new() };
-        let named = |glue: &str| name(&compiled(glue), b"l".to_vec());
+        let named = |glue: &str| name(&compiled(glue), &|_| true, b"l".to_vec());
         let first = FAMILIES[0].name;
         let (one, two) = (named("a"), named("b"));
         let (module, other) = (&one.families[first], &two.families[first]);

@@ -1,14 +1,15 @@
-//! ```` ```demo ```` fences: TOML that names a demo, and its settings checked against the registry.
+//! ```` ```demo ```` fences: TOML that names a demo, with settings that are checked against the site's catalog.
 
 use std::ops::Range;
 
-use demos::editor::DemoEntry;
-use demos::figure::{self, Settings, SettingsError, Value};
+use demos::figure::{Settings, SettingsError, Value};
+use demos::pack::provider::{Manifest, Request};
 use demos::shell::COMPARISON_KEY;
-use demos::shell::share::{Replay, saved_run};
+use demos::shell::share::{Replay, SavedRun};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+use crate::base::catalog::{Catalog, Demo, Failure};
 use crate::base::diagnostic::{Severity, alternatives, nearest};
 
 /// A demo a page asks for, known to be sound.
@@ -29,15 +30,39 @@ pub struct DemoFence {
 }
 
 impl DemoFence {
-    /// Whether a reader is asked something first: by the author, or by the demo itself, which has a question for each of its
-    /// guided runs.
+    /// A fence that sets nothing but the id.
+    pub(crate) fn of(id: &str) -> Self {
+        Self {
+            id: id.to_owned(),
+            settings: Settings::default(),
+            ask: None,
+            predict: None,
+            run: None,
+            caption: None,
+        }
+    }
+
+    /// Whether the reader is asked a question first: the author's, or that of a built-in demo's guided run.
     #[must_use]
     pub fn asks(&self) -> bool {
+        self.predict.is_some() || Catalog::built_in().find(&self.id).is_some_and(|demo| self.asks_in(demo))
+    }
+
+    /// Like [`DemoFence::asks`], for a demo of any provider.
+    pub(crate) fn asks_in(&self, demo: &Demo) -> bool {
         let scenario = self.settings.scenario.as_deref();
-        let scenarios = figure::find(&self.id).map_or(Vec::new(), DemoEntry::scenarios);
-        let played = scenarios.iter().find(|known| scenario.is_none_or(|id| known.id == id));
-        let is_own = || self.run.is_none() && played.is_some_and(|known| !known.questions.is_empty());
-        self.predict.is_some() || is_own()
+        let played = demo.manifest().scenarios.iter().find(|known| scenario.is_none_or(|id| known.id == id));
+        self.predict.is_some()
+            || self.run.is_none() && played.is_some_and(|known| !known.questions.is_empty())
+    }
+
+    /// The request for this fence's preview or duration.
+    pub(crate) fn request(&self) -> Request {
+        let mut request = Request::new(&self.id);
+        request.settings = self.settings.clone();
+        (request.ask, request.predict, request.run) =
+            (self.ask.clone(), self.predict.clone(), self.run.clone());
+        request
     }
 }
 
@@ -55,7 +80,7 @@ pub(super) struct Fault {
 const OWN_KEYS: &[&str] = &["id", "seed", "scenario", "ask", "predict", "caption", "run", "compare"];
 
 /// Reads a fence. The demo is returned only if no fault is an error.
-pub(super) fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
+pub(super) fn read(code: &str, catalog: &Catalog) -> (Option<DemoFence>, Vec<Fault>) {
     let (table, problems) = DeTable::parse_recoverable(code);
     let mut reader = Reader { faults: Vec::new() };
     for problem in problems {
@@ -64,9 +89,8 @@ pub(super) fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
     if !reader.faults.is_empty() {
         return (None, reader.faults);
     }
-    let demo = reader.demo(table.get_ref());
-    let is_valid = reader.faults.iter().all(|fault| fault.severity != Severity::Error);
-    (demo.filter(|_| is_valid), reader.faults)
+    let demo = reader.demo(table.get_ref(), catalog);
+    (demo.filter(|_| reader.is_valid()), reader.faults)
 }
 
 struct Reader {
@@ -74,83 +98,114 @@ struct Reader {
 }
 
 impl Reader {
-    fn demo(&mut self, table: &DeTable<'_>) -> Option<DemoFence> {
-        let id = self.text(table, "id");
+    fn demo(&mut self, table: &DeTable<'_>, catalog: &Catalog) -> Option<DemoFence> {
         let seed = self.seed(table);
         let scenario = self.text(table, "scenario");
         let predict = self.text(table, "predict");
         let caption = self.text(table, "caption");
-        let Some(id) = id else {
-            if !table.contains_key("id") {
-                let ids = alternatives(figure::REGISTRY.iter().map(|figure| figure.info().id));
-                self.fault(None, "this demo has no `id`".to_owned(), Some(format!("available demos: {ids}")));
+        let demo = self.find(table, catalog)?;
+        let manifest = demo.manifest();
+        let mut settings = Settings { seed, scenario, options: self.options(table, manifest) };
+        let ask = self.ask(table, manifest, &mut settings);
+        let fence = DemoFence { id: manifest.id.clone(), settings, ask, predict, run: None, caption };
+        match self.validate(table, demo, fence) {
+            Ok(fence) => Some(fence),
+            Err(failure) => {
+                self.failed(table, &manifest.id, &failure);
+                None
             }
-            return None;
-        };
-        let Some(figure) = figure::find(&id) else {
-            let names = || figure::REGISTRY.iter().map(|figure| figure.info().id);
-            self.fault(value_place(table, "id"), format!("unknown demo `{id}`"), suggestion(&id, names));
-            return None;
-        };
-        let options = self.options(table, figure);
-        let mut settings = Settings { seed, scenario, options };
-        self.validate(table, figure, &settings);
-        let ask = self.ask(table, figure, &mut settings);
-        let run = self.run(table, figure);
-        if let Some(run) = &run {
-            settings = demos::shell::parse_settings(run);
         }
-        self.compare(table, figure, &mut settings);
-        Some(DemoFence { id, settings, ask, predict, run, caption })
+    }
+
+    fn find<'a>(&mut self, table: &DeTable<'_>, catalog: &'a Catalog) -> Option<&'a Demo> {
+        let ids = || catalog.demos().iter().map(Demo::id);
+        if !table.contains_key("id") {
+            let hint = format!("available demos: {}", alternatives(ids()));
+            self.fault(None, "this demo has no `id`".to_owned(), Some(hint));
+        }
+        let id = self.text(table, "id")?;
+        let demo = catalog.find(&id);
+        if demo.is_none() {
+            // Any pack that failed to load may be the one that has this demo.
+            for failure in catalog.failures() {
+                self.failed(table, &id, failure);
+            }
+            if catalog.failures().is_empty() {
+                self.fault(value_place(table, "id"), format!("unknown demo `{id}`"), suggestion(&id, ids));
+            }
+        }
+        demo
+    }
+
+    /// Has the demo check the fence, and completes the fence with its saved run and its comparison.
+    fn validate(
+        &mut self,
+        table: &DeTable<'_>,
+        demo: &Demo,
+        mut fence: DemoFence,
+    ) -> Result<DemoFence, Failure> {
+        let manifest = demo.manifest();
+        let mut request = fence.request();
+        (request.run, request.compare) = (self.link(table, manifest), self.compare(table, manifest));
+        let validation = demo.provider().validate(&request)?;
+        for error in validation.errors {
+            self.refused(table, manifest, error);
+        }
+        fence.run = request.run.and_then(|_| self.saved_run(table, &manifest.id, validation.run));
+        if let Some(run) = &fence.run {
+            fence.settings = demos::shell::parse_settings(run);
+        }
+        let comparison = validation.comparison.map(|value| (COMPARISON_KEY.to_owned(), Value::Text(value)));
+        fence.settings.options.extend(comparison);
+        // A pack can fail in any operation, and only here can that be reported at the fence. It caches the results.
+        if self.is_valid() && !demo.is_built_in() {
+            demo.provider().preview(&fence.request())?;
+            demo.provider().duration(&fence.request())?;
+        }
+        Ok(fence)
     }
 
     /// `compare` puts a second run next to the first, with one option changed.
-    fn compare(&mut self, table: &DeTable<'_>, figure: DemoEntry, settings: &mut Settings) {
-        let Some(wanted) = self.text(table, "compare") else { return };
-        let place = value_place(table, "compare");
-        let Some(played) = figure.run() else {
-            return self.fault(place, format!("`{}` has no runs to compare", figure.info().id), None);
-        };
-        // Invalid settings are already reported.
-        if played.validate(settings).is_ok() {
-            match demos::shell::comparison(played, settings, &wanted) {
-                Ok(value) => settings.options.push((COMPARISON_KEY.to_owned(), Value::Text(value))),
-                Err(error) => self.fault(place, error.message, error.hint),
-            }
+    fn compare(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Option<String> {
+        let wanted = self.text(table, "compare")?;
+        if manifest.is_editor {
+            self.fault(
+                value_place(table, "compare"),
+                format!("`{}` has no runs to compare", manifest.id),
+                None,
+            );
+            return None;
         }
+        Some(wanted)
     }
 
-    /// A question is one of a guided run, which is then played if no other is named.
-    fn ask(&mut self, table: &DeTable<'_>, figure: DemoEntry, settings: &mut Settings) -> Option<String> {
+    /// A question belongs to a guided run, which is played unless the fence names another.
+    fn ask(&mut self, table: &DeTable<'_>, manifest: &Manifest, settings: &mut Settings) -> Option<String> {
         let ask = self.text(table, "ask")?;
         if let Some(predict) = table.get("predict") {
             let hint = Some("remove one of them".to_owned());
             self.fault(Some(predict.span()), "`ask` and `predict` cannot be used together".to_owned(), hint);
         }
-        let scenarios = figure.scenarios();
-        let played =
-            scenarios.iter().filter(|known| settings.scenario.as_deref().is_none_or(|id| known.id == id));
-        let known = || {
-            played
-                .clone()
-                .flat_map(|known| known.questions.iter().map(move |question| (known.id, question.id)))
-        };
-        match known().find(|(_, id)| *id == ask) {
-            Some((scenario, _)) => settings.scenario = Some(scenario.to_owned()),
+        let scenarios = manifest.scenarios.iter();
+        let played = scenarios.filter(|known| settings.scenario.as_deref().is_none_or(|id| known.id == id));
+        let known: Vec<(&str, &str)> = played
+            .flat_map(|known| {
+                known.questions.iter().map(|question| (known.id.as_str(), question.id.as_str()))
+            })
+            .collect();
+        match known.iter().find(|(_, id)| *id == ask) {
+            Some((scenario, _)) => settings.scenario = Some((*scenario).to_owned()),
             None => {
-                let hint = suggestion(&ask, || known().map(|(_, id)| id));
-                self.fault(
-                    value_place(table, "ask"),
-                    format!("the demo `{}` has no question `{ask}`", figure.info().id),
-                    hint,
-                );
+                let hint = suggestion(&ask, || known.iter().map(|(_, id)| *id));
+                let message = format!("the demo `{}` has no question `{ask}`", manifest.id);
+                self.fault(value_place(table, "ask"), message, hint);
             }
         }
         Some(ask)
     }
 
-    /// A run is given by a link to it, as a demo's "Copy link" makes it; all settings are in there.
-    fn run(&mut self, table: &DeTable<'_>, figure: DemoEntry) -> Option<String> {
+    /// The link to a saved run, as "Copy link" makes it. It includes all settings.
+    fn link(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Option<String> {
         let link = self.text(table, "run")?;
         for (key, _) in table {
             if !matches!(&**key.get_ref(), "id" | "run" | "predict" | "caption") {
@@ -161,17 +216,18 @@ impl Reader {
                 self.fault(Some(key.span()), message, Some("remove either this key or `run`".to_owned()));
             }
         }
-        let place = value_place(table, "run");
-        let Some(played) = figure.run() else {
-            self.fault(
-                place,
-                format!("`{}` is a drawing and does not support `run`", figure.info().id),
-                None,
-            );
+        if manifest.is_editor {
+            let message = format!("`{}` is a drawing and does not support `run`", manifest.id);
+            self.fault(value_place(table, "run"), message, None);
             return None;
-        };
-        let id = figure.info().id;
-        let Some(saved) = saved_run(played, &link) else {
+        }
+        Some(link)
+    }
+
+    /// The state of the saved run. Reports a run that is invalid or outdated.
+    fn saved_run(&mut self, table: &DeTable<'_>, id: &str, saved: Option<SavedRun>) -> Option<String> {
+        let place = value_place(table, "run");
+        let Some(saved) = saved else {
             let hint = "recreate the run in the demo, click \"Copy link\", and paste the link here";
             self.fault(place, format!("this is not a valid saved run of `{id}`"), Some(hint.to_owned()));
             return None;
@@ -189,18 +245,17 @@ impl Reader {
         Some(saved.state)
     }
 
-    fn options(&mut self, table: &DeTable<'_>, figure: DemoEntry) -> Vec<(String, Value)> {
+    fn options(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Vec<(String, Value)> {
+        let known = || manifest.options.iter().map(|option| option.name.as_str());
         let mut options = Vec::new();
         for (key, value) in table {
             let name: &str = key.get_ref();
             if OWN_KEYS.contains(&name) {
                 continue;
             }
-            if !figure.options().iter().any(|option| option.name == name) {
-                let names =
-                    || OWN_KEYS.iter().copied().chain(figure.options().iter().map(|option| option.name));
-                let message = format!("`{}` has no option `{name}`", figure.info().id);
-                self.fault(Some(key.span()), message, suggestion(name, names));
+            if !known().any(|option| option == name) {
+                let hint = suggestion(name, || OWN_KEYS.iter().copied().chain(known()));
+                self.fault(Some(key.span()), format!("`{}` has no option `{name}`", manifest.id), hint);
                 continue;
             }
             match option_value(value.get_ref()) {
@@ -215,36 +270,22 @@ impl Reader {
         options
     }
 
-    // The registry stops at the first fault; an author wants all of them, so each setting is tried on its own first.
-    fn validate(&mut self, table: &DeTable<'_>, figure: DemoEntry, settings: &Settings) {
-        let before = self.faults.len();
-        let bare = Settings { seed: settings.seed, ..Settings::default() };
-        let alone =
-            settings.options.iter().map(|option| Settings { options: vec![option.clone()], ..bare.clone() });
-        let scenario = settings
-            .scenario
-            .as_ref()
-            .map(|_| Settings { scenario: settings.scenario.clone(), ..bare.clone() });
-        let found: Vec<SettingsError> =
-            alone.chain(scenario).filter_map(|settings| figure.validate(&settings).err()).collect();
-        for error in found {
-            self.refused(table, figure, error);
-        }
-        if self.faults.len() == before
-            && let Err(error) = figure.validate(settings)
-        {
-            self.refused(table, figure, error);
-        }
-    }
-
-    fn refused(&mut self, table: &DeTable<'_>, figure: DemoEntry, error: SettingsError) {
-        let scenarios = figure.scenarios();
+    fn refused(&mut self, table: &DeTable<'_>, manifest: &Manifest, error: SettingsError) {
         let written = table.get("scenario").and_then(|value| value.get_ref().as_str());
-        let meant = written
-            .filter(|_| error.key == "scenario")
-            .and_then(|written| nearest(written, scenarios.iter().map(|scenario| scenario.id)));
+        let meant = written.filter(|_| error.key == "scenario").and_then(|written| {
+            nearest(written, manifest.scenarios.iter().map(|scenario| scenario.id.as_str()))
+        });
         let hint = meant.map(|name| format!("did you mean `{name}`?")).or(error.hint);
         self.fault(value_place(table, &error.key), error.message, hint);
+    }
+
+    fn failed(&mut self, table: &DeTable<'_>, id: &str, failure: &Failure) {
+        let message = format!("cannot show `{id}`: {}", failure.message);
+        self.fault(value_place(table, "id"), message, failure.hint.clone());
+    }
+
+    fn is_valid(&self) -> bool {
+        self.faults.iter().all(|fault| fault.severity != Severity::Error)
     }
 
     fn text(&mut self, table: &DeTable<'_>, key: &str) -> Option<String> {
@@ -298,7 +339,13 @@ fn option_value(value: &DeValue<'_>) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
+    use demos::figure;
+
     use super::*;
+
+    fn read(code: &str) -> (Option<DemoFence>, Vec<Fault>) {
+        super::read(code, Catalog::built_in())
+    }
 
     #[test]
     fn compare_names_a_flag_or_another_value_and_shows_two_scenes() {

@@ -8,6 +8,7 @@ use super::demo_fence::{self, DemoFence};
 use super::mapped_text::Stretched;
 use super::marked_lines::{self, Marks};
 use crate::Diagnostic;
+use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
 use crate::base::path::SourcePath;
 
@@ -30,6 +31,9 @@ pub struct Fence {
     pub demo: Option<DemoFence>,
     #[serde(skip)]
     demo_faults: Vec<demo_fence::Fault>,
+    /// The catalog's entry for `demo`.
+    #[serde(skip)]
+    provided: Option<Demo>,
 }
 
 impl Fence {
@@ -39,13 +43,28 @@ impl Fence {
         let label_start =
             span.start + source.get(span.clone()).and_then(|written| written.find(&label)).unwrap_or(0);
         let label_span = label_start..label_start + label.len();
-        let (demo, demo_faults) =
-            if label == "demo" { demo_fence::read(&text.text) } else { (None, Vec::new()) };
+        let (demo, demo_faults, provided) = (None, Vec::new(), None);
         let mut marks = marked_lines::by_number(info, &text.text);
         // In Markdown such a comment is an example of one.
         let is_example = matches!(label.as_str(), "md" | "mdx" | "markdown");
         let text = if is_example { text } else { marked_lines::by_comment(text, &mut marks) };
-        Self { label, title: String::new(), marks, span, label_span, demo, demo_faults, text }
+        Self { label, title: String::new(), marks, span, label_span, demo, demo_faults, provided, text }
+    }
+
+    /// Checks a demo fence against the site's demos.
+    pub(super) fn read_demo(&mut self, catalog: &Catalog) {
+        if self.is_demo() {
+            (self.demo, self.demo_faults) = demo_fence::read(self.code(), catalog);
+            self.provided = self.demo.as_ref().and_then(|demo| catalog.find(&demo.id)).cloned();
+        }
+    }
+
+    /// The settings of a valid demo fence, and the demo that they are for.
+    pub(crate) fn shown_demo(&self) -> Option<(&DemoFence, &Demo)> {
+        let fence = self.demo.as_ref()?;
+        // `demo` is public, so a caller may have replaced it.
+        let provided = self.provided.as_ref().filter(|demo| demo.id() == fence.id);
+        Some((fence, provided.or_else(|| Catalog::built_in().find(&fence.id))?))
     }
 
     /// The text, without indentation that belongs to lists and quotes.

@@ -59,6 +59,7 @@ pub use syntax::Syntax;
 pub(crate) use values::Wanted;
 
 use self::packed::Packed;
+use crate::base::catalog::Catalog;
 use crate::base::diagnostic::{Lines, Place};
 use crate::base::hash::{Key, Parts};
 use crate::base::path::SourcePath;
@@ -388,6 +389,17 @@ pub fn parse_with(
     options: ParseOptions,
     included: &Included,
 ) -> Document {
+    parse_for_site(path, text, options, included, Catalog::built_in())
+}
+
+/// As [`parse_with`], for a site with these demos.
+pub(crate) fn parse_for_site(
+    path: &SourcePath,
+    text: &Arc<str>,
+    options: ParseOptions,
+    included: &Included,
+    catalog: &Catalog,
+) -> Document {
     let (front_matter, markdown_start, mut problems) = front_matter::split(path, text);
     let is_mdx = path.name().ends_with(".mdx") || prepare::imports(&text[markdown_start..]);
     // Themes of Hugo have keys of the same names, and mean other things by them.
@@ -415,6 +427,7 @@ pub fn parse_with(
     problems.extend(
         prepared.problems.iter().chain(&body.problems).map(|problem| problem.diagnostic(path, place)),
     );
+    body.fences.iter_mut().for_each(|fence| fence.read_demo(catalog));
     problems.extend(body.fences.iter().flat_map(|fence| fence.problems(path, place)));
     let template = own_template(&text[..markdown_start], path.is_index() || body.words < WORDS_OF_A_STUB)
         .filter(|_| options.dialect.syntax().page_templates);
@@ -468,7 +481,7 @@ pub fn parse_with(
         text: Arc::clone(text),
         lines,
         start: markdown_start,
-        key: key(path, text, options, included),
+        key: key(path, text, options, included, catalog),
     }
 }
 
@@ -484,12 +497,21 @@ fn own_template(front_matter: &str, is_much: bool) -> Option<Problem> {
 
 /// A hash of all that a document is made from.
 #[must_use]
-pub(crate) fn key(path: &SourcePath, text: &str, options: ParseOptions, included: &Included) -> Key {
+pub(crate) fn key(
+    path: &SourcePath,
+    text: &str,
+    options: ParseOptions,
+    included: &Included,
+    catalog: &Catalog,
+) -> Key {
     let ParseOptions { trust_raw_html, dialect } = options;
     let mut parts = Parts::default();
     parts.add(path.as_str()).add([u8::from(trust_raw_html)]).add(format!("{dialect:?}")).add(text);
     for (name, text) in included {
         parts.add(name).add(text);
+    }
+    if text.contains("demo") || included.values().any(|text| text.contains("demo")) {
+        parts.add(catalog.key());
     }
     parts.key()
 }

@@ -54,7 +54,7 @@ impl Record {
         for (name, bytes) in &inputs.context.theme.statics {
             parts.add(name).add(bytes);
         }
-        parts.add("pages");
+        parts.add(inputs.context.demos.catalog.key()).add("pages");
         let pages = parallel::map(&inputs.tree.pages, |(path, text)| key(&[path.as_str(), text]));
         parts.add(pages.concat());
         parts.add(format!("{:?}", inputs.tree.included)).add("files");

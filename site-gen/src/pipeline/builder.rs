@@ -3,6 +3,7 @@
 use super::discover::discover;
 use super::{BuildReport, Generated, Made, prepare, stages};
 use crate::base::output::Memory;
+use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
 use crate::{BuildOptions, Error, Output, Progress};
 
@@ -20,9 +21,15 @@ pub struct Builder {
     cache: Cache,
     pub(crate) files: Memory,
     made: Made,
+    packs: Loader,
 }
 
 impl Builder {
+    /// A builder that compiles packs quickly instead of optimizing them.
+    pub(crate) fn for_server() -> Self {
+        Self { packs: Loader::new(Purpose::Serve), ..Self::default() }
+    }
+
     /// Like [`generate`]. The bytes are the same whatever was built before.
     ///
     /// # Errors
@@ -48,7 +55,7 @@ impl Builder {
         progress: &dyn Progress,
         pages_ready: impl FnOnce(Output, &BuildReport),
     ) -> Result<Generated, Error> {
-        let inputs = stages::load(discover(options)?, options, progress)?;
+        let inputs = stages::load(discover(options)?, &mut self.packs, options, progress)?;
         let mut checked = prepare(inputs, options, progress, &self.cache)?;
         let report = stages::render(&mut checked, options, progress, &self.cache, &self.files);
         pages_ready(self.files.output(), &report);

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
-use demos::demos::find_run;
-use demos::shell::{LinkError, renewed_link, run_of_link};
+use demos::pack::provider::{Migration, Request};
 
+use crate::base::catalog::Failure;
 use crate::base::diagnostic::Place;
 use crate::base::text;
+use crate::demos::packs::Loader;
 use crate::markdown::Fence;
 use crate::pipeline::discover::discover;
 use crate::pipeline::stages::{self, Parsed};
@@ -31,7 +32,7 @@ pub struct Renewal {
 /// Replaces the link of every outdated saved run with a current one. Nothing else in a page changes.
 ///
 /// # Errors
-/// When the configuration or the content can't be read, or a page can't be written.
+/// When the configuration or the content can't be read, a pack fails, or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
     let found = discover(options)?;
     if found.is_incomplete {
@@ -39,17 +40,33 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
             "cannot read the configuration; run `site-gen check` for details".to_owned(),
         ));
     }
-    let inputs = stages::load(found, options, progress)?;
+    let inputs = stages::load(found, &mut Loader::default(), options, progress)?;
+    if let Some(failure) = inputs.context.demos.catalog.failures().first() {
+        return Err(Error::Environment(format!("{}; run `site-gen check` for details", failure.message)));
+    }
     let Parsed { context, documents, .. } = stages::parse(inputs, progress, &Cache::default());
     progress.stage("updating saved runs");
     let mut renewals = Vec::new();
     for document in documents {
         let file = context.folders.content.join(document.path.as_str());
         let mut links = BTreeMap::new();
-        for (fence, demo, old) in document.fences.iter().filter_map(outdated) {
-            let new = find_run(&demo).and_then(|figure| renewed_link(figure, &old));
-            let is_renewed = new.is_some();
+        for (fence, demo, old) in document.fences.iter().filter_map(saved_run) {
+            let Some(provided) = context.demos.catalog.find(&demo) else { continue };
+            let mut request = Request::new(&demo);
+            request.run = Some(old.clone());
             let line = Place::of(&document.text, fence.place_of(&old)).line;
+            let failed = |Failure { message, .. }| {
+                Error::Environment(format!(
+                    "{}:{line}: cannot update this saved run: {message}",
+                    file.display()
+                ))
+            };
+            let new = match provided.provider().migrate(&request).map_err(failed)? {
+                Migration::Unchanged => continue,
+                Migration::Renewed(link) => Some(link),
+                _ => None,
+            };
+            let is_renewed = new.is_some();
             renewals.push(Renewal { file: file.clone(), line, demo, is_renewed });
             links.extend(new.map(|new| (old, format!("#{new}"))));
         }
@@ -65,11 +82,9 @@ pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Rene
     Ok(renewals)
 }
 
-/// The demo and the link of a fence whose saved run is outdated.
-fn outdated(fence: &Fence) -> Option<(&Fence, String, String)> {
+/// The demo and the link of a fence that has a saved run.
+fn saved_run(fence: &Fence) -> Option<(&Fence, String, String)> {
     let table: toml::Table = if fence.is_demo() { fence.code().parse().ok()? } else { return None };
     let text = |key: &str| Some(table.get(key)?.as_str()?.to_owned());
-    let (demo, link) = (text("id")?, text("run")?);
-    let is_outdated = run_of_link(find_run(&demo)?, &link) == Err(LinkError::Outdated);
-    is_outdated.then_some((fence, demo, link))
+    Some((fence, text("id")?, text("run")?))
 }

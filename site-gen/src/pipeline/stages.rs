@@ -10,7 +10,8 @@ use crate::base::output::{Destination, Staged};
 use crate::base::path::SourcePath;
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel};
-use crate::demos::{self, Bundle};
+use crate::demos::LiveDemos;
+use crate::demos::packs::{Loader, SiteDemos};
 use crate::lints::policy::{self, Problems};
 use crate::markdown::{Document, Included, ParseOptions};
 use crate::site::cache::Cache;
@@ -24,6 +25,7 @@ pub(super) struct Context {
     pub(super) config: Config,
     pub(super) folders: Folders,
     pub(super) theme: Theme,
+    pub(super) demos: SiteDemos,
     pub(super) problems: Problems,
     /// The text of each page that has an `allow` comment.
     allowing: BTreeMap<SourcePath, String>,
@@ -35,8 +37,13 @@ pub(super) struct Inputs {
     pub(super) tree: SourceTree,
 }
 
-/// Reads the theme, the content, and the files that pages include.
-pub(super) fn load(found: Found, options: &BuildOptions, progress: &dyn Progress) -> Result<Inputs, Error> {
+/// Reads the theme, the content, the files that pages include, and the demo packs.
+pub(super) fn load(
+    found: Found,
+    packs: &mut Loader,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<Inputs, Error> {
     progress.stage("reading content");
     let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
     let at_root =
@@ -55,9 +62,10 @@ pub(super) fn load(found: Found, options: &BuildOptions, progress: &dyn Progress
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
     }
+    let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
     let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
     let allowing = lints::silencing(&tree.pages);
-    Ok(Inputs { context: Context { config, folders, theme, problems, allowing }, tree })
+    Ok(Inputs { context: Context { config, folders, theme, demos, problems, allowing }, tree })
 }
 
 /// The pages as documents.
@@ -80,7 +88,8 @@ pub(super) fn parse(
     let nothing = Included::new();
     let results = parallel::map(std::mem::take(&mut tree.pages), |(ref path, ref text)| {
         let included = tree.included.get(path).unwrap_or(&nothing);
-        match guard::guarded(path.as_str(), || cache.document(path, text, options, included)) {
+        let parse = || cache.document_for_site(path, text, options, included, &context.demos.catalog);
+        match guard::guarded(path.as_str(), parse) {
             Ok(document) => (document, None),
             // An empty page takes its place, so that links to it are not reported as well.
             Err(crash) => (cache.document(path, &Arc::default(), options, &nothing), Some(*crash)),
@@ -136,13 +145,13 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
 pub(super) struct Checked {
     context: Context,
     site: Site,
-    bundle: Option<Bundle>,
+    live: Option<LiveDemos>,
     pub(super) times: Vec<ModuleTime>,
     /// Whether the same inputs will always give this site. A commit that git lacks today may be fetched tomorrow.
     is_final: bool,
 }
 
-/// Runs the lints, and compiles the demos if a page has one.
+/// Runs the lints, and compiles the demos that the site publishes.
 pub(super) fn check(
     Linked { mut context, mut site }: Linked,
     options: &BuildOptions,
@@ -150,7 +159,7 @@ pub(super) fn check(
     cache: &Cache,
 ) -> Result<Checked, Error> {
     progress.stage("checking");
-    let Context { config, folders, theme, problems, .. } = &mut context;
+    let Context { config, folders, theme, demos, problems, .. } = &mut context;
     let is_final = history::mark_outdated(&mut site, &folders.content, config);
     let (mut times, wrong_times) = lints::times(&site, cache);
     times
@@ -164,13 +173,15 @@ pub(super) fn check(
     ];
     problems.content.extend(found.into_iter().flatten().chain(lints::unused_not_found::check(&site, theme)));
 
-    let mut bundle = None;
-    if options.demos != DemoMode::None && site.pages.iter().any(render::has_demo) {
+    let published = demos.published(&site, config.emit_demos);
+    problems.elsewhere.extend(demos.check_defaults(&published));
+    let mut live = None;
+    if options.demos != DemoMode::None && !published.is_empty() {
         progress.stage("building demos");
-        bundle = Some(demos::bundle_with(options, folders.statics.as_deref(), progress)?)
-            .filter(|bundle| !bundle.files.is_empty());
+        let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
+        live = Some(LiveDemos { demos: published, bundle });
     }
-    Ok(Checked { context, site, bundle, times, is_final })
+    Ok(Checked { context, site, live, times, is_final })
 }
 
 /// Renders the pages. After this stage, all diagnostics are known.
@@ -182,17 +193,10 @@ pub(super) fn render(
     destination: &dyn Destination,
 ) -> BuildReport {
     progress.stage("rendering");
-    let Checked { context: Context { config, folders, theme, problems, allowing }, site, bundle, .. } =
+    let Checked { context: Context { config, folders, theme, problems, allowing, .. }, site, live, .. } =
         checked;
-    let mistakes = render::render(
-        site,
-        config,
-        theme,
-        &options.beside("templates"),
-        bundle.as_ref(),
-        cache,
-        destination,
-    );
+    let mistakes =
+        render::render(site, config, theme, &options.beside("templates"), live.as_ref(), cache, destination);
     problems.content.extend(mistakes.content);
     problems.elsewhere.extend(mistakes.templates);
     let diagnostics = std::mem::take(problems).into_report(&folders.content, config, allowing);

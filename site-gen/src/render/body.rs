@@ -384,10 +384,10 @@ impl<'a> Writer<'a> {
     fn fence(&mut self, fence: &Fence) {
         self.close_task_label();
         let cache = self.sheet.cache;
-        if let Some(demo) = &fence.demo {
+        if let Some((demo, provided)) = fence.shown_demo() {
             let id = self.demo_id(&demo.id);
-            let settings = format!("{demo:?}");
-            let figure = cache.block(&["demo", &id, &settings], || demo::figure(demo, &id));
+            let settings = format!("{demo:?}{provided:?}");
+            let figure = cache.block(&["demo", &id, &settings], || demo::figure(demo, provided, &id));
             let style = self.sheet.demo_style.take().map_or(String::new(), |url| {
                 let href = relative_url(&self.sheet.page.url, url);
                 format!("<link rel=\"stylesheet\" href=\"{}\">\n", escaped(&href))

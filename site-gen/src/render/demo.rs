@@ -1,26 +1,21 @@
 //! A demo's figure: first frame and story, which mean something without script.
 
-use demos::figure::{self, Settings, Value};
-use demos::shell;
+use demos::figure::{Settings, Value};
 
 use super::text::escaped;
+use crate::base::catalog::Demo;
 use crate::markdown::DemoFence;
 
 /// The figure of a demo. `id` is unique on the page.
 #[must_use]
-pub(super) fn figure(demo: &DemoFence, id: &str) -> String {
-    let still = figure::find(&demo.id).and_then(|figure| {
-        let (predict, run) = (demo.predict.as_deref(), demo.run.as_deref());
-        Some((figure, shell::still(figure, &demo.settings, demo.ask.as_deref(), predict, run).ok()?))
-    });
-    // Parsing has found the demo and checked its settings with the same code.
-    let Some((entry, still)) = still else { return String::new() };
-    let info = entry.info();
-    let family = demos::demos::family(&demo.id).map_or("", |family| family.name);
+pub(super) fn figure(demo: &DemoFence, provided: &Demo, id: &str) -> String {
+    // Any failure has been reported before rendering.
+    let Ok(still) = provided.provider().preview(&demo.request()) else { return String::new() };
+    let family = provided.family();
     let predict =
         demo.predict.as_ref().map_or(String::new(), |text| format!(" data-predict=\"{}\"", escaped(text)));
     let ask = demo.ask.as_ref().map_or(String::new(), |id| format!(" data-ask=\"{}\"", escaped(id)));
-    let caption = demo.caption.as_deref().unwrap_or(info.summary);
+    let caption = demo.caption.as_deref().unwrap_or(&provided.manifest().summary);
     format!(
         "<figure class=\"demo\" id=\"{id}\" data-demo=\"{name}\" data-family=\"{family}\" data-settings=\"{settings}\"{ask}{predict}>\n\
          <div class=\"demo-stage\">{stage}</div>\n\

@@ -27,11 +27,12 @@ use bytes::Bytes;
 
 pub use page::{CONTENT_SECURITY_POLICY, TRUSTING_POLICY, has_demo};
 
+use crate::base::catalog::Demo;
 use crate::base::guard::guarded;
 use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
-use crate::demos::Bundle;
+use crate::demos::{Bundle, LiveDemos};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::source::Theme;
@@ -58,10 +59,11 @@ pub(crate) fn render(
     config: &Config,
     theme: &Theme,
     templates: &Path,
-    bundle: Option<&Bundle>,
+    live: Option<&LiveDemos>,
     cache: &Cache,
     destination: &dyn Destination,
 ) -> Mistakes {
+    let bundle = live.map(|live| &live.bundle);
     let mut output = Output::default();
     let mut assets = assets::add(&theme.statics, &mut output);
     add_words(site, theme, &mut output, &mut assets);
@@ -118,7 +120,7 @@ pub(crate) fn render(
             Ok(())
         })
     });
-    rendered.extend(own_pages(&shared, theme, &templates, destination));
+    rendered.extend(own_pages(&shared, live.map_or(&[], |live| &live.demos), theme, &templates, destination));
     rendered.extend(playgrounds.iter().flat_map(|it| playground_pages(&shared, it, &templates, destination)));
     // The search needs the room.
     highlight::forget();
@@ -148,11 +150,12 @@ fn add_files(site: &Site, output: &mut Output) -> Vec<Diagnostic> {
 /// The pages that nobody wrote: each track as a whole, the one for missing addresses, and each demo alone.
 fn own_pages(
     shared: &Shared<'_>,
+    embedded: &[Demo],
     theme: &Theme,
     templates: &Templates<'_>,
     destination: &dyn Destination,
 ) -> Vec<Rendered> {
-    let Shared { site, config, bundle, .. } = *shared;
+    let Shared { site, config, .. } = *shared;
     let add = |url: &str, template: &str, context: tera::Context, language: &str| {
         templates.render(template, &context, language).map(|html| destination.add(url, html.into()))
     };
@@ -165,10 +168,10 @@ fn own_pages(
         rendered.push(Ok(add("404.html", "404.html", shared.not_found(), &config.language)));
     }
     // For an `iframe` on somebody else's page.
-    if bundle.is_some() && theme.templates.contains_key("demo.html") && site.pages.iter().any(has_demo) {
-        rendered.extend(parallel::map(demos::figure::REGISTRY, |demo| {
-            let url = format!("{EMBEDDED}{}/index.html", demo.info().id);
-            Ok(add(&url, "demo.html", shared.demo(&url, *demo, &config.language), &config.language))
+    if theme.templates.contains_key("demo.html") {
+        rendered.extend(parallel::map(embedded, |demo| {
+            let url = format!("{EMBEDDED}{}/index.html", demo.id());
+            Ok(add(&url, "demo.html", shared.demo(&url, demo, &config.language), &config.language))
         }));
     }
     rendered

@@ -6,8 +6,6 @@ mod whole_track;
 
 use std::collections::BTreeMap;
 
-use demos::editor::DemoEntry;
-use demos::figure::{Info, Settings};
 use foldhash::HashSet;
 use serde::Serialize;
 use tera::{Context, Value};
@@ -19,11 +17,12 @@ use super::outline;
 use super::text::escaped;
 use super::tokens::Tokens;
 use super::{demo, markdown, site_files};
+use crate::base::catalog::Demo;
 use crate::base::hash::{Key, Parts};
 use crate::base::language;
 use crate::base::words::{Tables, say};
 use crate::demos::Bundle;
-use crate::markdown::{Asked, DemoFence, Document, Piece};
+use crate::markdown::{Asked, DemoFence, Document, Fence, Piece};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, relative_url};
@@ -89,7 +88,7 @@ struct Offer {
     /// What names it there.
     name: String,
     /// The demo whose mission it is.
-    demo: Option<&'static str>,
+    demo: Option<String>,
     text: String,
     url: String,
 }
@@ -203,20 +202,12 @@ impl Shared<'_> {
 
     /// The context of a page that shows a demo alone, as it begins when nobody sets anything.
     #[must_use]
-    pub(super) fn demo(&self, url: &str, figure: DemoEntry, language: &str) -> Context {
-        let info = figure.info();
+    pub(super) fn demo(&self, url: &str, demo: &Demo, language: &str) -> Context {
         let root = "../".repeat(url.matches('/').count());
         let mut context = self.any(url, &root, language);
-        context.insert("title", info.title);
-        let fence = DemoFence {
-            id: info.id.to_owned(),
-            settings: Settings::default(),
-            ask: None,
-            predict: None,
-            run: None,
-            caption: None,
-        };
-        let figure = self.cache.block(&["demo alone", info.id], || demo::figure(&fence, info.id));
+        context.insert("title", &demo.manifest().title);
+        let make = || demo::figure(&DemoFence::of(demo.id()), demo, demo.id());
+        let figure = self.cache.block(&["demo alone", &demo.key()], make);
         context.insert_value("figure", Value::safe_string(&figure));
         context
     }
@@ -420,15 +411,13 @@ impl Shared<'_> {
                 text: self.config.set(&module.language, &text),
             }));
             let mut shown = HashSet::default();
-            for fence in document.fences.iter().filter_map(|fence| fence.demo.as_ref()) {
-                let Some(entry) = demos::figure::find(&fence.id).filter(|_| shown.insert(&fence.id)) else {
-                    continue;
-                };
-                let Info { id, title, .. } = entry.info();
-                offers.extend(entry.missions().into_iter().map(|mission| Offer {
+            let demos = document.fences.iter().filter_map(Fence::shown_demo).map(|(_, demo)| demo.manifest());
+            for demo in demos.filter(|demo| shown.insert(demo.id.as_str())) {
+                let (id, title) = (&demo.id, &demo.title);
+                offers.extend(demo.missions.iter().map(|mission| Offer {
                     page: key.to_owned(),
-                    name: mission.id.to_owned(),
-                    demo: Some(id),
+                    name: mission.id.clone(),
+                    demo: Some(id.clone()),
                     text: format!("{title}: {}", mission.title),
                     url: format!("{url}#demo:{id}:seed=0;scenario={}", mission.id),
                 }));

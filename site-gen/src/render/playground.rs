@@ -4,10 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use demos::editor::DemoEntry;
-use demos::figure::{self, Settings};
+use demos::pack::provider::Request;
 
 use crate::Diagnostic;
+use crate::base::catalog::Demo;
+use crate::markdown::Fence;
 use crate::site::config::Config;
 use crate::site::{Page, PageIndex, Site};
 
@@ -26,7 +27,7 @@ pub(super) struct Playground<'a> {
 
 /// A demo and the pages that show it, in reading order.
 pub(super) struct UsedDemo<'a> {
-    pub(super) entry: DemoEntry,
+    pub(super) entry: &'a Demo,
     pub(super) pages: Vec<&'a Page>,
 }
 
@@ -50,7 +51,7 @@ impl<'a> Playground<'a> {
 
     /// The URL of a demo's full-window page.
     pub(super) fn demo_url(&self, demo: &UsedDemo<'_>) -> String {
-        format!("{}/{}/index.html", self.folder(), demo.entry.info().id)
+        format!("{}/{}/index.html", self.folder(), demo.entry.id())
     }
 
     fn folder(&self) -> String {
@@ -85,8 +86,8 @@ fn used_demos<'a>(site: &'a Site, home: &str) -> Vec<UsedDemo<'a>> {
     let mut demos: Vec<UsedDemo<'a>> = Vec::new();
     for page in site.pages.iter().filter(|page| site.home(&page.folder) == home) {
         let fences = page.document.iter().flat_map(|document| &document.fences);
-        for entry in fences.filter_map(|fence| figure::find(&fence.demo.as_ref()?.id)) {
-            match demos.iter_mut().find(|demo| demo.entry.info().id == entry.info().id) {
+        for (_, entry) in fences.filter_map(Fence::shown_demo) {
+            match demos.iter_mut().find(|demo| demo.entry.id() == entry.id()) {
                 Some(demo) if demo.pages.last().is_some_and(|last| last.url == page.url) => {}
                 Some(demo) => demo.pages.push(page),
                 None => demos.push(UsedDemo { entry, pages: vec![page] }),
@@ -97,14 +98,12 @@ fn used_demos<'a>(site: &'a Site, home: &str) -> Vec<UsedDemo<'a>> {
 }
 
 /// The picture of a demo's static preview, without its question and controls.
-pub(super) fn picture(entry: DemoEntry) -> String {
-    // The default settings are always valid.
-    let Ok(still) = demos::shell::still(entry, &Settings::default(), None, None, None) else {
-        return String::new();
-    };
-    let (class, region) = match entry {
-        DemoEntry::Run(_) => ("demo-shell", "<div class=\"picture\""),
-        DemoEntry::Editor(_) => ("demo-shell sheet", "<div class=\"layers\""),
+pub(super) fn picture(demo: &Demo) -> String {
+    // Any failure has been reported before rendering.
+    let Ok(still) = demo.provider().preview(&Request::new(demo.id())) else { return String::new() };
+    let (class, region) = match demo.manifest().is_editor {
+        false => ("demo-shell", "<div class=\"picture\""),
+        true => ("demo-shell sheet", "<div class=\"layers\""),
     };
     format!("<div class=\"{class}\">{}</div>", div(&still.stage, region).unwrap_or_default())
 }
@@ -121,11 +120,12 @@ fn div<'a>(html: &'a str, start: &str) -> Option<&'a str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::catalog::Catalog;
 
     #[test]
     fn every_demo_has_a_picture_without_the_playback_controls() {
-        for entry in figure::REGISTRY {
-            let (id, picture) = (entry.info().id, picture(*entry));
+        for entry in Catalog::built_in().demos() {
+            let (id, picture) = (entry.id(), picture(entry));
             assert!(picture.contains("<svg"), "{id} has no picture");
             assert!(!picture.contains("data-region=\"bar\""), "{id} has its controls");
             assert_eq!(picture.matches("<div").count(), picture.matches("</div>").count(), "{id}");

@@ -19,6 +19,7 @@ use std::time::Instant;
 
 use crate::base::diagnostic::for_people;
 use crate::base::output;
+use crate::base::rules::RuleId;
 use crate::{
     BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress, demos,
 };
@@ -69,12 +70,13 @@ pub fn run(
     // Before the first build, so that what is saved during it isn't missed.
     let mut watcher = watch::start(options, sender.clone())?;
     progress.note(&format!("watching {}", watcher.watched()));
-    stop_on_interrupt(&server, sender)?;
+    stop_on_interrupt(&server, sender.clone())?;
 
     let mut session =
-        Session { options, progress, server: &server, builder: Builder::default(), said: Vec::new() };
+        Session { options, progress, server: &server, builder: Builder::for_server(), said: Vec::new() };
     // Compiling the demos takes a minute or two, in which the book can be read already.
-    let has_to_wait = demos::need_compiling(options);
+    let has_to_wait =
+        demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
     let stills = BuildOptions { demos: DemoMode::None, ..options.clone() };
     session.build_first(if has_to_wait { &stills } else { options })?;
     progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
@@ -88,6 +90,12 @@ pub fn run(
         session.build_first(options)?;
     }
     while let Some(changed) = watch::next_batch(&events) {
+        if watcher.is_outdated_by(&changed) {
+            match watch::start(options, sender.clone()) {
+                Ok(new) => watcher = new,
+                Err(error) => progress.note(&format!("error: {error}")),
+            }
+        }
         watcher.follow(&changed);
         session.rebuild(&changed);
     }
@@ -216,10 +224,12 @@ impl Session<'_> {
     }
 }
 
-/// The diagnostics that fail a build.
+/// The diagnostics that fail a build. Those of packs come first, because they cause errors at the packs' fences.
 fn faults(report: &BuildReport, strict: bool) -> Vec<&Diagnostic> {
     let fails = |diagnostic: &&Diagnostic| strict || diagnostic.severity == crate::Severity::Error;
-    report.diagnostics.iter().filter(fails).collect()
+    let mut faults: Vec<_> = report.diagnostics.iter().filter(fails).collect();
+    faults.sort_by_key(|fault| !fault.is(RuleId::Pack));
+    faults
 }
 
 /// What tells a problem from others, though it may have moved up or down with the text around it.

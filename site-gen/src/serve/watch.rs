@@ -13,6 +13,7 @@ use walkdir::WalkDir;
 use super::Event;
 use crate::base::images;
 use crate::base::path::{SourcePath, linked_path};
+use crate::demos::packs::CrateSources;
 use crate::markdown::includes;
 use crate::pipeline::discover::discover_leniently;
 use crate::site::project::Project;
@@ -35,6 +36,18 @@ impl Watcher {
     /// What is watched, for people.
     pub(super) fn watched(&self) -> String {
         self.watched.join(", ")
+    }
+
+    /// Whether the site has a pack that is compiled from a crate.
+    pub(super) fn has_crates(&self) -> bool {
+        self.sources.pack_files.iter().any(|file| file.ends_with("Cargo.toml"))
+    }
+
+    /// Whether these changes may have added sources, such as a pack or one of its dependencies.
+    pub(super) fn is_outdated_by(&self, changed: &[PathBuf]) -> bool {
+        changed.iter().any(|path| {
+            *path == self.sources.config || self.sources.pack_files.iter().any(|file| file.starts_with(path))
+        })
     }
 
     /// Follows source folders that came, or came back, with these changes; the system lets go of one that is removed.
@@ -95,6 +108,13 @@ pub(super) fn start(options: &BuildOptions, sender: Sender<Event>) -> Result<Wat
             root.canonicalize().ok().and_then(|root| folder.strip_prefix(root).ok().map(Path::to_path_buf));
         watched.push(shown.unwrap_or_else(|| folder.clone()).display().to_string());
     }
+    // A pack may be enabled before its folder exists.
+    let parents =
+        sources.pack_files.iter().filter_map(|file| file.ancestors().skip(1).find(|it| it.is_dir()));
+    // Watching a folder again would replace its recursive watch.
+    for parent in parents.filter(|parent| !sources.folders.iter().any(|folder| parent.starts_with(folder))) {
+        system.watch(parent, RecursiveMode::NonRecursive).map_err(cannot)?;
+    }
     let content = sources.content.clone();
     let mut watcher = Watcher { system, sources, watched };
     watcher.follow_outside(&content);
@@ -110,6 +130,10 @@ struct Sources {
     content: PathBuf,
     /// Other tools' configurations, and files beyond the folders that pages have named since the start; shared with the thread that hears of changes.
     outside: Arc<Mutex<BTreeSet<PathBuf>>>,
+    /// Compiled packs, and the manifests, lock files and build scripts of the packs that are crates.
+    pack_files: Vec<PathBuf>,
+    /// What compiling a crate writes.
+    pack_outputs: Vec<PathBuf>,
     out: PathBuf,
 }
 
@@ -127,6 +151,17 @@ impl Sources {
         if let Ok(workspace) = crate::demos::workspace(&root) {
             folders.push(workspace.join("demos-wasm"));
         }
+        let (mut pack_files, mut pack_outputs) = (Vec::new(), Vec::new());
+        for path in found.config.packs.iter().map(|pack| absolute(root.join(&pack.path))) {
+            if path.is_dir() {
+                let sources = CrateSources::find(&path);
+                folders.extend(sources.folders());
+                pack_files.extend(sources.files().chain([path.join("Cargo.lock")]));
+                pack_outputs.extend(["target", "pack.wasm"].map(|name| path.join(name)));
+            } else {
+                pack_files.push(path);
+            }
+        }
         let Project { layout, includes, .. } = found.config.project;
         let mounts = layout.translations.into_iter().chain(layout.mounts).map(|mount| mount.source);
         let (mounted_folders, mounted_files): (Vec<_>, Vec<_>) = mounts.partition(|source| source.is_dir());
@@ -134,7 +169,16 @@ impl Sources {
         let files = found.files.into_iter().chain(mounted_files).chain(includes.tex_macros);
         let outside = Arc::new(Mutex::new(files.map(absolute).collect()));
         let config = root.join(options.config.file_name().unwrap_or_default());
-        Ok(Self { config, folders, content, outside, out: absolute(options.out_dir()), root })
+        Ok(Self {
+            config,
+            folders,
+            content,
+            outside,
+            pack_files,
+            pack_outputs,
+            out: absolute(options.out_dir()),
+            root,
+        })
     }
 
     /// The files of the project, beyond the watched folders, that a page may bring in or show. They needn't exist yet, and
@@ -162,6 +206,12 @@ impl Sources {
     fn covers(&self, path: &Path) -> bool {
         if path == self.config || self.outside.lock().is_ok_and(|outside| outside.contains(path)) {
             return true;
+        }
+        if self.pack_files.iter().any(|file| file.starts_with(path)) {
+            return true;
+        }
+        if self.pack_outputs.iter().any(|output| path.starts_with(output)) {
+            return false;
         }
         let Some(folder) = self.folders.iter().find(|folder| path.starts_with(folder)) else { return false };
         let inside = path.strip_prefix(folder).unwrap_or(path);
@@ -223,6 +273,8 @@ mod tests {
             folders: vec![PathBuf::from("/book/content"), PathBuf::from("/book/demos-wasm")],
             content: PathBuf::from("/book/content"),
             outside: Arc::default(),
+            pack_files: Vec::new(),
+            pack_outputs: Vec::new(),
             out: PathBuf::from("/book/content/dist"),
         }
     }

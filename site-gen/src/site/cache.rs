@@ -11,10 +11,11 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::BuildOptions;
+use crate::base::catalog::Catalog;
 use crate::base::hash::{Key, key, program};
 use crate::base::pack_file::Pack;
 use crate::base::path::SourcePath;
-use crate::markdown::{self, Document, Included, ParseOptions, parse_with};
+use crate::markdown::{self, Document, Included, ParseOptions, parse_for_site};
 
 /// How many sites have a file of their own.
 const PACKS_MAX: usize = 4;
@@ -75,13 +76,25 @@ impl Cache {
         options: ParseOptions,
         included: &Included,
     ) -> Arc<Document> {
-        let key = markdown::key(path, text, options, included);
+        self.document_for_site(path, text, options, included, Catalog::built_in())
+    }
+
+    /// Like [`Cache::document`], for a site with these demos.
+    pub(crate) fn document_for_site(
+        &self,
+        path: &SourcePath,
+        text: &Arc<str>,
+        options: ParseOptions,
+        included: &Included,
+        catalog: &Catalog,
+    ) -> Arc<Document> {
+        let key = markdown::key(path, text, options, included, catalog);
         self.documents.get(&key).unwrap_or_else(|| {
             let kept =
                 self.pack.as_ref().and_then(|pack| postcard::from_bytes::<Document>(&pack.get(&key)?).ok());
             let document = Arc::new(match kept {
                 Some(document) => document.with_text(text),
-                None => self.keep(parse_with(path, text, options, included)),
+                None => self.keep(parse_for_site(path, text, options, included, catalog)),
             });
             self.documents.insert(key, Arc::clone(&document));
             document

@@ -6,6 +6,7 @@ use std::ops::Range;
 use toml::de::{DeTable, DeValue};
 
 use super::Contents;
+use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
 use crate::base::diagnostic::alternatives;
 use crate::base::rules::RULES;
@@ -37,6 +38,10 @@ pub struct Config {
     pub one_page: bool,
     /// Whether the site has a playground: an overview of its demos, and a full-window page for each.
     pub(crate) playground: bool,
+    /// Which demos get a module and an embed page.
+    pub(crate) emit_demos: EmitDemos,
+    /// The enabled demo packs, by name.
+    pub(crate) packs: Vec<PackConfig>,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
     /// Whether quotes, dashes and ellipses are set as printers set them.
@@ -83,6 +88,8 @@ impl Default for Config {
             edit_url: None,
             one_page: false,
             playground: false,
+            emit_demos: EmitDemos::All,
+            packs: Vec::new(),
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
@@ -108,6 +115,8 @@ const KEYS: &[&str] = &[
     "edit_url",
     "one_page",
     "playground",
+    "emit_demos",
+    "packs",
     "trust_raw_html",
     "typography",
     "external",
@@ -201,6 +210,8 @@ impl Reader<'_> {
             "edit_url" => config.edit_url = self.url(key, value),
             "one_page" => self.flag_into(&mut config.one_page, key, value),
             "playground" => self.flag_into(&mut config.playground, key, value),
+            "emit_demos" => config.emit_demos = self.pack_keys().emit_demos(value),
+            "packs" => config.packs = self.pack_keys().packs(value),
             "trust_raw_html" => self.flag_into(&mut config.trust_raw_html, key, value),
             "typography" => self.flag_into(&mut config.typography, key, value),
             "external" => self.external(config, value),
@@ -214,6 +225,10 @@ impl Reader<'_> {
                 });
             }
         }
+    }
+
+    fn pack_keys(&mut self) -> PackKeys<'_> {
+        PackKeys { file: self.file, text: self.text, problems: &mut self.problems }
     }
 
     fn external(&mut self, config: &mut Config, value: &Value<'_>) {

@@ -15,6 +15,7 @@ mod missing_targets;
 pub(crate) mod navigation;
 mod non_pages;
 mod not_found;
+pub(crate) mod pack_config;
 mod page;
 pub(crate) mod project;
 mod redirects;

@@ -2,11 +2,7 @@
 
 use std::fmt;
 
-use demos::editor::DemoEntry;
-use demos::figure;
-use demos::shell::pace;
-
-use crate::base::guard::tried;
+use crate::base::catalog::Demo;
 use crate::markdown::{DemoFence, Document, Work};
 use crate::site::cache::Cache;
 
@@ -17,6 +13,8 @@ const QUESTION: usize = 30;
 /// Seconds for a demo that comes to no answer by itself: a drawing, a mission, a run that somebody has kept. Only its reader says
 /// when it is over, so this can't be measured; it takes a minute to see what it is about and to try something.
 const WITHOUT_ANSWER: usize = 60;
+/// The most seconds that one demo counts for, so that no pack can overflow a sum.
+const DEMO_MAX: u64 = 24 * 60 * 60;
 
 /// Minutes to read so many words, at least one; 0 for none.
 pub(super) fn to_read(words: usize) -> usize {
@@ -38,11 +36,11 @@ impl Time {
     /// Measures some of a document's work. `cache` knows demos that were played before.
     #[must_use]
     pub fn of(work: &Work, document: &Document, cache: &Cache) -> Self {
-        let demos = work.demos.iter().filter_map(|fence| document.fences[*fence].demo.as_ref());
-        let asked = work.questions + demos.clone().filter(|demo| demo.asks()).count();
+        let demos = work.demos.iter().filter_map(|fence| document.fences[*fence].shown_demo());
+        let asked = work.questions + demos.clone().filter(|(fence, demo)| fence.asks_in(demo)).count();
         Self {
             text: work.words * 60 / WORDS_A_MINUTE,
-            demos: demos.map(|demo| to_play(demo, cache)).sum(),
+            demos: demos.map(|(fence, demo)| to_play(fence, demo, cache)).sum(),
             questions: asked * QUESTION,
         }
     }
@@ -87,15 +85,14 @@ impl fmt::Display for Time {
 }
 
 /// Seconds that a demo takes at 1× up to its answer.
-fn to_play(demo: &DemoFence, cache: &Cache) -> usize {
-    let figure = figure::find(&demo.id).and_then(DemoEntry::run).filter(|_| demo.run.is_none());
-    let Some(figure) = figure else { return WITHOUT_ANSWER };
-    let seconds = cache.block(&["time", &demo.id, &format!("{:?}", demo.settings)], || {
-        let lasts = |run| pace::stretches(&run).iter().flatten().map(|beat| beat.lasts).sum::<u64>();
-        let mut settings = demo.settings.clone();
-        settings.options.retain(|(name, _)| name != demos::shell::COMPARISON_KEY);
-        let lasts = tried(|| pace::guided(figure, &settings).map(lasts)).flatten();
-        lasts.map_or(WITHOUT_ANSWER.to_string(), |lasts| (lasts / 1_000_000).to_string())
+fn to_play(fence: &DemoFence, demo: &Demo, cache: &Cache) -> usize {
+    if demo.manifest().is_editor || fence.run.is_some() {
+        return WITHOUT_ANSWER;
+    }
+    let seconds = cache.block(&["time", &demo.key(), &format!("{:?}", fence.settings)], || {
+        // Parsing has reported any failure.
+        let seconds = demo.provider().duration(&fence.request()).ok().flatten();
+        seconds.map_or(WITHOUT_ANSWER.to_string(), |seconds| seconds.min(DEMO_MAX).to_string())
     });
     seconds.parse().unwrap_or(WITHOUT_ANSWER)
 }
@@ -103,6 +100,7 @@ fn to_play(demo: &DemoFence, cache: &Cache) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::catalog::Catalog;
 
     #[test]
     fn parts_are_whole_minutes_that_add_up() {
@@ -118,10 +116,9 @@ mod tests {
     #[test]
     fn a_guided_run_takes_its_own_time_and_a_drawing_a_minute() {
         let demo = |id: &str, scenario: Option<&str>| {
-            let settings = figure::Settings { scenario: scenario.map(str::to_owned), ..Default::default() };
-            let demo =
-                DemoFence { id: id.to_owned(), settings, ask: None, predict: None, run: None, caption: None };
-            to_play(&demo, &Cache::default())
+            let mut fence = DemoFence::of(id);
+            fence.settings.scenario = scenario.map(str::to_owned);
+            to_play(&fence, Catalog::built_in().find(id).unwrap(), &Cache::default())
         };
         let (crash, vote) =
             (demo("raft-election", Some("leader-crash")), demo("raft-election", Some("split-vote")));

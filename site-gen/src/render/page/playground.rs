@@ -33,11 +33,12 @@ impl Shared<'_> {
         let page = self.overview_page(playground);
         let mut context = self.any(&page.url, &page.root(), &page.language);
         let cards = playground.demos.iter().map(|demo| {
-            let info = demo.entry.info();
-            let picture = self.cache.block(&["demo picture", info.id], || playground::picture(demo.entry));
+            let info = demo.entry.manifest();
+            let picture =
+                self.cache.block(&["demo picture", &demo.entry.key()], || playground::picture(demo.entry));
             Card {
-                title: info.title,
-                summary: info.summary,
+                title: &info.title,
+                summary: &info.summary,
                 url: relative_url(&page.url, &playground.demo_url(demo)),
                 picture: picture.to_string(),
                 lessons: lessons(&page.url, demo),
@@ -67,16 +68,15 @@ impl Shared<'_> {
         demo: &UsedDemo<'_>,
         templates: &Templates<'_>,
     ) -> Result<String, Box<Diagnostic>> {
-        let (url, info) = (playground.demo_url(demo), demo.entry.info());
+        let (url, info) = (playground.demo_url(demo), demo.entry.manifest());
         let language = self.site.language(&self.site.pages[playground.home_page]);
-        let run =
-            |id: &str, title: &'static str| LinkTo { title, url: format!("#demo:{}:scenario={id}", info.id) };
-        let scenarios = demo.entry.scenarios().into_iter().map(|scenario| run(scenario.id, scenario.title));
-        let missions = demo.entry.missions().into_iter().map(|mission| run(mission.id, mission.title));
+        let run = |id: &str| format!("#demo:{}:scenario={id}", info.id);
+        let scenarios = info.scenarios.iter().map(|it| LinkTo { title: &it.title, url: run(&it.id) });
+        let missions = info.missions.iter().map(|it| LinkTo { title: &it.title, url: run(&it.id) });
 
         let mut context = self.demo(&url, demo.entry, language);
         context.insert("url", &url);
-        context.insert("summary", info.summary);
+        context.insert("summary", &info.summary);
         context.insert("overview", &relative_url(&url, &playground.url()));
         context.insert("scenarios", &scenarios.collect::<Vec<_>>());
         context.insert("missions", &missions.collect::<Vec<_>>());
@@ -129,7 +129,7 @@ impl Shared<'_> {
 
 /// Links from the page at `from` to the demo in each page that shows it, except hidden pages.
 fn lessons<'a>(from: &str, demo: &UsedDemo<'a>) -> Vec<LinkTo<'a>> {
-    let id = demo.entry.info().id;
+    let id = demo.entry.id();
     let listed = demo.pages.iter().copied().filter(|page| !page.is_hidden());
     listed
         .map(|page| LinkTo { title: &page.title, url: format!("{}#{id}", relative_url(from, &page.url)) })

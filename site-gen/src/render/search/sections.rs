@@ -1,8 +1,8 @@
 //! A page → its sections' text, as a reader would see it.
 
-use demos::{figure, shell};
 use pulldown_cmark::{Event, Tag, TagEnd};
 
+use crate::base::catalog::Demo;
 use crate::base::language::is_letter;
 use crate::markdown::{DemoFence, Document, Family, Fence, Mark, Piece};
 use crate::site::{Page, PageKind, Site};
@@ -173,8 +173,8 @@ impl Collector<'_> {
 
     fn fence(&mut self, fence: &Fence) {
         self.end_line();
-        if let Some(demo) = &fence.demo {
-            return self.demo(demo);
+        if let Some((fence, demo)) = fence.shown_demo() {
+            return self.demo(fence, demo);
         }
         for line in fence.code().lines() {
             let text = tidy(line);
@@ -185,18 +185,11 @@ impl Collector<'_> {
     }
 
     /// What a demo says without script: what it shows, its caption, and the story of its scenario.
-    fn demo(&mut self, demo: &DemoFence) {
-        let Some(figure) = figure::find(&demo.id) else { return };
-        self.line(figure.info().title);
-        self.line(demo.caption.as_deref().unwrap_or(figure.info().summary));
-        self.line(demo.predict.as_deref().unwrap_or_default());
-        if let Ok(still) = shell::still(
-            figure,
-            &demo.settings,
-            demo.ask.as_deref(),
-            demo.predict.as_deref(),
-            demo.run.as_deref(),
-        ) {
+    fn demo(&mut self, fence: &DemoFence, demo: &Demo) {
+        self.line(&demo.manifest().title);
+        self.line(fence.caption.as_deref().unwrap_or(&demo.manifest().summary));
+        self.line(fence.predict.as_deref().unwrap_or_default());
+        if let Ok(still) = demo.provider().preview(&fence.request()) {
             self.line(&still.summary);
             self.html(&still.story);
             self.end_line();

@@ -1,0 +1,171 @@
+//! The demos that a site can use. The rest of the generator reaches them only through a [`Provider`].
+
+use std::fmt;
+use std::sync::{Arc, LazyLock};
+
+use demos::editor::DemoEntry;
+use demos::pack::provider::{self, Manifest, Migration, Request, Validation};
+use demos::shell::Still;
+
+use super::guard::tried;
+use super::hash::{Key, Parts};
+
+/// A source of demos: the built-in ones, or a pack. All operations are deterministic.
+pub(crate) trait Provider: Send + Sync {
+    /// Describes its demos.
+    fn manifests(&self) -> &[Manifest];
+    /// Checks what a fence asks for. If this finds no errors, [`Provider::preview`] and [`Provider::duration`] can be called.
+    fn validate(&self, request: &Request) -> Result<Validation, Failure>;
+    /// Renders the static preview.
+    fn preview(&self, request: &Request) -> Result<Still, Failure>;
+    /// The playing time in seconds, or `None` if the reader decides when the demo is over.
+    fn duration(&self, request: &Request) -> Result<Option<u64>, Failure>;
+    /// Updates the link to a saved run.
+    fn migrate(&self, request: &Request) -> Result<Migration, Failure>;
+    /// The name of the module that runs a demo in the browser.
+    fn family(&self, id: &str) -> &str;
+    /// A hash of its code, for cache keys. `None` for code that is part of this program.
+    fn fingerprint(&self) -> Option<Key>;
+}
+
+/// Why a provider could not complete an operation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Failure {
+    pub(crate) message: String,
+    pub(crate) hint: Option<String>,
+}
+
+/// One demo of a provider.
+#[derive(Clone)]
+pub(crate) struct Demo {
+    provider: Arc<dyn Provider>,
+    index: usize,
+}
+
+impl Demo {
+    pub(crate) fn manifest(&self) -> &Manifest {
+        &self.provider.manifests()[self.index]
+    }
+
+    pub(crate) fn id(&self) -> &str {
+        &self.manifest().id
+    }
+
+    pub(crate) fn provider(&self) -> &dyn Provider {
+        &*self.provider
+    }
+
+    pub(crate) fn family(&self) -> &str {
+        self.provider.family(self.id())
+    }
+
+    pub(crate) fn is_built_in(&self) -> bool {
+        self.provider.fingerprint().is_none()
+    }
+
+    /// A text for cache keys, which changes whenever the demo's code does.
+    pub(crate) fn key(&self) -> String {
+        format!("{} {:?}", self.id(), self.provider.fingerprint())
+    }
+}
+
+impl fmt::Debug for Demo {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.key())
+    }
+}
+
+/// The built-in demos, followed by those of the site's packs.
+#[derive(Debug, Clone)]
+pub(crate) struct Catalog {
+    demos: Vec<Demo>,
+    /// The packs that could not be loaded. Their demos are unknown.
+    failures: Vec<Failure>,
+}
+
+impl Catalog {
+    /// The catalog of a site without packs.
+    pub(crate) fn built_in() -> &'static Self {
+        static CATALOG: LazyLock<Catalog> = LazyLock::new(|| {
+            let manifests = demos::figure::REGISTRY.iter().copied().map(provider::manifest).collect();
+            let mut catalog = Catalog { demos: Vec::new(), failures: Vec::new() };
+            catalog.add(Arc::new(BuiltIn { manifests }));
+            catalog
+        });
+        &CATALOG
+    }
+
+    /// Adds a provider's demos. The caller has checked that their ids are new.
+    pub(crate) fn add(&mut self, provider: Arc<dyn Provider>) {
+        let indexes = 0..provider.manifests().len();
+        self.demos.extend(indexes.map(move |index| Demo { provider: Arc::clone(&provider), index }));
+    }
+
+    pub(crate) fn add_failure(&mut self, failure: Failure) {
+        self.failures.push(failure);
+    }
+
+    pub(crate) fn demos(&self) -> &[Demo] {
+        &self.demos
+    }
+
+    pub(crate) fn failures(&self) -> &[Failure] {
+        &self.failures
+    }
+
+    pub(crate) fn find(&self, id: &str) -> Option<&Demo> {
+        self.demos.iter().find(|demo| demo.id() == id)
+    }
+
+    /// A hash of everything that the packs contribute.
+    pub(crate) fn key(&self) -> Key {
+        let mut parts = Parts::default();
+        for fingerprint in self.demos.iter().filter_map(|demo| demo.provider.fingerprint()) {
+            parts.add(fingerprint);
+        }
+        parts.add(format!("{:?}", self.failures)).key()
+    }
+}
+
+/// The demos that are linked into this program.
+struct BuiltIn {
+    manifests: Vec<Manifest>,
+}
+
+impl BuiltIn {
+    fn entry(request: &Request) -> Result<DemoEntry, Failure> {
+        demos::figure::find(&request.demo)
+            .ok_or_else(|| Failure { message: format!("unknown demo `{}`", request.demo), hint: None })
+    }
+}
+
+impl Provider for BuiltIn {
+    fn manifests(&self) -> &[Manifest] {
+        &self.manifests
+    }
+
+    fn validate(&self, request: &Request) -> Result<Validation, Failure> {
+        Ok(provider::validate(Self::entry(request)?, request))
+    }
+
+    fn preview(&self, request: &Request) -> Result<Still, Failure> {
+        provider::preview(Self::entry(request)?, request).map_err(|message| Failure { message, hint: None })
+    }
+
+    fn duration(&self, request: &Request) -> Result<Option<u64>, Failure> {
+        let entry = Self::entry(request)?;
+        Ok(tried(|| provider::duration(entry, request)).flatten())
+    }
+
+    fn migrate(&self, request: &Request) -> Result<Migration, Failure> {
+        Ok(provider::migrate(Self::entry(request)?, request))
+    }
+
+    fn family(&self, id: &str) -> &str {
+        demos::demos::family(id).map_or("", |family| family.name)
+    }
+
+    fn fingerprint(&self) -> Option<Key> {
+        None
+    }
+}

@@ -1,0 +1,179 @@
+//! Compiles a pack's crate with Cargo, and turns the compiler's errors into diagnostics.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use serde_json::Value;
+
+use crate::base::diagnostic::Place;
+use crate::demos::sources::write_engine;
+use crate::demos::toolchain::{TARGET, ensure_target, reproducible};
+use crate::site::pack_config::PackConfig;
+use crate::{BuildOptions, Diagnostic, Error, Progress};
+
+/// A copy of the engine, relative to the crate.
+const ENGINE_COPY: &str = "target/demos-engine";
+
+/// How a crate is compiled. Both profiles inherit from `release`, so a demo behaves the same in each.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Profile {
+    /// As small as possible, for publishing.
+    Small,
+    /// Incremental, for editing.
+    Quick,
+}
+
+impl Profile {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Small => "pack",
+            Self::Quick => "pack-quick",
+        }
+    }
+
+    fn settings(self) -> impl Iterator<Item = String> {
+        let shared = ["inherits='release'", "panic='abort'", "strip='symbols'", "debug=false"];
+        let own = match self {
+            Self::Small => ["opt-level='z'", "lto='fat'", "codegen-units=1", "incremental=false"],
+            Self::Quick => ["opt-level=1", "lto='off'", "codegen-units=256", "incremental=true"],
+        };
+        shared.into_iter().chain(own).map(move |setting| format!("profile.{}.{setting}", self.name()))
+    }
+}
+
+/// The module, or the errors in the crate.
+pub(super) type Compiled = Result<Vec<u8>, Vec<Diagnostic>>;
+
+/// Compiles the library in `folder`, which is canonical. `engine` is where it expects the source of the engine.
+///
+/// # Errors
+/// If the toolchain cannot be run.
+pub(super) fn compile(
+    pack: &PackConfig,
+    folder: &Path,
+    engine: Option<&Path>,
+    profile: Profile,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<Compiled, Error> {
+    ensure_target(folder, progress)?;
+    progress.stage(&format!("compiling the pack `{}`", pack.name));
+    let root = options.root().canonicalize().map_err(Error::io("find", options.root()))?;
+    let mut command = Command::new("cargo");
+    // Cargo applies link-time optimization only if the `cdylib` is the crate's sole output.
+    command.args([
+        "rustc",
+        "--lib",
+        "--crate-type",
+        "cdylib",
+        "--target",
+        TARGET,
+        "--profile",
+        profile.name(),
+    ]);
+    command.args(["--message-format", "json", "--color", "never", "--quiet"]);
+    for setting in profile.settings() {
+        command.arg("--config").arg(setting);
+    }
+    if let Some(engine) = engine {
+        write_engine(engine)?;
+        // Cargo hashes the absolute path of a dependency outside the workspace into its symbols, which can change the module.
+        if profile == Profile::Small {
+            write_engine(&folder.join(ENGINE_COPY))?;
+            command.arg("--config").arg(format!("paths=['{ENGINE_COPY}']"));
+        }
+    }
+    command.current_dir(folder).stdin(Stdio::null());
+    let common = folder.ancestors().find(|ancestor| root.starts_with(ancestor)).unwrap_or(&root);
+    let output = reproducible(&mut command, common)
+        .output()
+        .map_err(|error| Error::Environment(format!("cannot run `cargo`: {error}")))?;
+    let lines = output.stdout.split(|byte| *byte == b'\n');
+    let messages: Vec<Value> = lines.filter_map(|line| serde_json::from_slice(line).ok()).collect();
+    if let Some(module) = module_path(&messages).filter(|_| output.status.success()) {
+        return fs::read(&module).map(Ok).map_err(Error::io("read", &module));
+    }
+    let shown = |file: &Path| match file.strip_prefix(&root) {
+        Ok(inside) => options.beside(&inside.to_string_lossy()),
+        Err(_) => file.to_path_buf(),
+    };
+    let mut errors: Vec<_> = messages
+        .iter()
+        .filter_map(|message| compiler_error(&message["message"], pack, folder, shown))
+        .collect();
+    if errors.is_empty() {
+        let reason = String::from_utf8_lossy(&output.stderr);
+        let message = format!("Cargo could not compile the pack `{}`:\n{}", pack.name, reason.trim());
+        errors.push(pack.error(&message, Some(&format!("run `cargo build` in `{}` for details", pack.path))));
+    }
+    Ok(Err(errors))
+}
+
+fn module_path(messages: &[Value]) -> Option<PathBuf> {
+    let artifacts = messages.iter().filter(|message| message["reason"] == "compiler-artifact");
+    let files = artifacts.flat_map(|artifact| items(&artifact["filenames"])).filter_map(Value::as_str);
+    files.filter(|file| file.ends_with(".wasm")).last().map(PathBuf::from)
+}
+
+fn items(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
+}
+
+/// Converts one of rustc's JSON messages, if it is an error.
+fn compiler_error(
+    error: &Value,
+    pack: &PackConfig,
+    folder: &Path,
+    shown: impl Fn(&Path) -> PathBuf,
+) -> Option<Diagnostic> {
+    let mut message = error["message"].as_str().filter(|_| error["level"] == "error")?.to_owned();
+    let span = items(&error["spans"]).find(|span| span["is_primary"] == true);
+    if let Some(label) = span.and_then(|span| span["label"].as_str()) {
+        message = format!("{message}: {label}");
+    }
+    if let Some(code) = error["code"]["code"].as_str() {
+        message = format!("{message} ({code})");
+    }
+    let advice: Vec<_> = items(&error["children"]).filter_map(advice).collect();
+    let hint = (!advice.is_empty()).then(|| advice.join("; "));
+    Some(match span.and_then(|span| locate(outermost(span), folder)) {
+        Some((file, place)) => {
+            let error = Diagnostic::error("pack", shown(&file).display().to_string(), message);
+            Diagnostic { hint, ..error.in_place(place) }
+        }
+        None => pack.error(&format!("the pack `{}` does not compile: {message}", pack.name), hint.as_deref()),
+    })
+}
+
+/// A note or a suggestion, with the code that it suggests.
+fn advice(child: &Value) -> Option<String> {
+    let message = child["message"].as_str()?;
+    let mut replacements = items(&child["spans"]).filter_map(|span| span["suggested_replacement"].as_str());
+    Some(match (replacements.next().map(str::trim), replacements.next()) {
+        (Some(code), None) if !code.is_empty() => format!("{message}: `{code}`"),
+        _ => message.to_owned(),
+    })
+}
+
+/// For an error inside a macro, the call that the author wrote.
+fn outermost(span: &Value) -> &Value {
+    match &span["expansion"]["span"] {
+        Value::Null => span,
+        call => outermost(call),
+    }
+}
+
+/// The file and position of a span. File names are relative to the Cargo workspace, which is `folder` or one above it.
+fn locate(span: &Value, folder: &Path) -> Option<(PathBuf, Place)> {
+    let name = span["file_name"].as_str()?;
+    // Absolute paths are remapped for reproducibility.
+    let name = name.strip_prefix("/book/").unwrap_or(name);
+    let file = folder.ancestors().map(|ancestor| ancestor.join(name)).find(|file| file.is_file())?;
+    let text = fs::read_to_string(&file).ok()?;
+    let offset = |key: &str| usize::try_from(span[key].as_u64()?).ok();
+    let range = offset("byte_start")?..offset("byte_end")?;
+    // The author may have saved the file again in the meantime.
+    text.get(range.clone())?;
+    Some((file, Place::of(&text, range)))
+}

@@ -1,0 +1,93 @@
+//! The files that a pack's crate is compiled from.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use toml::{Table, Value};
+use walkdir::WalkDir;
+
+use crate::Error;
+use crate::base::hash::{Key, Parts};
+
+/// The name of the folder in which the generator keeps the engine's source.
+const ENGINE_FOLDER: &str = ".engine";
+
+/// A crate and its path dependencies.
+#[derive(Debug)]
+pub(crate) struct CrateSources {
+    /// Canonical paths, starting with the crate itself. The engine is not included.
+    crates: Vec<PathBuf>,
+    /// Where the crate expects the engine that this program provides.
+    pub(super) engine: Option<PathBuf>,
+}
+
+impl CrateSources {
+    /// Follows the path dependencies of the crate in a folder. Cargo reports any manifest that cannot be read.
+    pub(crate) fn find(folder: &Path) -> Self {
+        let mut sources = Self { crates: Vec::new(), engine: None };
+        sources.add(folder);
+        sources
+    }
+
+    fn add(&mut self, folder: &Path) {
+        if folder.ends_with(ENGINE_FOLDER) {
+            self.engine = Some(folder.to_path_buf());
+            return;
+        }
+        let Some(folder) = folder.canonicalize().ok().filter(|folder| !self.crates.contains(folder)) else {
+            return;
+        };
+        self.crates.push(folder.clone());
+        let manifest = fs::read_to_string(folder.join("Cargo.toml")).ok().and_then(|text| text.parse().ok());
+        for path in path_dependencies(&manifest.unwrap_or_default()) {
+            self.add(&folder.join(path));
+        }
+    }
+
+    /// The folders in which every file is a source.
+    pub(crate) fn folders(&self) -> impl Iterator<Item = PathBuf> {
+        self.crates.iter().map(|folder| folder.join("src"))
+    }
+
+    /// The sources outside those folders. They need not exist.
+    pub(crate) fn files(&self) -> impl Iterator<Item = PathBuf> {
+        self.crates.iter().flat_map(|folder| ["Cargo.toml", "build.rs"].map(|name| folder.join(name)))
+    }
+
+    /// A hash that is the same in every checkout, whatever its location and line endings.
+    pub(super) fn hash(&self) -> Result<Key, Error> {
+        let mut parts = Parts::default();
+        for folder in &self.crates {
+            let entries = WalkDir::new(folder.join("src")).follow_links(true).sort_by_file_name().into_iter();
+            let entries = entries.filter_entry(|entry| !is_junk(&entry.file_name().to_string_lossy()));
+            let files = entries.flatten().map(walkdir::DirEntry::into_path);
+            let top = self.files().filter(|file| file.parent() == Some(folder));
+            for path in top.chain(files).filter(|path| path.is_file()) {
+                let name = path.strip_prefix(folder).unwrap_or(&path).to_string_lossy().replace('\\', "/");
+                parts
+                    .add(name)
+                    .add(without_carriage_returns(fs::read(&path).map_err(Error::io("read", &path))?));
+            }
+        }
+        Ok(parts.key())
+    }
+}
+
+pub(super) fn without_carriage_returns(mut bytes: Vec<u8>) -> Vec<u8> {
+    bytes.retain(|byte| *byte != b'\r');
+    bytes
+}
+
+/// Whether a file belongs to an editor or the operating system.
+fn is_junk(name: &str) -> bool {
+    name.starts_with(['.', '#']) || name.ends_with('~')
+}
+
+fn path_dependencies(manifest: &Table) -> Vec<&str> {
+    let targets = manifest.get("target").and_then(Value::as_table).into_iter().flat_map(Table::values);
+    let sections = std::iter::once(manifest).chain(targets.filter_map(Value::as_table));
+    let tables =
+        sections.flat_map(|section| ["dependencies", "build-dependencies"].map(|key| section.get(key)));
+    let dependencies = tables.flatten().filter_map(Value::as_table).flat_map(Table::values);
+    dependencies.filter_map(|dependency| dependency.get("path")?.as_str()).collect()
+}

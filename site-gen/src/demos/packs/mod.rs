@@ -1,0 +1,283 @@
+//! Loads the demo packs that `site.toml` enables, and compiles those that are crates.
+
+mod cargo;
+mod crate_sources;
+mod pack;
+mod sandbox;
+mod stamp;
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use self::cargo::{Compiled, Profile};
+pub(crate) use self::crate_sources::CrateSources;
+pub(crate) use self::pack::Pack;
+use self::stamp::Stamp;
+use super::{sources, toolchain};
+use crate::base::catalog::{Catalog, Demo, Failure, Provider as _};
+use crate::base::hash::{Key, Parts};
+use crate::site::pack_config::{NAME_RULE, PackConfig, is_valid_name};
+use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
+
+/// The compiled module in a pack's crate folder, which authors commit.
+const COMMITTED: &str = "pack.wasm";
+
+/// What the packs are loaded for, which decides how crates are compiled.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// A site in memory. Modules are optimized, but `pack.wasm` is not updated.
+    #[default]
+    Generate,
+    /// A site on disk. Modules are optimized and saved as `pack.wasm`.
+    Build,
+    /// The development server. Modules are compiled quickly.
+    Serve,
+}
+
+/// The demos of a site.
+#[derive(Debug)]
+pub(crate) struct SiteDemos {
+    pub(crate) catalog: Catalog,
+    /// The packs that were loaded, with their entries in `site.toml`.
+    pub(crate) packs: Vec<(PackConfig, Arc<Pack>)>,
+}
+
+/// Loads packs, and reuses those that have not changed since its last use.
+#[derive(Debug, Default)]
+pub(crate) struct Loader {
+    purpose: Purpose,
+    /// The last module compiled from each crate folder.
+    compiled: BTreeMap<PathBuf, (Profile, Vec<u8>)>,
+    loaded: BTreeMap<String, Arc<Pack>>,
+}
+
+/// One call of [`Loader::load`].
+struct Job<'a> {
+    options: &'a BuildOptions,
+    progress: &'a dyn Progress,
+    problems: &'a mut Vec<Diagnostic>,
+}
+
+impl Job<'_> {
+    fn reported(&mut self, config: &PackConfig, failure: Failure) -> Failure {
+        self.problems.push(config.error(&failure.message, failure.hint.as_deref()));
+        failure
+    }
+
+    fn fail(&mut self, config: &PackConfig, message: String, hint: &str) -> Failure {
+        self.reported(config, Failure { message, hint: Some(hint.to_owned()) })
+    }
+}
+
+/// A module, or the reason why there is none, which has been reported.
+type Found = Result<Vec<u8>, Failure>;
+
+impl Loader {
+    pub(crate) fn new(purpose: Purpose) -> Self {
+        Self { purpose, ..Self::default() }
+    }
+
+    /// Loads the packs of a site. Everything that is wrong with them is added to `problems`.
+    ///
+    /// # Errors
+    /// If the toolchain cannot be run, or a file cannot be written.
+    pub(crate) fn load(
+        &mut self,
+        configs: &[PackConfig],
+        options: &BuildOptions,
+        progress: &dyn Progress,
+        problems: &mut Vec<Diagnostic>,
+    ) -> Result<SiteDemos, Error> {
+        let mut job = Job { options, progress, problems };
+        let mut demos = SiteDemos { catalog: Catalog::built_in().clone(), packs: Vec::new() };
+        for config in configs {
+            let pack = self.module(config, &mut job)?.and_then(|wasm| {
+                let pack =
+                    self.pack(&config.name, wasm).and_then(|pack| demos.check_ids(&pack).map(|()| pack));
+                pack.map_err(|failure| job.reported(config, failure))
+            });
+            match pack {
+                Ok(pack) => {
+                    demos.catalog.add(Arc::<Pack>::clone(&pack));
+                    demos.packs.push((config.clone(), pack));
+                }
+                Err(failure) => demos.catalog.add_failure(failure),
+            }
+        }
+        Ok(demos)
+    }
+
+    fn pack(&mut self, name: &str, wasm: Vec<u8>) -> Result<Arc<Pack>, Failure> {
+        if let Some(pack) = self.loaded.get(name).filter(|pack| pack.wasm == wasm) {
+            return Ok(Arc::clone(pack));
+        }
+        let pack = Arc::new(Pack::load(name, wasm)?);
+        self.loaded.insert(name.to_owned(), Arc::clone(&pack));
+        Ok(pack)
+    }
+
+    fn module(&mut self, config: &PackConfig, job: &mut Job<'_>) -> Result<Found, Error> {
+        let PackConfig { name, path: written, .. } = config;
+        let path = job.options.beside(written);
+        if path.join("Cargo.toml").is_file() {
+            let folder = path.canonicalize().map_err(Error::io("find", &path))?;
+            return self.crate_module(config, &folder, job);
+        }
+        let hint = "`path` is relative to `site.toml`, and names a crate folder or a compiled `.wasm` file";
+        if path.is_dir() {
+            let message = format!("the folder `{written}` of the pack `{name}` has no `Cargo.toml`");
+            return Ok(Err(job.fail(config, message, hint)));
+        }
+        let unreadable = |error| format!("cannot read the pack `{name}` from `{written}`: {error}");
+        Ok(fs::read(&path).map_err(|error| job.fail(config, unreadable(error), hint)))
+    }
+
+    /// Uses the committed module if it is current, and otherwise compiles the crate.
+    fn crate_module(
+        &mut self,
+        config: &PackConfig,
+        folder: &Path,
+        job: &mut Job<'_>,
+    ) -> Result<Found, Error> {
+        let sources = CrateSources::find(folder);
+        let stamp = Stamp { sources: sources.hash()?, dependencies: dependencies(folder) };
+        let is_published = job.options.demos != DemoMode::None;
+        let profile =
+            if is_published && self.purpose != Purpose::Serve { Profile::Small } else { Profile::Quick };
+        if let Some((known, wasm)) = self.compiled.get(folder)
+            && (*known, Stamp::read(wasm)) == (profile, Some(stamp))
+        {
+            return Ok(Ok(wasm.clone()));
+        }
+        let committed = fs::read(folder.join(COMMITTED)).ok();
+        let recorded = committed.as_deref().and_then(Stamp::read);
+        let is_current = recorded.is_some_and(|recorded| recorded.sources == stamp.sources);
+        // The server compiles even a current crate, so that the first edit is already incremental.
+        let is_enough =
+            if is_published { profile == Profile::Small && recorded == Some(stamp) } else { is_current };
+        if is_enough || toolchain::tool_version("cargo").is_none() {
+            return Ok(without_compiling(config, committed, is_current, job));
+        }
+        let engine = sources.engine.as_deref();
+        let compiled = cargo::compile(config, folder, engine, profile, job.options, job.progress)?;
+        self.finish(config, folder, (profile, stamp), compiled, job)
+    }
+
+    /// Records what a module was compiled from, and saves it.
+    fn finish(
+        &mut self,
+        config: &PackConfig,
+        folder: &Path,
+        (profile, stamp): (Profile, Stamp),
+        compiled: Compiled,
+        job: &mut Job<'_>,
+    ) -> Result<Found, Error> {
+        let mut wasm = match compiled {
+            Ok(wasm) => wasm,
+            Err(errors) => {
+                job.problems.extend(errors);
+                let message = format!("the pack `{}` does not compile", config.name);
+                return Ok(Err(Failure { message, hint: None }));
+            }
+        };
+        // Cargo may have updated the lock file.
+        Stamp { dependencies: dependencies(folder), ..stamp }.append_to(&mut wasm);
+        if (self.purpose, profile) == (Purpose::Build, Profile::Small)
+            && self.pack(&config.name, wasm.clone()).is_ok()
+        {
+            save(folder, &wasm)?;
+            job.progress.note(&format!(
+                "compiled the pack `{}` to {}/{COMMITTED}",
+                config.name,
+                config.path.trim_end_matches('/')
+            ));
+        }
+        self.compiled.insert(folder.to_path_buf(), (profile, wasm.clone()));
+        Ok(Ok(wasm))
+    }
+}
+
+/// The committed module. A stale one is an error, but is still used, in case `[rules]` makes that a warning.
+fn without_compiling(
+    config: &PackConfig,
+    committed: Option<Vec<u8>>,
+    is_current: bool,
+    job: &mut Job<'_>,
+) -> Found {
+    let name = &config.name;
+    let hint =
+        "install Rust with rustup, or run `site-gen build` on a machine that has it and commit `pack.wasm`";
+    let Some(wasm) = committed else {
+        let message =
+            format!("the pack `{name}` has no `{COMMITTED}`, and `cargo` is not available to compile it");
+        return Err(job.fail(config, message, hint));
+    };
+    if !is_current {
+        let message = format!(
+            "the source of the pack `{name}` has changed since its `{COMMITTED}` was compiled, and `cargo` is not available"
+        );
+        job.fail(config, message, hint);
+    }
+    Ok(wasm)
+}
+
+/// A hash of the engine's version and the crate's lock file.
+fn dependencies(folder: &Path) -> Key {
+    let lock = folder.ancestors().find_map(|ancestor| fs::read(ancestor.join("Cargo.lock")).ok());
+    let lock = crate_sources::without_carriage_returns(lock.unwrap_or_default());
+    Parts::default().add(sources::version()).add(lock).key()
+}
+
+/// Replaces the committed module in one step.
+fn save(folder: &Path, wasm: &[u8]) -> Result<(), Error> {
+    let path = folder.join(COMMITTED);
+    // Unlike the default for temporary files, `File::create_new` gives ordinary permissions.
+    let file = tempfile::Builder::new().make_in(folder, |path| fs::File::create_new(path));
+    let written = file.and_then(|mut file| {
+        file.write_all(wasm)?;
+        file.persist(&path).map(drop).map_err(|failure| failure.error)
+    });
+    written.map_err(Error::io("write", &path))
+}
+
+impl SiteDemos {
+    /// The entry in `site.toml` that provides a demo, or `None` for a built-in demo.
+    pub(crate) fn config_of(&self, demo: &Demo) -> Option<&PackConfig> {
+        let found = self.packs.iter().find(|(_, pack)| pack.fingerprint() == demo.provider().fingerprint());
+        found.map(|(config, _)| config)
+    }
+
+    /// Checks that a pack's ids are valid and not taken.
+    fn check_ids(&self, pack: &Pack) -> Result<(), Failure> {
+        let fail = |problem: String, hint: &str| {
+            Err(Failure {
+                message: format!("the pack `{}` {problem}", pack.name),
+                hint: Some(hint.to_owned()),
+            })
+        };
+        let rename = "change `id` in the demo's `INFO`";
+        let manifests = pack.manifests();
+        if manifests.is_empty() {
+            return fail("has no demos".to_owned(), "list them with `demos_engine::export!`");
+        }
+        for (index, id) in manifests.iter().map(|manifest| &manifest.id).enumerate() {
+            if !is_valid_name(id) {
+                return fail(format!("has a demo with the invalid id `{id}`"), NAME_RULE);
+            }
+            if manifests[..index].iter().any(|other| other.id == *id) {
+                return fail(format!("has two demos with the id `{id}`"), rename);
+            }
+            if let Some(other) = self.catalog.find(id) {
+                let owner = match self.config_of(other) {
+                    Some(config) => format!("the pack `{}`", config.name),
+                    None => "a built-in demo".to_owned(),
+                };
+                return fail(format!("has a demo with the id `{id}`, which {owner} already uses"), rename);
+            }
+        }
+        Ok(())
+    }
+}

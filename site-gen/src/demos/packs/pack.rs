@@ -1,0 +1,108 @@
+//! A compiled pack as a [`Provider`] of demos.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use demos::pack::provider::{Manifest, Message, Migration, Request, Validation};
+use demos::pack::wire;
+use demos::shell::Still;
+
+use super::sandbox::{Fault, Sandbox};
+use crate::base::catalog::{Failure, Provider};
+use crate::base::hash::{Key, Parts};
+use crate::demos::pack_assets;
+
+/// The fuel for one operation.
+const FUEL: u64 = 2_000_000_000;
+/// Migration may search thousands of schedules for a new counterexample.
+const MIGRATION_FUEL: u64 = 100 * FUEL;
+
+type Response = Result<Vec<u8>, Fault>;
+
+/// A pack whose manifest has been read.
+pub(crate) struct Pack {
+    pub(crate) name: String,
+    pub(crate) wasm: Vec<u8>,
+    family: String,
+    fingerprint: Key,
+    manifests: Vec<Manifest>,
+    sandbox: Sandbox,
+    /// Parsing, rendering and indexing ask for the same preview, and the module computes it once.
+    responses: Mutex<BTreeMap<Vec<u8>, Arc<OnceLock<Response>>>>,
+}
+
+impl Pack {
+    pub(super) fn load(name: &str, wasm: Vec<u8>) -> Result<Self, Failure> {
+        let failed = |fault| failure(name, &fault);
+        let sandbox = Sandbox::new(&wasm).map_err(failed)?;
+        let response = sandbox.call(&wire::encode(&["manifest"]), FUEL);
+        Ok(Self {
+            name: name.to_owned(),
+            family: pack_assets::family(name),
+            fingerprint: Parts::default().add(name).add(&wasm).key(),
+            manifests: decode(&response).map_err(failed)?,
+            responses: Mutex::default(),
+            sandbox,
+            wasm,
+        })
+    }
+
+    fn ask<T: Message>(&self, operation: &str, request: &Request, fuel: u64) -> Result<T, Failure> {
+        let message = wire::encode(&[vec![operation.to_owned()], request.to_fields()].concat());
+        let mut responses = self.responses.lock().unwrap_or_else(PoisonError::into_inner);
+        let response = Arc::clone(responses.entry(message.clone()).or_default());
+        drop(responses);
+        decode(response.get_or_init(|| self.sandbox.call(&message, fuel)))
+            .map_err(|fault| failure(&self.name, &fault))
+    }
+}
+
+fn decode<T: Message>(response: &Response) -> Result<T, Fault> {
+    let fields = wire::decode(response.as_ref().map_err(Fault::clone)?).map_err(Fault::InvalidResponse)?;
+    match fields[..] {
+        ["ok", ref results @ ..] => T::from_fields(results).map_err(Fault::InvalidResponse),
+        ["error", message, ..] => Err(Fault::Rejected(message.to_owned())),
+        _ => Err(Fault::InvalidResponse("it does not start with `ok` or `error`".to_owned())),
+    }
+}
+
+fn failure(name: &str, fault: &Fault) -> Failure {
+    Failure { message: format!("the pack `{name}` {fault}"), hint: Some(fault.hint().to_owned()) }
+}
+
+impl Provider for Pack {
+    fn manifests(&self) -> &[Manifest] {
+        &self.manifests
+    }
+
+    fn validate(&self, request: &Request) -> Result<Validation, Failure> {
+        self.ask("validate", request, FUEL)
+    }
+
+    fn preview(&self, request: &Request) -> Result<Still, Failure> {
+        self.ask("preview", request, FUEL)
+    }
+
+    fn duration(&self, request: &Request) -> Result<Option<u64>, Failure> {
+        self.ask("duration", request, FUEL)
+    }
+
+    fn migrate(&self, request: &Request) -> Result<Migration, Failure> {
+        self.ask("migrate", request, MIGRATION_FUEL)
+    }
+
+    fn family(&self, _id: &str) -> &str {
+        &self.family
+    }
+
+    fn fingerprint(&self) -> Option<Key> {
+        Some(self.fingerprint)
+    }
+}
+
+impl fmt::Debug for Pack {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Pack").field("name", &self.name).finish_non_exhaustive()
+    }
+}

@@ -1,0 +1,32 @@
+//! Lists the demos that a site can use.
+
+use demos::pack::provider::Manifest;
+
+use super::discover::discover;
+use crate::demos::packs::Loader;
+use crate::{BuildOptions, Diagnostic, Error, Progress, Severity};
+
+/// The result of [`list_demos`].
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct DemoList {
+    /// The built-in demos, followed by those of the site's packs.
+    pub demos: Vec<Manifest>,
+    /// Errors that may have kept a pack's demos out of the list.
+    pub diagnostics: Vec<Diagnostic>,
+}
+
+/// Describes the built-in demos and those of the packs in `site.toml`. A pack is compiled if its `pack.wasm` is not current.
+///
+/// # Errors
+/// If the configuration cannot be read, or the toolchain cannot be run.
+pub fn list_demos(options: &BuildOptions, progress: &dyn Progress) -> Result<DemoList, Error> {
+    let found = discover(options)?;
+    let mut diagnostics = Vec::new();
+    let demos = Loader::default().load(&found.config.packs, options, progress, &mut diagnostics)?;
+    let file = options.config.display().to_string();
+    let is_relevant = |problem: &Diagnostic| problem.severity == Severity::Error && problem.file == file;
+    diagnostics.extend(found.diagnostics.into_iter().filter(is_relevant));
+    let demos = demos.catalog.demos().iter().map(|demo| demo.manifest().clone()).collect();
+    Ok(DemoList { demos, diagnostics })
+}

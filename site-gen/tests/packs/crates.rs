@@ -1,0 +1,134 @@
+//! Packs that are compiled from a crate. The crate implements the ABI by hand, so that it compiles in a moment.
+
+use std::fs;
+
+use crate::site::{CONFIG, Site};
+
+const LIBRARY: &str = r#"
+static mut REQUEST: [u8; 4096] = [0; 4096];
+
+#[unsafe(no_mangle)]
+extern "C" fn pack_abi() -> u32 { 1 }
+
+#[unsafe(no_mangle)]
+extern "C" fn pack_buffer(_length: u32) -> *mut u8 { (&raw mut REQUEST).cast() }
+
+#[unsafe(no_mangle)]
+extern "C" fn pack_call() -> *const u8 {
+    let fields: &[&str] = match unsafe { REQUEST[4] } {
+        b'm' => &["ok", "demo", "ring"],
+        b'p' => &["ok", "stage", shared::picture(), "story", file!(), "summary", ""],
+        _ => &["ok"],
+    };
+    let sized = |bytes: &[u8]| [&(bytes.len() as u32).to_le_bytes(), bytes].concat();
+    sized(&fields.iter().flat_map(|field| sized(field.as_bytes())).collect::<Vec<_>>()).leak().as_ptr()
+}
+"#;
+
+const PACK: &str = "demos/ring/pack.wasm";
+
+fn site() -> Site {
+    let mut site = Site::new(&[]);
+    site.has_rust = true;
+    site.write("site.toml", CONFIG.replace("ring.wasm", "demos/ring"));
+    let package = |name| format!("[package]\nname = \"{name}\"\nedition = \"2024\"\n");
+    let dependencies = "[dependencies]\nshared = { path = \"../shared\" }\n[workspace]\n";
+    site.write("demos/ring/Cargo.toml", package("ring") + dependencies);
+    site.write("demos/ring/src/lib.rs", LIBRARY);
+    site.write("demos/shared/Cargo.toml", package("shared"));
+    set_picture(&site, "\"first picture\"");
+    site
+}
+
+/// Edits the crate's path dependency.
+fn set_picture(site: &Site, expression: &str) {
+    site.write(
+        "demos/shared/src/lib.rs",
+        format!("pub fn picture() -> &'static str {{\n    {expression}\n}}\n"),
+    );
+}
+
+#[test]
+fn a_built_pack_works_without_rust_until_its_source_changes() {
+    let mut site = site();
+    site.succeed(&["build"]);
+    let built = site.output();
+    assert!(built.values().any(|bytes| *bytes == fs::read(site.path(PACK)).unwrap()));
+
+    site.has_rust = false;
+    fs::remove_dir_all(site.path("dist")).unwrap();
+    site.write("demos/ring/src/lib.rs", LIBRARY.replace('\n', "\r\n"));
+    site.write("demos/ring/notes.txt", "not a source");
+    site.succeed(&["build"]);
+    assert!(site.output() == built);
+
+    set_picture(&site, "\"second picture\"");
+    let errors = site.errors();
+    assert_eq!(errors.len(), 1);
+    assert!(errors[0].starts_with("site.toml:3: the source of the pack `my-pack` has changed"), "{errors:?}");
+
+    site.has_rust = true;
+    site.succeed(&["build"]);
+    assert!(site.read("dist/index.html").contains("second picture"));
+}
+
+#[test]
+fn a_crate_that_was_never_compiled_needs_rust() {
+    let mut site = site();
+    site.has_rust = false;
+    assert!(site.errors()[0].contains("has no `pack.wasm`, and `cargo` is not available"));
+}
+
+#[test]
+fn checking_compiles_a_stale_crate_but_does_not_write_the_pack() {
+    let site = site();
+    site.succeed(&["check"]);
+    assert!(!site.path(PACK).exists());
+}
+
+#[test]
+fn a_pack_that_uses_the_engine_is_the_same_in_every_folder() {
+    let [one, other] = [site(), site()].map(|site| {
+        let dependency = "demos-engine = { path = \"../.engine\" }";
+        let manifest =
+            site.read("demos/ring/Cargo.toml").replace("shared = { path = \"../shared\" }", dependency);
+        site.write("demos/ring/Cargo.toml", manifest);
+        let picture = "demos_engine::shell::parse_settings(\"scenario=parsed\").scenario.unwrap().leak()";
+        site.write("demos/ring/src/lib.rs", LIBRARY.replace("shared::picture()", picture));
+        site.succeed(&["build"]);
+        assert!(site.read("dist/index.html").contains(">parsed<"));
+        fs::read(site.path(PACK)).unwrap()
+    });
+    assert!(one == other);
+}
+
+#[test]
+fn errors_from_the_compiler_and_from_cargo_are_diagnostics() {
+    let site = site();
+    site.write("demos/ring/src/lib.rs", "\nconst NODES: u8 = \"five\";\n");
+    let expected = "demos/ring/src/lib.rs:2: mismatched types: expected `u8`, found `&str` (E0308)";
+    assert_eq!(site.errors()[1..], [expected]);
+    set_picture(&site, "5");
+    assert!(site.errors()[1].starts_with("demos/shared/src/lib.rs:2: mismatched types"));
+    site.write("demos/ring/Cargo.toml", "[package");
+    assert!(site.errors()[1].starts_with("site.toml:3: Cargo could not compile the pack `my-pack`"));
+    assert!(!site.path(PACK).exists());
+}
+
+#[test]
+fn the_server_recompiles_on_save_and_keeps_the_last_good_version() {
+    let site = site();
+    set_picture(&site, "5");
+    let server = site.serve();
+    server.wait_until(|line| line.contains("mismatched types"));
+    set_picture(&site, "\"first picture\"");
+    server.wait_for_page(&site, "first picture");
+
+    site.write("demos/ring/src/lib.rs", "fn broken(");
+    server.wait_until(|line| line.contains("still serving the last successful build"));
+    assert!(site.read("dist/index.html").contains("first picture"));
+
+    site.write("demos/ring/src/lib.rs", LIBRARY.replace("shared::picture()", "\"second picture\""));
+    server.wait_for_page(&site, "second picture");
+    assert!(!site.path(PACK).exists());
+}

@@ -1,0 +1,10 @@
+//! Demo packs, from `site.toml` to the published site.
+
+#![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
+
+mod abi;
+mod compiled;
+mod crates;
+mod faults;
+mod module;
+mod site;

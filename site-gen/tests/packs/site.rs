@@ -1,0 +1,141 @@
+//! A site in a temporary folder, and the program that builds it.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{BufRead as _, BufReader};
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{self, Receiver};
+use std::time::Duration;
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+pub(crate) const CONFIG: &str = "emit_demos = \"used\"\n[packs.my-pack]\npath = \"ring.wasm\"\n";
+
+pub(crate) struct Site {
+    folder: TempDir,
+    /// Whether the program can find Cargo.
+    pub(crate) has_rust: bool,
+}
+
+pub(crate) struct Outcome {
+    pub(crate) code: i32,
+    pub(crate) stdout: String,
+    pub(crate) stderr: String,
+}
+
+impl Site {
+    /// A site without Rust whose only page shows the demo `ring`. The fence's `id` is on line 4.
+    pub(crate) fn new(wasm: &[u8]) -> Self {
+        let site = Self { folder: tempfile::tempdir().unwrap(), has_rust: false };
+        site.write("site.toml", CONFIG);
+        site.write("ring.wasm", wasm);
+        site.set_fence("");
+        site
+    }
+
+    pub(crate) fn set_fence(&self, settings: &str) {
+        self.write("content/README.md", format!("# Home\n\n```demo\nid = \"ring\"\n{settings}\n```\n"));
+    }
+
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
+        self.folder.path().join("site").join(name)
+    }
+
+    pub(crate) fn write(&self, name: &str, contents: impl AsRef<[u8]>) {
+        fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
+        fs::write(self.path(name), contents).unwrap();
+    }
+
+    pub(crate) fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path(name)).unwrap()
+    }
+
+    /// The files in `dist`.
+    pub(crate) fn output(&self) -> BTreeMap<String, Vec<u8>> {
+        let dist = self.path("dist");
+        let entries = walkdir::WalkDir::new(&dist).into_iter().map(|entry| entry.unwrap().into_path());
+        let name = |path: &PathBuf| path.strip_prefix(&dist).unwrap().to_str().unwrap().replace('\\', "/");
+        entries.filter(|path| path.is_file()).map(|path| (name(&path), fs::read(path).unwrap())).collect()
+    }
+
+    fn command(&self, arguments: &[&str]) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
+        command.args(arguments).current_dir(self.path("")).env_remove("CARGO_TARGET_DIR");
+        command.env("SITE_GEN_CACHE", self.folder.path().join("cache"));
+        if !self.has_rust {
+            command.env("PATH", self.folder.path());
+        }
+        command
+    }
+
+    pub(crate) fn run(&self, arguments: &[&str]) -> Outcome {
+        let output = self.command(arguments).output().unwrap();
+        let text = |bytes| String::from_utf8(bytes).unwrap();
+        Outcome {
+            code: output.status.code().unwrap(),
+            stdout: text(output.stdout),
+            stderr: text(output.stderr),
+        }
+    }
+
+    pub(crate) fn succeed(&self, arguments: &[&str]) -> Outcome {
+        let outcome = self.run(arguments);
+        assert_eq!(outcome.code, 0, "{}", outcome.stderr);
+        outcome
+    }
+
+    /// The errors of a build that must fail, as `file:line: message`.
+    pub(crate) fn errors(&self) -> Vec<String> {
+        let outcome = self.run(&["build", "--format", "json"]);
+        assert_eq!(outcome.code, 1, "{}{}", outcome.stdout, outcome.stderr);
+        let lines = outcome.stdout.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
+        let text = |value: &Value| value.as_str().unwrap().replace('\\', "/");
+        lines
+            .filter(|line| line["severity"] == "error")
+            .map(|error| format!("{}:{}: {}", text(&error["file"]), error["line"], text(&error["message"])))
+            .collect()
+    }
+
+    pub(crate) fn serve(&self) -> Server {
+        let mut child = self.command(&["serve", "--port", "0"]).stderr(Stdio::piped()).spawn().unwrap();
+        let (stderr, (sender, lines)) = (BufReader::new(child.stderr.take().unwrap()), mpsc::channel());
+        std::thread::spawn(move || {
+            stderr.lines().map_while(Result::ok).try_for_each(|line| sender.send(line))
+        });
+        Server { child, lines }
+    }
+}
+
+pub(crate) struct Server {
+    child: Child,
+    lines: Receiver<String>,
+}
+
+impl Server {
+    /// Reads the server's output until `is_done` accepts a line.
+    pub(crate) fn wait_until(&self, is_done: impl Fn(&str) -> bool) {
+        let mut seen = String::new();
+        loop {
+            let line = self.lines.recv_timeout(Duration::from_secs(120)).unwrap_or_else(|_| panic!("{seen}"));
+            if is_done(&line) {
+                return;
+            }
+            seen += &format!("{line}\n");
+        }
+    }
+
+    /// Waits for a build after which the site's page contains `text`.
+    pub(crate) fn wait_for_page(&self, site: &Site, text: &str) {
+        let page = || fs::read_to_string(site.path("dist/index.html")).unwrap_or_default();
+        self.wait_until(|line| line.contains("built") && page().contains(text));
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
