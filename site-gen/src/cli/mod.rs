@@ -4,12 +4,13 @@ mod demo_list;
 mod init;
 mod new;
 mod progress_line;
+mod workflow;
 
 use std::io::{IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use site_gen::{BuildOptions, BuildReport, DemoMode, Error, Generated, ModuleTime, Renewal};
 
 use progress_line::ProgressLine;
@@ -39,6 +40,8 @@ enum Command {
         /// Folder to create the site in; existing files are not overwritten
         #[arg(default_value = ".")]
         folder: PathBuf,
+        #[command(flatten)]
+        origin: workflow::Origin,
     },
     /// Add a crate of your own to the site
     #[command(subcommand)]
@@ -83,6 +86,11 @@ enum Command {
         /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: Format,
+    },
+    /// Print a completion script for a shell
+    Completions {
+        /// Shell to print the script for
+        shell: clap_complete::Shell,
     },
 }
 
@@ -155,6 +163,7 @@ pub(crate) fn run() -> ExitCode {
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
         Command::Init { folder } => begun(&folder),
         Command::New(new) => new.run().and_then(|text| printed(&text)).map(|()| ExitCode::SUCCESS),
+        Command::Init { folder, origin } => begun(&folder, &origin.or_built_from()),
         Command::Build { build, format } => built(&build.options(), format),
         Command::Serve { build, port, open } => {
             let progress = ProgressLine::default();
@@ -165,6 +174,7 @@ pub(crate) fn run() -> ExitCode {
         Command::Demos { config, format } => {
             listed(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
         }
+        Command::Completions { shell } => print_completions(shell),
     };
     outcome.unwrap_or_else(|error| {
         eprintln!("error: {error}");
@@ -172,8 +182,8 @@ pub(crate) fn run() -> ExitCode {
     })
 }
 
-fn begun(folder: &Path) -> Result<ExitCode, Error> {
-    let written = init::write(folder)?;
+fn begun(folder: &Path, origin: &workflow::Origin) -> Result<ExitCode, Error> {
+    let written = init::write(folder, origin)?;
     printed(&format!(
         "{written}\nRun `site-gen serve --open` to preview the site. It reloads whenever you save a file.\n"
     ))?;
@@ -290,6 +300,13 @@ fn listed(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
         eprintln!("{text}\n");
     }
     Ok(ExitCode::from(if list.diagnostics.is_empty() { 0 } else { CONTENT_FAULT }))
+}
+
+fn print_completions(shell: clap_complete::Shell) -> Result<ExitCode, Error> {
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut Arguments::command(), "site-gen", &mut script);
+    printed(&String::from_utf8_lossy(&script))?;
+    Ok(ExitCode::SUCCESS)
 }
 
 /// Prints to standard output. A reader that has had enough, such as `head`, is no error.

@@ -1,16 +1,21 @@
 # Publishes the site to GitHub Pages on every push to `main`.
-# Before the first run, set Settings → Pages → Source to "GitHub Actions",
-# and set SITE_GEN below to the URL of the site-gen repository.
+# Before the first run, set Settings → Pages → Source to "GitHub Actions".
 name: Pages
 on:
   push:
     branches: [main]
+  workflow_dispatch:
 permissions:
   contents: read
   pages: write
   id-token: write
+concurrency:
+  group: pages
+  cancel-in-progress: false
 env:
-  SITE_GEN: https://github.com/OWNER/REPOSITORY
+  # The version of site-gen that builds the site. To upgrade, change the revision to another commit or tag.
+  SITE_GEN_REPOSITORY: ${{ vars.SITE_GEN_REPOSITORY }}
+  SITE_GEN_REVISION: ${{ vars.SITE_GEN_REVISION }}
 jobs:
   publish:
     runs-on: ubuntu-latest
@@ -19,12 +24,41 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/cache@v4
         with:
-          path: ~/.cargo/bin
-          key: site-gen
-      - run: command -v site-gen || cargo install --locked --git "$SITE_GEN" site-gen
-      - run: site-gen build --base-url "https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/"
+          # `last_updated` needs the full history.
+          fetch-depth: 0
+      - id: pages
+        uses: actions/configure-pages@v5
+      - id: cache
+        uses: actions/cache@v4
+        with:
+          path: ~/site-gen
+          key: site-gen-${{ env.SITE_GEN_REVISION }}
+      - name: Install site-gen
+        if: steps.cache.outputs.cache-hit != 'true'
+        shell: bash
+        run: |
+          if [[ -z $SITE_GEN_REPOSITORY || -z $SITE_GEN_REVISION ]]; then
+            echo "::error::Run 'site-gen init --repository URL --revision COMMIT' to complete this workflow."
+            exit 1
+          fi
+          # Use the release archive if the revision has one, and compile otherwise.
+          mkdir -p ~/site-gen/bin
+          cd "$RUNNER_TEMP"
+          name=site-gen-x86_64-unknown-linux-gnu
+          tag=$(git ls-remote --tags "$SITE_GEN_REPOSITORY" | sed 's|refs/tags/||; s|\^{}||' |
+            awk -v wanted="$SITE_GEN_REVISION" '!found && (index($1, wanted) == 1 || $2 == wanted) { print $2; found = 1 }')
+          url=$SITE_GEN_REPOSITORY/releases/download/$tag/$name.tar.gz
+          if [[ -n $tag ]] && curl -fsSLO "$url" && curl -fsSLO "$url.sha256"; then
+            sha256sum --check "$name.tar.gz.sha256"
+            tar -xzf "$name.tar.gz" -C ~/site-gen/bin --strip-components 1 "$name/site-gen"
+          else
+            cargo install --locked --root ~/site-gen --git "$SITE_GEN_REPOSITORY" --rev "$SITE_GEN_REVISION" site-gen
+          fi
+      - name: Build
+        env:
+          BASE_URL: ${{ steps.pages.outputs.base_url }}
+        run: ~/site-gen/bin/site-gen build --base-url "$BASE_URL/"
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

@@ -1,0 +1,116 @@
+//! `init`, the workflow that it writes, and shell completions.
+
+#![allow(clippy::unwrap_used, reason = "a fixture that cannot be made fails its test")]
+
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Output};
+
+const WORKFLOW: &str = ".github/workflows/pages.yml";
+
+fn run(folder: &Path, arguments: &str) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_site-gen"));
+    command.args(arguments.split(' ')).current_dir(folder).env("SITE_GEN_CACHE", "").output().unwrap()
+}
+
+fn stdout(output: Output) -> String {
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+fn read(folder: &Path, name: &str) -> String {
+    fs::read_to_string(folder.join(name)).unwrap()
+}
+
+#[test]
+fn the_starter_site_ignores_its_output_and_has_no_warnings() {
+    let site = tempfile::tempdir().unwrap();
+    stdout(run(site.path(), "init"));
+    assert!(read(site.path(), ".gitignore").lines().any(|line| line == "/dist"));
+    stdout(run(site.path(), "check --strict"));
+}
+
+#[test]
+fn the_workflow_is_pinned_to_the_given_origin() {
+    for url in ["https://example.org/a/b.git", "git@example.org:a/b.git", "ssh://git@example.org/a/b/"] {
+        let site = tempfile::tempdir().unwrap();
+        let report = stdout(run(site.path(), &format!("init --repository {url} --revision 0123456")));
+        let workflow = read(site.path(), WORKFLOW);
+        assert!(workflow.contains("SITE_GEN_REPOSITORY: \"https://example.org/a/b\"\n"), "{workflow}");
+        assert!(workflow.contains("SITE_GEN_REVISION: \"0123456\"\n"), "{workflow}");
+        assert!(!report.contains("--repository"), "{report}");
+    }
+}
+
+#[test]
+#[cfg_attr(not(debug_assertions), ignore = "a release build may know its origin")]
+fn an_unknown_origin_is_reported_and_can_be_added_later() {
+    let site = tempfile::tempdir().unwrap();
+    let report = stdout(run(site.path(), "init"));
+    assert!(report.contains("site-gen init --repository URL --revision COMMIT"), "{report}");
+    fs::write(site.path().join(WORKFLOW), read(site.path(), WORKFLOW) + "# Edited\n").unwrap();
+
+    let report = stdout(run(site.path(), "init --revision v1.0.0"));
+    assert!(report.contains("`site-gen init --repository URL`"), "{report}");
+    stdout(run(site.path(), "init --repository https://example.org/a/b --revision v2.0.0"));
+    let workflow = read(site.path(), WORKFLOW);
+    assert!(!workflow.contains("vars.") && workflow.ends_with("# Edited\n"), "{workflow}");
+    assert!(workflow.contains("\"v1.0.0\""), "a pinned revision stays: {workflow}");
+}
+
+#[test]
+fn an_origin_that_a_workflow_cannot_use_is_refused() {
+    let site = tempfile::tempdir().unwrap();
+    for flag in
+        ["--repository /home/me/site-gen", "--repository https://me:key@example.org/a", "--revision $x"]
+    {
+        assert_eq!(run(site.path(), &format!("init {flag}")).status.code(), Some(2), "{flag}");
+    }
+    assert_eq!(site.path().read_dir().unwrap().count(), 0);
+}
+
+#[test]
+fn completions_list_the_commands_for_every_shell() {
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        let script = stdout(run(Path::new("."), &format!("completions {shell}")));
+        assert!(script.contains("renew") && script.contains("base-url"), "{shell}");
+    }
+}
+
+/// Runs the workflow's installation step against a local repository, with a `cargo` that only reports its arguments.
+#[cfg(target_os = "linux")]
+#[test]
+fn the_workflow_prefers_a_verified_archive_and_compiles_otherwise() {
+    let folder = tempfile::tempdir().unwrap();
+    let home = folder.path();
+    let bash = |script: &str| {
+        let mut command = Command::new("bash");
+        command.args(["-eo", "pipefail", "-c", script]).current_dir(home).env("HOME", home);
+        let repository = format!("file://{}/repository", home.display());
+        command.env("RUNNER_TEMP", home.join("temp")).env("SITE_GEN_REPOSITORY", repository).output().unwrap()
+    };
+    stdout(run(home, "init"));
+    let workflow = read(home, WORKFLOW);
+    let step = workflow.split_once("run: |\n").unwrap().1.split_once("      - name:").unwrap().0;
+    let install = |revision: &str| {
+        bash(&format!(
+            "rm -rf ~/site-gen; cargo() {{ echo \"cargo $*\"; }}
+             SITE_GEN_REVISION=$(git -C repository rev-parse {revision})\n{step}"
+        ))
+    };
+    stdout(bash(
+        "git config --global user.name Test; git config --global user.email test@example.org
+         mkdir temp; git init -q repository; cd repository
+         git commit -q --allow-empty -m Released; git tag -a v1 -m v1; git commit -q --allow-empty -m Later
+         name=site-gen-x86_64-unknown-linux-gnu
+         mkdir -p releases/download/v1/$name; cd releases/download/v1; echo program > $name/site-gen
+         tar -czf $name.tar.gz $name; sha256sum $name.tar.gz > $name.tar.gz.sha256",
+    ));
+
+    assert!(!stdout(install("HEAD~1")).contains("cargo install"));
+    assert_eq!(read(home, "site-gen/bin/site-gen"), "program\n");
+    assert!(stdout(install("HEAD")).contains("cargo install --locked"));
+    stdout(bash("echo damage | tee -a repository/releases/download/v1/*.tar.gz"));
+    assert!(!install("HEAD~1").status.success());
+    assert!(!home.join("site-gen/bin/site-gen").exists());
+}
