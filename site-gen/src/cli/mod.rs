@@ -161,7 +161,6 @@ enum Format {
 pub(crate) fn run() -> ExitCode {
     let build = || Command::Build { build: BuildArguments::default(), format: Format::Human };
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
-        Command::Init { folder } => begun(&folder),
         Command::New(new) => new.run().and_then(|text| printed(&text)).map(|()| ExitCode::SUCCESS),
         Command::Init { folder, origin } => begun(&folder, &origin.or_built_from()),
         Command::Build { build, format } => built(&build.options(), format),
