@@ -119,7 +119,9 @@ pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
         let tool = made_by(wasm_pack_version(options.demos, &crate::Silent).ok()?.as_deref());
         Kept::place(&workspace, &fingerprint(&workspace).ok()?, &tool)?.read()
     };
-    options.demos != DemoMode::None && !is_alone(options) && kept().is_none()
+    options.demos != DemoMode::None
+        && !is_alone(options)
+        && kept().is_none_or(|modules| lacks(&modules, &|_| true))
 }
 
 /// The tools, by name and version.

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
 
 mod abi;
+mod built_in;
 mod compiled;
 mod crates;
 mod faults;

@@ -1,0 +1,28 @@
+//! Which built-in demos a site publishes next to its packs.
+
+use demos::demos::{FAMILIES, REGISTRY, family};
+
+use crate::module::Module;
+use crate::site::{CONFIG, Site};
+
+fn count(site: &Site, part: &str) -> usize {
+    site.output().keys().filter(|name| name.contains(part)).count()
+}
+
+/// One test, so that the modules are first compiled for one family and then completed.
+#[test]
+fn emit_demos_selects_the_used_demos_or_all_of_them() {
+    let mut site = Site::new(&Module::new("ring", "").bytes());
+    site.has_rust = true;
+    site.write("content/clocks.md", "# Clocks\n\n```demo\nid = \"clocks\"\n```\n");
+    site.succeed(&["build"]);
+    assert_eq!((count(&site, "embed/"), count(&site, "embed/clocks/"), count(&site, ".wasm-")), (2, 1, 2));
+    assert_eq!(count(&site, &format!("assets/{}.wasm-", family("clocks").unwrap().name)), 1);
+
+    site.write("site.toml", CONFIG.replace("emit_demos = \"used\"", ""));
+    site.succeed(&["build"]);
+    assert_eq!((count(&site, "embed/"), count(&site, ".wasm-")), (REGISTRY.len() + 1, FAMILIES.len() + 1));
+    assert!(
+        site.output().iter().all(|(name, bytes)| !name.ends_with(".wasm") || bytes.starts_with(b"\0asm"))
+    );
+}
