@@ -1,7 +1,9 @@
 //! A harness for the tests of the coordination demos: a run without cues that a test drives by hand.
 
 use crate::demo_cluster::DemoCluster;
+use crate::demos::find_run;
 use crate::figure::{Demo, Entry, Figure, Settings, Values};
+use crate::shell::Shell;
 use crate::sim::{CommandId, Groups, History, Intervention, NodeId, World};
 
 /// A run of the demo `D`.
@@ -53,5 +55,37 @@ pub(crate) fn assert_final_scene<D: Demo>(scenario: &str, expected: &[&str]) {
     let scene = run.describe();
     for words in expected {
         assert!(scene.contains(words), "{scenario} lacks “{words}”: {scene}");
+    }
+}
+
+/// Plays a mission like a reader: lets time pass until each hint appears, and then uses the given controls, which must be on the
+/// page. Time passes one second at a time, unless the current hint says to step through the events.
+/// Asserts that this completes the mission.
+pub(crate) fn follow_hints(demo: &str, mission: &str, steps: &[(&str, &[&str])]) {
+    let settings = Settings { scenario: Some(mission.to_owned()), ..Settings::default() };
+    let mut shell = Shell::new(find_run(demo).unwrap(), "f", settings, None).unwrap();
+    let press = |shell: &mut Shell, command: &str| {
+        let is_in = |region: &&str| shell.region(region).as_str().contains(&format!("data-do=\"{command}\""));
+        assert!(["tools", "picture", "bar"].iter().any(is_in), "{mission} does not offer {command}");
+        shell.handle(command, "");
+    };
+    for (hint, commands) in steps.iter().chain(&[("Mission complete", &[][..])]) {
+        let story = |shell: &Shell| shell.region("story").into_string();
+        for _ in 0..300 {
+            if story(&shell).contains(hint) {
+                break;
+            }
+            if !story(&shell).contains("“Next event”") {
+                press(&mut shell, "pass");
+            } else if shell.region("bar").as_str().contains("data-do=\"next\"") {
+                press(&mut shell, "next");
+            } else {
+                press(&mut shell, "lab");
+            }
+        }
+        assert!(story(&shell).contains(hint), "{mission} never says “{hint}”: {}", story(&shell));
+        for command in *commands {
+            press(&mut shell, command);
+        }
     }
 }

@@ -83,7 +83,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
             DESKS
                 .into_iter()
                 .find(is_left)
-                .map(|desk| format!("the lease of {desk} has expired, but its key still exists"))
+                .map(|desk| format!("{desk}’s lease has expired, but its key still exists"))
         },
     ),
 ];

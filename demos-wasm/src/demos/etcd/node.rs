@@ -196,10 +196,7 @@ impl Server {
                     } else {
                         "keeps the key, which is not attached to the lease"
                     };
-                    explain!(
-                        out,
-                        "expires the lease of {desk} after {LEASE} ms without a keep-alive, and {key}"
-                    );
+                    explain!(out, "expires {desk}’s lease after {LEASE} ms without a keep-alive, and {key}");
                     self.store.revoke(lease);
                     out.persist(self.disk());
                 }
@@ -226,7 +223,7 @@ impl Server {
                 if is_done {
                     explain!(
                         out,
-                        "sets the price to €{price} for {from} at revision {}",
+                        "sets the price to €{price} at revision {}, as {from} requested",
                         self.store.revision()
                     );
                     out.persist(self.disk());

@@ -62,7 +62,8 @@ const RAISED: CueOf<Etcd> = Cue {
     act: |_| vec![Request(DESKS[0], RAISE)],
     say: |_| {
         format!(
-            "{} raises the price. Each write gets a revision number, and the shop’s watch receives it as an event.",
+            "{} raises the price. Each write gets a revision number, and the shop’s watch receives the \
+             write as an event.",
             DESKS[0]
         )
     },
@@ -72,7 +73,10 @@ const PARTITIONED: CueOf<Etcd> = Cue {
     when: |now| shown(now) == 11 && all_idle(now) || now.since_cue() > LONG,
     act: |_| vec![Intervention::Partition(Groups::alone(SHOP.index())), Request(DESKS[0], RAISE)],
     say: |now| {
-        format!("The shop shows €{}. Now a partition isolates it, and the price keeps changing.", shown(now))
+        format!(
+            "The shop shows €{}. Now a partition isolates the shop, and the price keeps changing.",
+            shown(now)
+        )
     },
 };
 
@@ -84,7 +88,8 @@ const RECONNECTED: CueOf<Etcd> = Cue {
     act: |_| Vec::new(),
     say: |now| {
         match outcome(now) {
-        Outcome::Complete => "The shop resumed its watch from the next revision and received every change, in order.".to_owned(),
+        Outcome::Complete => "The shop resumed its watch where it had left off and received every change, \
+                              in order.".to_owned(),
         Outcome::Relisted => "The watch failed with a compaction error, so the shop listed all keys again. It has the latest price and \
                               knows that it missed events."
             .to_owned(),
@@ -124,7 +129,7 @@ impl Outcome {
     fn reason(self) -> String {
         match self {
             Self::Complete => {
-                "The shop resumed its watch from the next revision, and etcd still had that history."
+                "The shop resumed its watch where it had left off, and etcd still had the missed revisions."
                     .to_owned()
             }
             Self::Relisted => {
@@ -165,7 +170,7 @@ const AWAY: ScenarioOf<Etcd> = Scenario {
     }],
     answer: "Every change in etcd has a revision number, and old revisions are kept until compaction. A client that reconnects resumes its \
              watch from the revision after the last one that it received.",
-    now_try: "Turn off the rule “resume” and replay.",
+    now_try: "Turn off the “resume” rule and replay.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -208,9 +213,10 @@ const COMPACTED: ScenarioOf<Etcd> = Scenario {
             Judgement { right: index.map(Choice::Answer), because: outcome(now).reason() }
         },
     }],
-    answer: "A watch never skips events silently. It either delivers every change or fails with an error, and the client must then list \
-             the keys again. Kubernetes controllers recover in the same way.",
-    now_try: "Turn off the rule “told” and replay.",
+    answer: "A watch never skips events silently. It either delivers every change or fails with an error. \
+             After an error, the client must list the keys again. Kubernetes controllers recover in the \
+             same way.",
+    now_try: "Turn off the “told” rule and replay.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -257,7 +263,7 @@ const RACE: ScenarioOf<Etcd> = Scenario {
     }],
     answer: "If both clients read €10 and write €11, one update is lost. To prevent that, each transaction names the revision that it \
              read, and fails if the key has changed since. This is compare-and-swap, a form of optimistic concurrency.",
-    now_try: "Turn off the rule “compare” and replay.",
+    now_try: "Turn off the “compare” rule and replay.",
     opening: is_ready,
     cues: &[
         Cue {
@@ -273,7 +279,8 @@ const RACE: ScenarioOf<Etcd> = Scenario {
                     "{client} also writes €{price}, overwriting the other increase. This is a lost update."
                 ),
                 (None, Some(client)) => format!(
-                    "The transaction from {client} fails, because the price has changed since it was read."
+                    "The transaction from {client} fails, because the price has changed since that client \
+                     read it."
                 ),
                 (None, None) => "The two updates didn’t overlap.".to_owned(),
             },
@@ -297,14 +304,16 @@ const OWNER: ScenarioOf<Etcd> = Scenario {
             Some(client) => Judgement::answer(
                 1,
                 format!(
-                    "No keep-alive arrived from {client} for 500 ms, and to etcd a pause looks like a crash."
+                    "No keep-alive arrived from {client} for 500 ms, and etcd can’t tell a pause from a \
+                     crash."
                 ),
             ),
             None => Judgement::answer(0, "The key was not attached to the lease, so it outlived the lease."),
         },
     }],
-    answer: "A lease removes the keys of crashed clients, and sometimes those of clients that are merely slow. An attached key shows that \
-             its owner sent a keep-alive recently, not that the owner is alive now.",
+    answer: "Lease expiry removes the keys of crashed clients, and sometimes those of clients that are \
+             merely slow. A key with a lease shows that its owner sent a keep-alive recently, not that the \
+             owner is alive now.",
     now_try: "Crash the client instead of pausing it. Can the shop tell the difference?",
     opening: is_ready,
     cues: &[
@@ -313,7 +322,7 @@ const OWNER: ScenarioOf<Etcd> = Scenario {
             act: |_| vec![Request(DESKS[0], OPEN)],
             say: |_| {
                 format!(
-                    "{} registers: it asks for a lease and creates a key that marks it as online.",
+                    "{} registers: it asks for a lease and creates a key to show that it is online.",
                     DESKS[0]
                 )
             },
@@ -364,7 +373,10 @@ pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
         task: "Make a client’s transaction fail because another write came first.",
         standing: |now, _, _| match now.ghost.beaten {
             Some(client) => Standing::Done {
-                because: format!("The price changed after {client} had read it, so its transaction failed."),
+                because: format!(
+                    "The price changed after {client} had read it, so that client’s \
+                                  transaction failed."
+                ),
                 evidence: vec![client],
             },
             None if stored(now) > super::FIRST_PRICE => Standing::Open(format!(
@@ -381,11 +393,12 @@ pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
             cues: &[silent(is_ready, |_| vec![Request(DESKS[0], OPEN)])],
             ..Scenario::new("lose-a-key", "Expire a live client’s lease")
         },
-        task: "Client 1 is online. Make etcd delete its key without crashing the client.",
+        task: "Client 1 is online. Make etcd delete that client’s key without crashing the client.",
         standing: |now, _, _| match now.ghost.mistaken {
             Some(client) => Standing::Done {
                 because: format!(
-                    "No keep-alive arrived in time, so etcd deleted the key of {client}, which was still alive."
+                    "No keep-alive arrived in time, so etcd deleted {client}’s key even though the client \
+                     was still alive."
                 ),
                 evidence: vec![STORE, client],
             },
@@ -411,12 +424,12 @@ pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
                 "The shop missed events, but it got a compaction error and listed all keys again. With all rules on, a gap is always reported."
                     .to_owned(),
             ),
-            None => Standing::Open(format!("The shop has received every change up to €{}, with no gap.", shown(now))),
+            None => Standing::Open(format!("The shop shows €{} and has not skipped any change.", shown(now))),
         }
         },
         solution: Solution::Nobody(
-            "The shop always watches from the revision after the last one that it received. The store either has every event since then, or \
-             returns a compaction error.",
+            "The shop always watches from the revision after the last one that it received. etcd either \
+             delivers every event from that revision on or returns a compaction error.",
         ),
     },
 ];

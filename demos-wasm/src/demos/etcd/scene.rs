@@ -58,7 +58,7 @@ pub(super) fn scene(moment: &Moment<'_, Etcd>) -> Scene {
     Scene::new()
         .with(network)
         .with(revisions(moment, server, watcher))
-        .with(Text::muted("▲ the next revision that the shop’s watch expects"))
+        .with(Text::muted("▲ marks the next revision that the shop’s watch expects"))
 }
 
 fn euros(versions: &[Version]) -> Text {

@@ -46,10 +46,7 @@ pub(super) fn unrecovered(world: &World<Node>, since: u64) -> Option<String> {
             .desk()
             .is_some_and(|client| client.is_open != store.get(&key_of(*id)).is_some())
     };
-    DESKS
-        .into_iter()
-        .find(is_wrong)
-        .map(|id| format!("the key of {id} doesn’t match that client’s online status"))
+    DESKS.into_iter().find(is_wrong).map(|id| format!("{id}’s key doesn’t match that client’s online status"))
 }
 
 impl Truth {

@@ -77,7 +77,7 @@ pub struct Kubernetes {
 const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     Invariant::new(
         "Unique pod identity",
-        "no two nodes run a pod with the same name, unless it was force-deleted",
+        "no two nodes run a pod with the same name, unless that pod was force-deleted",
         "Kubernetes, Force Delete StatefulSet Pods",
         |_, truth, _| truth.doubled.map(|name| format!("{name} ran on two nodes at the same time")),
     ),
@@ -105,9 +105,10 @@ impl Demo for Kubernetes {
     const INFO: Info = Info {
         id: "kubernetes",
         title: "Kubernetes: controllers, caches and node failures",
-        summary: "Partition a node, crash the controller or scale the payment service, and compare desired, observed and actual state. \
-                  One controller stands in for the scheduler and all built-in controllers. It also polls the API server, whereas a real \
-                  controller resumes its watch. Pods start and stop instantly, and are never Pending.",
+        summary: "Partition a node, crash the controller or scale the payment service, and compare \
+                  desired, observed and actual state. One controller stands in for the scheduler and all \
+                  built-in controllers. It also polls the API server, whereas a real controller resumes \
+                  its watch. Pods start and stop instantly, and they never wait to be scheduled.",
         source: "Kubernetes documentation: Controllers, Nodes, API Concepts",
     };
     const VERSION: u32 = 3;
@@ -250,9 +251,8 @@ impl Demo for Kubernetes {
             Message::Heard(id) => MessageView::new("beat", "").meaning(format!("{id} has renewed its lease")),
             Message::News(objects) => MessageView::new("sync", format!("revision {}", objects.revision))
                 .meaning(format!("watch event for revision {}", objects.revision)),
-            Message::Write { name, pod: None, .. } => {
-                MessageView::agrees(format!("remove {name}")).meaning(format!("remove the object of {name}"))
-            }
+            Message::Write { name, pod: None, .. } => MessageView::agrees(format!("remove {name}"))
+                .meaning(format!("remove the API object for {name}")),
             Message::Write { name, pod: Some(Pod { is_ending: true, .. }), .. } => {
                 MessageView::refuses(format!("delete {name}")).meaning(format!("mark {name} as terminating"))
             }

@@ -248,7 +248,7 @@ impl Node {
                     out.send(CONTROLLER, Message::Heard(from));
                 }
                 if self.objects.unreachable.remove(&from) {
-                    explain!(out, "receives a heartbeat from {from} and marks it Ready again");
+                    explain!(out, "receives a heartbeat from {from} and marks that node as Ready again");
                     self.objects.revision += 1;
                     self.publish(out);
                 } else if known < self.objects.revision {
@@ -256,9 +256,11 @@ impl Node {
                 }
             }
             Message::Write { name, read, .. } if self.rules.version && self.objects.version(name) != read => {
+                let article = if from == CONTROLLER { "the " } else { "" };
                 explain!(
                     out,
-                    "rejects the update from {from} with 409 Conflict: {name} has changed since it was read"
+                    "rejects the update from {article}{from} with 409 Conflict: {name} has changed since \
+                     it was read"
                 );
                 out.send(from, Message::Conflict(name));
             }
@@ -322,7 +324,7 @@ impl Node {
     fn adopt_taints(&mut self, out: &mut Effects<Self>) {
         let toleration = self.rules.toleration;
         for &id in &self.objects.unreachable {
-            explain!(out, "reads that {id} is unreachable, and will schedule no pods there");
+            explain!(out, "learns that {id} is unreachable, and will schedule no pods there");
             let heard_at = out.clock().saturating_sub(GRACE);
             self.machines.insert(id, Machine { heard_at, health: Health::Unknown });
             out.set_timer(Timer::Silence(id), toleration..=toleration);

@@ -89,7 +89,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
                 "5–6 min",
                 "6–7 min",
                 "Over 7 min",
-                "Until node 1 is back",
+                "Not until node 1 is back",
             ]),
             judge: |now, past, _| {
                 let replacement = now.ghost.shifts.iter().find(|shift| shift.machine != FIRST);
@@ -134,7 +134,7 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
             |now| objects(now).unreachable.contains(&FIRST) || now.since_cue() > LONG,
             |now| {
                 let next = match now.world.node(CONTROLLER).process.rules.toleration {
-                    0 => "With no toleration, the pod is evicted immediately.".to_owned(),
+                    0 => "With a toleration of 0 s, the pod is evicted immediately.".to_owned(),
                     toleration => format!(
                         "The controller waits another {} s before it evicts the pod.",
                         toleration / 1_000
@@ -150,13 +150,14 @@ const CUT_OFF: ScenarioOf<Kubernetes> = Scenario {
             |now| is_evicted(now) || now.since_cue() > LONG,
             |now| match running(now.world).len() {
                 0 | 1 => format!(
-                    "After {} the pod is evicted, but node 1 can’t confirm that the pod has stopped. A \
-                     StatefulSet starts no replacement without that confirmation.",
+                    "After {} without a heartbeat, the pod is evicted, but node 1 can’t confirm that the \
+                     pod has stopped. A StatefulSet starts no replacement without that confirmation.",
                     silence(now)
                 ),
                 _ => format!(
-                    "After {} a replacement is running on node 2. Node 1 never learned of the eviction, so two pods are running, but only \
-                     the new pod is in the Service’s endpoints.",
+                    "After {} without a heartbeat, a replacement is running on node 2. Node 1 never \
+                     learned of the eviction, so two pods are running, but only the new pod is in the \
+                     Service’s endpoints.",
                     silence(now)
                 ),
             },
@@ -199,13 +200,15 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
             |now| {
                 let outcome = match running(now.world).len() {
                     0 | 1 => {
-                        "The pod stays Terminating and has no replacement, so the Service has no endpoints"
+                        "The pod stays in the Terminating state and has no replacement, so the Service has \
+                         no endpoints"
                     }
-                    _ => {
-                        "It starts a replacement on node 2 without confirmation that the old pod has stopped"
-                    }
+                    _ => "A replacement starts on node 2 without confirmation that the old pod has stopped",
                 };
-                format!("After {} the controller evicts payment-0. {outcome}.", silence(now))
+                format!(
+                    "After {} without a heartbeat, the controller evicts payment-0. {outcome}.",
+                    silence(now)
+                )
             },
         ),
         Cue {
@@ -229,8 +232,8 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
 const UNHEARD: ScenarioOf<Kubernetes> = Scenario {
     questions: &[Question {
         id: "will-it-start",
-        text: "You scale the payment service to two pods while the controller is down. The controller restarts, but it never receives that \
-               event. Does a second pod start?",
+        text: "You scale the payment service to two pods while the controller is down. The controller \
+               restarts, but it never receives the event for that change. Does a second pod start?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
             if running(now.world).len() >= objects(now).wanted {
@@ -245,7 +248,7 @@ const UNHEARD: ScenarioOf<Kubernetes> = Scenario {
     }],
     answer: "A controller compares the desired state with the observed state and acts on the difference. This is called reconciliation, \
              and it works even if events are lost.",
-    now_try: "Turn off the rule “compare” and replay.",
+    now_try: "Turn off the “compare” rule and replay.",
     opening: has_opened,
     cues: &[
         Cue {
@@ -293,10 +296,11 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
             (Some(_), _) => Judgement::answer(2, "The extra pod has not been stopped."),
         },
     }],
-    answer: "A controller acts on its cache, which can lag behind the API server. The mistake doesn’t last, because the next round of \
-             reconciliation corrects it.",
-    now_try: "Turn off the rule “version” and replay with a few seeds. In this model, a status update can then overwrite the deletion. \
-              The real API server never lets an update undo a deletion.",
+    answer: "A controller acts on its cache, which can lag behind the API server. Any resulting mistake is \
+             temporary, because the next round of reconciliation corrects it.",
+    now_try: "Turn off the “version” rule and replay with a few seeds. In this model, a status update can \
+              then overwrite the extra pod’s deletion. The real API server never lets an update undo a \
+              deletion.",
     opening: has_opened,
     cues: &[
         Cue {
@@ -337,16 +341,18 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
 pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
     Mission {
         start: Scenario { opening: has_opened, ..Scenario::new("one-too-many", "One pod too many") },
-        task: "The controller acts on a cache that can be out of date. Make it create a pod when there are already enough.",
+        task: "The controller acts on a cache that can be out of date. Make the controller create a pod \
+               when there are already enough.",
         standing: |now, _, _| match now.ghost.unwanted {
             Some(name) => Standing::Done {
                 because: format!(
-                    "When {name} was created, the API server already had all the pods that were desired."
+                    "When {name} was created, the API server already listed the desired number of pods."
                 ),
                 evidence: vec![CONTROLLER, API],
             },
             None if now.ghost.shifts.len() > 1 => Standing::Open(format!(
-                "{} Every pod was still needed when it was created. Change the desired state again before the new pod reaches the API server.",
+                "{} Every pod was still needed when it was created. Change the desired state again before \
+                 the request to create the pod reaches the API server.",
                 counts(now)
             )),
             None => Standing::Open(counts(now)),
@@ -377,14 +383,20 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
     },
     Mission {
         start: Scenario { opening: has_opened, ..Scenario::new("lost-order", "A lost watch event") },
-        task: "Scale up, and drop the watch event that notifies the controller. Does the second pod still start?",
-        standing: |now, _, _| {
+        task: "Isolate the controller and scale up, so that the watch event is lost. Then heal the \
+               partition. Does the second pod still start?",
+        standing: |now, links, _| {
             let desired = objects(now).wanted;
             if !now.ghost.is_order_lost {
                 return Standing::Open(format!(
                     "No scaling event has been lost on its way to the controller. {}",
                     counts(now)
                 ));
+            }
+            if !links.get(API, CONTROLLER).up {
+                return Standing::Open(
+                    "The event was lost. Select Heal to reconnect the controller.".to_owned(),
+                );
             }
             if desired < 2 || running(now.world).len() < desired {
                 return Standing::Open(format!("The event was lost. {}", counts(now)));
@@ -403,7 +415,8 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
             opening: has_opened,
             ..Scenario::new("one-too-few", "One pod too few")
         },
-        task: "The rule “compare” is off, so the controller acts only when it receives an event. Make it sit idle while a pod is missing.",
+        task: "The “compare” rule is off, so the controller acts only when it receives an event. Make the \
+               controller sit idle while a pod is missing.",
         standing: |now, _, _| {
             let is_missing = running(now.world).len() < objects(now).wanted;
             match idle(now.world).filter(|_| is_missing) {

@@ -321,3 +321,12 @@ fn the_final_scene_shows_cause_and_outcome() {
     );
     assert_final_scene::<Kubernetes>("too-late", &["1 → 2 → 1", "acted on a stale cache", "stopped"]);
 }
+
+#[test]
+fn the_hints_lead_from_a_lost_event_to_a_second_pod() {
+    crate::parts::testing::follow_hints(
+        "kubernetes",
+        "lost-order",
+        &[("No scaling event", &["tool:cut", "select:1", "request:3:more"]), ("Select Heal", &["heal"])],
+    );
+}

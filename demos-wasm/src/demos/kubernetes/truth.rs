@@ -69,9 +69,7 @@ pub fn idle(world: &World<Node>) -> Option<String> {
     let has_names = !api.rules.is_named || api.objects.pods.values().all(|pod| api.objects.is_ready(pod));
     let (wanted, live) = (api.objects.wanted, api.objects.live().len());
     (is_idle && has_machine && has_names && live != wanted).then(|| {
-        format!(
-            "the controller is idle although the desired number of pods is {wanted} and it observes {live}"
-        )
+        format!("the controller is idle although its pod counts differ (desired: {wanted}, observed: {live})")
     })
 }
 

@@ -127,7 +127,7 @@ const INVARIANTS: [Invariant<Node, Reigns>; 2] = [
         },
         broken: |_, reigns, _| {
             let (first, second) = reigns.shared?;
-            Some(format!("{second} became leader before the epoch of {first} had ended"))
+            Some(format!("{second} became leader before {first}’s epoch had ended"))
         },
     },
 ];
@@ -184,7 +184,9 @@ impl Demo for LeaderElection {
 
     fn liveness(&self) -> Option<Liveness<Node, Reigns>> {
         Some(Liveness::new("all servers follow the same leader", 3_000, |world, _, _| {
-            agreed_leader(world).is_none().then(|| format!("they disagree: {}", told(&believers(world))))
+            agreed_leader(world)
+                .is_none()
+                .then(|| format!("the servers disagree. {}", told(&believers(world))))
         }))
     }
 
@@ -238,7 +240,7 @@ impl Demo for LeaderElection {
             Message::AreYouUp => MessageView::asks("election").meaning("an election message"),
             Message::Up => MessageView::agrees("alive").meaning("a higher-numbered server is alive"),
             Message::Halt => {
-                MessageView::refuses("halt").meaning("halt, because a new leader is taking over")
+                MessageView::refuses("halt").meaning("a request to halt, because a new leader is taking over")
             }
             Message::Leads => MessageView::new("beat", "leader"),
             Message::Highest(id) => MessageView::asks(format!("elect {id}"))

@@ -113,7 +113,7 @@ impl Node {
         match event {
             Event::Timeout(()) if self.role == Role::Leads => self.announce(out),
             Event::Timeout(()) if self.role == Role::Halts => {
-                explain!(out, "has given the others time to halt and becomes leader");
+                explain!(out, "has waited for the others to halt, and now becomes the leader");
                 self.lead(out);
                 self.announce(out);
             }

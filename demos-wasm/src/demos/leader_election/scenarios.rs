@@ -61,7 +61,8 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
             act: |now| to_leader(now, cut_off),
             say: |now| {
                 format!(
-                    "{}, and the others follow it. Now a network partition isolates it, but it keeps running.",
+                    "{}, and the others follow it. Now a network partition isolates the leader, which \
+                     keeps running.",
                     told(&believers(now.world))
                 )
             },
@@ -73,7 +74,8 @@ const PARTITION: ScenarioOf<LeaderElection> = Scenario {
                     format!("The others timed out and held an election. Now {}.", told(&believers(now.world)))
                 }
                 Algorithm::Ring => format!(
-                    "Election messages can’t get around a broken ring. {}, and the others can’t elect a new one.",
+                    "Election messages can’t travel all the way around a broken ring. {}, and the others \
+                     can’t elect a new leader.",
                     told(&believers(now.world))
                 ),
                 Algorithm::Lease => format!(
@@ -96,20 +98,24 @@ const CRASH: ScenarioOf<LeaderElection> = Scenario {
         id: "who-is-next",
         text: "The leader crashes, and the remaining servers run the selected election algorithm. Which \
             server becomes the next leader?",
-        choices: Choices::Answers(&["The highest-numbered survivor", "The first to ask", "None"]),
+        choices: Choices::Answers(&[
+            "The highest-numbered survivor",
+            "The first server to ask for the role",
+            "None",
+        ]),
         judge: |now, _, _| match (now.world.node(S1).process.algorithm, &believers(now.world)[..]) {
             (_, []) => Judgement::answer(2, "The election messages stopped at the gap in the ring."),
             (Algorithm::Lease, [leader, ..]) => {
-                Judgement::answer(1, format!("{leader} was the first to ask after the lease expired."))
+                Judgement::answer(1, format!("{leader} was the first to request the lease after it expired."))
             }
             (_, [leader, ..]) => {
                 Judgement::answer(0, format!("No higher-numbered server responded to {leader}."))
             }
         },
     }],
-    answer: "The bully algorithm elects the highest-numbered server that responds. The ring algorithm needs \
-        the ring to be repaired, which this model doesn’t do. A lease must expire before it goes to the \
-        first server that asks.",
+    answer: "The bully algorithm elects the highest-numbered server that responds. The ring algorithm \
+             needs the ring to be repaired, which this model doesn’t do. With a lease, the servers wait \
+             for it to expire, and the first to request it becomes the leader.",
     now_try: "Restart the crashed server. Which server leads then?",
     cues: &[
         Cue {
@@ -139,9 +145,9 @@ const CRASH: ScenarioOf<LeaderElection> = Scenario {
 
 const PAUSE: ScenarioOf<LeaderElection> = Scenario {
     questions: &[TWO_BELIEVERS],
-    answer: "A paused leader can’t check its clock, so it still considers itself the leader when it resumes. \
-        Any resource that it writes to must use the lease number as a fencing token and reject lower \
-        numbers.",
+    answer: "A paused leader can’t check its clock, so it still considers itself the leader when it \
+             resumes. Any resource that the leader writes to must use the lease number as a fencing token \
+             and reject lower numbers.",
     now_try: "Replay, and resume the leader before its lease expires.",
     options: &[Options::algorithm.named("lease")],
     cues: &[
@@ -184,14 +190,17 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
         judge: |now, _, _| match &believers(now.world)[..] {
             [] => Judgement::answer(
                 1,
-                format!("They started {} elections, and none made it around the ring.", now.ghost.in_vain),
+                format!(
+                    "The servers started {} elections, and none made it around the ring.",
+                    now.ghost.in_vain
+                ),
             ),
             some => Judgement::answer(0, format!("{}, despite the broken link.", told(some))),
         },
     }],
-    answer: "The ring algorithm never elects two leaders, but one broken link leaves it with none. It keeps \
-        safety at the cost of liveness.",
-    now_try: "Heal the link, and watch which number makes it around the ring.",
+    answer: "The ring algorithm never elects two leaders, but one broken link leaves the servers without \
+             one. The algorithm preserves safety at the cost of liveness.",
+    now_try: "Restore the link, and watch which number makes it around the ring.",
     options: &[Options::algorithm.named("ring")],
     cues: &[
         Cue {
@@ -261,9 +270,9 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
         task: "Can you make two servers in a ring act as leader at the same time?",
         standing: two_believe,
         solution: Solution::Nobody(
-            "A number returns to its server only if every other server has forwarded it, and no server \
-                forwards a number lower than its own. Only the highest number can win, regardless of \
-                partitions, lost messages or crashes.",
+            "A server’s number travels full circle only if every other server has forwarded it, and no \
+             server forwards a number lower than its own. Only the highest number can win, regardless of \
+             partitions, lost messages or crashes.",
         ),
     },
     Mission {
@@ -278,7 +287,7 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
     Mission {
         start: Scenario {
             options: &[Options::algorithm.named("ring")],
-            ..scenario("no-leader", "Prevent an election")
+            ..scenario("no-leader", "Make every election fail")
         },
         task: "Keep all servers running, but make every election fail.",
         standing: |now, _, _| {
@@ -294,10 +303,10 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
             Standing::Open(if evidence.len() < now.world.servers().count() {
                 "A server is down. All of them must be running.".to_owned()
             } else if leaders.is_empty() {
-                format!("There is no leader. Failed elections: {tries} of {IN_VAIN}.")
+                format!("There is no leader. Failed elections so far: {tries} of the {IN_VAIN} required.")
             } else {
                 format!(
-                    "{}. Make it lose that role, and keep the next election from finishing.",
+                    "{}. Cut a link so that no election can finish, and then crash and restart the leader.",
                     told(&leaders)
                 )
             })

@@ -49,7 +49,7 @@ pub(super) fn scene(demo: &LeaderElection, moment: &Moment<'_, LeaderElection>) 
     let cards = servers.iter().map(|&id| server_card(moment, id));
     let (rule, network) = match demo.algorithm {
         Algorithm::Bully => (
-            "Bully algorithm: the highest reachable server wins",
+            "Bully algorithm: the highest-numbered reachable server wins",
             Network::ring(cards, RADIUS).link_all(&servers, &servers),
         ),
         Algorithm::Ring => {
@@ -61,7 +61,10 @@ pub(super) fn scene(demo: &LeaderElection, moment: &Moment<'_, LeaderElection>) 
             let store = NodeId(demo.servers);
             let network =
                 Network::new().tier(cards).tier([store_card(moment, store)]).link_all(&servers, &[store]);
-            ("Lease: the holder leads, and must renew within 300 ms", network.tier_gap(46).keep_messages(0))
+            (
+                "The lease holder leads and must renew its lease within 300 ms",
+                network.tier_gap(46).keep_messages(0),
+            )
         }
     };
     Scene::new()

@@ -65,11 +65,11 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
     ),
     Invariant::new(
         "Write order",
-        "Storage accepts no write with a lower token than an earlier write",
+        "Storage accepts writes in the order in which their clients held the lock",
         "Kleppmann 2016",
         |_, truth, _| {
-            let (token, highest) = truth.written.late?;
-            Some(format!("a write with token {token} was accepted after one with token {highest}"))
+            let evidence = "a write from an earlier lock holder was accepted after one from a later holder";
+            truth.written.late.map(|_| evidence.to_owned())
         },
     ),
     Invariant::new(
@@ -242,8 +242,9 @@ impl Demo for Lock {
             Message::Read(token) => MessageView::asks("read").meaning(format!("a read with token {token}")),
             Message::Contents(_, orders) => MessageView::new("client-answer", "orders")
                 .meaning(format!("the order file (number of orders: {})", orders.len())),
-            Message::Write(token, _) => MessageView::carries(format!("write, token {token}"))
-                .meaning(format!("a write with token {token}")),
+            Message::Write(token, _) => {
+                MessageView::carries("write").meaning(format!("a write with token {token}"))
+            }
             Message::Written(_) => MessageView::agrees("OK").meaning("the write succeeded"),
             Message::Refused(token) => MessageView::refuses("rejected")
                 .meaning(format!("the write was rejected because token {token} is stale")),

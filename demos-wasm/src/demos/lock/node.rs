@@ -120,6 +120,13 @@ pub struct Till {
     until: u64,
 }
 
+impl Rules {
+    /// The phrase ` with token 2`, or nothing while fencing is off and tokens play no part.
+    pub(super) fn with_token(self, token: impl std::fmt::Display) -> String {
+        if self.fencing { format!(" with token {token}") } else { String::new() }
+    }
+}
+
 impl Till {
     /// One that has never run.
     pub fn new(token: Revision) -> Self {
@@ -168,20 +175,20 @@ impl Till {
                     out.set_timer(Timer::Work, SENDING);
                 }
                 Phase::Sends(orders) => {
-                    explain!(routine, out, "writes with token {token}");
+                    explain!(routine, out, "writes the order file{}", rules.with_token(token));
                     out.send(FILE, Message::Write(token, orders));
                     out.set_timer(Timer::Work, PATIENCE);
                 }
                 Phase::Rests | Phase::Asks | Phase::Reads | Phase::Waits => self.ask(out),
             },
-            Event::Receive { message, .. } => self.hear(message, out),
+            Event::Receive { message, .. } => self.hear(rules, message, out),
         }
     }
 
-    fn hear(&mut self, message: Message, out: &mut Effects<Node>) {
+    fn hear(&mut self, rules: Rules, message: Message, out: &mut Effects<Node>) {
         match message {
             Message::Granted(asked, token) if self.phase == Phase::Asks && token > self.token => {
-                explain!(out, "acquires the lock with token {token} and reads the order file");
+                explain!(out, "acquires the lock{} and reads the order file", rules.with_token(token));
                 *self = Self { phase: Phase::Reads, token, until: asked + LEASE };
                 out.persist(Disk::Till(token));
                 out.send(FILE, Message::Read(token));
@@ -259,7 +266,7 @@ fn serve(store: &mut Store, rules: Rules, event: Event<Node>, out: &mut Effects<
             let lease = store.grant();
             let Ok(token) = store.put(KEY, from, Some(lease)) else { return };
             save(store, out);
-            explain!(out, "grants the lock to {from} with token {token} and a {LEASE} ms lease");
+            explain!(out, "grants {from} the lock{} for {LEASE} ms", rules.with_token(token));
             out.send(from, Message::Granted(asked, token));
             out.set_timer(Timer::Lease, LEASE..=LEASE);
         }
@@ -276,7 +283,7 @@ fn serve(store: &mut Store, rules: Rules, event: Event<Node>, out: &mut Effects<
             out.cancel_timer(Timer::Lease);
         }
         (Event::Timeout(_), Some((till, _, lease))) => {
-            explain!(out, "frees the lock, because the lease of {till} has expired");
+            explain!(out, "frees the lock, because {till}’s lease has expired");
             store.revoke(lease);
             save(store, out);
         }

@@ -65,8 +65,9 @@ const NORMAL: CueOf<Lock> = Cue {
     say: |now| {
         let (token, id) = believers(now).first().copied().unwrap_or((Revision::NONE, FILE));
         format!(
-            "{id} holds the lock, with token {token} and a 300 ms lease. It will read the order file, \
-                add an order, and write the file back."
+            "{id} has acquired the lock{}, and its lease lasts 300 ms. It will read the order file, add an \
+             order, and write the file back.",
+            with_token(now, token)
         )
     },
 };
@@ -76,7 +77,10 @@ const FREEZE: CueOf<Lock> = Cue {
     act: |now| about_to_write(now).map(Intervention::Pause).into_iter().collect(),
     say: |now| {
         let [frozen, _] = both(now);
-        format!("{frozen} has read the file. Just before it writes, it hits a garbage-collection pause.")
+        format!(
+            "{frozen} has read the file. Just before writing, the client hits a garbage-collection \
+                 pause."
+        )
     },
 };
 
@@ -86,7 +90,8 @@ const WAKE: CueOf<Lock> = Cue {
     say: |now| {
         let [frozen, _] = both(now);
         format!(
-            "{frozen} resumes, unaware that its lease has expired, and writes with its old token, {{{frozen}.token}}."
+            "{frozen} resumes, unaware that its lease has expired, and writes{}.",
+            with_old_token(now, frozen)
         )
     },
 };
@@ -120,8 +125,8 @@ const LATE: &[CueOf<Lock>] = &[
         say: |now| {
             let [frozen, other] = both(now);
             format!(
-                "The lease of {frozen} has expired. {other} has acquired the lock with token \
-                    {{{other}.token}} and saved its order."
+                "{frozen}’s lease has expired. {other} has acquired the lock{} and saved its order.",
+                with_token(now, format!("{{{other}.token}}"))
             )
         },
     },
@@ -229,9 +234,10 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
                 it has seen. A paused client resumes and writes with its old token. What happens?",
             &["Its write is rejected", "It overwrites the other client’s order"],
         )],
-        answer: "This number is a fencing token. The lock service decides who may write, but only the resource \
-            can enforce that. A resource that can’t compare tokens, such as a printer, can’t be fenced. \
-            Tokens here are revisions, as in etcd, so they skip numbers.",
+        answer: "The number that comes with the lock is a fencing token. The lock service decides who may \
+                 write, but only the resource can enforce that decision. A resource that can’t compare \
+                 tokens, such as a printer, can’t be fenced. As in etcd, the tokens here are revision \
+                 numbers, so they aren’t consecutive.",
         now_try: "Try to lose an order now: pause clients, partition the network, or slow down a clock.",
         cues: LATE,
         ..scenario("refused", "Fencing tokens")
@@ -257,8 +263,9 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
                 say: |now| {
                     let [frozen, other] = both(now);
                     format!(
-                        "{other} now holds the lock and has read the file. At that moment, {frozen} \
-                            resumes and writes with its old token, {{{frozen}.token}}."
+                        "{other} now holds the lock and has read the file. At that moment, {frozen} resumes \
+                         and writes{}.",
+                        with_old_token(now, frozen)
                     )
                 },
             },
@@ -287,7 +294,8 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> Standing {
         [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
         [(_, one)] => format!("Only {one} believes that it holds the lock. No order has been lost."),
         [(_, one), ..] if !has_stale_copy(*one) => format!(
-            "The lease of {one} has expired, but that client has no write pending. Pause a client after it reads the file and before it writes."
+            "{one}’s lease has expired, but that client has no write pending. Pause a client after it \
+             reads the file and before it writes."
         ),
         [(_, one), ..]
             if tills(now)
@@ -299,7 +307,8 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> Standing {
         }
         [(_, one), (_, other), ..] => {
             format!(
-                "{one} and {other} both believe that they hold the lock. Let {other} write first, then {one}."
+                "{one} and {other} both believe that they hold the lock. Let {other} write first, and then \
+                 let {one} write."
             )
         }
     })
@@ -336,3 +345,17 @@ pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
         ),
     },
 ];
+
+/// Mentions a token only while fencing is on.
+fn with_token(now: &NowOf<'_, Lock>, token: impl std::fmt::Display) -> String {
+    let (Node::Lock(rules, _) | Node::File(rules, _) | Node::Till(rules, _)) = &now.world.node(FILE).process;
+    rules.with_token(token)
+}
+
+/// How a client that has lost its lease writes.
+fn with_old_token(now: &NowOf<'_, Lock>, client: NodeId) -> String {
+    match &now.world.node(FILE).process {
+        Node::File(rules, _) if rules.fencing => format!(" with its old token, {{{client}.token}}"),
+        _ => " its copy of the file".to_owned(),
+    }
+}

@@ -87,8 +87,8 @@ fn storage_facts(after: &File, change: &Change<Node>) -> Vec<Fact> {
 
 pub(super) fn scene(rules: Rules, moment: &Moment<'_, Lock>) -> Scene {
     Scene::new()
-        .with(Network::new().tier(CLIENTS.map(|id| client_card(moment, id))).cards_only())
-        .with(timeline(moment))
+        .with(Network::new().tier(CLIENTS.map(|id| client_card(rules, moment, id))).cards_only())
+        .with(timeline(rules, moment))
         .with(Network::new().tier([lock_card(moment), storage_card(rules, moment)]).cards_only())
         .conclusion(conclusion(moment))
 }
@@ -99,7 +99,7 @@ fn current_holder(world: &World<Node>) -> Option<(NodeId, Revision)> {
     holder(store).and_then(|(client, token, _)| Some((NodeId::read(client)?, token)))
 }
 
-fn client_card(moment: &Moment<'_, Lock>, id: NodeId) -> Card {
+fn client_card(rules: Rules, moment: &Moment<'_, Lock>, id: NodeId) -> Card {
     let Node::Till(_, client) = &moment.world.node(id).process else { return Card::node(id) };
     let is_holder = current_holder(moment.world).is_some_and(|(holder, _)| holder == id);
     let (badge, tone) = match client.phase {
@@ -108,10 +108,12 @@ fn client_card(moment: &Moment<'_, Lock>, id: NodeId) -> Card {
         Phase::Asks if is_holder => ("awaits the grant".to_owned(), Tone::Neutral),
         Phase::Rests => ("idle".to_owned(), Tone::Neutral),
         Phase::Asks => ("wants the lock".to_owned(), Tone::Neutral),
-        _ if current_holder(moment.world) == Some((id, client.token)) => {
-            (format!("holds token {}", client.token), Tone::Good)
-        }
-        _ => (format!("stale token {}", client.token), Tone::Warn),
+        _ if current_holder(moment.world) == Some((id, client.token)) => (
+            if rules.fencing { format!("holds token {}", client.token) } else { "holds the lock".to_owned() },
+            Tone::Good,
+        ),
+        _ if rules.fencing => (format!("stale token {}", client.token), Tone::Warn),
+        _ => ("lease expired".to_owned(), Tone::Warn),
     };
     let read = moment.log.facts_of(READ).rfind(|fact| fact.node == id);
     let read = read.filter(|fact| fact.number(0) == u64::from(client.token.0));
@@ -151,28 +153,28 @@ fn storage_card(rules: Rules, moment: &Moment<'_, Lock>) -> Card {
     }
 }
 
-fn timeline(moment: &Moment<'_, Lock>) -> Timeline {
+fn timeline(rules: Rules, moment: &Moment<'_, Lock>) -> Timeline {
     let log = &moment.log;
     let first_grant = log.facts_of(HOLDER).next().map_or(0, |fact| fact.at.0);
     let from = first_grant.saturating_sub(20).max(log.now().saturating_sub(SPAN * 9 / 10));
     let mut timeline = Timeline::new(from, from + SPAN)
         .pause_label("GC pause")
         .messages(|mark| mark.label.starts_with("write") || mark.label.starts_with("read"))
-        .track(client_track(moment, CLIENTS[0]))
-        .track(storage_track(moment))
-        .track(client_track(moment, CLIENTS[1]));
+        .track(client_track(rules, moment, CLIENTS[0]))
+        .track(storage_track(rules, moment))
+        .track(client_track(rules, moment, CLIENTS[1]));
     for fact in log.facts_of(EXPIRED) {
         timeline = timeline.span(fact.at.0, fact.at.0, Text::new("lease expires").tone(Tone::Bad));
     }
     with_network_faults(timeline, log)
 }
 
-fn client_track(moment: &Moment<'_, Lock>, id: NodeId) -> Track {
+fn client_track(rules: Rules, moment: &Moment<'_, Lock>, id: NodeId) -> Track {
     let (log, name) = (&moment.log, id.to_string());
     let expiry = log.now() + log.countdown(LOCK, TimerId(1)).map_or(0, |(left, _)| left);
     let mut track = Track::node(id, name.as_str());
     for lease in intervals(log.facts_of(HOLDER)).iter().filter(|lease| lease.fact.text == name) {
-        let label = Text::new(format!("token {}", lease.fact.number(0))).tone(Tone::Good);
+        let label = Text::new(token_or(rules, lease.fact, "lease")).tone(Tone::Good);
         track = track.bar(lease.from, lease.to.unwrap_or(expiry), label);
     }
     // A check is only worth a label if the lease then expired, or already had.
@@ -191,15 +193,15 @@ fn client_track(moment: &Moment<'_, Lock>, id: NodeId) -> Track {
     track
 }
 
-fn storage_track(moment: &Moment<'_, Lock>) -> Track {
+fn storage_track(rules: Rules, moment: &Moment<'_, Lock>) -> Track {
     let log = &moment.log;
     let track = Track::node(FILE, FILE.to_string());
     let rejected =
         log.facts_of(REJECTED).map(|fact| (fact, format!("token {} rejected", fact.number(0)), Tone::Bad));
     // `Tone::Bad` would draw a cross, but this write succeeded.
-    let erased = log
-        .facts_of(ERASED)
-        .map(|fact| (fact, format!("token {} accepted, erases {}", fact.number(0), fact.text), Tone::Warn));
+    let erased = log.facts_of(ERASED).map(|fact| {
+        (fact, format!("{} accepted, erases {}", token_or(rules, fact, "write"), fact.text), Tone::Warn)
+    });
     rejected
         .chain(erased)
         .fold(track, |track, (fact, label, tone)| track.mark(fact.at.0, Text::new(label).tone(tone)))
@@ -222,4 +224,9 @@ fn conclusion(moment: &Moment<'_, Lock>) -> Text {
     } else {
         Text::muted("Each bar is a lease on the lock")
     }
+}
+
+/// The token that a fact records, or `plain` while fencing is off and tokens play no part.
+fn token_or(rules: Rules, fact: &Fact, plain: &str) -> String {
+    if rules.fencing { format!("token {}", fact.number(0)) } else { plain.to_owned() }
 }

@@ -72,3 +72,17 @@ fn the_scene_shows_the_cause_and_the_outcome() {
         );
     }
 }
+
+#[test]
+fn tokens_are_mentioned_only_while_fencing_is_on() {
+    for (scenario, has_fencing) in [("frozen", false), ("looked", false), ("refused", true)] {
+        let mut run = open(scenario, 0, &[]);
+        let mut html = crate::view::Html::new();
+        while run.is_guided() && run.forward() {
+            run.picture(run.now().0 * 1_000, None, false, &mut html);
+        }
+        let mut text = html.into_string();
+        text.extend(run.records().iter().filter_map(|record| record.note.as_deref()));
+        assert_eq!(text.contains("token"), has_fencing, "{scenario}");
+    }
+}

@@ -41,7 +41,8 @@ options! {
         nodes: u8 = OptionSpec::integer("nodes", (3, 7, 3), "number of servers"),
         adopt: bool = OptionSpec::rule(
             "adopt",
-            "a proposer adopts the value with the highest ballot among the promises that it receives (§2.2, P2c)",
+            "a proposer adopts the highest-ballot value that the acceptors report in their promises (§2.2, \
+             P2c)",
         ),
         promise: bool = OptionSpec::rule(
             "promise",

@@ -149,7 +149,7 @@ impl Node {
         let ballot = Ballot { round, proposer: out.id() };
         let (promises, votes) = (BTreeSet::new(), BTreeSet::new());
         self.attempt = Some(Attempt { ballot, value, highest: None, promises, votes });
-        explain!(out, "wants {} and sends a prepare request for ballot {ballot}", name(value));
+        explain!(out, "intends to propose {} and sends a prepare request for ballot {ballot}", name(value));
         out.broadcast(&Message::Prepare(ballot));
         self.try_again_later(out);
     }

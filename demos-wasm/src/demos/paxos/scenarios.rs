@@ -47,8 +47,8 @@ fn which_value(now: &NowOf<'_, Paxos>, _: &[Record], _: Choice) -> Judgement {
         Some((ballot, _)) => Judgement::answer(
             1,
             format!(
-                "A majority accepted Ben in ballot {ballot}. None of the promises for that ballot reported \
-                 Ann."
+                "A majority accepted Ben in ballot {ballot}. None of the promises for that ballot \
+                 mentioned Ann."
             ),
         ),
         None => Judgement { right: None, because: "No value has been chosen yet.".to_owned() },
@@ -84,7 +84,7 @@ pub(super) const MISSIONS: &[MissionOf<Paxos>] = &[
             None => {
                 let count = |value| now.world.ids().filter(|&id| accepted(now, id) == Some(value)).count();
                 Standing::Open(format!(
-                    "Acceptors with Ann: {}. Acceptors with Ben: {}. Propose Ben at any server.",
+                    "Ann has been accepted by {} of the acceptors, and Ben by {}. Propose Ben at any server.",
                     count('a'),
                     count('b')
                 ))
@@ -112,8 +112,8 @@ const ENDLESS_DUEL: MissionOf<Paxos> = Mission {
         };
         if let Some((ballot, value)) = now.ghost.chosen().first() {
             Standing::Open(format!(
-                "Too late: {} was chosen in ballot {ballot}. Undo, and propose before the accept \
-                 requests arrive.",
+                "Too late: {} was chosen in ballot {ballot}. Select Undo, and make a competing proposal \
+                 before the accept requests arrive.",
                 name(*value)
             ))
         } else if past.iter().any(is_fault) {
@@ -171,8 +171,8 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
             when: |now| accepted(now, S1).is_some(),
             act: |_| Vec::new(),
             say: |_| {
-                "A majority of acceptors have promised, and none had accepted a value. In phase 2, S1 may \
-                 therefore propose its own value."
+                "A majority of acceptors have promised, and none of them has accepted a value. In phase 2, \
+                 S1 may therefore propose its own value."
                     .to_owned()
             },
         },
@@ -194,25 +194,31 @@ const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "S3 needs promises from a majority, and every majority includes an acceptor that accepted Ann. \
              That acceptor reports the value, and S3 must propose Ann too.",
-    now_try: "Turn off the adopt rule and replay the run.",
+    now_try: "Turn off the “adopt” rule and replay the run.",
     opening: all_started,
     cues: &[
         A_IS_CHOSEN,
         Cue {
             when: quiet,
             act: |_| vec![propose(S3, "b")],
-            say: |_| "Ann is chosen, but S3 wants Ben. It starts phase 1 with a higher ballot.".to_owned(),
+            say: |_| {
+                "Ann is chosen, but S3 wants to propose Ben, so it starts phase 1 with a higher ballot."
+                    .to_owned()
+            },
         },
         Cue {
             when: quiet,
             act: |_| Vec::new(),
             say: |now| match now.ghost.two_values() {
                 None => {
-                    "The promises reported Ann, so S3 had to propose Ann instead of Ben. The chosen value \
-                     did not change."
+                    "The promises reported that Ann had been accepted, so S3 had to propose Ann instead of \
+                     Ben. The chosen value did not change."
                         .to_owned()
                 }
-                Some(both) => format!("S3 proposed Ben even though the promises reported Ann: {both}."),
+                Some(both) => format!(
+                    "S3 proposed Ben even though the promises reported that Ann had been \
+                                       accepted: {both}."
+                ),
             },
         },
     ],
@@ -222,13 +228,13 @@ const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
 const MINORITY: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "accepted-by-one",
-        text: "S1 crashes when it is the only server that has accepted Ann. Then S2 proposes Ben. Which \
+        text: "S1 crashes while it is the only server that has accepted Ann. Then S2 proposes Ben. Which \
                value is chosen?",
         choices: Choices::Answers(&["Ann", "Ben", "Both"]),
         judge: which_value,
     }],
-    answer: "Only a minority accepted Ann, so Ann was never chosen, and none of the promises that S2 \
-             receives report that value. When S1 restarts and retries, it must adopt Ben.",
+    answer: "Only a minority accepted Ann, so Ann was never chosen. None of the promises that S2 receives \
+             mentions Ann. When S1 restarts and retries, it must adopt Ben.",
     now_try: "Replay the run, and restart S1 before S2 sends its prepare requests.",
     opening: all_started,
     cues: &[
@@ -259,7 +265,9 @@ const MINORITY: ScenarioOf<Paxos> = Scenario {
             when: |now| quiet(now) && now.world.node(S1).process.requested().is_none(),
             act: |_| Vec::new(),
             say: |now| match now.ghost.two_values() {
-                None => "Ben was accepted in a higher ballot than Ann, so S1 had to adopt Ben.".to_owned(),
+                None => {
+                    "Ben was accepted in a higher ballot than Ann was, so S1 had to adopt Ben.".to_owned()
+                }
                 Some(both) => format!("Agreement is violated: {both}."),
             },
         },
@@ -298,15 +306,15 @@ fn has_yielded(now: &NowOf<'_, Paxos>, id: NodeId) -> bool {
 const DUEL: ScenarioOf<Paxos> = Scenario {
     questions: &[Question {
         id: "who-wins",
-        text: "S1 wants Ann, and S3 wants Ben. Each starts a higher ballot as soon as it sees the other’s. \
-               Which one succeeds?",
+        text: "S1 proposes Ann, and S3 proposes Ben. Each starts a higher ballot as soon as it sees its \
+               rival’s ballot. Which proposer succeeds?",
         choices: Choices::Answers(&["S1", "S3", "Neither, as long as this continues"]),
         judge: |now, _, _| match now.ghost.chosen().first() {
             // The third one who asked was S1; who came after it was left alone.
             Some((ballot, value)) if *ballot <= (Ballot { round: 3, proposer: S1 }) => Judgement::answer(
                 usize::from(*value == 'b'),
                 format!(
-                    "A majority accepted {} before the next prepare request could preempt it.",
+                    "A majority accepted {} before the next prepare request could preempt that ballot.",
                     name(*value)
                 ),
             ),
@@ -320,9 +328,9 @@ const DUEL: ScenarioOf<Paxos> = Scenario {
             None => Judgement::answer(2, "No value has been chosen yet."),
         },
     }],
-    answer: "This is a livelock, and it needs no crash. Paxos never chooses two values, but it cannot \
-             guarantee that it chooses one (Fischer, Lynch, and Paterson, 1985). In practice, random retry \
-             delays end the contest quickly.",
+    answer: "This is a livelock, and it can happen without any crash. Paxos never chooses two values, but \
+             it cannot guarantee that a value is ever chosen (Fischer, Lynch, and Paterson, 1985). In \
+             practice, random retry delays end the contest quickly.",
     now_try: "Continue the livelock yourself: propose at S1 and S3 in turn, each time before the accept \
               requests arrive.",
     opening: all_started,

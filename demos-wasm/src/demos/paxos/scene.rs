@@ -62,7 +62,7 @@ pub(super) fn scene(moment: &Moment<'_, Paxos>) -> Scene {
     let tallies = tallies(moment);
     let heading = ["ballot", "promises", "value", "accepted by", "result"].map(Text::muted);
     let key = tallies.last().map(|Tally { ballot, .. }| {
-        format!("ballot {ballot} is round {} of {}", ballot.round, ballot.proposer)
+        format!("ballot {ballot} means round {}, {}", ballot.round, ballot.proposer)
     });
     let mut table = Card::titled("Proposals").badge(key.unwrap_or_default()).min_height(126).columns(heading);
     // The reason for the latest change of value is shown while a row is free.
@@ -175,7 +175,7 @@ fn conclusion(votes: &Votes, tallies: &[Tally<'_>]) -> Text {
     if let Some(tally) = tallies.last().filter(|tally| tally.requested != tally.proposed) {
         let (proposer, requested, proposed) =
             (tally.ballot.proposer, name(tally.requested), name(tally.proposed));
-        return Text::new(format!("{proposer} wanted {requested}, but a promise reported {proposed}."));
+        return Text::new(format!("{proposer} set out to propose {requested} but had to adopt {proposed}."));
     }
     match votes.chosen().first() {
         Some((ballot, value)) => {

@@ -103,8 +103,8 @@ fn the_duel_is_one_with_every_seed() {
 #[test]
 fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
     for (settings, expected) in [
-        ("second-value", ["Ben → Ann", "chosen: Ann", "Server 3 wanted Ben, but a promise reported Ann"]),
-        ("second-value", ["already accepted Ann", "overrides Ben", "ballot 2.3 is round 2"]),
+        ("second-value", ["Ben → Ann", "chosen: Ann", "set out to propose Ben but had to adopt Ann"]),
+        ("second-value", ["already accepted Ann", "overrides Ben", "ballot 2.3 means round 2"]),
         ("second-value;adopt=false", ["Ann was chosen in ballot 1.1", "Ben in ballot 2.3", "Ben @ 2.3"]),
         ("minority", ["crashed", "Ann → Ben", "chosen: Ben"]),
         ("minority;nodes=5", ["crashed", "Ann → Ben", "1 of 5"]),

@@ -183,7 +183,7 @@ impl Server {
             self.become_follower(None, out);
             self.await_leader(out);
         } else {
-            explain!(routine, out, "denies {from} its vote: {}", self.objection(term, last));
+            explain!(routine, out, "refuses to vote for {from}: {}", self.objection(term, last));
         }
         out.send(from, Message::Vote { term: self.term(), granted });
     }
@@ -205,7 +205,7 @@ impl Server {
             && !self.log().is_at_most_as_up_to_date_as(last_term, last_index);
         match self.persistent.voted_for {
             _ if term < self.term() => self.is_over(term),
-            _ if is_behind => "its own log is more up to date".to_owned(),
+            _ if is_behind => "the candidate’s log is less up to date".to_owned(),
             Some(other) if other != self.id => format!("it has already voted for {other} in term {term}"),
             Some(_) | None => format!("it has already voted for itself in term {term}"),
         }
@@ -219,7 +219,12 @@ impl Server {
             && let Role::Candidate { votes } = &mut self.role
         {
             *votes = votes.with(from);
-            explain!(routine, out, "receives a vote from {from} and now has {} of {all}", votes.count());
+            explain!(
+                routine,
+                out,
+                "receives a vote from {from} and now has {} of {all} votes",
+                votes.count()
+            );
             self.count_votes(out);
         } else {
             explain!(routine, out, "ignores a late vote from {from}");
@@ -240,11 +245,11 @@ impl Server {
             explain!(routine, out, "grants {from} a pre-vote");
         } else {
             let why = if self.hears_leader() {
-                "it has recently heard from a leader"
+                "a leader has been in contact recently"
             } else if term < self.term() {
-                "it is in a later term"
+                "the candidate’s term is stale"
             } else {
-                "its own log is more up to date"
+                "the candidate’s log is less up to date"
             };
             explain!(routine, out, "denies {from} a pre-vote: {why}");
         }
@@ -259,7 +264,12 @@ impl Server {
             && let Role::PreCandidate { votes } = &mut self.role
         {
             *votes = votes.with(from);
-            explain!(routine, out, "receives a pre-vote from {from} and now has {} of {all}", votes.count());
+            explain!(
+                routine,
+                out,
+                "receives a pre-vote from {from} and now has {} of {all} pre-votes",
+                votes.count()
+            );
             self.count_votes(out);
         } else {
             explain!(routine, out, "ignores a late pre-vote from {from}");

@@ -384,7 +384,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
             Action::Crash(id) if !id.is_client() => {
                 format!("{id} crashes. Its term, vote, and log survive on disk.")
             }
-            Action::Wipe(id) => format!("The disk of {id} is wiped, including its term, vote, and log."),
+            Action::Wipe(id) => format!("{id}’s disk is wiped, which erases its term, vote, and log."),
             _ => narration::sentence(action, change, Self::tell),
         }
     }

@@ -83,8 +83,8 @@ pub(super) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
         }
         Breach::Overwritten { leader } => format!("{leader} overwrote its own log while it was the leader"),
         Breach::Mismatch { one, other, index } => format!(
-            "{one} and {other} have an entry with the same index and term, but differ at the earlier index \
-             {index}"
+            "{one} and {other} have an entry with the same index and term, but their logs differ at the \
+             earlier index {index}"
         ),
         Breach::Incomplete { leader, index } => {
             let missing = ghost.committed().get(index.previous().0 as usize).map(|it| it.entry);

@@ -128,11 +128,11 @@ impl fmt::Display for Refusal {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
             Self::ChangeUnderWay => "the previous membership change is not committed yet",
-            Self::NothingCommittedInTerm => "it has not yet committed an entry from its own term",
+            Self::NothingCommittedInTerm => "a new leader must first commit an entry from its own term",
             Self::NotCaughtUp => "the learner has not caught up",
             Self::MoreThanOneVoter => "the change affects more than one voter",
             Self::NoSuchChange => "the change has no effect or would leave no voters",
-            Self::HandingOver => "it is transferring leadership",
+            Self::HandingOver => "a leadership transfer is in progress",
         })
     }
 }

@@ -35,12 +35,13 @@ pub(super) const SPREAD: OptionSpec = measure(
     "spread",
     (0, 1_000, 150),
     "ms",
-    "random time added to each election timeout; 0 makes all timeouts equal",
+    "maximum random time added to each election timeout; 0 makes all timeouts equal",
 );
 pub(super) const HEARTBEAT: OptionSpec = measure("heartbeat", (10, 500, 50), "ms", "heartbeat interval");
 pub(super) const LATENCY: OptionSpec =
     measure("latency", (1, 200, 10), "ms", "minimum one-way network delay");
-pub(super) const JITTER: OptionSpec = measure("jitter", (0, 200, 10), "ms", "random extra network delay");
+pub(super) const JITTER: OptionSpec =
+    measure("jitter", (0, 200, 10), "ms", "maximum random extra network delay");
 pub(super) const LOSS: OptionSpec = measure("loss", (0, 90, 0), "%", "message loss rate");
 pub(super) const PRE_VOTE: OptionSpec = addition(
     "pre-vote",
@@ -51,7 +52,7 @@ pub(super) const CHECK_QUORUM: OptionSpec = addition(
     "with CheckQuorum, a leader steps down when it loses contact with a majority (dissertation §6.2)",
 );
 pub(super) const NO_OP: OptionSpec =
-    addition("no-op", "a new leader appends a no-op entry (§8); always on for index and lease reads");
+    addition("no-op", "a new leader appends a no-op entry (§8); always on for ReadIndex and lease reads");
 pub(super) const ONE_VOTE: OptionSpec =
     OptionSpec::rule("one-vote", "a server votes at most once per term (§5.2)");
 pub(super) const VOTE_DURABLE: OptionSpec = OptionSpec::rule(
@@ -60,7 +61,7 @@ pub(super) const VOTE_DURABLE: OptionSpec = OptionSpec::rule(
 );
 pub(super) const UP_TO_DATE: OptionSpec = OptionSpec::rule(
     "up-to-date",
-    "a server denies its vote to a candidate whose log is less up to date (§5.4.1)",
+    "a server denies its vote to a candidate whose log is less up to date than its own (§5.4.1)",
 );
 pub(super) const CONSISTENCY: OptionSpec = OptionSpec::rule(
     "consistency-check",
@@ -68,7 +69,7 @@ pub(super) const CONSISTENCY: OptionSpec = OptionSpec::rule(
 );
 pub(super) const COMMIT_RULE: OptionSpec = OptionSpec::rule(
     "commit-rule",
-    "a leader counts replicas to commit an entry only if the entry is from its own term (§5.4.2)",
+    "a leader commits an entry by counting replicas only if the entry is from the current term (§5.4.2)",
 );
 pub(super) const CONFIRMATION: OptionSpec = OptionSpec::rule(
     "read-confirmation",
@@ -92,7 +93,7 @@ pub(super) const NODES: OptionSpec = OptionSpec::integer("nodes", (3, 7, 5), "nu
 pub(super) const LOG_NODES: OptionSpec = OptionSpec::integer(NODES.name, (3, 7, 3), NODES.summary);
 pub(super) const MEMBERSHIP_NODES: OptionSpec =
     OptionSpec { summary: "number of servers, including non-members", ..NODES };
-pub(super) const CLIENTS: OptionSpec = OptionSpec::integer("clients", (1, 3, 2), "clients");
+pub(super) const CLIENTS: OptionSpec = OptionSpec::integer("clients", (1, 3, 2), "number of clients");
 pub(super) const START: OptionSpec = OptionSpec::choice("start", Start::NAMES, "initial logs");
 pub(super) const READS: OptionSpec = OptionSpec::choice(
     "reads",

@@ -127,7 +127,7 @@ impl Server {
             explain!(
                 routine,
                 out,
-                "{word} the AppendEntries from {from} {because} their logs do not match at index \
+                "{word} the AppendEntries request from {from} {because} their logs do not match at index \
                  {prev_log_index}"
             );
             if refuses {
@@ -189,7 +189,7 @@ impl Server {
                 if index == LogIndex(0) {
                     explain!(routine, out, "receives a heartbeat response from {from}");
                 } else {
-                    explain!(routine, out, "learns that the log of {from} matches up to index {index}");
+                    explain!(routine, out, "learns that {from}’s log matches its own through index {index}");
                 }
                 follower.match_index = follower.match_index.max(index);
                 follower.next_index = follower.next_index.max(follower.match_index.next());
@@ -202,11 +202,7 @@ impl Server {
                 let shared = term.and_then(|term| log.last_of_term(term, follower.next_index.previous()));
                 let back = shared.map_or(first_index, LogIndex::next).max(follower.match_index.next());
                 if back < follower.next_index {
-                    explain!(
-                        routine,
-                        out,
-                        "backs up to index {back} for {from} and resends the entries from there"
-                    );
+                    explain!(routine, out, "resends its entries to {from}, starting at index {back}");
                     follower.next_index = back;
                     self.replicate_to(from, out);
                 }

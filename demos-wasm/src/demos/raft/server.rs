@@ -218,7 +218,7 @@ impl Server {
                 if self.disregards(&message) {
                     let why =
                         if self.is_leader() { "is the leader" } else { "has recently heard from a leader" };
-                    return explain!(routine, out, "ignores the vote request from {from} because it {why}");
+                    return explain!(routine, out, "{why}, so it ignores the vote request from {from}");
                 }
                 if message.term() > self.term() && !self.only_refuses(&message) {
                     self.enter_term(from, message.term(), out);

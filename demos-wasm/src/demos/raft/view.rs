@@ -56,7 +56,11 @@ fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     let commit_index = if is_up { server.commit_index } else { LogIndex(0) };
     NodeView::new(look, &caption)
         .inside(format!("term {}", disk.current_term))
-        .meaning(if is_up { format!("{spoken}, {disk}, {commit_index} committed") } else { disk.to_string() })
+        .meaning(if is_up {
+            format!("{spoken}, {disk}, commit index {commit_index}")
+        } else {
+            disk.to_string()
+        })
         .stores("term", disk.current_term)
         .stores("vote", disk.voted_for.map_or("none".to_owned(), |chosen| chosen.to_string()))
         .logs(log(disk, commit_index))
@@ -189,7 +193,10 @@ pub(super) fn message(message: &Message) -> MessageView {
             format!("an acknowledgment of entries up to index {index}, in term {term}"),
         ),
         Message::Appended { term, agreement: Agreement::Conflicts { first_index, .. }, .. } => {
-            let words = format!("a rejected AppendEntries in term {term}; retry from index {first_index}");
+            let words = format!(
+                "a rejection of AppendEntries in term {term}; the leader should retry from \
+                                 index {first_index}"
+            );
             (MessageView::refuses("rejected"), words)
         }
         Message::TimeoutNow { term } => (

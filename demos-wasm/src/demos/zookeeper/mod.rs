@@ -87,7 +87,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 3] = [
                 .into_iter()
                 .find(|place| place.value.as_ref().is_some_and(|owner| !owners.contains(owner)))?;
             Some(format!(
-                "the session of {} has expired, but {} is still in the queue",
+                "{}’s session has expired, but {} is still in the queue",
                 left.value.as_ref()?,
                 znode(&left.key)
             ))
@@ -102,9 +102,10 @@ impl Demo for ZooKeeper {
     const INFO: Info = Info {
         id: "zookeeper",
         title: "ZooKeeper: a queue for a lock",
-        summary: "Crash the lock holder or a waiting client, and see which clients wake up. The ensemble is drawn as one server, and the \
-                  session timeout is shortened to 800 ms. These clients stop using the lock when they are disconnected; your own code \
-                  must do the same, because ZooKeeper won’t stop it.",
+        summary: "Crash the lock holder or a waiting client, and see which clients wake up. The ensemble \
+                  is drawn as one server, and the session timeout is shortened to 800 ms. These clients \
+                  stop using the lock when they are disconnected; your own code must do the same, because \
+                  ZooKeeper doesn’t enforce this.",
         source: "Hunt, Konar, Junqueira and Reed, ZooKeeper, USENIX ATC 2010, §2.4",
     };
     const VERSION: u32 = 3;

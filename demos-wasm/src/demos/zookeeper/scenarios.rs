@@ -95,7 +95,7 @@ const NEXT: ScenarioOf<ZooKeeper> = Scenario {
     )],
     answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the znode \
              just ahead of its own. A release therefore wakes exactly one client, the next in line.",
-    now_try: "Turn off the rule “predecessor” and count again.",
+    now_try: "Turn off the “predecessor” rule and count again.",
     opening: is_held,
     cues: &[QUEUED, RELEASED, HANDED_OVER],
     ..Scenario::new("next", "Releasing the lock")
@@ -108,7 +108,7 @@ const HERD: ScenarioOf<ZooKeeper> = Scenario {
     )],
     answer: "If every client watches the whole queue, every change wakes them all, although only one can get the lock. With a thousand \
              clients, that means a thousand notifications and a thousand reads. This is called a thundering herd.",
-    now_try: "Add more clients with the option “tills”.",
+    now_try: "Add more clients with the “tills” option.",
     options: &[Options::predecessor.off()],
     opening: is_held,
     cues: &[QUEUED, RELEASED, HANDED_OVER],
@@ -118,8 +118,8 @@ const HERD: ScenarioOf<ZooKeeper> = Scenario {
 const HOLDER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
     questions: &[Question {
         id: "what-becomes",
-        text: "The client that holds the lock crashes before it can release it. What happens to the lock?",
-        choices: Choices::Answers(&["The next client gets it after a delay", "It stays locked forever"]),
+        text: "A client crashes while it holds the lock. What happens to the lock?",
+        choices: Choices::Answers(&["The next client gets it after a delay", "No other client ever gets it"]),
         judge: |now, _, _| match holders(now.world)[..] {
             [] => Judgement::answer(
                 1,
@@ -170,13 +170,13 @@ const WAITER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
         judge: |now, _, _| match now.ghost.in_vain {
             Some(id) => Judgement::answer(
                 1,
-                format!("The crashed client’s znode was deleted, which fired the watch of {id}."),
+                format!("The crashed client’s znode was deleted, which fired {id}’s watch."),
             ),
             None => Judgement::answer(0, "No watch fired for the crashed client’s znode."),
         },
     }],
-    answer: "A notification doesn’t mean that the lock is free. A client that wakes up must list the queue again, and may take the lock \
-             only if its own znode is now the lowest.",
+    answer: "A notification doesn’t mean that the lock is free. A client that wakes up must list the queue \
+             again, and may take the lock only if its own znode now has the lowest number.",
     now_try: "Restart the crashed client. Where in the queue does it end up?",
     options: &[Options::tills.is(5)],
     opening: is_held,
@@ -197,7 +197,10 @@ const WAITER_CRASHES: ScenarioOf<ZooKeeper> = Scenario {
             act: |_| Vec::new(),
             say: |now| match now.ghost.in_vain {
                 Some(id) => {
-                    format!("{id} was woken, found that its znode is not the lowest, and is waiting again.")
+                    format!(
+                        "{id} was woken, found that another znode is still ahead of its own, and is \
+                             waiting again."
+                    )
                 }
                 None => "No client was woken without getting the lock.".to_owned(),
             },
@@ -262,9 +265,10 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
             },
             (_, 0) => Standing::Open("No client has been woken yet.".to_owned()),
             (_, 1) => Standing::Open("The last deletion didn’t hand over the lock.".to_owned()),
-            (_, most) => {
-                Standing::Open(format!("{most} clients were woken at once. What else could they watch?"))
-            }
+            (_, most) => Standing::Open(format!(
+                "{most} clients were woken at once. What could they watch instead \
+                                        of the whole queue?"
+            )),
         },
         solution: Solution::Run("seed=0;predecessor=true"),
     },

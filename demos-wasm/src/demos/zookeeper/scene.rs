@@ -50,9 +50,9 @@ fn conclusion(moment: &Moment<'_, ZooKeeper>) -> Text {
         }
         (_, Some(Deletion { woken, .. })) => {
             let tone = if woken.len() > 1 { Tone::Bad } else { Tone::Good };
-            Text::new(format!("clients woken by the last deletion: {}", woken.len())).tone(tone)
+            Text::new(format!("Clients woken by the last deletion: {}", woken.len())).tone(tone)
         }
-        (_, None) => Text::muted("the lowest number holds the lock"),
+        (_, None) => Text::muted("The owner of the first znode holds the lock"),
     }
 }
 
@@ -76,8 +76,7 @@ fn client(moment: &Moment<'_, ZooKeeper>, id: NodeId, is_narrow: bool) -> Card {
             card
         };
     }
-    let (words, tone) =
-        if is_valid { (status(client), Tone::Good) } else { ("thinks it holds it", Tone::Bad) };
+    let (words, tone) = if is_valid { (status(client), Tone::Good) } else { ("stale holder", Tone::Bad) };
     card.text(Text::new(words).tone(tone).bold()).tone(tone).button(LEAVE, "Unlock")
 }
 
@@ -114,7 +113,7 @@ fn queue(moment: &Moment<'_, ZooKeeper>, server: &Server) -> Diagram {
     diagram.item(
         (WIDTH / 2, 10),
         None,
-        Item::new(Text::new(format!("queue under {QUEUE}, one znode per client: {count}")).bold()),
+        Item::new(Text::new(format!("znodes in the {QUEUE} queue: {count}")).bold()),
     );
     let first = slots.iter().position(|slot| !slot.is_deleted);
     for (index, slot) in slots.iter().enumerate() {
@@ -181,7 +180,7 @@ fn watch(diagram: &mut Diagram, from: &Slot<'_>, target: Option<&Slot<'_>>, has_
 
 fn describe(server: &Server, slots: &[Slot<'_>]) -> String {
     let entry = |slot: &Slot<'_>| {
-        let owner = slot.owner.map(|id| format!(" of {id}")).unwrap_or_default();
+        let owner = slot.owner.map(|id| format!(", owned by {id}")).unwrap_or_default();
         let state = match server.watched_by(slot.path) {
             _ if slot.is_deleted => ", deleted".to_owned(),
             Some(QUEUE) => ", watching the whole queue".to_owned(),

@@ -46,7 +46,7 @@ options! {
         watch: Watch = OptionSpec::choice(
             "watch",
             Watch::NAMES,
-            "whether a watch fires once or on every change (available since ZooKeeper 3.6)",
+            "whether a watch fires once or on every change (persistent watches require ZooKeeper 3.6)",
         ),
     }
 }
@@ -93,9 +93,10 @@ impl Demo for ZooKeeperReads {
     const INFO: Info = Info {
         id: "zookeeper-reads",
         title: "ZooKeeper: reading from a follower",
-        summary: "Let a follower fall behind, read from it, and use sync to get the latest price. The second follower, which completes \
-                  the leader’s quorum, is not drawn. A real follower stops serving clients once it loses the leader; this one continues, \
-                  and its sessions never expire.",
+        summary: "Let a follower fall behind, read from it, and use sync to get the latest price. The \
+                  second follower, which completes the leader’s quorum, is not drawn. A real follower \
+                  stops serving clients once it loses contact with the leader; this one continues, and its \
+                  sessions never expire.",
         source: "Hunt, Konar, Junqueira and Reed, ZooKeeper, USENIX ATC 2010, §2.3 and §4.4",
     };
     const VERSION: u32 = 3;

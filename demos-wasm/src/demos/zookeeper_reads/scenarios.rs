@@ -5,7 +5,7 @@ use super::truth::latest;
 use super::{Options, RAISE, READ, SYNC, ZooKeeperReads};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
-use crate::sim::{Intervention, Trouble};
+use crate::sim::{Intervention, Links, Trouble};
 
 /// Milliseconds after which a cue stops waiting for its condition.
 const LONG: u64 = 1_500;
@@ -51,8 +51,8 @@ pub(super) const ALL: &[ScenarioOf<ZooKeeperReads>] = &[STALE, SYNCED, TWICE];
 const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
     questions: &[Question {
         id: "which-price",
-        text: "The admin raises the price from €10 to €11, and the leader acknowledges the write. Afterward, the shop reads the price from a \
-               follower. Can it still get €10?",
+        text: "The admin raises the price from €10 to €11, and the leader acknowledges the write. \
+               Afterward, the shop reads the price from a follower. Can the shop still get €10?",
         choices: Choices::Answers(&["No, the write is committed", "Yes"]),
         judge: |now, _, _| match now.ghost.old {
             Some((read, _)) => Judgement::answer(
@@ -75,7 +75,8 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
             act: |_| vec![Intervention::Request(SHOP, READ)],
             say: |_| {
                 format!(
-                    "The leader has committed €{{{LEADER}.price}} and acknowledged it. Now the shop reads from the follower."
+                    "The leader has committed €{{{LEADER}.price}} and acknowledged the write. Now the shop \
+                     reads from the follower."
                 )
             },
         },
@@ -110,9 +111,10 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
             ),
         },
     }],
-    answer: "A sync makes the follower catch up with the leader, at the cost of a round trip. It is not a quorum operation, so in a real \
-             ensemble a read can still be stale in the rare case that the leader has just been replaced.",
-    now_try: "Turn off the rule “sync” and replay.",
+    answer: "A sync makes the follower catch up with the leader, at the cost of a round trip. A sync is \
+             not a quorum operation, so in a real ensemble a read can still be stale in the rare case that \
+             the leader has just been replaced.",
+    now_try: "Turn off the “sync” rule and replay.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -150,7 +152,8 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
             ),
             None => Judgement::answer(
                 0,
-                "In this run, the shop read the first price just before the second arrived. That is not guaranteed.",
+                "In this run, the shop read the first new price just before the second write arrived. That \
+                 is not guaranteed.",
             ),
         },
     }],
@@ -194,14 +197,14 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
     Mission {
         start: Scenario { opening: is_ready, ..Scenario::new("read-an-old-price", "Read a stale price") },
         task: "Make the shop read the old price after the leader has acknowledged a new one.",
-        standing: |now, _, _| match now.ghost.old {
+        standing: |now, links, _| match now.ghost.old {
             Some((read, acknowledged)) => Standing::Done {
                 because: format!(
                     "The shop read the price at zxid {read} after zxid {acknowledged} had been acknowledged."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
-            None => Standing::Open(stale_read_hint(now).to_owned()),
+            None => Standing::Open(stale_read_hint(now, links).to_owned()),
         },
         solution: Solution::Run("seed=0;do=7.50.x1-2,w3-raise,11.95.w4-read"),
     },
@@ -240,22 +243,25 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         solution: Solution::Nobody(
             "The follower completes a sync only after it has caught up with the leader. If the leader is \
              unreachable, the shop gets no response. In a real ensemble, a leader change can make such a \
-             read stale, but this model has none.",
+             read stale, but the leader never changes in this model.",
         ),
     },
 ];
 
 /// Why no read has been stale so far.
-fn stale_read_hint(now: &NowOf<'_, ZooKeeperReads>) -> &'static str {
+fn stale_read_hint(now: &NowOf<'_, ZooKeeperReads>, links: &Links) -> &'static str {
     let Node::Office(writes, acknowledged) = now.world.node(OFFICE).process else { return "" };
     let applied = now.world.node(FOLLOWER).process.server().map_or(0, |follower| follower.zxid());
-    if writes == 0 {
-        "The price hasn’t changed yet."
+    if !links.get(SHOP, FOLLOWER).up || !links.get(OFFICE, LEADER).up {
+        "The partition also cuts off a client from its server. Select Heal, and cut only the link between \
+         the leader and the follower."
     } else if applied < acknowledged {
-        "The follower hasn’t applied an acknowledged write yet. Read now."
+        "A write has been acknowledged, but the follower hasn’t applied it. Select “Read” on the shop now."
     } else if acknowledged < writes {
         "The write hasn’t been acknowledged yet, so it is too early to read."
+    } else if links.get(LEADER, FOLLOWER).up {
+        "The follower is up to date. Select the link between the leader and the follower, and cut it."
     } else {
-        "The follower has caught up, so it is too late to read. Keep the next write from reaching the follower."
+        "New writes can’t reach the follower. Select “Raise the price” on the admin."
     }
 }

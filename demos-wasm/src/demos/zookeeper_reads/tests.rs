@@ -102,3 +102,18 @@ fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<ZooKeeperReads>("synced", &["sync up to zxid 1", "read €11"]);
     assert_final_scene::<ZooKeeperReads>("twice", &["never seen", "read €12"]);
 }
+
+#[test]
+fn the_hints_lead_from_an_isolated_follower_to_a_stale_read() {
+    crate::parts::testing::follow_hints(
+        "zookeeper-reads",
+        "read-an-old-price",
+        &[
+            ("The follower is up to date", &["tool:cut", "select:2"]),
+            ("Select Heal", &["heal"]),
+            ("Select the link", &["link:1:2", "cut-both:1:2"]),
+            ("Select “Raise the price”", &["request:3:raise"]),
+            ("Select “Read”", &["request:4:read"]),
+        ],
+    );
+}

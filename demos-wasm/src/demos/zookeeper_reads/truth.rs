@@ -29,7 +29,7 @@ pub(super) fn lag(world: &World<Node>) -> Option<String> {
     let read = world.node(SHOP).process.shop()?.seen.last().map(|(zxid, _)| *zxid);
     (read != Some(writes) || latest(world) != writes).then(|| {
         format!(
-            "of {writes} writes, the leader has {} and the shop has seen {}",
+            "the leader has {} of {writes} writes, and the shop has seen {}",
             latest(world),
             read.unwrap_or(0)
         )

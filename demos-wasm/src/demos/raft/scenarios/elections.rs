@@ -90,14 +90,17 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
                 let place = usize::from(led.term > Term(1));
                 Judgement::answer(
                     place,
-                    format!("{} timed out slightly before the others and won term {}.", led.id, led.term),
+                    format!(
+                        "{} timed out slightly before the others and was elected in term {}.",
+                        led.id, led.term
+                    ),
                 )
             }
         },
     }],
     answer: "Every election ends in a split vote. This is a livelock: safety holds, but the cluster makes \
              no progress. Raft randomizes election timeouts to break the tie.",
-    now_try: "Set the spread to 10 ms, and then to 150 ms. How many terms does it take to elect a leader?",
+    now_try: "Set “spread” to 10 ms, and then to 150 ms. How many terms does it take to elect a leader?",
     options: &[options::SPREAD.is(0)],
     requires: &[],
     opening: all_started,
@@ -141,7 +144,7 @@ pub(super) const SPLIT_VOTE: ScenarioOf<Raft> = Scenario {
                     server(now, NodeId(0)).term()
                 ),
                 Some(leader) => {
-                    format!("All servers follow {leader}. A difference of a few milliseconds was enough.")
+                    format!("All servers follow {leader}. A difference of a few milliseconds broke the tie.")
                 }
             },
         },
@@ -169,7 +172,7 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
                     let (answer, verb) = if kept { (2, "contains") } else { (1, "does not contain") };
                     Judgement::answer(
                         answer,
-                        format!("{} won term {}, and its log {verb} x=1.", new.id, new.term),
+                        format!("{} was elected in term {}, and its log {verb} x=1.", new.id, new.term),
                     )
                 }
                 _ => Judgement::answer(0, "No other server has been elected."),
@@ -184,7 +187,8 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
         },
     ],
     answer: "Followers detect a crash only when heartbeats stop arriving. The new leader has every \
-             committed write, because a majority stores each one and a majority must vote for the winner.",
+             committed write, because a majority stores each one and will not vote for a candidate that \
+             lacks it.",
     now_try: "Crash two of the five servers, and then a third. Can the remaining two commit a write?",
     options: &[],
     requires: &[],
@@ -271,9 +275,10 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
             }
         },
     }],
-    answer: "A server that returns with a higher term forces a needless election, and writes wait until it \
-             ends. With PreVote, a server starts a new term only if it could win (dissertation §9.6).",
-    now_try: "Turn on pre-vote under Rules and replay the run with the same seed.",
+    answer: "A server that returns with a higher term forces a needless election, and writes wait until \
+             the election ends. With PreVote, a server starts a new term only if it could win \
+             (dissertation §9.6).",
+    now_try: "Turn on “pre-vote” under Rules and replay the run with the same seed.",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -360,8 +365,8 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
         text: "The leader can still send messages, but it no longer receives any. What happens?",
         choices: Choices::Answers(&[
             "Another server takes over",
-            "It remains the leader, and writes succeed",
-            "It remains the leader, and writes stall",
+            "The leader keeps its role, and writes succeed",
+            "The leader keeps its role, but writes stall",
         ]),
         judge: |now, _, _| match now.ghost.leaders() {
             [first] => Judgement::answer(
@@ -381,8 +386,8 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
     }],
     answer: "Followers do not start an election while heartbeats arrive, even from a leader that cannot \
              commit. With CheckQuorum, a leader steps down when it stops hearing from a majority.",
-    now_try: "Turn on check-quorum and pre-vote, and replay the run. Or block the other direction, so that \
-              the leader can receive but not send.",
+    now_try: "Turn on “check-quorum” and “pre-vote”, and replay the run. Or block the other direction, so \
+              that the leader can receive but not send.",
     options: &[],
     requires: &[],
     opening: opened_with_one_entry,
@@ -437,7 +442,7 @@ pub(super) const ONE_WAY: ScenarioOf<Raft> = Scenario {
             act: nothing,
             say: |now| {
                 if applied_everywhere(now, 2) {
-                    "The next acknowledgments arrive, and the write is committed. Its client had to wait \
+                    "The next acknowledgments arrive, and the write is committed. The client had to wait \
                      all this time, even though no server failed."
                         .to_owned()
                 } else {

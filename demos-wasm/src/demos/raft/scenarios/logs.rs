@@ -118,9 +118,9 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
             }
         },
     }],
-    answer: "A leader counts replicas to commit an entry only if the entry is from its own term. Earlier \
-             entries are committed indirectly, along with it (§5.4.2).",
-    now_try: "Turn off commit-rule under Rules and replay the run. The entry is committed and then \
+    answer: "A majority is enough to commit an entry only if the entry is from the leader’s current term. \
+             Committing that entry also commits all earlier ones (§5.4.2).",
+    now_try: "Turn off “commit-rule” under Rules and replay the run. The entry is committed and then \
               overwritten, which violates Leader Completeness.",
     options: &[options::NODES.is(5), options::TIMEOUT.is(3_000), options::SPREAD.is(500)],
     requires: &[
@@ -194,8 +194,8 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
                 ]
             },
             say: |_| {
-                "(c) S5 crashes, and S1 restarts. S1 cannot win term 3, in which S3 and S4 have already \
-                 voted, so it will try again in term 4."
+                "(c) S5 crashes, and S1 restarts. S1 cannot be elected in term 3, in which S3 and S4 have \
+                 already voted, so it will try again in term 4."
                     .to_owned()
             },
         },
@@ -208,7 +208,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
             when: |now| leads(now, S1, 4),
             act: |_| vec![Intervention::Cut(S1, S4)],
             say: |_| {
-                "(c) S1 is the leader of term 4 and replicates its old entry, x=2, to S3. It cannot reach \
+                "(c) S1 is the leader of term 4 and replicates its old entry, x=2, to S3, but cannot reach \
                  S4."
                 .to_owned()
             },
@@ -219,7 +219,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
             say: |now| {
                 if server(now, S1).commit_index >= LogIndex(2) {
                     "(c) x=2 is now on S1, S2, and S3. Without the commit rule, S1 counts three replicas \
-                     and commits it."
+                     and commits the entry."
                         .to_owned()
                 } else {
                     "(c) x=2 is now on S1, S2, and S3, a majority. S1 does not commit it, because the \
@@ -239,8 +239,8 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
                 ]
             },
             say: |_| {
-                "(d) S1 crashes, and S5 restarts. Its last entry is from term 3, so its log counts as more \
-                 up to date than those of S2 and S3."
+                "(d) S1 crashes, and S5 restarts. S5’s last entry is from term 3, so its log counts as \
+                 more up to date than those of S2 and S3."
                     .to_owned()
             },
         },
@@ -358,16 +358,18 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
             if ids(now).all(|id| server(now, id).log().entries() == mine) {
                 Judgement::answer(
                     1,
-                    "All seven logs now match the log of S1. None of the deleted entries had been committed.",
+                    "All seven logs now match S1’s log. None of the deleted entries had been committed.",
                 )
             } else {
                 Judgement::answer(2, "Without the consistency check, the logs still differ.")
             }
         },
     }],
-    answer: "The leader backs up, one term at a time, to the last entry that it shares with each follower. \
-             The follower deletes everything after that entry and copies the leader’s log (§5.3).",
-    now_try: "Turn off consistency-check under Rules and replay the run. Which invariant is violated first?",
+    answer: "The leader searches backward, one term at a time, for the last entry that it shares with each \
+             follower. The follower deletes everything after that entry and copies the leader’s log \
+             (§5.3).",
+    now_try: "Turn off “consistency-check” under Rules and replay the run. Which invariant is violated \
+              first?",
     options: &[
         options::NODES.is(7),
         options::CLIENTS.is(1),
@@ -388,7 +390,7 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
             act: |_| vec![Intervention::Hurry(S1, None)],
             say: |_| {
                 "S1 starts an election for term 8. S4 and S5 have more up-to-date logs and will deny their \
-                 votes, but the other four are enough."
+                 votes, but the votes of the other four are enough."
                     .to_owned()
             },
         },
@@ -462,7 +464,7 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
     }],
     answer: "Before it serves a read from its own state, a leader must confirm with a majority that it is \
              still the leader. etcd calls this ReadIndex.",
-    now_try: "Turn off read-confirmation under Rules and replay the run. The response is immediate, but \
+    now_try: "Turn off “read-confirmation” under Rules and replay the run. The response is immediate, but \
               stale.",
     options: &[
         options::NODES.is(3),
@@ -499,8 +501,8 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
             act: |_| vec![Intervention::Request(C1, asks::WRITE)],
             say: |now| {
                 format!(
-                    "{} is the leader of term {}. C1 sends another write, which will time out at S1 and be \
-                     retried at the new leader.",
+                    "{} is the leader of term {}. C1 sends another write to S1, and will retry at the new \
+                     leader after a timeout.",
                     leader_or_first(now),
                     server(now, leader_or_first(now)).term()
                 )
@@ -523,8 +525,8 @@ pub(super) const STALE_READ: ScenarioOf<Raft> = Scenario {
                     "S1 served the read from its own state and returned the stale value x={}.",
                     value.0
                 ),
-                _ => "S1 sent heartbeats to confirm its leadership. No follower responds, so S1 does not \
-                     serve the read."
+                _ => "S1 sends heartbeats to confirm its leadership. No follower responds, so S1 does not \
+                      serve the read."
                     .to_owned(),
             },
         },
@@ -569,8 +571,8 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
             } else {
                 Judgement::answer(
                     0,
-                    "The servers did not recognize the retry, so it overwrote the value that C2 had \
-                     written in between.",
+                    "The servers did not recognize the retry and applied it, overwriting the value that C2 \
+                     had written in between.",
                 )
             }
         },
@@ -578,7 +580,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
     answer: "The state machine stores each client’s latest serial number and response. A retry gets the \
              stored response and changes nothing (dissertation §6.3). In this model, sessions never \
              expire.",
-    now_try: "Turn off session-dedup under Rules and replay the run. What does C2 read at the end?",
+    now_try: "Turn off “session-dedup” under Rules and replay the run. What does C2 read at the end?",
     options: &[options::NODES.is(3), options::CLIENTS.is(2), options::RETRY.is(500)],
     requires: &[
         options::CLIENTS.is(2),
@@ -609,7 +611,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         Cue {
             when: |now| last_answer(now, C2).is_some(),
             act: |_| vec![Intervention::Request(C2, asks::WRITE)],
-            say: |_| "C2 has read the value from C1 and now writes x=3.".to_owned(),
+            say: |_| "C2 has read the value that C1 wrote, and now writes x=3.".to_owned(),
         },
         Cue {
             when: |now| last_answer(now, C2) == Some(Outcome::Done),
@@ -633,13 +635,13 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
             say: |now| match last_answer(now, C2) {
                 Some(Outcome::Saw(value)) if now.ghost.breaches().is_empty() => {
                     format!(
-                        "C2 reads x={}, its own write. The retry is in the log, but it was not applied \
-                         again.",
+                        "C2 reads x={}, the value that it wrote. The retry is in the log, but it was not \
+                         applied again.",
                         value.0
                     )
                 }
-                _ => "C2 reads the value from C1 again. The retry was applied a second time and overwrote a \
-                     later write, which violates linearizability."
+                _ => "C2 reads the value that C1 wrote, not its own. The retry was applied a second time \
+                      and overwrote a later write, which violates linearizability."
                     .to_owned(),
             },
         },

@@ -38,10 +38,10 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
             )
         },
     }],
-    answer: "A voter with an empty log raises the size of a majority but cannot help to commit until it \
-             catches up. Adding it as a non-voting learner first avoids that gap.",
+    answer: "A voter with an empty log makes the required majority larger, but cannot help commit entries \
+             until it catches up. Adding the server as a non-voting learner first avoids that gap.",
     now_try: "Crash two followers, and then add S5 directly as a voter. How many servers does a majority \
-              need before and after?",
+              need before and after the change?",
     options: &[options::NODES.is(5), options::MEMBERS.is(3), CALM, STEADY, options::NO_OP.on()],
     requires: &[options::MEMBERS.is(3)],
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 3),
@@ -57,7 +57,7 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
             act: |_| vec![change(Reconfiguration::AddLearner(S4))],
             say: |now| {
                 if !now.world.has(S4) {
-                    return "This cluster has no fourth server. Set nodes to 4 or more.".to_owned();
+                    return "This cluster has no fourth server. Set “nodes” to 4 or more.".to_owned();
                 }
                 "S4 joins as a learner, which receives entries but does not vote. The new configuration is \
                  a log entry, which takes effect on each server as soon as it is stored there."
@@ -85,25 +85,28 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
     title: "Two leaders, two membership changes",
     questions: &[Question {
         id: "two-leaders-two-changes",
-        text: "A leader starts to add one server and crashes. The next leader is asked to remove another. \
-               Can two separate majorities form?",
+        text: "A leader starts to add one server and crashes. The next leader is asked to remove a \
+               different server. Can two separate majorities form?",
         choices: Choices::Answers(&["No", "Yes, and a committed entry is lost"]),
         judge: |now, _, _| {
             if now.ghost.breaches().is_empty() {
                 Judgement::answer(
                     0,
-                    "S2 rejected the second change, because it had not yet committed an entry from its own \
-                     term.",
+                    "S2 had not yet committed an entry from its own term, so it rejected the second change.",
                 )
             } else {
-                Judgement::answer(1, "S2 committed its change with S3, while S1 was elected by S4 and S5.")
+                Judgement::answer(
+                    1,
+                    "S2 needed only S3 to commit its change, and S1 needed only S4 and S5 \
+                                      to be elected.",
+                )
             }
         },
     }],
     answer: "Two single-server changes that start from the same configuration can have disjoint \
              majorities. To prevent that, a leader must commit an entry from its own term before it \
              changes the membership.",
-    now_try: "Turn off membership-rule under Rules and replay the run. A committed configuration is \
+    now_try: "Turn off “membership-rule” under Rules and replay the run. A committed configuration is \
               overwritten.",
     options: &[options::NODES.is(5), options::MEMBERS.is(4), CALM, options::SPREAD.is(500)],
     requires: &[
@@ -153,12 +156,12 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
             },
             say: |now| {
                 if server(now, S2).configuration.voters.has(S1) {
-                    "S2 is elected and asked to remove S1. S2 rejects the request, because it has not yet \
-                     committed an entry from its own term."
+                    "S2 is elected and is asked to remove S1. S2 has not yet committed an entry from its \
+                     own term, so it rejects the request."
                         .to_owned()
                 } else {
                     "S2 is elected and removes S1, which leaves S2, S3, and S4. Only S3 receives the \
-                     entry, but two of three is a majority."
+                     entry, but S2 and S3 are a majority of those three."
                         .to_owned()
                 }
             },
@@ -167,7 +170,8 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
             when: |now| has_committed_configuration(now, S2) || now.since_cue() > 100,
             act: |_| vec![Intervention::Restart(S1), Intervention::Hurry(S1, None)],
             say: |_| {
-                "S1 restarts with the five-server configuration in its log, so it needs three votes."
+                "S1 restarts with the five-server configuration in its log, so it needs three votes to be \
+                 elected."
                     .to_owned()
             },
         },
@@ -190,7 +194,8 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
                         .to_owned()
                 } else {
                     "S1, S4, and S5 are a majority of five, and S2 and S3 were a majority of three. The \
-                     two have no server in common, so the entry that S2 committed will be overwritten."
+                     two majorities have no server in common, so the entry that S2 committed will be \
+                     overwritten."
                         .to_owned()
                 }
             },
@@ -206,19 +211,21 @@ pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
         text: "S4 and S5 are about to replace S2 and S3 in a single change. Which servers must agree to \
                commit an entry during the change?",
         choices: Choices::Answers(&[
-            "A majority of the old three",
-            "A majority of the new three",
-            "A majority of each",
+            "A majority of the old members",
+            "A majority of the new members",
+            "A majority of each group",
         ]),
         judge: |_, _, _| {
             Judgement::answer(
                 2,
-                "S1 continued only after two of the old three and two of the new three had stored the entry.",
+                "S1 committed the entry only after two of the three old members and two of the three new \
+                 members had stored it.",
             )
         },
     }],
-    answer: "During joint consensus, every election and every commit needs a majority of both the old and \
-             the new configuration (§6). Two separate groups can therefore never decide independently.",
+    answer: "During joint consensus, every election and every commit needs a majority of the old \
+             configuration and a majority of the new one (§6). Two separate groups can therefore never \
+             decide independently.",
     now_try: "Partition S4 and S5 from the others before the change. Why does the cluster stop committing, \
               and what lets it continue?",
     options: &[
@@ -237,8 +244,8 @@ pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
             when: |now| leads(now, S1, 1) && settled(now) && applied_everywhere(now, 1) && is_quiet(now),
             act: |_| vec![change(Reconfiguration::Replace(Servers(0b1_1001)))],
             say: |_| {
-                "S1 appends the joint configuration. Commits now need a majority of the old three and a \
-                 majority of the new three."
+                "S1 appends the joint configuration. Commits now need a majority of the old members and a \
+                 majority of the new members."
                     .to_owned()
             },
         },
@@ -248,8 +255,8 @@ pub(super) const JOINT: ScenarioOf<Raft> = Scenario {
             },
             act: nothing,
             say: |_| {
-                "A majority of each configuration has stored the joint entry, so it is committed. S1 now \
-                 appends the new configuration."
+                "A majority of each configuration has stored the joint entry, so the entry is committed. \
+                 S1 now appends the new configuration."
                     .to_owned()
             },
         },
@@ -274,7 +281,7 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
                the leader send when S3 returns?",
         choices: Choices::Answers(&[
             "Nothing: S3 must be replaced",
-            "Every write that it missed",
+            "Every write that S3 missed",
             "The state that the writes produced",
         ]),
         judge: |now, _, _| {
@@ -288,8 +295,8 @@ pub(super) const SNAPSHOT: ScenarioOf<Raft> = Scenario {
     }],
     answer: "The leader sends a snapshot: the state machine, the last included index and term, the \
              configuration, and the client sessions. Log replication continues from there (§7). This model \
-             sends it in one message; real systems send chunks.",
-    now_try: "Set snapshot to 1 entry. How much of each log remains?",
+             sends the snapshot in one message; real systems send it in chunks.",
+    now_try: "Set “snapshot” to 1 entry. How much of each log remains?",
     options: &[options::NODES.is(3), options::MEMBERS.is(3), options::SNAPSHOT.is(3), CALM, STEADY],
     requires: &[
         options::NODES.is(3),

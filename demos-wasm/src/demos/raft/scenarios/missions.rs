@@ -3,7 +3,7 @@
 use super::rules::{BROKEN_PROMISE, COMMITTED_AND_LOST, FAST_CLOCKS, FORGOTTEN_VOTE, OTHER_PAST, TWO_VOTES};
 use super::{
     C1, Cue, CueOf, Intervention, LogIndex, Mission, MissionOf, NowOf, ONE_ENTRY, Raft, S1_LEADS, Scenario,
-    ScenarioOf, Term, all_started, answers, applied_everywhere, asks, first_leader, ids, leader, list,
+    ScenarioOf, Term, all_started, answers, applied_everywhere, asks, first_leader, hints, ids, leader, list,
     opened_with_one_entry, options, server, settled, up,
 };
 use crate::check::linearizability::{Kind, Outcome};
@@ -54,16 +54,16 @@ pub(super) fn open(text: String) -> Standing {
 }
 
 /// Servers that are up and reach each other and this one, itself included.
-fn reach(now: &NowOf<'_, Raft>, links: &Links, id: NodeId) -> Vec<NodeId> {
+pub(super) fn reach(now: &NowOf<'_, Raft>, links: &Links, id: NodeId) -> Vec<NodeId> {
     up(now).filter(|&other| other == id || links.get(id, other).up && links.get(other, id).up).collect()
 }
 
-fn majority(now: &NowOf<'_, Raft>) -> usize {
+pub(super) fn majority(now: &NowOf<'_, Raft>) -> usize {
     ids(now).count() / 2 + 1
 }
 
 /// Who leads now, in the order of their terms.
-fn leading(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
+pub(super) fn leading(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
     in_order(up(now).filter(|&id| server(now, id).is_leader()), |&id| server(now, id).term())
 }
 
@@ -115,7 +115,7 @@ const STOP_WRITES: MissionOf<Raft> = Mission {
                 more => format!("At most {more} servers can reach each other"),
             };
             return Standing::Done {
-                because: format!("{most}, and a write needs {needed}."),
+                because: format!("{most}, and a write needs {needed} servers."),
                 evidence: largest,
             };
         }
@@ -216,8 +216,8 @@ const ONE_TERM: MissionOf<Raft> = Mission {
         match now.ghost.leaders().last() {
             None => open("No leader has been elected yet.".to_owned()),
             Some(led) => open(format!(
-                "{} won term {}, which takes {} of {} votes. Votes already cast by the servers in that \
-                 term: {}.",
+                "{} won the election for term {}, which takes {} of {} votes. Servers that have already \
+                 voted in that term: {}.",
                 led.id,
                 led.term,
                 majority(now),
@@ -238,13 +238,13 @@ fn client(now: &NowOf<'_, Raft>, process: u32) -> Option<NodeId> {
 }
 
 /// Whether a client waits for an answer.
-fn waits(now: &NowOf<'_, Raft>, id: NodeId) -> bool {
+pub(super) fn waits(now: &NowOf<'_, Raft>, id: NodeId) -> bool {
     now.world.is_up(id)
         && now.world.node(id).process.client().is_some_and(|client| client.requests.pending().is_some())
 }
 
 /// What clients asked for and was committed, in that order; what was asked for twice may be there twice.
-fn requests(now: &NowOf<'_, Raft>) -> Vec<Request> {
+pub(super) fn requests(now: &NowOf<'_, Raft>) -> Vec<Request> {
     let committed = now.ghost.committed().iter();
     let requests = committed.filter_map(|committed| match committed.entry.payload {
         Payload::Request(request) if request.client.is_client() => Some(request),
@@ -256,8 +256,8 @@ fn requests(now: &NowOf<'_, Raft>) -> Vec<Request> {
 const DONE_UNKNOWN: MissionOf<Raft> = Mission {
     start: Scenario { id: "done-unknown", title: "Committed, but never acknowledged", ..SERVING },
     task: "Get a client’s write committed, and make the client give up before it receives a response.",
-    standing: |now, _, _| {
-        let mut told = "No client is waiting for a response. Start a write.".to_owned();
+    standing: |now, links, _| {
+        let mut told = hints::START_A_WRITE.to_owned();
         let asked = now.ghost.operations().operations().iter();
         for asked in asked.filter(|asked| asked.returned.is_none() && matches!(asked.kind, Kind::Write(_))) {
             let Some(id) = client(now, asked.process) else { continue };
@@ -269,11 +269,11 @@ const DONE_UNKNOWN: MissionOf<Raft> = Mission {
                         format!("{id} has given up and does not know that its write was committed.");
                     return Standing::Done { because, evidence: vec![id] };
                 }
-                (true, _) => format!(
-                    "The write from {id} is committed. Keep the response from reaching {id} until that \
-                     client gives up."
-                ),
-                (false, true) => format!("{id} is waiting for a response. Its write is not committed yet."),
+                (true, _) if hints::is_cut_off(now, links, id) => {
+                    format!("The response cannot reach {id}. Wait until {id} gives up.")
+                }
+                (true, _) => hints::block_the_response(id),
+                (false, true) => hints::await_the_commit(id),
                 (false, false) => format!(
                     "Too early: {id} gave up, but its write never committed. Let the request reach the \
                      leader first."
@@ -299,36 +299,18 @@ pub(super) const OLD_VALUE: MissionOf<Raft> = Mission {
     },
     task: "One rule is off: a leader serves reads without confirming its leadership. Make a client read a \
            stale value.",
-    standing: |now, _, _| {
+    standing: |now, links, _| {
         if let Some(Breach::Unexplained { operation }) = now.ghost.breach(Property::Linearizability)
             && let Some(asked) = now.ghost.operations().operations().get(operation)
             && let (Some(reader), Outcome::Saw(value)) = (client(now, asked.process), asked.outcome)
         {
             let because = format!(
-                "{reader} read {}, a value that had been overwritten before the read began.",
+                "{reader} read the value {}, which had been overwritten before the read began.",
                 value.0
             );
             return Standing::Done { because, evidence: vec![reader] };
         }
-        let value = |id: NodeId| server(now, id).store.value(asks::X).0;
-        open(match leading(now)[..] {
-            [old, .., new] if value(old) != value(new) => {
-                format!(
-                    "{old} has x={}, and {new} has x={}. Now send a read to {old}.",
-                    value(old),
-                    value(new)
-                )
-            }
-            [old, .., new] => {
-                format!(
-                    "{old} and {new} both act as leader, and both have x={}. Write a new value through \
-                     {new}.",
-                    value(old)
-                )
-            }
-            [one] => format!("{one} is the only leader, and its x={} is the latest value.", value(one)),
-            [] => "There is no leader at the moment.".to_owned(),
-        })
+        open(hints::stale_read(now, links))
     },
     solution: Solution::Run("seed=0;do=39.250.p257,86.950.w65,126.1350.w66-read"),
 };
@@ -341,7 +323,7 @@ const DONE_TWICE: MissionOf<Raft> = Mission {
         ..SERVING
     },
     task: "One rule is off: servers do not deduplicate retries. Make a retried write overwrite a newer one.",
-    standing: |now, _, _| {
+    standing: |now, links, _| {
         let done = requests(now);
         let is_write = |request: &Request| matches!(request.operation.kind, Kind::Write(_));
         // Whose write came between the two times that this one was done.
@@ -362,15 +344,7 @@ const DONE_TWICE: MissionOf<Raft> = Mission {
             );
             return Standing::Done { because, evidence: vec![again, other] };
         }
-        open(match now.world.ids().find(|&id| waits(now, id)) {
-            Some(id) => format!(
-                "{id} is waiting for a response and will retry after a timeout. Another client must write \
-                 before that."
-            ),
-            None => "No client is waiting for a response, so none will retry. Start a write and drop its \
-                 response."
-                .to_owned(),
-        })
+        open(hints::retried_write(now, links))
     },
     solution: Solution::Run("seed=0;do=39.250.w65,43.275.p64,54.335.w66,76.485.h"),
 };
@@ -402,8 +376,8 @@ const NEWCOMER: MissionOf<Raft> = Mission {
                 share(here.configuration)
             )),
             (false, _) => open(format!(
-                "{leader} can reach only {} original members, which would stop any cluster. Undo that, and \
-                 keep a majority of them running.",
+                "{leader} can reach only {} members of the original cluster, which would stop any cluster. \
+                 Select Undo, and keep a majority of those members running.",
                 share(settled)
             )),
         }

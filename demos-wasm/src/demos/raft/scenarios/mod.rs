@@ -1,6 +1,7 @@
 //! The guided runs. They cut links, crash servers and ask as a reader would; what the cluster makes of it is Raft's own doing.
 
 mod elections;
+mod hints;
 mod logs;
 mod members;
 mod missions;
@@ -133,13 +134,13 @@ fn others(now: &NowOf<'_, Raft>, id: NodeId) -> impl Iterator<Item = NodeId> + u
     ids(now).filter(move |&other| other != id)
 }
 
+/// Names in a sentence: `S1`, `S1 and S2`, or `S1, S2, and S3`.
 fn list(ids: &[NodeId]) -> String {
-    let mut text = String::new();
-    for id in ids {
-        let comma = if text.is_empty() { "" } else { ", " };
-        text.push_str(&format!("{comma}{id}"));
+    let names: Vec<String> = ids.iter().map(NodeId::to_string).collect();
+    match &names[..] {
+        [rest @ .., last] if rest.len() > 1 => format!("{}, and {last}", rest.join(", ")),
+        _ => names.join(" and "),
     }
-    text
 }
 
 fn is_request(entry: &Entry) -> bool {
@@ -197,7 +198,7 @@ fn race(now: &NowOf<'_, Raft>, past: &[Record], choice: Choice) -> Judgement {
             format!("{id} also requested votes, but {winner} reached a majority first.")
         }
         Choice::Server(id) if id != winner => match patience(id) {
-            Some(late) => format!("{winner}’s election timer expired {late} ms earlier."),
+            Some(late) => format!("{winner}’s election timer expired {late} ms before {id}’s."),
             None => format!("{winner} reached a majority first."),
         },
         Choice::Server(_) | Choice::Answer(_) => {

@@ -82,7 +82,8 @@ pub(super) const FORGOTTEN_VOTE: MissionOf<Raft> = Mission {
             open(match forgetful.len() {
                 0 => candidates(now),
                 _ => format!(
-                    "{} A power failure would erase the latest vote on {}, because it is not on disk yet.",
+                    "{} A power failure would erase the latest vote cast by {}, because that vote is not \
+                     on disk yet.",
                     candidates(now),
                     list(&forgetful)
                 ),
@@ -104,8 +105,8 @@ pub(super) const OTHER_PAST: MissionOf<Raft> = Mission {
     standing: |now, _, _| {
         if let Some(Breach::Mismatch { one, other, index }) = now.ghost.breach(Property::LogMatching) {
             let because = format!(
-                "{one} and {other} have an entry with the same index and term, but they differ at the \
-                 earlier index {index}."
+                "{one} and {other} have an entry with the same index and term, but their logs differ at \
+                 the earlier index {index}."
             );
             return Standing::Done { because, evidence: vec![one, other] };
         }
@@ -190,8 +191,8 @@ pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
     standing: |now, _, _| {
         if let Some(Breach::Incomplete { leader, index }) = now.ghost.breach(Property::LeaderCompleteness) {
             let because = format!(
-                "{leader} was elected without the committed write at index {index}, because its own last \
-                 entry is from a later term."
+                "{leader} was elected without the committed write at index {index}. Its last entry is from \
+                 a later term, so its log counted as more up to date."
             );
             return Standing::Done { because, evidence: vec![leader] };
         }
@@ -220,7 +221,7 @@ pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
 pub(super) const FAST_CLOCKS: MissionOf<Raft> = Mission {
     start: Scenario {
         id: "fast-clocks",
-        title: "Outlast a lease with clock drift",
+        title: "Break a lease with clock drift",
         options: &[
             options::READS.named("lease"),
             options::TIMEOUT.is(5_000),
@@ -292,17 +293,22 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
         opening: |now| now.cues_given() == 5,
         ..SERVING
     },
-    task: "The lease of S1 relies on S2 ignoring vote requests. One rule is off: S2 stops ignoring them \
-           when it learns of a later term. Two vote requests are delayed, from S3 to S2 (term 2) and from \
-           S2 to S3 (term 1). Make a client read a stale value.",
+    task: "S1’s lease is safe only while S2 ignores vote requests. One rule is off: S2 stops ignoring them \
+           when it learns of a later term. Two vote requests are delayed: one from S3 to S2 (term 2) and \
+           one from S2 to S3 (term 1). Make a client read a stale value.",
     standing: |now, links, past| match server(now, S3).role {
+        Role::Candidate { .. } if links.get(S2, S1).up => open(
+            "S1 will step down as soon as it hears of term 2. Use Partition to isolate S1 first.".to_owned(),
+        ),
         Role::Candidate { .. } if server(now, S2).term() < server(now, S3).term() => open(
-            "S2 has not seen term 2, so it ignores vote requests. Which message would cause S2 to receive a \
-                 reply from term 2?"
+            "S2 has not seen term 2 yet, but a reply from S3 would reveal it. Use “Delay message” to \
+             release the request from S2 to S3, and then step with “Next event” in the Lab until the reply \
+             arrives."
                 .to_owned(),
         ),
         Role::Candidate { .. } => open(
-            "S2 has seen the later term and would now vote for S3, while S1 still holds its lease."
+            "S2 has seen the later term and can now vote for S3. Release the request from S3 to S2, and \
+             then step with “Next event” in the Lab until S3 is elected."
                 .to_owned(),
         ),
         _ => (OLD_VALUE.standing)(now, links, past),

@@ -18,7 +18,7 @@ pub(super) const ELECTED: &str = "elected";
 pub(super) const STEPPED_DOWN: &str = "stepped down";
 /// A leader appended a request. Numbers: index, term.
 pub(super) const APPENDED: &str = "appended";
-/// A leader advanced its commit index. Numbers: the new index.
+/// A leader advanced its commit index. Numbers: the new index, the voters known to have that entry, all voters.
 pub(super) const COMMITTED: &str = "committed";
 /// A follower deleted an entry. Numbers: index, term, the number of servers that had it. Text: its label.
 pub(super) const DELETED: &str = "deleted";
@@ -79,7 +79,7 @@ fn elections(before: &Server, after: &Server, change: &Change<Member>, facts: &m
         let id = after.id;
         let reason = match &change.envelope {
             Some(received) if after.term() > before.term() => {
-                format!("{} deposed {id} with term {}", received.from, after.term())
+                format!("{}’s higher term deposed {id}", received.from)
             }
             _ if !after.configuration.voters.has(id) => format!("{id} was removed"),
             Some(received) => format!("{id} yielded to {}", received.from),
@@ -97,7 +97,18 @@ fn replication(before: &Server, after: &Server, change: &Change<Member>, facts: 
         facts.push(fact(APPENDED).with_number(last.0).with_number(after.term().0));
     }
     if before.is_leader() && before.term() == after.term() && after.commit_index > before.commit_index {
-        facts.push(fact(COMMITTED).with_number(after.commit_index.0));
+        let voters = after.configuration.electors();
+        let has_entry = |id: &NodeId| {
+            *id == after.id
+                || after.leader().is_none_or(|it| it.progress[id.index()].match_index >= after.commit_index)
+        };
+        let holders = voters.iter().filter(has_entry).count() as u64;
+        facts.push(
+            fact(COMMITTED)
+                .with_number(after.commit_index.0)
+                .with_number(holders)
+                .with_number(voters.count()),
+        );
     }
     if after.configuration != before.configuration {
         let configuration = after.configuration;

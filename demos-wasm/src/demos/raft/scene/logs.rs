@@ -89,7 +89,12 @@ fn latest_vote(cluster: Cluster<'_>, server: &Server) -> Text {
     let has_crashed = outages.iter().any(|it| it.kind == OutageKind::Crashed && it.from >= elected.at);
     let is_leading = cluster.world.is_up(server.id) && server.is_leader();
     if has_crashed && !has_stepped_down && !is_leading {
-        return Text::new("crashed as leader").tone(Tone::Bad);
+        // A server that is running again must not be labeled as crashed.
+        return if cluster.world.is_up(server.id) {
+            Text::muted(format!("term {term}: was leader"))
+        } else {
+            Text::new("crashed as leader").tone(Tone::Bad)
+        };
     }
     let tally = votes().filter(|fact| fact.numbers == vote.numbers).count();
     let tone = if has_stepped_down { Tone::Neutral } else { Tone::Good };

@@ -124,8 +124,8 @@ fn majorities(cluster: Cluster<'_>) -> [Group; 2] {
     let now = server.configuration;
     if now.is_joint() {
         return [
-            group(now.outgoing, "needs old voters:", Tone::Warn),
-            group(now.voters, "and new voters:", Tone::Warn),
+            group(now.outgoing, "old voters: a commit needs", Tone::Warn),
+            group(now.voters, "new voters: a commit needs", Tone::Warn),
         ];
     }
     let index = server.configuration_index;
@@ -182,6 +182,16 @@ fn disjoint_quorums(cluster: Cluster<'_>) -> Option<[Group; 2]> {
     })
 }
 
+/// Who rejected the change that is struck out in the grid, and why.
+pub(super) fn rejection(cluster: Cluster<'_>) -> Option<Text> {
+    let step = logs::rejected_change(cluster)?.step;
+    cluster.events.facts_of(facts::REJECTED).find(|fact| fact.step == step).map(rejected)
+}
+
+fn rejected(fact: &Fact) -> Text {
+    Text::new(format!("As leader, {} rejected {}.", fact.node, fact.text)).tone(Tone::Warn).bold()
+}
+
 /// The outcome of the latest membership change, snapshot or write.
 pub(super) fn conclusion(cluster: Cluster<'_>) -> Text {
     if let Some(violation) = summary::violation(cluster) {
@@ -195,11 +205,13 @@ pub(super) fn conclusion(cluster: Cluster<'_>) -> Text {
     let change = cluster.events.facts_of(facts::CONFIGURED).rev().find(is_new);
     let events = [change, latest(facts::REJECTED), latest(facts::INSTALLED), latest(facts::APPENDED)];
     match events.into_iter().flatten().max_by_key(|fact| fact.step) {
-        Some(fact) if fact.kind == facts::REJECTED => {
-            Text::new(format!("{} rejected {}.", fact.node, fact.text)).tone(Tone::Warn)
+        // The line under the grid already says it.
+        Some(fact) if logs::rejected_change(cluster).is_some_and(|it| it.step == fact.step) => {
+            Text::default()
         }
+        Some(fact) if fact.kind == facts::REJECTED => rejected(fact),
         Some(fact) if fact.kind == facts::INSTALLED => Text::new(format!(
-            "{} had only reached index {}, so {} sent it a snapshot up to index {}.",
+            "{} had reached only index {}, so {} sent it a snapshot up to index {}.",
             fact.node,
             fact.number(2),
             facts::node_in(fact, 1),
@@ -216,7 +228,7 @@ fn progress(leader: &Server) -> Text {
     if configuration.is_joint() {
         Text::new("Joint consensus: every commit needs both majorities.").tone(Tone::Info)
     } else if index > leader.commit_index {
-        Text::new(format!("The change at index {index} is in use, but not committed.")).tone(Tone::Info)
+        Text::new(format!("The change at index {index} is in effect but not committed.")).tone(Tone::Info)
     } else if learners.is_empty() {
         Text::new(format!("Committed: the voters are {voters}.")).tone(Tone::Good)
     } else {

@@ -57,28 +57,32 @@ pub(super) fn replication(cluster: Cluster<'_>, figure_7: bool) -> Scene {
     } else {
         nodes::ring(servers.chain(clients.map(|id| nodes::small_client(cluster, id))))
     };
-    let (style, legend) = if figure_7 {
-        (logs::Style::TermsOnly, "each box shows an entry’s term · solid: committed")
+    let scene = Scene::new().with(network);
+    let scene = if figure_7 {
+        scene
+            .with(logs::entries(cluster, logs::Style::TermsOnly))
+            .with(Text::muted("Each box shows an entry’s term. Solid entries are committed."))
     } else {
-        (logs::Style::Replication, "solid, up to the bar: server knows it’s committed · ▲ ack received")
+        scene.with(logs::entries(cluster, logs::Style::Replication)).with(Text::muted(
+            "Solid entries are committed; the bar is the server’s commit index. The ▲ marks the last entry \
+             that a follower has acknowledged.",
+        ))
     };
-    let scene = Scene::new().with(network).with(logs::entries(cluster, style)).with(Text::muted(legend));
     scene.conclusion(summary::clients(cluster).unwrap_or_else(|| summary::data(cluster)))
 }
 
 /// Each server's configuration and the old and new majorities, above the logs.
 pub(super) fn membership(cluster: Cluster<'_>) -> Scene {
-    let detail = if logs::rejected_change(cluster).is_some() {
-        "struck out: rejected change"
-    } else if cluster.servers().any(|server| server.log().base_index().0 > 0) {
+    let detail = if cluster.servers().any(|server| server.log().base_index().0 > 0) {
         "snap: snapshot"
     } else {
         "dashed: not committed"
     };
     let term = if cluster.servers().count() <= members::MAX_CARDS { "T: term · " } else { "" };
+    let legend = || Text::muted(format!("{term}solid: committed · {detail}"));
     members::servers(cluster)
         .with(logs::entries(cluster, logs::Style::Membership))
-        .with(Text::muted(format!("{term}solid: committed · {detail}")))
+        .with(members::rejection(cluster).unwrap_or_else(legend))
         .conclusion(members::conclusion(cluster))
         .min_height(members::height(cluster))
 }

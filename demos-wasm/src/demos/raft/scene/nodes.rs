@@ -49,6 +49,9 @@ fn caption(cluster: Cluster<'_>, server: &Server) -> Text {
         _ if !cluster.world.is_up(server.id) => return Text::default(),
         Role::Follower { .. } => return Text::new(role(server).1),
         Role::Leader(_) if is_deposed(cluster, server) => "stale leader".to_owned(),
+        Role::Leader(_) if cluster.ghost.leaders().iter().any(|it| it.id != server.id) => {
+            "new leader".to_owned()
+        }
         Role::Leader(_) => "leader".to_owned(),
         // A crowded ring has no room for the name of the role.
         Role::Candidate { votes } if cluster.world.nodes().len() > 5 => {
@@ -65,15 +68,17 @@ pub(super) fn with_role(cluster: Cluster<'_>, server: &Server) -> Card {
     disc(cluster, server).text(caption(cluster, server))
 }
 
-/// The same, but a leader's caption counts the servers that it knows to have its last entry.
+/// The same for three servers, but a leader's caption says when its last entry still needs an acknowledgment.
 pub(super) fn with_acknowledgments(cluster: Cluster<'_>, server: &Server) -> Card {
     let last = server.log().last_index();
     let Some(leader) = server.leader().filter(|_| last.0 > 0 && tone(cluster, server) == Tone::Good) else {
         return with_role(cluster, server);
     };
-    let known = 1 + leader.progress.iter().filter(|it| it.match_index >= last).count();
-    let words = format!("leader, {known}/{} acks", cluster.servers().count());
-    disc(cluster, server).text(Text::new(words).bold().tone(Tone::Good))
+    // With three servers, the leader and one follower are a majority.
+    if leader.progress.iter().any(|it| it.match_index >= last) {
+        return with_role(cluster, server);
+    }
+    disc(cluster, server).text(Text::new("leader, needs 1 ack").bold().tone(Tone::Good))
 }
 
 /// A server with the election timer as an arc. A follower's caption gives the time that is left.

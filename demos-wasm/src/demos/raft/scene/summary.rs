@@ -4,11 +4,11 @@ use super::logs::{is_committed, is_retry};
 use super::{Cluster, facts};
 use crate::demos::raft::invariants::breach;
 use crate::demos::raft::log::{LogIndex, Payload, count};
-use crate::demos::raft::server::Server;
+use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::label;
 use crate::names::capital;
 use crate::scene::{Fact, OutageKind, Text, Tone, duration};
-use crate::sim::Intervention;
+use crate::sim::{Intervention, NodeId};
 
 /// Who is the leader, and what happened to the previous one.
 pub(super) fn leadership(cluster: Cluster<'_>) -> Text {
@@ -17,13 +17,17 @@ pub(super) fn leadership(cluster: Cluster<'_>) -> Text {
         let majority = cluster.servers().count() / 2 + 1;
         return Text::new(match cluster.servers().map(|server| server.term().0).min().unwrap_or(0) {
             0 | 1 => format!("No leader yet. A candidate needs {majority} votes."),
-            term => format!("Split vote: no candidate got {majority} votes before term {term}."),
+            _ => format!("Split vote: no candidate has won the {majority} votes it needs."),
         });
     };
     if let Some(end) = end_of_term(cluster, latest) {
-        return Text::new(format!("{end}. No leader."));
+        let mut running = cluster.servers().filter(|server| cluster.world.is_up(server.id));
+        return Text::new(match running.find(|server| matches!(server.role, Role::Candidate { .. })) {
+            Some(candidate) => format!("{end}. {} has started an election.", candidate.id),
+            None => format!("{end}. There is no leader."),
+        });
     }
-    let won = format!("{} won term {}", latest.node, latest.number(0));
+    let won = format!("{} was elected in term {}", latest.node, latest.number(0));
     Text::new(match elections.next() {
         None => {
             let votes = cluster.events.facts_of(facts::VOTED);
@@ -32,10 +36,19 @@ pub(super) fn leadership(cluster: Cluster<'_>) -> Text {
             format!("{won} with {} of {} votes.", votes.count(), cluster.servers().count())
         }
         Some(previous) => match end_of_term(cluster, previous) {
+            Some(end) if restarted_after(cluster, previous.node, latest) => {
+                format!("{end}. {won}. Then {} restarted.", previous.node)
+            }
             Some(end) => format!("{end}. {won}."),
             None => format!("{won}, but {} does not know that yet.", previous.node),
         },
     })
+}
+
+/// Whether a server came back from a crash after an event.
+fn restarted_after(cluster: Cluster<'_>, id: NodeId, event: &Fact) -> bool {
+    let outages = cluster.events.outages(id);
+    outages.iter().any(|it| it.kind == OutageKind::Crashed && it.to.is_some_and(|end| end > event.at))
 }
 
 /// How a leadership ended; `None` while that server still acts as leader.
@@ -85,7 +98,7 @@ fn deleted(cluster: Cluster<'_>, latest: &Fact) -> Text {
     let words = if deletions().all(|fact| is_same(&fact)) {
         let holders = deletions().map(|fact| fact.number(2)).max().unwrap_or(1);
         let servers = cluster.servers().count();
-        format!("Overwritten: {}, on {holders} of {servers} servers but never committed.", latest.text)
+        format!("{} reached {holders} of {servers} servers but was never committed.", latest.text)
     } else {
         format!("Followers deleted {} to match the leader’s log.", count(deletions().count()))
     };
@@ -102,17 +115,16 @@ fn uncommitted(cluster: Cluster<'_>, leader: &Server) -> Option<Text> {
     let (name, servers) = (label(entry), cluster.servers().count());
     let stored = cluster.servers().filter(|server| server.log().get(index) == Some(entry)).count();
     let known = 1 + leader.leader()?.progress.iter().filter(|it| it.match_index >= index).count();
-    let why = if entry.term < leader.term() {
-        "from an old term".to_owned()
+    let words = if entry.term < leader.term() {
+        format!(
+            "{name} is on {stored} of {servers} servers. It is not committed, because it is from an earlier term."
+        )
     } else if known < stored {
-        format!("{} knows of {known}", leader.id)
+        format!("{name} is not committed: {} is waiting for acknowledgments.", leader.id)
     } else {
-        "no majority".to_owned()
+        format!("{name} is not committed: it is on only {stored} of {servers} servers.")
     };
-    Some(
-        Text::new(format!("{name} is on {stored} of {servers} servers, not committed: {why}."))
-            .tone(Tone::Info),
-    )
+    Some(Text::new(words).tone(Tone::Info))
 }
 
 fn committed(cluster: Cluster<'_>, appended: &Fact) -> Option<Text> {
@@ -124,7 +136,8 @@ fn committed(cluster: Cluster<'_>, appended: &Fact) -> Option<Text> {
     let words = if healed_between(cluster, appended, commit) {
         format!("{} was committed after {wait}, when a partition healed.", label(&entry))
     } else {
-        format!("{} was committed by a majority after {wait}.", label(&entry))
+        let (holders, voters) = (commit.number(1), commit.number(2));
+        format!("{} was committed once {holders} of {voters} servers had stored it.", label(&entry))
     };
     (u64::from(entry.term.0) == appended.number(1)).then(|| Text::new(words).tone(Tone::Good))
 }
@@ -134,7 +147,7 @@ pub(super) fn clients(cluster: Cluster<'_>) -> Option<Text> {
     let mut running = cluster.servers().filter(|server| cluster.world.is_up(server.id));
     let waiting = running.find(|server| server.leader().is_some_and(|leader| !leader.reads.is_empty()));
     let held =
-        |server: &Server| format!("{} holds the read until a majority confirms its leadership.", server.id);
+        |server: &Server| format!("{} delays the read until a majority confirms its leadership.", server.id);
     violation(cluster)
         .or_else(|| Some(Text::new(held(waiting?)).tone(Tone::Info)))
         .or_else(|| retry(cluster.leader()?))
@@ -148,11 +161,11 @@ pub(super) fn clients(cluster: Cluster<'_>) -> Option<Text> {
 fn retry(leader: &Server) -> Option<Text> {
     [leader.commit_index, leader.commit_index.previous()].into_iter().find_map(|index| {
         let entry = leader.log().get(index).filter(|entry| is_retry(leader, index, entry))?;
-        let (result, tone) = if leader.config.rules.session_deduplication {
-            ("was not applied again", Tone::Good)
+        let write = label(entry);
+        Some(if leader.config.rules.session_deduplication {
+            Text::new(format!("The retry at index {index} did not apply {write} again.")).tone(Tone::Good)
         } else {
-            ("was applied a second time", Tone::Bad)
-        };
-        Some(Text::new(format!("Index {index} is a retry of {} and {result}.", label(entry))).tone(tone))
+            Text::new(format!("The retry at index {index} applied {write} a second time.")).tone(Tone::Bad)
+        })
     })
 }

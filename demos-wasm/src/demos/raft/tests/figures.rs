@@ -412,7 +412,7 @@ fn a_lease_holds_when_a_voter_learns_the_term_from_a_refusal() {
                  99.4500.l5-2-0,t5,104.4520.g2,106.4535.x1-2,x2-1,x1-3,x3-1,117.4650.x65-1,x1-65,w65,149.5200.w66-read";
     let kept = played(figure, state, 5_300);
     assert!(kept.verdicts().iter().all(|verdict| verdict.broken.is_none()));
-    assert!(says(&kept, "ignores the vote request from S5 because it has recently heard from a leader"));
+    assert!(says(&kept, "has recently heard from a leader, so it ignores the vote request from S5"));
     let broken = played(figure, &state.replace("reads=lease", "stay-with-leader=false;reads=lease"), 5_300);
     assert!(broken.verdicts().iter().any(|verdict| verdict.broken.is_some()));
 }

@@ -5,6 +5,7 @@ mod clients;
 mod elections;
 mod figures;
 mod ghost;
+mod hints;
 mod liveness;
 mod logs;
 mod members;

@@ -1,0 +1,55 @@
+//! A reader who does what the hints say, with the tools shown, completes the mission.
+
+use crate::parts::testing::follow_hints;
+
+/// A hint, and the controls that it tells the reader to use.
+type Step = (&'static str, &'static [&'static str]);
+
+const ISOLATE_S1: &[&str] = &["tool:cut", "select:1"];
+const ISOLATE_C1: &[&str] = &["tool:cut", "select:65"];
+const C1_WRITES: &[&str] = &["request:65:"];
+
+/// The steps from two leaders, of which S1 is isolated, to a stale read.
+const WRITE_THEN_READ: [Step; 4] = [
+    ("Select “Write x” on C1", C1_WRITES),
+    ("crash S2 and S3", &["tool:crash", "select:2", "tool:crash", "select:3"]),
+    ("Select Heal", &["heal"]),
+    ("Select “Read x” on C2", &["request:66:read"]),
+];
+
+#[test]
+fn isolating_the_leader_leads_to_a_stale_read() {
+    for mission in ["old-value", "fast-clocks"] {
+        let start: [Step; 2] = [("Use Partition to isolate it", ISOLATE_S1), ("and from the clients", &[])];
+        follow_hints("raft-log", mission, &[&start[..], &WRITE_THEN_READ].concat());
+    }
+}
+
+#[test]
+fn releasing_the_delayed_requests_leads_to_a_stale_read() {
+    let start: [Step; 3] = [
+        ("isolate S1 first", ISOLATE_S1),
+        ("release the request from S2 to S3", &["tool:hold", "message:1"]),
+        ("Release the request from S3 to S2", &["tool:hold", "message:28"]),
+    ];
+    follow_hints("raft-log", "broken-promise", &[&start[..], &WRITE_THEN_READ].concat());
+}
+
+#[test]
+fn a_reader_who_waits_past_the_lease_is_sent_back() {
+    let start: [Step; 4] = [
+        ("Use Partition to isolate it", ISOLATE_S1),
+        ("and from the clients", &["pass"; 6]),
+        ("Too late: S1’s lease has expired. Select Undo", &["undo"]),
+        ("Use Partition to isolate it", ISOLATE_S1),
+    ];
+    follow_hints("raft-log", "fast-clocks", &[&start[..], &WRITE_THEN_READ].concat());
+}
+
+#[test]
+fn isolating_a_client_loses_its_response() {
+    let start: [Step; 2] = [("Select “Write x” on a client", C1_WRITES), ("isolate C1", ISOLATE_C1)];
+    follow_hints("raft-log", "done-unknown", &start);
+    let retry: [Step; 2] = [("a write from another client", &["request:66:"]), ("Select Heal", &["heal"])];
+    follow_hints("raft-log", "done-twice", &[start, retry].concat());
+}
