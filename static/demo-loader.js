@@ -30,11 +30,38 @@
     return bindgen;
   };
 
+  // Records clicks on a preview until `stop` is called. Its buttons are enabled, so that the keyboard reaches them too.
+  const record = (figure) => {
+    const shell = figure.querySelector(".demo-shell");
+    const buttons = shell.querySelectorAll("button:disabled");
+    const status = shell.appendChild(document.createElement("p"));
+    const early = { clicks: [] };
+    const note = ({ target, pageX, pageY }) => {
+      const element = target.closest("button, g[class]");
+      if (!element) return;
+      early.clicks.push({ element, pageX, pageY });
+      status.textContent = "Loading the demo…";
+      status.style.top = `${Math.max(44, element.getBoundingClientRect().y - shell.getBoundingClientRect().y)}px`;
+    };
+    status.className = "demo-loading";
+    status.setAttribute("role", "status");
+    shell.addEventListener("click", note);
+    for (const button of buttons) button.disabled = false;
+    const stop = () => {
+      early.focused = document.activeElement;
+      for (const button of buttons) button.disabled = true;
+      shell.removeEventListener("click", note);
+      status.remove();
+    };
+    return { early, stop };
+  };
+
   const mount = async (figure) => {
     try {
       const { family } = figure.dataset;
-      const bindgen = await (runtimes[family] ??= load(family));
-      bindgen.mount(figure);
+      const { early, stop } = record(figure);
+      const bindgen = await (runtimes[family] ??= load(family)).finally(stop);
+      await bindgen.takeOver(figure, early);
     } catch (error) {
       console.error(error);
       const message = document.createElement("p");

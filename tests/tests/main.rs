@@ -9,6 +9,7 @@ mod browser_demo;
 mod browser_engines;
 mod browser_labels;
 mod browser_layout;
+mod browser_loading;
 mod browser_look;
 mod browser_patch;
 mod browser_progress;
