@@ -1,12 +1,15 @@
-//! What holds for every demo in the registry, without being told which ones there are.
+//! The conformance suite for the book's demos, the rules that only they must follow, and tests of the player that use them.
 
+use demos::conformance::playing::{action, difference, in_lab, notice, play_at_random, seen, state};
 use demos::editor::DemoEntry;
-use demos::figure::{Figure, OptionKind, REGISTRY, Settings, Value};
+use demos::figure::{Figure, REGISTRY, Settings, Value};
 use demos::run::DemoRun;
-use demos::shell::{REGIONS, Shell, sound_settings, still, trace};
-use demos::sim::{EventKind, Generator, Intervention, MessageId};
+use demos::shell::{Shell, still, trace};
+use demos::sim::{EventKind, Intervention, MessageId};
 
 use crate::selected;
+
+demos::conformance!(REGISTRY);
 
 fn runs() -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
     selected().filter_map(|entry| entry.run()).flat_map(|figure| {
@@ -17,74 +20,19 @@ fn runs() -> impl Iterator<Item = (&'static dyn Figure, Settings)> {
     })
 }
 
-/// So many runs of each demo: its guided runs in turn, each with a seed of its own.
-fn many(count: u64) -> impl Iterator<Item = (&'static dyn Figure, Settings, u64)> {
-    selected().filter_map(|entry| entry.run()).flat_map(move |figure| {
-        let scenarios = figure.scenarios();
-        (0..count).zip(scenarios.into_iter().cycle()).map(move |(seed, scenario)| {
-            let scenario = Some(scenario.id.to_owned());
-            (figure, Settings { seed: 7, scenario, options: Vec::new() }, seed)
-        })
-    })
-}
-
-/// With all of it open.
-fn in_lab(mut shell: Shell) -> Shell {
-    shell.handle("lab", "");
-    shell.handle("more", "");
-    shell
-}
-
-fn seen(shell: &Shell) -> String {
-    REGIONS
-        .iter()
-        .map(|region| format!("{}: {}\n", region.name, shell.region(region.name).as_str()))
-        .collect()
-}
-
 #[test]
-fn ids_and_options_and_scenarios_are_named_once() {
-    let ids: Vec<&str> = REGISTRY.iter().map(|figure| figure.info().id).collect();
-    let unique =
-        |names: &[&str]| names.iter().enumerate().all(|(place, name)| !names[..place].contains(name));
-    assert!(unique(&ids), "{ids:?}");
-    for figure in REGISTRY {
-        let options: Vec<&str> = figure.options().iter().map(|option| option.name).collect();
-        let scenarios: Vec<&str> = figure.scenarios().iter().map(|scenario| scenario.id).collect();
-        assert!(unique(&options) && unique(&scenarios), "{}: {options:?} {scenarios:?}", figure.info().id);
-        assert!(options.iter().all(|name| {
-            !["id", "seed", "scenario", "predict", "caption", "v", "at", "t", "do", "beat", "beside"]
-                .contains(name)
-        }));
-    }
-}
-
-#[test]
-fn invariant_names_are_distinct_and_fit_the_violation_message() {
+fn invariant_names_start_with_a_capital_letter() {
     for figure in selected().filter_map(|entry| entry.run()) {
-        let verdicts = figure.open(&Settings::default()).unwrap().verdicts();
-        for (index, verdict) in verdicts.iter().enumerate() {
-            let name = verdict.name;
-            assert!(name.starts_with(char::is_uppercase) && !name.ends_with('.'), "{name}");
-            assert!(verdicts[..index].iter().all(|earlier| earlier.name != name), "{name}");
+        for verdict in figure.open(&Settings::default()).unwrap().verdicts() {
+            assert!(verdict.name.starts_with(char::is_uppercase), "{}", verdict.name);
         }
     }
 }
 
 #[test]
-fn every_default_is_within_its_own_range() {
-    for option in REGISTRY.iter().flat_map(|figure| figure.options()) {
-        if let OptionKind::Integer { min, max, default } = option.kind {
-            assert!((min..=max).contains(&default), "{}", option.name);
-        }
-    }
-}
-
-#[test]
-fn the_same_seed_gives_the_same_trace_and_another_seed_another() {
+fn another_seed_gives_another_trace() {
     for (figure, settings) in runs() {
         let first = trace(figure, &settings, 500).unwrap();
-        assert_eq!(first, trace(figure, &settings, 500).unwrap());
         let other = Settings { seed: 8, ..settings.clone() };
         assert_ne!(first, trace(figure, &other, 500).unwrap(), "{:?}", settings.scenario);
         // Some come to rest; the others go on for ever.
@@ -101,152 +49,17 @@ fn the_same_seed_gives_the_same_trace_and_another_seed_another() {
 fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     for (figure, settings) in runs() {
         let still = still(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
-        assert!(still.stage.contains("<svg"), "{:?}", settings.scenario);
-        let nodes = figure.open(&settings).unwrap().roster().len();
-        assert_eq!(still.stage.matches("class=\"node").count(), nodes, "{:?}", settings.scenario);
         assert!(still.story.matches("<li>").count() >= 3, "{:?}: {}", settings.scenario, still.story);
         assert!(still.summary.len() > 20);
-        assert!(!still.stage.contains("style="), "the policy forbids inline style");
-        assert!(!still.stage.contains("tabindex=\"0\""), "a still has nothing to press");
-        let buttons = still.stage.matches("<button").count();
-        assert!(
-            buttons > 0
-                && still
-                    .stage
-                    .matches("<button")
-                    .zip(still.stage.split("<button").skip(1))
-                    .all(|(_, rest)| { rest.split('>').next().is_some_and(|tag| tag.contains(" disabled")) })
-        );
+        assert!(still.stage.contains("<button"));
     }
-}
-
-#[test]
-fn going_back_and_forth_shows_what_was_shown() {
-    for (figure, settings) in runs() {
-        let mut shell = in_lab(Shell::new(figure, "figure", settings.clone(), None).unwrap());
-        let mut views = Vec::new();
-        shell.handle("start", "");
-        // Up to where it comes to rest, if it does.
-        while views.len() < 300 && views.len() == shell.position() {
-            views.push(state(&shell));
-            shell.handle("next", "");
-        }
-        let last = views.len() - 1;
-        let mut generator = Generator::new(1);
-        for _ in 0..60 {
-            let to = usize::try_from(generator.within(&(0..=last as u64))).unwrap();
-            shell.handle(&format!("goto:{to}"), "");
-            assert_same(&state(&shell), &views[to], &format!("{:?} at {to}", settings.scenario));
-        }
-        let middle = last / 2;
-        shell.handle(&format!("goto:{middle}"), "");
-        shell.handle("previous", "");
-        assert_same(&state(&shell), &views[middle - 1], "back from the middle");
-    }
-}
-
-/// Everything that depends on the position only, not on how much of the future is known.
-fn state(shell: &Shell) -> String {
-    let wanted = ["picture", "state", "now", "lamps", "story"];
-    // Before the table stand the groups that the reader is about to separate.
-    let network = shell.region("network").into_string();
-    let links = network.split_once("<table").map_or("", |(_, table)| table);
-    wanted.map(|name| shell.region(name).into_string()).concat() + links
 }
 
 /// Compares what is shown, and says no more than where it differs.
 #[track_caller]
 fn assert_same(left: &str, right: &str, what: &str) {
-    let same = left.bytes().zip(right.bytes()).take_while(|(a, b)| a == b).count();
-    let around =
-        |text: &str| text.get(same.saturating_sub(60)..(same + 60).min(text.len())).unwrap_or("").to_owned();
-    assert!(left == right, "{what}: at {same}:\n{}\n{}", around(left), around(right));
-}
-
-/// The first command that some button gives and that begins so.
-fn action(shell: &Shell, start: &str) -> Option<String> {
-    let html = REGIONS.iter().map(|region| shell.region(region.name).into_string()).collect::<String>();
-    let place = html.find(&format!("data-do=\"{start}"))? + "data-do=\"".len();
-    Some(html[place..].split('"').next()?.to_owned())
-}
-
-/// What one of the buttons of a node asks of it; nothing where it has none.
-fn an_ask(shell: &mut Shell, node: u64, generator: &mut Generator) -> String {
-    shell.handle("deselect", "");
-    shell.handle(&format!("select:{node}"), "");
-    let tools = shell.region("tools").into_string();
-    let asks: Vec<&str> = tools.split("data-do=\"").filter(|button| button.starts_with("write:")).collect();
-    let place = generator.within(&(0..=(asks.len() as u64).saturating_sub(1)));
-    asks.get(usize::try_from(place).expect("a small number"))
-        .and_then(|button| button.split('"').next())
-        .unwrap_or_default()
-        .to_owned()
-}
-
-/// Does `count` things that a reader could do, drawn from `seed`.
-fn play_at_random(shell: &mut Shell, seed: u64, count: usize) {
-    let mut generator = Generator::new(seed);
-    for _ in 0..count {
-        let a = generator.within(&(1..=5));
-        let b = generator.within(&(1..=5));
-        let message = shell.newest_message().map_or(0, |id| id.saturating_sub(u32::try_from(a).unwrap_or(0)));
-        let command = match generator.within(&(0..=30)) {
-            0 => format!("toggle:{a}"),
-            1 => format!("write:{a}"),
-            2 => format!("cut:{a}:{b}"),
-            3 => format!("cut-both:{a}:{b}"),
-            4 => format!("isolate:{a}"),
-            5 => "heal".to_owned(),
-            6 => format!("hurry:{a}"),
-            7 => "previous".to_owned(),
-            8 => format!("mend:{a}:{b}"),
-            9 => format!("pause:{a}"),
-            10 => format!("resume:{a}"),
-            11 => format!("drop:{message}"),
-            12 => format!("deliver:{message}"),
-            13 => format!("duplicate:{message}"),
-            14 => format!("power:{a}"),
-            15 => format!("trouble:{a}:{b}:{}", b % 4),
-            16 => {
-                shell.handle(&format!("rate:{a}"), &(b * 50).to_string());
-                continue;
-            }
-            17 => {
-                shell.handle(&format!("split:{}", b % 4), "");
-                let groups = action(shell, "partition:");
-                groups.unwrap_or_default()
-            }
-            18 => "branch:0".to_owned(),
-            19 => format!("flush:{a}"),
-            20 => format!("hold:{message}"),
-            21 => if a < 4 { "release" } else { "hold" }.to_owned(),
-            22 => format!("swap:{message}:{}", message.saturating_sub(1)),
-            23 if b == 1 => an_ask(shell, a, &mut generator),
-            24 | 25 if b == 1 => an_ask(shell, 64 + a, &mut generator),
-            _ => "next".to_owned(),
-        };
-        shell.handle(&command, "");
-        shell.handle("play", "");
-        shell.advance(generator.within(&(0..=400_000)));
-        if shell.is_playing() {
-            shell.handle("play", "");
-        }
-    }
-}
-
-#[test]
-fn a_shared_link_brings_back_the_same_run_at_the_same_place() {
-    for (figure, settings, seed) in many(40) {
-        let mut shell = in_lab(Shell::new(figure, "raft-1", settings.clone(), None).unwrap());
-        play_at_random(&mut shell, seed, 60);
-        shell.handle("deselect", "");
-        let link = shell.fragment();
-        assert!(link.chars().all(|c| c.is_ascii_alphanumeric() || ":;=.,-".contains(c)), "{link}");
-        let mut other = in_lab(Shell::new(figure, "raft-1", Settings::default(), None).unwrap());
-        assert!(other.restore(&link), "{link}");
-        assert_eq!(other.fragment(), link);
-        assert_eq!((other.position(), other.cursor()), (shell.position(), shell.cursor()));
-        assert_same(&state(&other), &state(&shell), &link);
+    if let Some(difference) = difference(right, left) {
+        panic!("{what}:\n{difference}");
     }
 }
 
@@ -308,30 +121,12 @@ fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_on
     }
 }
 
-/// What the demo says of itself, beside what has happened.
-fn notice(shell: &Shell) -> String {
-    let now = shell.region("story").into_string();
-    let said = now.split_once("role=\"status\">").and_then(|(_, rest)| rest.split('<').next());
-    said.unwrap_or_default().to_owned()
-}
-
 #[test]
 fn the_frame_for_another_page_may_use_the_clipboard() {
     for (figure, settings) in runs() {
         let shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
         let share = shell.region("share").into_string();
         assert!(share.contains(" allow=&quot;clipboard-write&quot;&gt;&lt;/iframe&gt;"), "{share}");
-    }
-}
-
-#[test]
-fn a_link_that_names_only_settings_needs_no_version() {
-    for (figure, settings) in runs() {
-        let opened = Shell::new(figure, "f", settings.clone(), None).unwrap();
-        let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
-        assert!(shell.restore(&format!("demo:f:seed=7;scenario={}", settings.scenario.unwrap())));
-        assert_eq!(notice(&shell), "");
-        assert_eq!(shell.position(), opened.position());
     }
 }
 
@@ -353,64 +148,6 @@ fn a_link_that_cannot_be_used_says_why() {
         shell.handle("deselect", "");
         assert!(!shell.restore(&format!("demo:there:{state}")));
         assert_eq!(notice(&shell), "", "a link to another demo of the page is none of this one's business");
-    }
-}
-
-/// All that buttons and marks offer.
-fn commands(shell: &Shell) -> Vec<String> {
-    let html = REGIONS.iter().map(|region| shell.region(region.name).into_string()).collect::<String>();
-    html.split(" data-do=\"").skip(1).filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
-}
-
-/// The other runs that a setting leads to: every option at its ends, and every scenario.
-fn other_runs(figure: &dyn Figure) -> Vec<(String, String)> {
-    let mut others: Vec<(String, String)> = Vec::new();
-    for option in figure.options() {
-        let values = match option.kind {
-            OptionKind::Integer { min, max, .. } => vec![min.to_string(), max.to_string()],
-            OptionKind::Flag { .. } => vec!["true".to_owned(), "false".to_owned()],
-            OptionKind::Choice { values } => values.iter().map(|value| (*value).to_owned()).collect(),
-        };
-        others.extend(values.into_iter().map(|value| (format!("option:{}", option.name), value)));
-    }
-    others.extend(figure.scenarios().iter().map(|scenario| ("scenario".to_owned(), scenario.id.to_owned())));
-    others
-}
-
-#[test]
-fn what_is_selected_in_a_run_and_gone_in_the_next_is_let_go() {
-    for figure in selected().filter_map(|entry| entry.run()) {
-        let mut others = other_runs(figure);
-        // In the largest cluster first.
-        others.sort_by_key(|(command, _)| command != "option:nodes" && command != "option:replicas");
-        let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
-        for (command, value) in &others {
-            let all = commands(&shell);
-            let mut picked =
-                ["select:7", "select:66", "link:6:7", "message:99999"].map(str::to_owned).to_vec();
-            for verb in ["select:", "link:", "message:"] {
-                let mut offered: Vec<&String> =
-                    all.iter().filter(|offered| offered.starts_with(verb)).collect();
-                offered.sort();
-                offered.dedup();
-                // The last of each are the first to go.
-                picked.extend(offered.into_iter().rev().take(3).cloned());
-            }
-            let here = shell.fragment();
-            for pick in picked {
-                shell.handle("deselect", "");
-                shell.handle(&pick, "");
-                seen(&shell);
-                shell.handle(command, value);
-                seen(&shell);
-                assert!(shell.restore(&here), "{here}");
-                seen(&shell);
-                shell.handle(&pick, "");
-                shell.handle("import", &format!("#{here}"));
-                seen(&shell);
-            }
-            shell.handle(command, value);
-        }
     }
 }
 
@@ -581,37 +318,6 @@ fn what_can_be_done_to_a_node_keeps_its_place_however_the_node_stands() {
 }
 
 #[test]
-fn for_each_rule_a_counterexample_is_found_from_the_page_as_it_opens() {
-    let figures = selected().filter_map(|entry| entry.run());
-    for (figure, rule) in figures.flat_map(|figure| {
-        let rules = figure.options().iter().filter(|option| option.is_rule());
-        rules.map(move |rule| (figure, rule.name))
-    }) {
-        let what = format!("{} without {rule}", figure.info().id);
-        let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
-        assert!(commands(&shell).contains(&format!("find:{rule}")), "{what}");
-        shell.handle(&format!("find:{rule}"), "");
-        while shell.is_busy() {
-            shell.advance(16_000);
-        }
-        let told = shell.region("ask").into_string();
-        assert!(told.contains("Without the rule"), "{what}: {told}");
-        assert!(shell.region("story").as_str().contains("Invariant violated"), "{what}");
-    }
-}
-
-#[test]
-fn readers_under_every_fault_break_no_invariant() {
-    for (figure, settings, seed) in many(100) {
-        let settings = Settings { seed, ..sound_settings(figure, &settings) };
-        let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
-        play_at_random(&mut shell, seed, 200);
-        let lamps = shell.region("lamps").into_string();
-        assert!(!lamps.contains("broken"), "{}", shell.fragment());
-    }
-}
-
-#[test]
 fn acting_in_the_past_forgets_the_future_and_nothing_else() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
@@ -714,50 +420,6 @@ fn a_line_of_events_that_was_left_can_be_gone_back_to() {
     shell.handle("branch:0", "");
     assert_eq!(shell.fragment(), other.1);
     assert_same(&state(&shell), &other.0, "and forth again");
-}
-
-#[test]
-fn a_trace_that_was_exported_reads_in_again_on_any_page() {
-    for (figure, settings) in runs() {
-        let mut shell = in_lab(Shell::new(figure, "here", settings.clone(), None).unwrap());
-        play_at_random(&mut shell, 3, 30);
-        let mut other = in_lab(Shell::new(figure, "there", Settings::default(), None).unwrap());
-        other.handle("import", &shell.export());
-        let run = |shell: &Shell| shell.fragment().splitn(3, ':').nth(2).unwrap().to_owned();
-        assert_eq!(run(&other), run(&shell));
-        let before = seen(&other);
-        other.handle("import", "no trace at all");
-        assert!(seen(&other).contains("no link or trace"), "a refusal says why");
-        other.handle("deselect", "");
-        assert_same(&seen(&other), &before, "a refusal changes nothing");
-    }
-}
-
-#[test]
-fn a_link_brings_back_both_of_two_runs_whatever_was_done() {
-    for figure in selected().filter_map(|entry| entry.run()) {
-        let scenarios = figure.scenarios();
-        for (option, scenario) in figure.options().iter().zip(scenarios.iter().cycle()) {
-            let settings = Settings { seed: 7, scenario: Some(scenario.id.to_owned()), options: Vec::new() };
-            let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
-            shell.handle("beside", option.name);
-            if !notice(&shell).is_empty() {
-                assert!(notice(&shell).contains("can't be played with"), "{}", notice(&shell));
-                continue;
-            }
-            play_at_random(&mut shell, 5, 60);
-            shell.handle("deselect", "");
-            let there = shell.region("compare").into_string();
-            assert!(there.contains("<svg") && there.contains(option.name), "{}", option.name);
-            // Beginning from the end must show what following all the way has shown.
-            let mut late = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
-            assert!(late.restore(&shell.fragment()), "{}", shell.fragment());
-            assert_eq!(late.fragment(), shell.fragment());
-            assert_same(late.region("compare").as_str(), &there, &shell.fragment());
-            shell.handle("beside", "");
-            assert_eq!(shell.region("compare").as_str(), "");
-        }
-    }
 }
 
 #[test]

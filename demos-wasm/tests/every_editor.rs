@@ -1,13 +1,14 @@
-//! What holds for every demo of the registry that is drawn, without being told which ones there are.
+//! The rules for the book's editors, beyond the conformance suite that `every_demo.rs` runs.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
+use demos::conformance::depth;
+use demos::conformance::editing::{attributes, drawn, parts, scribble, settle, written};
 use demos::editor::{DemoEntry, Editor};
 use demos::figure::{REGISTRY, Settings};
 use demos::lesson::{Choices, Solution};
 use demos::shell::{Widget, open, still};
 use demos::sim::Generator;
-use demos::view::Html;
 
 fn sheets() -> impl Iterator<Item = (&'static dyn Editor, Settings)> {
     REGISTRY.iter().filter_map(|entry| entry.sheet()).flat_map(|sheet| {
@@ -25,78 +26,14 @@ fn opened(sheet: &'static dyn Editor, settings: &Settings) -> Box<dyn Widget> {
     piece
 }
 
-fn written(piece: &dyn Widget, name: &str) -> String {
-    let mut html = Html::new();
-    piece.write(name, &mut html);
-    html.into_string()
-}
-
-fn parts(piece: &dyn Widget) -> Vec<&'static str> {
-    (0..).map_while(|place| piece.part(place)).map(|part| part.name).collect()
-}
-
-/// The drawing and what is over it: all that a link has to bring back.
-fn drawn(piece: &dyn Widget, sheet: &dyn Editor) -> String {
-    sheet.layout().layers.iter().map(|layer| written(piece, layer)).collect()
-}
-
-/// What attributes of this name hold, in all of the page.
-fn attributes(piece: &dyn Widget, name: &str) -> Vec<String> {
-    let all: String = parts(piece).into_iter().map(|part| written(piece, part)).collect();
-    let start = format!(" {name}=\"");
-    all.split(&start).skip(1).map(|rest| rest.split('"').next().unwrap().to_owned()).collect()
-}
-
-/// Waits until nothing moves by itself.
-fn settle(piece: &mut dyn Widget) {
-    while piece.is_busy() {
-        piece.advance(100_000);
-    }
-}
-
-/// Presses, types and drags at random whatever the page offers.
-fn scribble(piece: &mut dyn Widget, generator: &mut Generator, count: usize) {
-    let mut draw = |below: usize| usize::try_from(generator.within(&(0..=below as u64 - 1))).unwrap();
-    for _ in 0..count {
-        let pulls = attributes(piece, "data-pull");
-        if draw(3) == 0 && !pulls.is_empty() {
-            let pull = &pulls[draw(pulls.len())];
-            let place = format!("{} {} {} {}", draw(900), draw(300), draw(900), draw(300));
-            piece.handle(&format!("pull:{pull}"), &place);
-            let is_cancelled = draw(5) == 0;
-            piece.handle(&format!("drop:{pull}"), if is_cancelled { "" } else { &place });
-        } else {
-            let offered = attributes(piece, "data-do");
-            let command = &offered[draw(offered.len())];
-            let leads_elsewhere = ["scenario", "import", "reset", "download", "share", "lab", "show"];
-            if leads_elsewhere.contains(&command.as_str()) || command.starts_with("mission:") {
-                continue;
-            }
-            let value = [format!("{} {}", draw(900), draw(300)), draw(60).to_string(), String::new()];
-            piece.handle(command, &value[draw(3)]);
-        }
-    }
-    settle(piece);
-}
-
 #[test]
 fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     for (sheet, settings) in sheets() {
         let still = still(DemoEntry::Editor(sheet), &settings, None, None, None).unwrap();
         let what = &settings.scenario;
-        assert!(still.stage.contains("<svg") && still.summary.len() > 20, "{what:?}");
+        assert!(still.summary.len() > 20, "{what:?}");
         assert!(still.story.contains("<li>") && still.stage.contains("class=\"question\""), "{what:?}");
-        assert!(!still.stage.contains("style="), "the policy forbids inline style");
-        let controls = ["<button", "<input", "<select", "<textarea"];
-        for control in controls {
-            let inert = |rest: &str| rest.split('>').next().unwrap().contains(" disabled");
-            let readonly = |rest: &str| rest.split('>').next().unwrap().contains(" readonly");
-            assert!(
-                still.stage.split(control).skip(1).all(|rest| inert(rest) || readonly(rest)),
-                "{what:?}: {control}"
-            );
-        }
-        assert!(!still.stage.contains("role=\"button\""), "{what:?}: a still has nothing to press");
+        assert!(parts(&*opened(sheet, &settings)).len() > 6, "{what:?}");
     }
 }
 
@@ -199,36 +136,9 @@ fn at_rest_there_is_a_question_and_little_to_press() {
 }
 
 #[test]
-fn whatever_readers_do_a_link_brings_the_same_drawing_back() {
-    for (sheet, settings) in sheets() {
-        for seed in 0..20 {
-            let mut generator = Generator::new(seed);
-            let mut piece = opened(sheet, &settings);
-            scribble(&mut *piece, &mut generator, 60);
-            // What is chosen and asked isn't shared, the drawing is.
-            piece.handle("let-go", "");
-            let link = piece.fragment();
-            assert!(link.chars().all(|c| c.is_ascii_alphanumeric() || ":;=.,-".contains(c)), "{link}");
-            let mut other = opened(sheet, &Settings::default());
-            assert!(other.restore(&link), "{link}");
-            assert_eq!(other.fragment(), link);
-            // Nor is whether the question was answered, and with it what may be shown.
-            for piece in [&mut piece, &mut other] {
-                piece.handle("choose:0", "");
-            }
-            let (was, is) = (drawn(&*piece, sheet), drawn(&*other, sheet));
-            // Where Tab leads is the reader's own.
-            let without_focus =
-                |html: &str| html.replace(" data-focus", "").replace("tabindex=\"0\"", "tabindex=\"-1\"");
-            assert!(without_focus(&was) == without_focus(&is), "{link}: the drawing differs");
-        }
-    }
-}
-
-#[test]
 fn everything_can_be_taken_back_and_made_again() {
     for (sheet, settings) in sheets() {
-        for seed in 0..10 {
+        for seed in 0..depth(2, 10) {
             let mut piece = opened(sheet, &settings);
             let link = |piece: &dyn Widget| {
                 let fragment = piece.fragment();
@@ -285,56 +195,6 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
         }
         piece.handle("import", "no link at all");
         assert!(written(&*piece, "said").contains("This is not a link"));
-    }
-}
-
-#[test]
-fn a_link_that_names_only_an_opening_leads_to_it() {
-    for (sheet, settings) in sheets() {
-        let opened = opened(sheet, &settings);
-        let mut piece = open(DemoEntry::Editor(sheet), "here", Settings::default(), None).unwrap();
-        piece.handle("lab", "");
-        assert!(piece.restore(&format!("demo:here:seed=7;scenario={}", settings.scenario.unwrap())));
-        assert_eq!(piece.fragment(), opened.fragment());
-        assert_eq!(written(&*piece, "story"), written(&*opened, "story"));
-    }
-}
-
-#[test]
-fn what_was_copied_as_text_reads_in_again_on_any_page() {
-    for (sheet, settings) in sheets() {
-        let mut piece = opened(sheet, &settings);
-        scribble(&mut *piece, &mut Generator::new(3), 30);
-        piece.handle("let-go", "");
-        let mut other = open(DemoEntry::Editor(sheet), "there", Settings::default(), None).unwrap();
-        other.handle("import", &piece.export());
-        let state = |piece: &dyn Widget| piece.fragment().splitn(3, ':').nth(2).unwrap().to_owned();
-        assert_eq!(state(&*other), state(&*piece));
-    }
-}
-
-#[test]
-fn every_key_of_the_list_is_the_demos_and_no_other() {
-    for (sheet, settings) in sheets() {
-        let mut piece = opened(sheet, &settings);
-        piece.handle("help", "");
-        let help = written(&*piece, "help");
-        for key in sheet.layout().keys {
-            assert!(key.meaning.is_empty() || help.contains(key.meaning), "{}", key.shown);
-            assert!(piece.key(key.key).is_some());
-        }
-        assert!(piece.key("F5").is_none() && piece.key("Tab").is_none());
-    }
-}
-
-#[test]
-fn parts_are_named_once_and_none_is_empty_words() {
-    for (sheet, settings) in sheets() {
-        let piece = opened(sheet, &settings);
-        let names = parts(&*piece);
-        assert!(names.iter().enumerate().all(|(place, name)| !names[..place].contains(name)), "{names:?}");
-        assert!(names.len() > 6 && !drawn(&*piece, sheet).is_empty());
-        assert_eq!(written(&*piece, "no such part"), "");
     }
 }
 

@@ -2,15 +2,13 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
+use demos::conformance::depth;
 use demos::demos::find_run;
 use demos::explore::{Fault, Hint, Hunt};
 use demos::figure::Settings;
 use demos::shell::{Shell, sound_settings};
 
 use crate::selected;
-
-/// For each demo.
-const SCHEDULES: u64 = 60;
 
 /// A run from a link, as far as what it does can still be done, with its lab open.
 fn played(id: &str, state: &str) -> Shell {
@@ -48,20 +46,17 @@ fn an_old_answer_is_not_taken_for_a_new_one() {
     assert!(!shows(&shell, "lamps", "broken"));
 }
 
+/// Otherwise the conformance check with the same hint would prove little.
 #[test]
-fn old_messages_that_come_again_break_no_promise_of_any_demo() {
+fn every_demo_stays_busy_while_old_messages_arrive_again() {
     let harms = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];
     let hint = Hint { harms, echoes: 100, stretch_max: 80, ..Hint::NONE };
-    let mut broken = Vec::new();
+    let schedules = depth(4, 60);
     for figure in selected().filter_map(|entry| entry.run()) {
-        let mut hunt = Hunt::new(figure, sound_settings(figure, &Settings::default()), hint, SCHEDULES);
+        let mut hunt = Hunt::new(figure, sound_settings(figure, &Settings::default()), hint, schedules);
         hunt.advance(usize::MAX);
-        match hunt.take_found() {
-            Some(found) => broken.push((figure.info().id, found.seed, found.violation.evidence)),
-            None => assert!(hunt.events() > 100 * SCHEDULES, "{} came to rest too soon", figure.info().id),
-        }
+        assert!(hunt.events() > 100 * schedules, "{} came to rest too soon", figure.info().id);
     }
-    assert_eq!(broken, []);
 }
 
 #[test]

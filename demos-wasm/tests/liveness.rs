@@ -1,59 +1,29 @@
-//! Once faults stop, every simulated demo makes progress within its stated time bound.
+//! Every simulated demo in the book states a liveness property. The conformance suite checks that it holds.
 
-use demos::explore::{RunLength, find_stall};
-use demos::figure::{REGISTRY, Settings, find_run};
+use demos::figure::Settings;
 use demos::shell::sound_settings;
 
-fn assert_live(id: &str) {
-    let figure = find_run(id).unwrap();
-    let mut settings = sound_settings(figure, &Settings::default());
-    assert!(figure.open(&settings).unwrap().cluster().liveness(0).is_some(), "{id} has no liveness property");
-    for (length, schedules) in [(RunLength::Short, 200), (RunLength::Long, 12)] {
-        for seed in 0..schedules {
-            settings.seed = seed;
-            if let Some(stall) = find_stall(figure, &settings, length) {
-                panic!(
-                    "{id}, seed {seed}, {length:?}: expected that {}, but {}",
-                    stall.claim, stall.evidence
-                );
-            }
-        }
+use crate::selected;
+
+#[test]
+fn every_simulated_demo_has_a_liveness_property() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        let run = figure.open(&sound_settings(figure, &Settings::default())).unwrap();
+        assert!(run.cluster().liveness(0).is_some(), "{}", figure.info().id);
     }
 }
 
-macro_rules! live {
-    ($($demo:ident),*) => {
-        $(#[test]
-        fn $demo() {
-            assert_live(&stringify!($demo).replace('_', "-"));
-        })*
-
-        #[test]
-        fn every_simulated_demo_is_checked() {
-            let checked = [$(stringify!($demo).replace('_', "-")),*];
-            let simulated = REGISTRY.iter().filter(|entry| entry.run().is_some());
-            assert_eq!(simulated.map(|entry| entry.info().id).collect::<Vec<_>>(), checked);
-        }
-    };
+#[test]
+fn hunt_checks_liveness_only_with_options_that_guarantee_it() {
+    let paxos = demos::figure::find_run("paxos").unwrap();
+    for (settings, expected) in [
+        ("", "paxos: liveness held in 1 short and 1 long runs: within 10000 ms"),
+        ("retry=fixed", "paxos: liveness not checked: the demo does not guarantee progress"),
+        ("durable=false", "paxos: liveness not checked: these options give up a safety guarantee"),
+    ] {
+        let settings = demos::shell::parse_settings(settings);
+        let answer = demos::cli::commands::check_liveness(paxos, &settings, 1).unwrap();
+        assert!(answer.text.starts_with(expected), "{}", answer.text);
+        assert_eq!(answer.code, 0);
+    }
 }
-
-live!(
-    raft_election,
-    raft_log,
-    raft_membership,
-    paxos,
-    leader_election,
-    lock,
-    etcd,
-    zookeeper,
-    zookeeper_reads,
-    kubernetes,
-    uncertain_call,
-    failure_detector,
-    cap,
-    replication,
-    version_vectors,
-    quorum,
-    crdt,
-    crdt_text
-);

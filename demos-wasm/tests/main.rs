@@ -16,8 +16,8 @@ mod linearizability;
 mod liveness;
 mod missions;
 mod pace;
+mod picture_style;
 mod player;
-mod previews;
 mod scenes;
 mod shiviz;
 mod side_by_side;
@@ -30,8 +30,5 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// The demos that the generic tests cover: all of them, or those listed in `DEMOS`, such as `DEMOS=lock,paxos`.
 fn selected() -> impl Iterator<Item = demos::editor::DemoEntry> {
-    let ids = std::env::var("DEMOS").ok();
-    let is_selected =
-        move |id: &str| ids.as_ref().is_none_or(|ids| ids.split(',').any(|listed| listed == id));
-    demos::figure::REGISTRY.iter().copied().filter(move |entry| is_selected(entry.info().id))
+    demos::conformance::selected(demos::figure::REGISTRY).into_iter()
 }

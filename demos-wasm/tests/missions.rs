@@ -1,7 +1,9 @@
-//! Missions: what is kept to show that one can be done does it, and it isn't done by itself.
+//! The book's missions and the player's support for them, beyond the conformance suite that `every_demo.rs` runs.
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
+use demos::conformance::depth;
+use demos::conformance::playing::wait;
 use demos::explore::{Bounds, CounterexampleSearch, Phase, Progress};
 use demos::figure::{Figure, Settings};
 use demos::lesson::{MissionInfo, Solution};
@@ -19,50 +21,18 @@ fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Shell {
     Shell::new(figure, "f", settings, None).expect("its own settings can be played")
 }
 
-/// Lets it play until it stops, or for so many seconds.
-fn play(shell: &mut Shell, seconds: u64) {
-    for _ in 0..seconds * 10 {
-        shell.advance(100_000);
-    }
-}
-
-#[test]
-fn what_show_me_plays_does_what_the_mission_asks_for() {
-    for (figure, mission) in missions() {
-        let mut shell = open(figure, mission);
-        let named = format!("{} {}", figure.info().id, mission.id);
-        shell.handle("show", "");
-        let Solution::Run(_) = mission.solution else {
-            assert!(
-                shell.region("story").as_str().contains("class=\"answer\""),
-                "{named} says why it can't be done"
-            );
-            continue;
-        };
-        assert!(shell.is_playing(), "{named}");
-        play(&mut shell, 600);
-        let told = shell.region("story").into_string();
-        assert!(!shell.is_playing() && told.contains("<strong>Mission complete"), "{named}: {told}");
-        let picture = shell.region("picture").into_string();
-        // A picture of something else than the cluster has nobody in it.
-        let is_shown = picture.contains("class=\"evidence\"") || !picture.contains("demo-ring");
-        assert!(is_shown, "{named} shows who counts");
-        assert_eq!(shell.solved(), "", "{named}: watching isn’t solving");
-    }
-}
-
 #[test]
 fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
     let (figure, mission) = missions().find(|(_, mission)| mission.id == "stop-writes").unwrap();
     let mut shell = open(figure, mission);
     shell.handle("show", "");
-    play(&mut shell, 600);
+    wait(&mut shell, 600);
     assert!(!shell.challenge().contains("beat="), "who has only watched has done nothing");
     shell.handle("reset", "");
     for server in 1..=3 {
         shell.handle(&format!("crash:{server}"), "");
     }
-    play(&mut shell, 600);
+    wait(&mut shell, 600);
     assert_eq!(shell.solved(), mission.id);
     assert!(shell.region("bar").as_str().contains("data-do=\"challenge\""));
     assert_eq!(shell.handle("challenge", ""), PageRequest::CopyChallenge);
@@ -79,25 +49,15 @@ fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
     other.handle("reset", "");
     assert!(asks(&other, dare), "and who begins anew");
     other.handle("show", "");
-    play(&mut other, 600);
+    wait(&mut other, 600);
     assert!(other.region("story").as_str().contains("You needed fewer actions"));
     other.handle("mission:two-leaders", "");
     assert!(!asks(&other, dare), "another mission is nobody’s");
 }
 
-#[test]
-fn no_mission_is_done_by_waiting() {
-    for (figure, mission) in missions() {
-        let mut shell = open(figure, mission);
-        shell.handle("play", "");
-        play(&mut shell, 300);
-        assert_eq!(shell.solved(), "", "{} {}", figure.info().id, mission.id);
-    }
-}
-
-/// Visits every state within these bounds, or gives up after a million.
-fn visit(figure: &'static dyn Figure, bounds: Bounds) -> Progress {
-    let mut search = CounterexampleSearch::check(figure, Settings::default(), bounds, 1_000_000)
+/// Visits every state within these bounds, or gives up after `states`.
+fn visit(figure: &'static dyn Figure, bounds: Bounds, states: usize) -> Progress {
+    let mut search = CounterexampleSearch::check(figure, Settings::default(), bounds, states)
         .expect("its defaults can be played");
     while !search.is_over() {
         search.advance(100_000);
@@ -110,60 +70,13 @@ fn what_nobody_can_do_happens_in_no_state_of_a_small_model() {
     for (figure, mission) in missions() {
         let Solution::Nobody(_) = mission.solution else { continue };
         let model = figure.model().bounds;
-        let mut progress = visit(figure, model);
+        let mut progress = visit(figure, model, depth(100_000, 1_000_000));
         // Raft’s model has many millions of states. Elections don’t need what clients ask.
         if progress.phase == Phase::Stopped {
-            progress = visit(figure, Bounds { timeouts: [2, 0, 0, 0], asks: 0, ..model });
+            progress = visit(figure, Bounds { timeouts: [2, 0, 0, 0], asks: 0, ..model }, 1_000_000);
         }
         assert_eq!(progress.phase, Phase::Nothing, "{}: {progress:?}", mission.id);
         assert!(progress.states > 1_000, "{}: {progress:?}", mission.id);
-    }
-}
-
-/// What a solution asks of nodes: after how many steps, whom, and for what, as links write it.
-fn requests(state: &str) -> Vec<(usize, &str, &str)> {
-    let deeds = state.split_once("do=").map_or("", |(_, deeds)| deeds);
-    let (mut next, mut requests) = (0, Vec::new());
-    for deed in deeds.split(',') {
-        let (step, what) = match deed.split_once('.') {
-            Some((step, rest)) => (step.parse().unwrap(), rest.split_once('.').unwrap().1),
-            None => (next, deed),
-        };
-        next = step + 1;
-        if let Some(request) = what.strip_prefix('w') {
-            let (node, ask) = request.split_once('-').unwrap_or((request, ""));
-            requests.push((step, node, ask));
-        }
-    }
-    requests
-}
-
-#[test]
-fn all_that_a_mission_takes_is_at_hand_without_the_lab() {
-    for (figure, mission) in missions() {
-        let Solution::Run(state) = mission.solution else { continue };
-        let mut shell = open(figure, mission);
-        let named = format!("{} {}", figure.info().id, mission.id);
-        let options = state.split(';').filter_map(|part| part.split_once('='));
-        for (name, _) in options.filter(|(name, _)| !["seed", "do"].contains(name)) {
-            let tools = shell.region("tools").into_string();
-            assert!(tools.contains(&format!("data-do=\"option:{name}\"")), "{named} {name}: {tools}");
-        }
-        shell.handle("show", "");
-        for (step, node, ask) in requests(state) {
-            // Letters are typed into a box.
-            if shell.region("bench").as_str().contains(&format!("data-do=\"type:{node}\"")) {
-                continue;
-            }
-            shell.handle(&format!("goto:{step}"), "");
-            shell.handle("deselect", "");
-            shell.handle(&format!("select:{node}"), "");
-            let tools = shell.region("tools").into_string();
-            let button = tools.split("<button").find(|tag| tag.contains(&format!("\"tool:ask:{ask}\"")));
-            let can =
-                button.and_then(|tag| tag.split('>').next()).is_some_and(|tag| !tag.contains(" disabled"));
-            assert!(can, "{named}: {ask} at {step}: {tools}");
-        }
     }
 }
 

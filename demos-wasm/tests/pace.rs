@@ -2,7 +2,6 @@
 
 use demos::figure::{Figure, Settings};
 use demos::run::DemoRun;
-use demos::shell::Shell;
 use demos::shell::pace::{self, CALM, FLIGHT, HOLD, Show, is_stop, stretches};
 
 use crate::selected;
@@ -54,31 +53,6 @@ fn pace_in_numbers() {
                     println!("        {} {}", run.records()[step].at.0, run.records()[step].sentence);
                 }
             }
-        }
-    }
-}
-
-/// However much happens at the same time, and however quickly what comes before it passes.
-#[test]
-fn playing_stops_at_everything_that_is_explained() {
-    for figure in selected().filter_map(|entry| entry.run()) {
-        for scenario in figure.scenarios() {
-            let run = play(figure, scenario.id, 0);
-            let stops = run.records().iter().enumerate().filter(|(_, record)| is_stop(record, true));
-            let expected: Vec<usize> =
-                stops.map(|(step, _)| step + 1).filter(|step| *step > run.opening()).collect();
-            let settings = Settings { scenario: Some(scenario.id.to_owned()), ..Settings::default() };
-            let mut shell = Shell::new(figure, "f", settings, None).expect("its own settings can be played");
-            let mut stopped = Vec::new();
-            for _ in &expected {
-                shell.handle("play", "");
-                // Two minutes are longer than anything goes on.
-                for _ in 0..1_200 {
-                    shell.advance(100_000);
-                }
-                stopped.push(shell.position());
-            }
-            assert_eq!(stopped, expected, "{} {}", figure.info().id, scenario.id);
         }
     }
 }

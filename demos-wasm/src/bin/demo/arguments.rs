@@ -4,11 +4,11 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use demos::check::linearizability::CONFIGURATIONS_MAX;
-use demos::figure::{Figure, REGISTRY, Settings, SettingsError, Value, find};
+use demos::cli::commands::{self, Answer};
+use demos::figure::{Figure, REGISTRY, Settings};
 use demos::jepsen::{self, Literal};
-use demos::shell::parse_settings;
 
-use super::{Answer, check, history, hunt, list, picture, run};
+use super::history;
 
 /// Run and draw the book's demos, search for counterexamples, and check Jepsen histories
 #[derive(Parser)]
@@ -27,7 +27,7 @@ enum Command {
         #[command(flatten)]
         setting: Setting,
         /// Number of events to print
-        #[arg(long, default_value_t = 100)]
+        #[arg(long, default_value_t = commands::EVENTS)]
         events: usize,
         /// Output format
         #[arg(long, value_enum, default_value_t = Format::Text)]
@@ -46,7 +46,7 @@ enum Command {
         #[command(flatten)]
         setting: Setting,
         /// Number of schedules to try, starting at the seed
-        #[arg(long, default_value_t = 10_000)]
+        #[arg(long, default_value_t = commands::SEEDS)]
         seeds: u64,
         /// Disable a safety rule
         #[arg(long, value_name = "RULE")]
@@ -61,7 +61,7 @@ enum Command {
         #[arg(value_name = "ID")]
         ids: Vec<String>,
         /// Number of schedules to try per demo, starting at the seed
-        #[arg(long, default_value_t = 100_000)]
+        #[arg(long, default_value_t = commands::SEEDS_PER_DEMO)]
         seeds: u64,
         /// Seed of the first schedule
         #[arg(long, default_value_t = 0)]
@@ -72,7 +72,7 @@ enum Command {
         #[command(flatten)]
         setting: Setting,
         /// Maximum number of states to visit
-        #[arg(long, default_value_t = 10_000_000)]
+        #[arg(long, default_value_t = commands::STATES)]
         states: usize,
         /// Disable a safety rule
         #[arg(long, value_name = "RULE")]
@@ -118,7 +118,7 @@ enum IndependentKeys {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-pub(super) enum Format {
+enum Format {
     /// The time in milliseconds, a tab, and a description
     Text,
     /// One JSON object per line
@@ -148,31 +148,30 @@ impl Arguments {
     /// A message that says what is wrong with the arguments or the input, and how to fix it.
     pub(super) fn execute(&self) -> Result<Answer, String> {
         match &self.command {
-            Command::List => Ok(Answer::new(list::list())),
+            Command::List => Ok(Answer::new(commands::list(REGISTRY))),
             Command::Run { setting, events, format } => {
                 let (figure, settings) = setting.read(&[])?;
-                run::run(figure, &settings, *events, *format)
+                let format = match format {
+                    Format::Text => commands::Format::Text,
+                    Format::Json => commands::Format::Json,
+                };
+                commands::run(figure, &settings, *events, format)
             }
             Command::Svg { setting, at } => {
                 let (figure, settings) = setting.read(&[])?;
-                picture::picture(figure, &settings, *at)
+                commands::picture(figure, &settings, *at)
             }
             Command::Hunt { setting, seeds, off, near } => {
                 let (figure, settings) = setting.read(off)?;
                 let rule = near.as_ref().or(off.first()).map_or("", String::as_str);
-                hunt::hunt(figure, &settings, rule, *seeds)
+                commands::hunt(figure, &settings, rule, *seeds)
             }
             Command::HuntAll { ids, seeds, seed } => {
-                let figures: Vec<_> = if ids.is_empty() {
-                    REGISTRY.iter().filter_map(|entry| entry.run()).collect()
-                } else {
-                    ids.iter().map(|id| figure(id)).collect::<Result<_, _>>()?
-                };
-                hunt::hunt_all(&figures, *seed, *seeds)
+                commands::hunt_all(&commands::simulations(REGISTRY, ids)?, *seed, *seeds)
             }
             Command::Check { setting, states, off } => {
                 let (figure, settings) = setting.read(off)?;
-                check::check(figure, &settings, *states)
+                commands::check(figure, &settings, *states)
             }
             Command::Linearizable { file, states, independent_keys, initial, ignore_nil_reads } => {
                 let mut options = jepsen::Options::default();
@@ -191,66 +190,7 @@ impl Arguments {
 
 impl Setting {
     fn read(&self, off: &[String]) -> Result<(&'static dyn Figure, Settings), String> {
-        let figure = figure(&self.id)?;
-        let mut settings = Settings { seed: self.seed, scenario: self.scenario.clone(), options: Vec::new() };
-        for set in &self.sets {
-            settings.options.push(option(set)?);
-        }
-        for rule in off {
-            if !rules(figure).any(|known| known == rule) {
-                let hint = nearest(rule, rules(figure));
-                return Err(format!("`{}` has no rule `{rule}` to disable; {hint}", self.id));
-            }
-            settings.options.push((rule.clone(), Value::Flag(false)));
-        }
-        figure.validate(&settings).map_err(explain)?;
-        Ok((figure, settings))
-    }
-}
-
-/// The demo with this id, if it is one that is played.
-fn figure(id: &str) -> Result<&'static dyn Figure, String> {
-    let entry = find(id).ok_or_else(|| {
-        let ids = REGISTRY.iter().map(|entry| entry.info().id);
-        format!("there is no demo `{id}`; {}", nearest(id, ids))
-    })?;
-    entry.run().ok_or_else(|| {
-        format!("`{id}` is an editor, not a simulation, so it can't be run here; open it in the book")
-    })
-}
-
-/// The rules of a demo that can be switched off.
-fn rules(figure: &dyn Figure) -> impl Iterator<Item = &'static str> {
-    figure.options().iter().filter(|option| option.is_rule()).map(|option| option.name)
-}
-
-fn option(set: &str) -> Result<(String, Value), String> {
-    let problem = || format!("`--set {set}` has no value; write `--set name=value`");
-    let (name, _) = set.split_once('=').ok_or_else(problem)?;
-    if name == "seed" || name == "scenario" {
-        return Err(format!("`{name}` is not an option of the demo; write `--{name}`"));
-    }
-    parse_settings(set).options.pop().ok_or_else(problem)
-}
-
-/// A settings error, followed by its hint.
-pub(super) fn explain(problem: SettingsError) -> String {
-    match &problem.hint {
-        Some(hint) => format!("{problem}; {hint}"),
-        None => problem.to_string(),
-    }
-}
-
-/// "did you mean", or all names.
-fn nearest<'a>(wrong: &str, known: impl Iterator<Item = &'a str>) -> String {
-    let known: Vec<&str> = known.collect();
-    let close = known.iter().find(|name| strsim::damerau_levenshtein(wrong, name) <= 2);
-    match close {
-        Some(name) => format!("did you mean `{name}`?"),
-        None if known.is_empty() => "it has none".to_owned(),
-        None => {
-            let quoted: Vec<String> = known.iter().map(|name| format!("`{name}`")).collect();
-            format!("choose from {}", quoted.join(", "))
-        }
+        let figure = commands::simulation(REGISTRY, &self.id)?;
+        Ok((figure, commands::settings(figure, self.seed, self.scenario.as_deref(), &self.sets, off)?))
     }
 }

@@ -4,9 +4,8 @@ use std::io::{IsTerminal, Read};
 use std::path::Path;
 
 use demos::check::linearizability::{Kind, Operation, Outcome, Value, Verdict, check_within};
+use demos::cli::commands::Answer;
 use demos::jepsen::{self, Log, Options};
-
-use super::Answer;
 
 /// Checks a file, or standard input for `-`. Gives up on a key after `states_max` states.
 ///
@@ -52,7 +51,9 @@ fn verdict(name: &str, log: &Log<'_>, states_max: usize) -> Answer {
             let operation = &log.history().operations()[operation];
             let is_nil_read = matches!(operation.outcome, Outcome::Saw(value) if log.value(value) == "nil");
             let remark = is_nil_read.then(|| "note: this read returned nil, which Knossos accepts in any state; pass --ignore-nil-reads to do the same".to_owned());
-            Answer { text: violation(name, log, smallest_prefix, operation), remark, code: 1 }
+            let mut answer = Answer::new(violation(name, log, smallest_prefix, operation)).with_code(1);
+            answer.remark = remark;
+            answer
         }
         Verdict::Undecided { reached } => {
             let text = format!(
@@ -61,7 +62,7 @@ fn verdict(name: &str, log: &Log<'_>, states_max: usize) -> Answer {
                 reached + 1,
                 log.line(reached)
             );
-            Answer { code: 3, ..Answer::new(text) }
+            Answer::new(text).with_code(3)
         }
     }
 }

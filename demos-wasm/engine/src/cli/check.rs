@@ -1,11 +1,11 @@
 //! `demo check`: every state of a bounded model, or the shortest way to one that breaks an invariant.
 
-use demos::explore::{CounterexampleSearch, Phase};
-use demos::figure::{Figure, Settings};
+use crate::explore::{CounterexampleSearch, Phase};
+use crate::figure::{Figure, Settings};
 
-use super::Answer;
-use super::arguments::explain;
+use super::commands::Answer;
 use super::report::report;
+use super::select::explain;
 
 /// Actions at a time; nobody waits for anything between them.
 const SLICE: usize = 100_000;
@@ -14,11 +14,7 @@ const SLICE: usize = 100_000;
 ///
 /// # Errors
 /// Settings that the demo refuses, or with which its network does things by itself.
-pub(super) fn check(
-    figure: &'static dyn Figure,
-    settings: &Settings,
-    states_max: usize,
-) -> Result<Answer, String> {
+pub fn check(figure: &'static dyn Figure, settings: &Settings, states_max: usize) -> Result<Answer, String> {
     let mut quest = CounterexampleSearch::check(figure, settings.clone(), figure.model().bounds, states_max)
         .map_err(explain)?;
     while !quest.is_over() {

@@ -1,18 +1,17 @@
 //! `demo hunt` and `demo hunt-all`: search random schedules for an invariant violation and shrink it. `demo hunt` also checks
 //! the liveness property.
 
-mod liveness;
-
 use std::fmt::Write;
 
-use demos::explore::CounterexampleSearch;
-use demos::figure::{Figure, OptionKind, OptionSpec, Settings};
-use demos::shell::sound_settings;
-use demos::sim::Generator;
+use crate::explore::CounterexampleSearch;
+use crate::figure::{Figure, OptionKind, OptionSpec, Settings};
+use crate::shell::sound_settings;
+use crate::sim::Generator;
 
-use super::Answer;
-use super::arguments::explain;
+use super::commands::Answer;
+use super::liveness::check_liveness;
 use super::report::report;
+use super::select::explain;
 
 /// Events at a time; nobody waits for anything between them.
 const SLICE: usize = 100_000;
@@ -24,7 +23,7 @@ const ALIKE: usize = 100;
 ///
 /// # Errors
 /// Settings that the demo refuses.
-pub(super) fn hunt(
+pub fn hunt(
     figure: &'static dyn Figure,
     settings: &Settings,
     rule: &str,
@@ -37,7 +36,7 @@ pub(super) fn hunt(
         None => {
             let events = quest.progress().states;
             let safety = format!("{id}: nothing broke in {seeds} schedules, {events} events\n");
-            let liveness = liveness::check(figure, settings, seeds)?;
+            let liveness = check_liveness(figure, settings, seeds)?;
             Ok(Answer { text: safety + &liveness.text, ..liveness })
         }
     }
@@ -63,7 +62,7 @@ fn search(
 ///
 /// # Errors
 /// Settings that a demo refuses.
-pub(super) fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> Result<Answer, String> {
+pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> Result<Answer, String> {
     let (mut answer, mut total) = (Answer::new(String::new()), (0, 0));
     for &figure in figures {
         let (id, scenarios, mut played) = (figure.info().id, figure.scenarios(), (0, 0));

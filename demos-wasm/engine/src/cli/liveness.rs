@@ -1,11 +1,11 @@
 //! The liveness part of `demo hunt`: inject faults, repair them, and check that the demo makes progress in time.
 
-use demos::explore::{Counterexample, RunLength, Stall, find_stall};
-use demos::figure::{Figure, Settings};
-use demos::shell::{Shell, sound_settings};
+use crate::explore::{Counterexample, RunLength, Stall, find_stall};
+use crate::figure::{Figure, Settings};
+use crate::shell::{Shell, sound_settings};
 
-use crate::Answer;
-use crate::arguments::explain;
+use super::commands::Answer;
+use super::select::explain;
 
 /// A liveness run lasts much longer than a safety schedule, so there is one short run for this many schedules.
 const SCHEDULES_PER_SHORT_RUN: u64 = 50;
@@ -16,7 +16,7 @@ const SCHEDULES_PER_LONG_RUN: u64 = 1_000;
 ///
 /// # Errors
 /// If the demo rejects the settings.
-pub(super) fn check(
+pub fn check_liveness(
     figure: &'static dyn Figure,
     settings: &Settings,
     schedules: u64,
@@ -71,6 +71,3 @@ fn report(figure: &'static dyn Figure, settings: Settings, stall: Stall) -> Resu
     };
     Ok(Answer { code: 1, ..Answer::new(format!("{summary}{replay}\n")) })
 }
-
-#[cfg(test)]
-mod tests;

@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
-use demos::editor::DemoEntry;
-use demos::figure::{OptionKind, OptionSpec, REGISTRY};
+use crate::editor::DemoEntry;
+use crate::figure::{OptionKind, OptionSpec};
 
-/// The registry, for people.
-pub(super) fn list() -> String {
-    let demos: Vec<String> = REGISTRY.iter().map(|figure| describe(*figure)).collect();
+/// The demos with their scenarios and options.
+pub fn list(demos: &[DemoEntry]) -> String {
+    let demos: Vec<String> = demos.iter().map(|figure| describe(*figure)).collect();
     demos.join("\n")
 }
 

@@ -1,43 +1,22 @@
-//! `demo svg`: the picture with what it needs of the book's style sheets, so that any viewer shows it.
+//! The engine can't read the theme, so it has a copy of the rules that `demo svg` needs. This test generates that copy.
 
-use demos::figure::{Figure, Settings};
-use demos::put;
-use demos::view::Html;
+use std::path::Path;
 
-use super::Answer;
-use super::arguments::explain;
+/// The theme's colors and fonts.
+const TOKENS: &str = include_str!("../../static/style.css");
+/// The rules for demos, one on each line.
+const RULES: &str = include_str!("../../static/demo.css");
 
-/// Colours and fonts of the book.
-const TOKENS: &str = include_str!("../../../../static/style.css");
-/// Rules of the demos, one a line.
-const RULES: &str = include_str!("../../../../static/demo.css");
-
-/// The picture after `at` events, or where the page opens, as a file of its own.
-///
-/// # Errors
-/// Settings that the demo refuses; a run that ends before `at`.
-pub(super) fn picture(figure: &dyn Figure, settings: &Settings, at: Option<usize>) -> Result<Answer, String> {
-    let mut run = figure.open(settings).map_err(explain)?;
-    if let Some(at) = at {
-        run.seek(at);
-        if run.position() < at {
-            let events = run.position();
-            return Err(format!("the run ends after {events} events; write `--at {events}` or less"));
-        }
+#[test]
+fn the_engine_has_the_themes_current_rules_for_pictures() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("engine/src/cli/picture.css");
+    if std::env::var_os("UPDATE_GOLDEN").is_some() {
+        std::fs::write(&path, style()).unwrap();
     }
-    // Between this event and the next, as the page opens: messages that have just set out don't lie on their senders.
-    let now = run.now().0 * 1_000;
-    let next = run.next_at().map_or(now, |tick| tick.0 * 1_000).max(now);
-    let mut html = Html::new();
-    run.picture(now + (next - now) * 6 / 10, None, false, &mut html);
-    put!(html, "<style>{}</style>", style());
-    // A file of its own says what it is, and its styles stand within it.
-    let drawn = html.into_string().replace("</svg><style>", "<style>").replacen(
-        "<svg",
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"960\"",
-        1,
+    assert!(
+        std::fs::read_to_string(&path).unwrap() == style(),
+        "the theme has changed; run `UPDATE_GOLDEN=1 cargo test -p demos-wasm picture_style::`"
     );
-    Ok(Answer::new(drawn + "</svg>\n"))
 }
 
 /// The rules for pictures, with the light scheme's colours in place of their names: few viewers but browsers know

@@ -1,11 +1,12 @@
-use demos::figure::{
-    Demo, Entry, Info, Invariant, Liveness, OptionSpec, Scenario, ScenarioOf, Settings, Values, find_run,
-};
-use demos::shell::{Shell, parse_settings};
-use demos::sim::{Action, Change, CommandId, Effects, Event, Node, NodeId, Process, World};
-use demos::view::node_view::{Look, NodeView};
+//! A protocol that stalls is reported by `hunt` and by the conformance suite.
 
-use crate::hunt::hunt;
+use demos_engine::cli::commands::hunt;
+use demos_engine::conformance::checks;
+use demos_engine::editor::DemoEntry;
+use demos_engine::figure::{Entry, Settings};
+use demos_engine::prelude::*;
+use demos_engine::shell::Shell;
+use demos_engine::sim::Node;
 
 /// Sends one greeting at startup and never retransmits it, so a crash or a lost message stalls it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
@@ -106,14 +107,8 @@ fn a_stall_is_reported_with_its_property_its_bound_and_a_link_that_reproduces_it
 }
 
 #[test]
-fn liveness_is_checked_only_with_options_that_guarantee_it() {
-    for (settings, expected) in [
-        ("", "paxos: liveness held in 1 short and 1 long runs: within 10000 ms"),
-        ("retry=fixed", "paxos: liveness not checked: the demo does not guarantee progress"),
-        ("durable=false", "paxos: liveness not checked: these options give up a safety guarantee"),
-    ] {
-        let answer = super::check(find_run("paxos").unwrap(), &parse_settings(settings), 1).unwrap();
-        assert!(answer.text.starts_with(expected), "{}", answer.text);
-        assert_eq!(answer.code, 0);
-    }
+fn a_stall_fails_the_conformance_suite() {
+    let failure =
+        checks::progress_resumes_after_faults(&[DemoEntry::Run(&Entry::<Greeter>::NEW)]).unwrap_err();
+    assert!(failure.contains("is still waiting") && failure.contains("hunt greeter --seed"), "{failure}");
 }

@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
-use demos::explore::Counterexample;
-use demos::figure::Figure;
-use demos::shell::Shell;
+use crate::explore::Counterexample;
+use crate::figure::Figure;
+use crate::shell::Shell;
 
-use super::Answer;
-use super::arguments::explain;
+use super::commands::Answer;
+use super::select::explain;
 
 /// A counterexample for people; `found_in` says where it is from.
 ///

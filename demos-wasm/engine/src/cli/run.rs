@@ -1,0 +1,100 @@
+//! `demo run`.
+
+use crate::figure::{Figure, Settings};
+use crate::run::DemoRun;
+use crate::shell::trace;
+use crate::sim::{EventKind, Record};
+
+use super::commands::Answer;
+use super::select::explain;
+
+/// How events are printed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Format {
+    /// The time in milliseconds, a tab, and a description.
+    Text,
+    /// One JSON object per line.
+    Json,
+}
+
+/// The first `events` events, one a line. The text is that of [`trace`], which is the same in the page.
+///
+/// # Errors
+/// Settings that the demo refuses.
+pub fn run(
+    figure: &dyn Figure,
+    settings: &Settings,
+    events: usize,
+    format: Format,
+) -> Result<Answer, String> {
+    let mut run = figure.open(settings).map_err(explain)?;
+    run.seek(events);
+    let records = &run.records()[..events.min(run.records().len())];
+    let text = match format {
+        Format::Text => trace(figure, settings, events).map_err(explain)?,
+        Format::Json => records.iter().enumerate().map(|(place, record)| json(&run, place, record)).collect(),
+    };
+    let remark = records.iter().enumerate().find_map(|(place, record)| {
+        let violation = record.violation.as_ref()?;
+        let name = run.verdicts().get(violation.invariant)?.name;
+        Some(format!("event {} breaks {name}: {}", place + 1, violation.evidence))
+    });
+    Ok(Answer { remark, ..Answer::new(text) })
+}
+
+/// One event as a line of JSON. Fields without a value are left out.
+fn json(run: &DemoRun, place: usize, record: &Record) -> String {
+    let (happening, message) = match record.happening {
+        EventKind::Start => ("start", None),
+        EventKind::Arrival(message) => ("arrival", Some(message.0)),
+        EventKind::Loss(message) => ("loss", Some(message.0)),
+        EventKind::Timeout => ("timeout", None),
+        EventKind::Request => ("request", None),
+        EventKind::Crash => ("crash", None),
+        EventKind::Restart => ("restart", None),
+        EventKind::Disk => ("disk", None),
+        EventKind::Network => ("network", None),
+    };
+    let violation = record.violation.as_ref().and_then(|violation| {
+        let invariant = quoted(run.verdicts().get(violation.invariant)?.name);
+        Some(format!("{{\"invariant\":{invariant},\"evidence\":{}}}", quoted(&violation.evidence)))
+    });
+    let fields = [
+        ("event", Some((place + 1).to_string())),
+        ("at_ms", Some(record.at.0.to_string())),
+        ("node", record.node.map(|node| quoted(&node.to_string()))),
+        ("happening", Some(quoted(happening))),
+        ("message", message.map(|id| id.to_string())),
+        ("sentence", Some(quoted(&record.sentence))),
+        ("note", record.note.as_deref().map(quoted)),
+        ("violation", violation),
+    ];
+    let fields = fields.into_iter().filter_map(|(name, value)| Some(format!("\"{name}\":{}", value?)));
+    format!("{{{}}}\n", fields.collect::<Vec<_>>().join(","))
+}
+
+/// A JSON string.
+fn quoted(text: &str) -> String {
+    let mut json = String::from('"');
+    for letter in text.chars() {
+        match letter {
+            '"' => json.push_str("\\\""),
+            '\\' => json.push_str("\\\\"),
+            '\n' => json.push_str("\\n"),
+            '\r' => json.push_str("\\r"),
+            '\t' => json.push_str("\\t"),
+            '\0'..='\x1f' => json.push_str(&format!("\\u{:04x}", u32::from(letter))),
+            _ => json.push(letter),
+        }
+    }
+    json + "\""
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn json_strings_are_escaped() {
+        assert_eq!(super::quoted("a\"b\\c\n\t\u{1}é"), r#""a\"b\\c\n\t\u0001é""#);
+    }
+}

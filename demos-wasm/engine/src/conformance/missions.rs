@@ -1,0 +1,134 @@
+//! Checks of missions.
+
+use super::playing::wait;
+use super::protocol::text_of;
+use super::runner::{each_mission, ensure, player, rejected};
+use super::{Outcome, depth};
+use crate::editor::DemoEntry;
+use crate::explore::{CounterexampleSearch, Phase};
+use crate::figure::{Figure, Settings};
+use crate::lesson::{MissionInfo, Solution};
+use crate::shell::Shell;
+
+const RECORD_AGAIN: &str = "help: complete the mission in the browser, and copy the `seed=…;do=…` fields of its link into \
+                            `Solution::Run`. A change to the protocol can make an earlier recording invalid.";
+
+fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Result<Shell, String> {
+    player(figure, Settings { scenario: Some(mission.id.to_owned()), ..Settings::default() })
+}
+
+/// “Show solution” completes the mission, or says why it is impossible.
+pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome {
+    each_mission(demos, |figure, mission| {
+        let mut shell = open(figure, mission)?;
+        shell.handle("show", "");
+        let Solution::Run(_) = mission.solution else {
+            let story = shell.region("story").into_string();
+            ensure!(story.contains("class=\"answer\""), "the reason in `Solution::Nobody` is not shown");
+            return Ok(());
+        };
+        ensure!(shell.is_playing(), "the solution does not play\n{RECORD_AGAIN}");
+        wait(&mut shell, 600);
+        let story = shell.region("story").into_string();
+        ensure!(
+            !shell.is_playing() && story.contains("<strong>Mission complete"),
+            "the solution does not complete the mission, and ends with: {}\n{RECORD_AGAIN}",
+            text_of(&story)
+        );
+        let picture = shell.region("picture").into_string();
+        ensure!(
+            picture.contains("class=\"evidence\"") || !picture.contains("demo-ring"),
+            "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `Standing::Done`."
+        );
+        ensure!(shell.solved().is_empty(), "watching the solution counts as solving the mission");
+        Ok(())
+    })
+}
+
+/// A mission needs an action by the reader.
+pub fn missions_are_not_completed_by_waiting(demos: &[DemoEntry]) -> Outcome {
+    each_mission(demos, |figure, mission| {
+        let mut shell = open(figure, mission)?;
+        shell.handle("play", "");
+        wait(&mut shell, depth(60, 300));
+        ensure!(
+            shell.solved().is_empty(),
+            "the mission completes without any action\nhelp: make `standing` return `Standing::Done` only for a state that needs a \
+             fault or a request."
+        );
+        Ok(())
+    })
+}
+
+/// The options and requests that a solution uses have controls outside the Lab.
+pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
+    each_mission(demos, |figure, mission| {
+        let Solution::Run(link) = mission.solution else { return Ok(()) };
+        let mut shell = open(figure, mission)?;
+        let fields = link.split(';').filter_map(|field| field.split_once('='));
+        for (name, _) in fields.filter(|(name, _)| !["seed", "do"].contains(name)) {
+            ensure!(
+                shell.region("tools").as_str().contains(&format!("data-do=\"option:{name}\"")),
+                "the solution sets `{name}`, which has no control\nhelp: keep only `seed`, `do` and options in `Solution::Run`."
+            );
+        }
+        shell.handle("show", "");
+        for (step, node, request) in requests(link)? {
+            // Typing into a text box needs no button.
+            if shell.region("bench").as_str().contains(&format!("data-do=\"type:{node}\"")) {
+                continue;
+            }
+            for command in [format!("goto:{step}"), "deselect".to_owned(), format!("select:{node}")] {
+                shell.handle(&command, "");
+            }
+            let tools = shell.region("tools").into_string();
+            let button = tools.split("<button").find(|tag| tag.contains(&format!("\"tool:ask:{request}\"")));
+            ensure!(
+                button.and_then(|tag| tag.split('>').next()).is_some_and(|tag| !tag.contains(" disabled")),
+                "the solution sends the request `{request}` to node {node} at step {step}, when it has no button\nhelp: return the \
+                 request from `Demo::asks` in that state."
+            );
+        }
+        Ok(())
+    })
+}
+
+/// The requests in a link: the step, the node and the command.
+fn requests(link: &str) -> Result<Vec<(usize, &str, &str)>, String> {
+    let actions = link.split(';').find_map(|field| field.strip_prefix("do=")).unwrap_or_default();
+    let (mut next, mut requests) = (0, Vec::new());
+    for action in actions.split(',') {
+        let (step, what) = match action.split_once('.') {
+            Some((step, rest)) => (step.parse().ok())
+                .zip(rest.split_once('.').map(|(_, what)| what))
+                .ok_or_else(|| format!("`{action}` in the solution is not an action\n{RECORD_AGAIN}"))?,
+            None => (next, action),
+        };
+        next = step + 1;
+        if let Some(request) = what.strip_prefix('w') {
+            let (node, command) = request.split_once('-').unwrap_or((request, ""));
+            requests.push((step, node, command));
+        }
+    }
+    Ok(requests)
+}
+
+/// If a mission is declared impossible, the model checker finds no violation in the first states of `Demo::MODEL`.
+pub fn impossible_missions_have_no_counterexample(demos: &[DemoEntry]) -> Outcome {
+    each_mission(demos, |figure, mission| {
+        let Solution::Nobody(_) = mission.solution else { return Ok(()) };
+        let (bounds, states) = (figure.model().bounds, depth(10_000, 100_000));
+        let settings = crate::shell::sound_settings(figure, &Settings::default());
+        let mut search = CounterexampleSearch::check(figure, settings, bounds, states).map_err(rejected)?;
+        while !search.is_over() {
+            search.advance(100_000);
+        }
+        ensure!(
+            search.progress().phase != Phase::Found,
+            "the mission is declared impossible, but an invariant can be broken\nhelp: `cargo run -- check {}` prints the shortest \
+             counterexample.",
+            figure.info().id
+        );
+        Ok(())
+    })
+}

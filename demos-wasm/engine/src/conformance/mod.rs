@@ -1,0 +1,124 @@
+//! The checks that every demo must pass. One line in a test file runs them all:
+//!
+//! ```text
+//! demos_engine::conformance!(my_crate::DEMOS);
+//! ```
+//!
+//! [`checks`] describes each of them. They are deterministic, and two environment variables control them:
+//!
+//! | Variable | Effect |
+//! |---|---|
+//! | `SITE_GEN_TEST_DEPTH=full` | Tries several times as many seeds and steps. Use it in CI and before a release |
+//! | `DEMOS=lock,paxos` | Checks only the demos with these IDs |
+
+mod definition;
+#[doc(hidden)]
+pub mod editing;
+mod editors;
+mod lessons;
+mod missions;
+#[doc(hidden)]
+pub mod playing;
+mod previews;
+mod protocol;
+mod replay;
+mod runner;
+mod scenes;
+
+use crate::editor::DemoEntry;
+
+/// The individual checks, for a crate that needs only some of them. Pass one to [`run`].
+///
+/// A check that does not apply to a demo, such as one about missions for a demo without any, passes.
+pub mod checks {
+    pub use super::definition::*;
+    pub use super::editors::*;
+    pub use super::lessons::*;
+    pub use super::missions::*;
+    pub use super::previews::*;
+    pub use super::protocol::*;
+    pub use super::replay::*;
+    pub use super::scenes::*;
+}
+
+/// The result of a check. An error names each demo that failed, and says what to fix.
+pub type Outcome = Result<(), String>;
+
+/// Defines one `#[test]` for each [conformance check](crate::conformance::checks), for a `&[DemoEntry]` such as the `DEMOS` that
+/// [`export!`](crate::export) defines.
+#[macro_export]
+macro_rules! conformance {
+    (@tests $demos:expr; $($check:ident)*) => {$(
+        #[test]
+        fn $check() {
+            $crate::conformance::run($demos, $crate::conformance::checks::$check);
+        }
+    )*};
+    ($demos:expr $(,)?) => {
+        $crate::conformance!(@tests $demos;
+            names_are_unique_and_not_reserved
+            option_defaults_are_in_range
+            invariant_names_fit_the_violation_message
+            hints_and_models_use_declared_options
+            runs_are_deterministic
+            rewinding_restores_earlier_states
+            share_links_restore_the_run
+            share_links_restore_comparisons
+            links_with_only_settings_open_the_scenario
+            exported_traces_can_be_imported
+            changing_options_keeps_the_player_working
+            invariants_hold_under_random_faults
+            invariants_hold_when_old_messages_arrive_again
+            disabling_a_rule_breaks_an_invariant
+            progress_resumes_after_faults
+            guided_runs_finish_and_pause_at_every_note
+            mission_solutions_complete_their_missions
+            missions_are_not_completed_by_waiting
+            mission_solutions_need_no_lab
+            impossible_missions_have_no_counterexample
+            previews_are_inert
+            previews_show_every_node
+            every_node_can_be_selected
+            labels_fit_during_guided_runs
+            labels_fit_under_random_faults
+            scenes_depend_only_on_the_past
+            editor_links_restore_the_document
+            editor_exports_can_be_imported
+            editor_keys_and_parts_match_the_layout
+        );
+    };
+}
+
+/// Runs a check on the [selected] demos.
+///
+/// # Panics
+/// If the check fails.
+#[track_caller]
+pub fn run(demos: &[DemoEntry], check: fn(&[DemoEntry]) -> Outcome) {
+    if let Err(failures) = check(&selected(demos)) {
+        panic!("\n{failures}\n");
+    }
+}
+
+/// The demos that the environment variable `DEMOS` lists, or all of them if it is not set.
+pub fn selected(demos: &[DemoEntry]) -> Vec<DemoEntry> {
+    let Ok(ids) = std::env::var("DEMOS") else { return demos.to_vec() };
+    demos.iter().copied().filter(|demo| ids.split(',').any(|id| id == demo.info().id)).collect()
+}
+
+/// Chooses how much work a test does: `full` if `SITE_GEN_TEST_DEPTH=full` is set, and otherwise `default`.
+///
+/// ```
+/// let seeds = demos_engine::conformance::depth(10, 200);
+/// # assert!(seeds >= 10);
+/// ```
+///
+/// # Panics
+/// If the variable has another value than `full`, `default` or nothing, so that a typo can't weaken a full run.
+pub fn depth<T>(default: T, full: T) -> T {
+    match &*std::env::var_os("SITE_GEN_TEST_DEPTH").unwrap_or_default().to_string_lossy() {
+        "full" => full,
+        "" | "default" => default,
+        other => panic!("SITE_GEN_TEST_DEPTH is `{other}`; set it to `full`, or unset it"),
+    }
+}

@@ -1,0 +1,106 @@
+//! Checks of a protocol's safety and liveness.
+
+use super::playing::{commands, in_lab, play_at_random};
+use super::runner::{each_simulation, each_trial, ensure, player, rejected, within};
+use super::{Outcome, depth};
+use crate::editor::DemoEntry;
+use crate::explore::{Fault, Hint, Hunt, RunLength, find_stall};
+use crate::figure::Settings;
+use crate::shell::sound_settings;
+
+const UNSAFE_BY_DESIGN: &str =
+    "If an option breaks the invariant on purpose, list its safe value in `Demo::SOUND`.";
+
+/// With every rule enabled, no invariant breaks while a reader injects random faults and requests.
+pub fn invariants_hold_under_random_faults(demos: &[DemoEntry]) -> Outcome {
+    each_trial(demos, depth(12, 100), |figure, settings, trial| {
+        let settings = Settings { seed: trial, ..sound_settings(figure, &settings) };
+        let mut shell = in_lab(player(figure, settings)?);
+        play_at_random(&mut shell, trial, 200);
+        let lamps = shell.region("lamps").into_string();
+        ensure!(
+            !lamps.contains("class=\"lamp broken\""),
+            "an invariant breaks with every rule enabled: {}\nhelp: `cargo run -- hunt {}` looks for a short counterexample. To watch \
+             this run, add the following to the URL of the demo's page. {UNSAFE_BY_DESIGN}\n#{}",
+            text_of(&lamps),
+            figure.info().id,
+            shell.fragment()
+        );
+        Ok(())
+    })
+}
+
+/// HTML without its tags.
+pub(super) fn text_of(html: &str) -> String {
+    let texts = html.split('<').filter_map(|piece| piece.split_once('>')).map(|(_, text)| text.trim());
+    texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// With every rule enabled, no invariant breaks when the network delivers copies of old messages.
+pub fn invariants_hold_when_old_messages_arrive_again(demos: &[DemoEntry]) -> Outcome {
+    let harms = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];
+    let hint = Hint { harms, echoes: 100, stretch_max: 80, ..Hint::NONE };
+    each_simulation(demos, |figure| {
+        let mut hunt = Hunt::new(figure, sound_settings(figure, &Settings::default()), hint, depth(12, 60));
+        hunt.advance(usize::MAX);
+        let Some(found) = hunt.take_found() else { return Ok(()) };
+        Err(format!(
+            "an invariant breaks with seed {} when old messages arrive again: {}\nhelp: make nodes ignore stale and duplicate \
+             messages, for example by numbering them. `cargo run -- hunt {}` looks for a short counterexample. {UNSAFE_BY_DESIGN}",
+            found.seed,
+            found.violation.evidence,
+            figure.info().id
+        ))
+    })
+}
+
+/// For each rule, the search that readers start in the Lab finds a run that breaks an invariant without it.
+pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
+    each_simulation(demos, |figure| {
+        let mut rules = figure.options().iter().filter(|option| option.is_rule()).map(|option| option.name);
+        rules.try_for_each(|rule| {
+            within(&format!("rule `{rule}`"), || {
+                let mut shell = in_lab(player(figure, Settings::default())?);
+                let search = format!("find:{rule}");
+                ensure!(commands(&shell).contains(&search), "the Lab offers no search for it");
+                shell.handle(&search, "");
+                while shell.is_busy() {
+                    shell.advance(16_000);
+                }
+                ensure!(
+                    shell.region("ask").as_str().contains("Without the rule")
+                        && shell.region("story").as_str().contains("Invariant violated"),
+                    "the search finds no violation with the rule disabled\nhelp: try `cargo run -- hunt {} --off {rule}`. If the \
+                     violation is rare, steer the search with `Demo::HINTS`. If no invariant depends on this option, make it a \
+                     choice or a flag that is off by default, because every flag that is on by default counts as a rule.",
+                    figure.info().id
+                );
+                Ok(())
+            })
+        })
+    })
+}
+
+/// Once faults stop, the property in `Demo::liveness` holds within its time bound.
+pub fn progress_resumes_after_faults(demos: &[DemoEntry]) -> Outcome {
+    each_simulation(demos, |figure| {
+        let mut settings = sound_settings(figure, &Settings::default());
+        figure.validate(&settings).map_err(rejected)?;
+        for (length, schedules) in [(RunLength::Short, depth(40, 200)), (RunLength::Long, depth(2, 12))] {
+            for seed in 0..schedules {
+                settings.seed = seed;
+                let Some(stall) = find_stall(figure, &settings, length) else { continue };
+                return Err(format!(
+                    "with seed {seed}, expected that within {} ms of the last fault {}, but {}\nhelp: `cargo run -- hunt {} --seed \
+                     {seed} --seeds 1` prints a link to the run. Resend lost messages and set timers again after a restart, or \
+                     correct the bound in `Demo::liveness`.",
+                    stall.within,
+                    stall.claim,
+                    stall.evidence,
+                    figure.info().id
+                ));
+            }
+        }
+        Ok(())
+    })
+}

@@ -1,0 +1,211 @@
+//! Checks that a run can be reproduced: by its seed, by rewinding, and from a link.
+
+use super::playing::{
+    below, commands, difference, in_lab, is_url_safe, link_fields, notice, play_at_random, seen, state,
+};
+use super::runner::{
+    each_scenario, each_simulation, each_trial, ensure, player, rejected, settings_for, within,
+};
+use super::{Outcome, depth};
+use crate::editor::DemoEntry;
+use crate::figure::{Figure, OptionKind, Settings};
+use crate::shell::{Shell, trace};
+use crate::sim::Generator;
+
+/// Fails unless two outputs that must be reproducible are equal.
+pub(super) fn reproduced(expected: &str, found: &str, problem: &str) -> Outcome {
+    let Some(difference) = difference(expected, found) else { return Ok(()) };
+    Err(format!(
+        "{problem}\n{difference}\nhelp: a demo must depend only on its state and its events. Replace `HashMap` and `HashSet` with \
+         `BTreeMap` and `BTreeSet`, take time and random numbers from `Effects`, and keep no state in statics, `Cell`s or `Rc`s."
+    ))
+}
+
+/// Opens a link in a new player.
+fn follow(figure: &'static dyn Figure, link: &str) -> Result<Shell, String> {
+    let mut shell = in_lab(player(figure, Settings::default())?);
+    ensure!(shell.restore(link), "the demo's own link #{link} is rejected: {}", notice(&shell));
+    reproduced(link, &shell.fragment(), "a link leads to a different run than it was copied from")?;
+    Ok(shell)
+}
+
+/// The same settings always give the same events.
+pub fn runs_are_deterministic(demos: &[DemoEntry]) -> Outcome {
+    each_scenario(demos, |figure, settings| {
+        let events = || trace(figure, &settings, 500).map_err(rejected);
+        reproduced(&events()?, &events()?, "two runs with the same seed differ")
+    })
+}
+
+/// Going back to a step shows what was shown the first time.
+pub fn rewinding_restores_earlier_states(demos: &[DemoEntry]) -> Outcome {
+    let (steps, jumps) = depth((80, 12), (300, 60));
+    each_scenario(demos, |figure, settings| {
+        let mut shell = in_lab(player(figure, settings)?);
+        let mut views = Vec::new();
+        shell.handle("start", "");
+        while views.len() < steps && views.len() == shell.position() {
+            views.push(state(&shell));
+            shell.handle("next", "");
+        }
+        let mut generator = Generator::new(1);
+        for _ in 0..jumps {
+            let step = below(&mut generator, views.len());
+            shell.handle(&format!("goto:{step}"), "");
+            reproduced(
+                &views[step],
+                &state(&shell),
+                &format!("step {step} looks different after rewinding"),
+            )?;
+        }
+        let Some(step) = ((views.len() - 1) / 2).checked_sub(1) else { return Ok(()) };
+        shell.handle(&format!("goto:{}", step + 1), "");
+        shell.handle("previous", "");
+        reproduced(&views[step], &state(&shell), &format!("step {step} looks different after stepping back"))
+    })
+}
+
+/// After random actions, the share link opens the same run at the same instant.
+pub fn share_links_restore_the_run(demos: &[DemoEntry]) -> Outcome {
+    each_trial(demos, depth(6, 40), |figure, settings, trial| {
+        let mut shell = in_lab(player(figure, settings)?);
+        play_at_random(&mut shell, trial, 60);
+        shell.handle("deselect", "");
+        let link = shell.fragment();
+        ensure!(
+            is_url_safe(&link),
+            "the link #{link} needs escaping\nhelp: use only ASCII letters, digits and hyphens in the names of demos, scenarios, \
+             options, choices and commands."
+        );
+        let other = follow(figure, &link)?;
+        let instant = |shell: &Shell| format!("step {} at {} µs", shell.position(), shell.cursor());
+        reproduced(&instant(&shell), &instant(&other), &format!("#{link} opens at another instant"))?;
+        reproduced(&state(&shell), &state(&other), &format!("#{link} shows another state"))
+    })
+}
+
+/// Each option can be compared side by side, and the link restores both runs.
+pub fn share_links_restore_comparisons(demos: &[DemoEntry]) -> Outcome {
+    let compare = |figure, scenario: &str, option: &str| {
+        let mut shell = in_lab(player(figure, settings_for(scenario))?);
+        shell.handle("beside", option);
+        let refusal = notice(&shell);
+        if !refusal.is_empty() {
+            ensure!(refusal.contains("can't be played with"), "the comparison does not open: {refusal}");
+            return Ok(());
+        }
+        play_at_random(&mut shell, 5, depth(15, 60));
+        shell.handle("deselect", "");
+        let (link, shown) = (shell.fragment(), shell.region("compare").into_string());
+        ensure!(shown.contains("<svg") && shown.contains(option), "the second run of #{link} has no picture");
+        let restored = follow(figure, &link)?.region("compare").into_string();
+        reproduced(&shown, &restored, &format!("#{link} shows another comparison"))?;
+        shell.handle("beside", "");
+        ensure!(shell.region("compare").as_str().is_empty(), "the comparison does not close");
+        Ok(())
+    };
+    each_simulation(demos, |figure| {
+        let scenarios = figure.scenarios();
+        figure.options().iter().zip(scenarios.iter().cycle()).try_for_each(|(option, scenario)| {
+            let context = format!("scenario `{}`, comparing `{}`", scenario.id, option.name);
+            within(&context, || compare(figure, scenario.id, option.name))
+        })
+    })
+}
+
+/// A link that names only a seed and a scenario opens them without a notice.
+pub fn links_with_only_settings_open_the_scenario(demos: &[DemoEntry]) -> Outcome {
+    each_scenario(demos, |figure, settings| {
+        let scenario = settings.scenario.as_deref().unwrap_or_default();
+        let link = format!("demo:{}:seed={};scenario={scenario}", figure.info().id, settings.seed);
+        let mut shell = player(figure, Settings::default())?;
+        ensure!(
+            shell.restore(&link) && notice(&shell).is_empty(),
+            "#{link} does not open: {}\nhelp: use only ASCII letters, digits and hyphens in IDs.",
+            notice(&shell)
+        );
+        let expected = player(figure, settings)?.position().to_string();
+        reproduced(&expected, &shell.position().to_string(), &format!("#{link} opens at another step"))
+    })
+}
+
+/// A downloaded trace opens in another figure, and other text is rejected without changing the run.
+pub fn exported_traces_can_be_imported(demos: &[DemoEntry]) -> Outcome {
+    each_scenario(demos, |figure, settings| {
+        let mut shell = in_lab(player(figure, settings)?);
+        play_at_random(&mut shell, 3, depth(10, 30));
+        let mut other = in_lab(Shell::new(figure, "other", Settings::default(), None).map_err(rejected)?);
+        other.handle("import", &shell.export());
+        let (exported, imported) = (shell.fragment(), other.fragment());
+        reproduced(link_fields(&exported), link_fields(&imported), "an imported trace is a different run")?;
+        let before = seen(&other);
+        other.handle("import", "no trace at all");
+        ensure!(seen(&other).contains("no link or trace"), "invalid text is imported without a notice");
+        other.handle("deselect", "");
+        reproduced(&before, &seen(&other), "a rejected import changes the demo")
+    })
+}
+
+/// The demo can be drawn with every scenario and with each option at its limits, even if the selected node, link or message does
+/// not exist in the new run.
+pub fn changing_options_keeps_the_player_working(demos: &[DemoEntry]) -> Outcome {
+    each_simulation(demos, |figure| {
+        let mut changes = setting_changes(figure);
+        // The largest cluster comes first, because it has the most to select.
+        changes.sort_by_key(|(command, _)| command != "option:nodes" && command != "option:replicas");
+        let mut shell = in_lab(player(figure, Settings::default())?);
+        changes.iter().enumerate().try_for_each(|(index, (command, value))| {
+            within(&format!("after setting {} to {value}", command.trim_start_matches("option:")), || {
+                let (selections, link) = (selections(&shell), shell.fragment());
+                // The default depth takes a different sample for each change.
+                let stride = depth(5, 1);
+                for selection in selections.iter().skip(index % stride).step_by(stride) {
+                    shell.handle("deselect", "");
+                    shell.handle(selection, "");
+                    seen(&shell);
+                    shell.handle(command, value);
+                    seen(&shell);
+                    ensure!(
+                        shell.restore(&link),
+                        "the demo's own link #{link} is rejected: {}",
+                        notice(&shell)
+                    );
+                    seen(&shell);
+                    shell.handle(selection, "");
+                    shell.handle("import", &format!("#{link}"));
+                    seen(&shell);
+                }
+                shell.handle(command, value);
+                seen(&shell);
+                Ok(())
+            })
+        })
+    })
+}
+
+/// The commands, with their values, that set each option to its limits and choose each scenario.
+fn setting_changes(figure: &dyn Figure) -> Vec<(String, String)> {
+    let mut changes = Vec::new();
+    for option in figure.options() {
+        let values = match option.kind {
+            OptionKind::Integer { min, max, .. } => vec![min.to_string(), max.to_string()],
+            OptionKind::Flag { .. } => vec!["true".to_owned(), "false".to_owned()],
+            OptionKind::Choice { values } => values.iter().map(|value| (*value).to_owned()).collect(),
+        };
+        changes.extend(values.into_iter().map(|value| (format!("option:{}", option.name), value)));
+    }
+    changes.extend(figure.scenarios().iter().map(|scenario| ("scenario".to_owned(), scenario.id.to_owned())));
+    changes
+}
+
+/// Commands that select something that another run is likely to lack.
+fn selections(shell: &Shell) -> Vec<String> {
+    let mut offered = commands(shell);
+    offered.sort();
+    offered.dedup();
+    let mut selections = ["select:7", "select:66", "link:6:7", "message:99999"].map(str::to_owned).to_vec();
+    for verb in ["select:", "link:", "message:"] {
+        selections.extend(offered.iter().rev().filter(|command| command.starts_with(verb)).take(3).cloned());
+    }
+    selections
+}

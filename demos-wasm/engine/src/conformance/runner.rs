@@ -1,0 +1,135 @@
+//! Applies a check to each demo, scenario or mission, and says where it failed.
+
+use std::num::NonZero;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::thread;
+
+use super::Outcome;
+use crate::editor::{DemoEntry, Editor};
+use crate::figure::{Figure, Settings, SettingsError};
+use crate::lesson::MissionInfo;
+use crate::shell::Shell;
+
+/// Any seed but the default, so that a link has to carry it.
+const SEED: u64 = 7;
+
+/// Fails the check with a formatted message unless the condition holds.
+macro_rules! ensure {
+    ($condition:expr, $($message:tt)+) => {
+        let holds: bool = $condition;
+        if !holds {
+            return Err(format!($($message)+));
+        }
+    };
+}
+pub(super) use ensure;
+
+/// Prefixes a failure with where it happened. A panic in the demo's code is a failure too.
+pub(super) fn within(context: &str, check: impl FnOnce() -> Outcome) -> Outcome {
+    let outcome = catch_unwind(AssertUnwindSafe(check)).unwrap_or_else(|payload| {
+        let text = payload.downcast_ref::<String>().map(String::as_str);
+        let text = text.or_else(|| payload.downcast_ref::<&str>().copied()).unwrap_or("no message");
+        Err(format!(
+            "the demo panicked: {text}\nhelp: readers can crash nodes and lose, duplicate or reorder messages at any time, so \
+             handle every state. The location of the panic is printed above."
+        ))
+    });
+    outcome.map_err(|failure| format!("{context}: {failure}"))
+}
+
+/// Checks the demos in parallel, and reports the first failure of each.
+pub(super) fn each_demo(demos: &[DemoEntry], check: impl Fn(DemoEntry) -> Outcome + Sync) -> Outcome {
+    let outcomes: Vec<OnceLock<Outcome>> = demos.iter().map(|_| OnceLock::new()).collect();
+    let next = AtomicUsize::new(0);
+    let work = || {
+        loop {
+            let index = next.fetch_add(1, Ordering::Relaxed);
+            let Some(&demo) = demos.get(index) else { break };
+            outcomes[index].get_or_init(|| within(&format!("demo `{}`", demo.info().id), || check(demo)));
+        }
+    };
+    thread::scope(|scope| {
+        for _ in 1..thread::available_parallelism().map_or(1, NonZero::get).min(demos.len()) {
+            scope.spawn(work);
+        }
+        work();
+    });
+    let failures: Vec<String> =
+        outcomes.into_iter().filter_map(|outcome| outcome.into_inner()?.err()).collect();
+    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n\n")) }
+}
+
+pub(super) fn each_simulation(
+    demos: &[DemoEntry],
+    check: impl Fn(&'static dyn Figure) -> Outcome + Sync,
+) -> Outcome {
+    each_demo(demos, |demo| demo.run().map_or(Ok(()), &check))
+}
+
+pub(super) fn each_scenario(
+    demos: &[DemoEntry],
+    check: impl Fn(&'static dyn Figure, Settings) -> Outcome + Sync,
+) -> Outcome {
+    each_simulation(demos, |figure| {
+        figure.scenarios().iter().try_for_each(|scenario| {
+            within(&format!("scenario `{}`", scenario.id), || check(figure, settings_for(scenario.id)))
+        })
+    })
+}
+
+/// Makes `count` trials with each demo, numbered from 0, and takes its scenarios in turn. Every scenario gets at least one.
+pub(super) fn each_trial(
+    demos: &[DemoEntry],
+    count: usize,
+    check: impl Fn(&'static dyn Figure, Settings, u64) -> Outcome + Sync,
+) -> Outcome {
+    each_simulation(demos, |figure| {
+        let scenarios = figure.scenarios();
+        let mut trials = (0..).zip(scenarios.iter().cycle()).take(count.max(scenarios.len()));
+        trials.try_for_each(|(trial, scenario)| {
+            let context = format!("scenario `{}`, trial {trial}", scenario.id);
+            within(&context, || check(figure, settings_for(scenario.id), trial))
+        })
+    })
+}
+
+pub(super) fn each_mission(
+    demos: &[DemoEntry],
+    check: impl Fn(&'static dyn Figure, MissionInfo) -> Outcome + Sync,
+) -> Outcome {
+    each_simulation(demos, |figure| {
+        let mut missions = figure.missions().into_iter();
+        missions
+            .try_for_each(|mission| within(&format!("mission `{}`", mission.id), || check(figure, mission)))
+    })
+}
+
+pub(super) fn each_opening(
+    demos: &[DemoEntry],
+    check: impl Fn(&'static dyn Editor, Settings) -> Outcome + Sync,
+) -> Outcome {
+    each_demo(demos, |demo| {
+        let Some(editor) = demo.sheet() else { return Ok(()) };
+        editor.openings().iter().try_for_each(|opening| {
+            within(&format!("opening `{}`", opening.info.id), || check(editor, settings_for(opening.info.id)))
+        })
+    })
+}
+
+pub(super) fn settings_for(scenario: &str) -> Settings {
+    Settings { seed: SEED, scenario: Some(scenario.to_owned()), options: Vec::new() }
+}
+
+/// Opens the player as a page does.
+pub(super) fn player(figure: &'static dyn Figure, settings: Settings) -> Result<Shell, String> {
+    Shell::new(figure, figure.info().id, settings, None).map_err(rejected)
+}
+
+pub(super) fn rejected(problem: SettingsError) -> String {
+    format!(
+        "the demo rejects its own settings: {problem}\nhelp: declare at least one scenario, and make sure that its `options` and \
+         `requires` agree with `Demo::OPTIONS`."
+    )
+}

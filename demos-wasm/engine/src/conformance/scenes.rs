@@ -1,0 +1,124 @@
+//! Checks of scenes.
+
+use super::playing::below;
+use super::replay::reproduced;
+use super::runner::{each_simulation, ensure, rejected, within};
+use super::{Outcome, depth};
+use crate::editor::DemoEntry;
+use crate::figure::Settings;
+use crate::run::DemoRun;
+use crate::sim::{Generator, Groups, Intervention, MessageId, Weight};
+use crate::view::Html;
+
+const GUIDED_STEPS_MAX: usize = 3_000;
+
+/// Checks every scenario and mission from its opening. Each gets a different number, to use as a seed.
+fn each_run(demos: &[DemoEntry], check: impl Fn(DemoRun, u64) -> Outcome + Sync) -> Outcome {
+    each_simulation(demos, |figure| {
+        let scenarios = figure.scenarios().into_iter().map(|scenario| scenario.id);
+        let ids = scenarios.chain(figure.missions().into_iter().map(|mission| mission.id));
+        (0..).zip(ids).try_for_each(|(number, id)| {
+            let settings = Settings { scenario: Some(id.to_owned()), ..Settings::default() };
+            within(&format!("scenario `{id}`"), || check(figure.open(&settings).map_err(rejected)?, number))
+        })
+    })
+}
+
+fn picture(run: &DemoRun) -> String {
+    let mut html = Html::new();
+    run.picture(run.now().0 * 1_000, None, true, &mut html);
+    html.into_string()
+}
+
+fn labels_fit(run: &DemoRun) -> Outcome {
+    let problems = run.scene_problems(run.now().0 * 1_000);
+    ensure!(
+        problems.is_empty(),
+        "at step {}: {}\nhelp: shorten the text, or put fewer cards in a tier. About 58 characters fit across a scene, and 16 in \
+         each of three cards.",
+        run.position(),
+        problems.join("; ")
+    );
+    Ok(())
+}
+
+/// Each node appears once in the picture as something that readers can select.
+pub fn every_node_can_be_selected(demos: &[DemoEntry]) -> Outcome {
+    each_run(demos, |run, _| {
+        let picture = picture(&run);
+        for node in run.roster().ids() {
+            let count = picture.matches(&format!("data-do=\"select:{}\"", node.code())).count();
+            ensure!(
+                count == 1,
+                "{node} appears {count} times in the picture\nhelp: readers inject faults by selecting a node, so give each node one \
+                 `Card::node` in `Demo::scene`."
+            );
+        }
+        Ok(())
+    })
+}
+
+/// No label is clipped or covered at the important steps of a guided run.
+pub fn labels_fit_during_guided_runs(demos: &[DemoEntry]) -> Outcome {
+    each_run(demos, |mut run, _| {
+        loop {
+            let is_important = run.records().last().is_some_and(|record| record.weight == Weight::Important);
+            if is_important || run.position() == run.opening() {
+                labels_fit(&run)?;
+            }
+            if !run.is_guided() || run.position() >= GUIDED_STEPS_MAX || !run.forward() {
+                return labels_fit(&run);
+            }
+        }
+    })
+}
+
+/// No label is clipped or covered after random faults and requests.
+pub fn labels_fit_under_random_faults(demos: &[DemoEntry]) -> Outcome {
+    each_run(demos, |mut run, seed| {
+        let mut random = Generator::new(seed);
+        run.intervene(run.now(), Intervention::TakeOver);
+        (0..depth(15, 60)).try_for_each(|_| {
+            run.intervene(run.now(), random_intervention(&run, &mut random));
+            run.seek(run.position() + 6);
+            labels_fit(&run)
+        })
+    })
+}
+
+fn random_intervention(run: &DemoRun, random: &mut Generator) -> Intervention {
+    let position = below(random, run.roster().len());
+    let Some(node) = run.roster().ids().nth(position) else { return Intervention::Heal };
+    let (requests, flights) = (run.asks(node), run.cluster().flights());
+    match below(random, 12) {
+        0 => Intervention::Crash(node),
+        1 | 2 => Intervention::Restart(node),
+        3 => Intervention::Partition(Groups::alone(position)),
+        4 => Intervention::Heal,
+        5 if run.is_paused(node) => Intervention::Resume(node),
+        5 => Intervention::Pause(node),
+        6 => Intervention::Drop(flights.first().map_or(MessageId(0), |flight| flight.0)),
+        _ => requests
+            .get(below(random, requests.len()))
+            .map_or(Intervention::Heal, |(request, _)| Intervention::Request(node, *request)),
+    }
+}
+
+/// A scene looks the same after rewinding, so it shows nothing of the future.
+pub fn scenes_depend_only_on_the_past(demos: &[DemoEntry]) -> Outcome {
+    each_run(demos, |mut run, _| {
+        let mut seen = Vec::new();
+        for _ in 0..depth(3, 8) {
+            seen.push((run.position(), picture(&run)));
+            run.seek(run.position() + 23);
+        }
+        seen.into_iter().try_for_each(|(step, expected)| {
+            run.seek(step);
+            reproduced(
+                &expected,
+                &picture(&run),
+                &format!("the scene at step {step} differs after rewinding"),
+            )
+        })
+    })
+}

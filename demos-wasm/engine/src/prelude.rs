@@ -1,0 +1,23 @@
+//! Everything that a typical demo needs: `use demos_engine::prelude::*;`.
+//!
+//! [`sim::Node`](crate::sim::Node) is left out, because most protocols have a type of that name.
+
+pub use crate::figure::{
+    CueOf, Demo, Info, Invariant, Liveness, MissionOf, Moment, NowOf, OptionSpec, QuestionOf, ScenarioOf,
+    Values,
+};
+pub use crate::hint::{Fault, Hint};
+pub use crate::lesson::{
+    Choice, Choices, Cue, Judgement, Mission, Now, Question, Scenario, Solution, Standing,
+};
+pub use crate::model::{Bounds, Model};
+pub use crate::scene::{
+    Align, Card, Device, Diagram, Fact, Grid, GridRow, Item, Network, Scene, Sequence, Text, Timeline, Tone,
+    Track, duration,
+};
+pub use crate::sim::{
+    Action, Change, CommandId, Effects, Event, Groups, Intervention, Link, Links, NodeId, Process, Record,
+    TimerId, World,
+};
+pub use crate::view::node_view::{Look, MessageView, NodeView};
+pub use crate::{choices, explain, options};

@@ -1,0 +1,77 @@
+//! The conformance suite catches typical mistakes, and says where they are and what to do.
+
+use demos_engine::conformance::{Outcome, checks};
+use demos_engine::editor::DemoEntry;
+use demos_engine::figure::Entry;
+
+use crate::payment::{self, Payment};
+
+#[track_caller]
+fn assert_fails<const FLAW: u8>(check: fn(&[DemoEntry]) -> Outcome, expected: &[&str]) {
+    let failure = check(&[DemoEntry::Run(const { &Entry::<Payment<FLAW>>::NEW })]).unwrap_err();
+    assert!(failure.starts_with("demo `payment`: ") && failure.contains("\nhelp: "), "{failure}");
+    for text in expected {
+        assert!(failure.contains(text), "`{text}` is missing from: {failure}");
+    }
+}
+
+#[test]
+fn global_state_is_caught() {
+    assert_fails::<{ payment::GLOBAL_STATE }>(checks::runs_are_deterministic, &["scenario `pay`", "statics"]);
+}
+
+#[test]
+fn a_violation_after_a_restart_is_caught_with_a_link() {
+    assert_fails::<{ payment::FORGETS_CHARGES }>(
+        checks::invariants_hold_under_random_faults,
+        &["At most once", "cargo run -- hunt payment", "\n#demo:payment:seed="],
+    );
+}
+
+#[test]
+fn a_panic_is_reported_with_its_trial() {
+    assert_fails::<{ payment::PANICS_ON_RESTART }>(
+        checks::invariants_hold_under_random_faults,
+        &["scenario `pay`, trial ", "the demo panicked: restarts are not handled"],
+    );
+}
+
+#[test]
+fn a_rule_without_effect_is_caught() {
+    assert_fails::<{ payment::USELESS_RULE }>(
+        checks::disabling_a_rule_breaks_an_invariant,
+        &["--off dedupe"],
+    );
+}
+
+#[test]
+fn a_missing_node_is_caught() {
+    assert_fails::<{ payment::HIDES_THE_SHOP }>(checks::every_node_can_be_selected, &["S1 appears 0 times"]);
+    assert_fails::<{ payment::HIDES_THE_SHOP }>(checks::previews_show_every_node, &["the world has 2"]);
+}
+
+#[test]
+fn a_cue_that_never_happens_is_caught() {
+    assert_fails::<{ payment::ENDLESS_CUE }>(
+        checks::guided_runs_finish_and_pause_at_every_note,
+        &["cue 2 of 2"],
+    );
+}
+
+#[test]
+fn flawed_missions_are_caught() {
+    assert_fails::<{ payment::TRIVIAL_MISSION }>(
+        checks::missions_are_not_completed_by_waiting,
+        &["mission `crash`"],
+    );
+    assert_fails::<{ payment::WRONG_SOLUTION }>(
+        checks::mission_solutions_complete_their_missions,
+        &["The bank is up."],
+    );
+}
+
+#[test]
+fn duplicate_ids_are_caught() {
+    let failure = checks::names_are_unique_and_not_reserved(&[crate::DEMOS[0]; 2]).unwrap_err();
+    assert!(failure.contains("two demos have the ID `payment`"), "{failure}");
+}

@@ -1,0 +1,15 @@
+//! Uses the engine as an author's crate does: through the prelude, the macros and the command line, with no other dependency.
+
+#![allow(clippy::unwrap_used, reason = "a failed setup fails its test")]
+
+mod command_line;
+mod flaws;
+mod page_protocol;
+mod payment;
+mod stall;
+
+demos_engine::export!(payment::Payment<{ payment::NO_FLAW }>);
+
+mod conformance {
+    demos_engine::conformance!(crate::DEMOS);
+}
