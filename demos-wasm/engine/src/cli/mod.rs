@@ -29,6 +29,7 @@ use std::process::ExitCode;
 
 use self::arguments::Arguments;
 use self::commands::{Answer, Format};
+pub(crate) use self::report::report;
 use crate::editor::DemoEntry;
 use crate::figure::Figure;
 

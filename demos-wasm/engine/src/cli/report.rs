@@ -13,7 +13,7 @@ use super::select::explain;
 ///
 /// # Errors
 /// Settings that the demo refuses.
-pub(super) fn report(
+pub(crate) fn report(
     figure: &'static dyn Figure,
     found: &Counterexample,
     found_in: &str,

@@ -68,6 +68,7 @@ macro_rules! conformance {
             exported_traces_can_be_imported
             changing_options_keeps_the_player_working
             invariants_hold_under_random_faults
+            invariants_hold_in_random_schedules
             invariants_hold_when_old_messages_arrive_again
             disabling_a_rule_breaks_an_invariant
             progress_resumes_after_faults

@@ -3,10 +3,14 @@
 use super::playing::{commands, in_lab, play_at_random};
 use super::runner::{each_simulation, each_trial, ensure, player, rejected, within};
 use super::{Outcome, depth};
+use crate::cli::report;
 use crate::editor::DemoEntry;
-use crate::explore::{Fault, Hint, Hunt, RunLength, find_stall};
+use crate::explore::{CounterexampleSearch, Fault, Hint, Hunt, RunLength, find_stall};
 use crate::figure::Settings;
 use crate::shell::sound_settings;
+
+/// More than a minute in a browser. No reader waits longer for a counterexample.
+const SEARCH_FRAMES_MAX: u32 = 5_000;
 
 const UNSAFE_BY_DESIGN: &str =
     "If an option breaks the invariant on purpose, list its safe value in `Demo::SOUND`.";
@@ -27,6 +31,23 @@ pub fn invariants_hold_under_random_faults(demos: &[DemoEntry]) -> Outcome {
             shell.fragment()
         );
         Ok(())
+    })
+}
+
+/// With every rule enabled, a short `hunt` finds no violation. It injects more faults than a reader does.
+pub fn invariants_hold_in_random_schedules(demos: &[DemoEntry]) -> Outcome {
+    each_simulation(demos, |figure| {
+        let settings = sound_settings(figure, &Settings::default());
+        let mut search =
+            CounterexampleSearch::hunt(figure, settings, "", depth(30, 300)).map_err(rejected)?;
+        while !search.is_over() {
+            search.advance(100_000);
+        }
+        let Some(found) = search.found() else { return Ok(()) };
+        Err(format!(
+            "{}help: to watch this run, add the line above to the URL of the demo's page. {UNSAFE_BY_DESIGN}",
+            report(figure, found, "with every rule enabled")?.text
+        ))
     })
 }
 
@@ -64,8 +85,10 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
                 let search = format!("find:{rule}");
                 ensure!(commands(&shell).contains(&search), "the Lab offers no search for it");
                 shell.handle(&search, "");
-                while shell.is_busy() {
-                    shell.advance(16_000);
+                for _ in 0..SEARCH_FRAMES_MAX {
+                    if shell.is_busy() {
+                        shell.advance(16_000);
+                    }
                 }
                 ensure!(
                     shell.region("ask").as_str().contains("Without the rule")

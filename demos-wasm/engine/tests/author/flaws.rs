@@ -21,8 +21,20 @@ fn global_state_is_caught() {
 }
 
 #[test]
-fn a_violation_after_a_restart_is_caught_with_a_link() {
+fn a_violation_after_a_restart_is_caught_with_its_trace() {
     assert_fails::<{ payment::FORGETS_CHARGES }>(
+        checks::invariants_hold_in_random_schedules,
+        &["At most once is broken", "restarts", "\n#demo:payment:seed="],
+    );
+}
+
+#[test]
+fn a_violation_after_a_retry_is_caught_with_a_link() {
+    assert_fails::<{ payment::CHARGES_EVERY_REQUEST }>(
+        checks::invariants_hold_when_old_messages_arrive_again,
+        &["charged 2 times"],
+    );
+    assert_fails::<{ payment::CHARGES_EVERY_REQUEST }>(
         checks::invariants_hold_under_random_faults,
         &["At most once", "cargo run -- hunt payment", "\n#demo:payment:seed="],
     );

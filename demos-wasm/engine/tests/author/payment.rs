@@ -13,6 +13,7 @@ pub(crate) const HIDES_THE_SHOP: u8 = 5;
 pub(crate) const ENDLESS_CUE: u8 = 6;
 pub(crate) const TRIVIAL_MISSION: u8 = 7;
 pub(crate) const WRONG_SOLUTION: u8 = 8;
+pub(crate) const CHARGES_EVERY_REQUEST: u8 = 9;
 
 const SHOP: NodeId = NodeId(0);
 const BANK: NodeId = NodeId(1);
@@ -139,7 +140,7 @@ impl<const FLAW: u8> Demo for Payment<FLAW> {
     }
 
     fn world(&self) -> World<Node> {
-        let deduplicates = self.0.dedupe || FLAW == USELESS_RULE;
+        let deduplicates = self.0.dedupe && FLAW != CHARGES_EVERY_REQUEST || FLAW == USELESS_RULE;
         World::new([SHOP, BANK].map(|_| Node { flaw: FLAW, deduplicates, ..Node::default() }))
     }
 
