@@ -19,6 +19,22 @@ pub(in crate::demos::clocks) struct Log {
 }
 
 impl Drawing {
+    /// Handles a command from the import form.
+    pub(super) fn import(&mut self, verb: &str, value: &str) -> Reply {
+        match verb {
+            "expression" => value.clone_into(&mut self.fields.0),
+            "log" => value.clone_into(&mut self.fields.1),
+            "draw" => return self.draw_log(),
+            "stop" => {
+                self.reading = None;
+                return said("Import canceled.");
+            }
+            _ => return Reply::Quiet,
+        }
+        self.reading = None;
+        Reply::Quiet
+    }
+
     /// The log as it was pasted, and the expression that takes it apart: its own, if it begins with one.
     fn pasted(&self) -> (&str, &str, u32) {
         let (expression, log, _) = &self.fields;
@@ -27,7 +43,7 @@ impl Drawing {
     }
 
     /// Begins to read the log. A short one is drawn at once.
-    pub(super) fn draw_log(&mut self) -> Reply {
+    fn draw_log(&mut self) -> Reply {
         let (expression, ..) = self.pasted();
         let flaw = match missing_group(expression) {
             Some(group) => format!("The expression has no group (?<{group}>…)."),

@@ -1,0 +1,134 @@
+//! Commands that change the diagram or its cut.
+
+use super::{Drawing, process, said};
+use crate::demos::clocks::cut::Cut;
+use crate::demos::clocks::diagram::{EventId, LocalClock, Millis, ProcessId};
+use crate::demos::clocks::edit::{Edit, End};
+use crate::demos::clocks::random::{Shape, random};
+use crate::demos::clocks::words;
+use crate::editor::{Document as _, Reply};
+use crate::sim::Generator;
+
+impl Drawing {
+    pub(super) fn edit(&mut self, edit: Edit) -> Reply {
+        let before = self.messages();
+        match self.document.apply(edit) {
+            Ok(()) => {
+                self.renew();
+                Reply::Said(words::edit(self.diagram(), edit, before.saturating_sub(self.messages())))
+            }
+            Err(refusal) => {
+                Reply::Said(format!("That edit isn’t possible: {}.", words::refusal(self.diagram(), refusal)))
+            }
+        }
+    }
+
+    /// As [`Drawing::edit`]; what is added last is the event that keys act on.
+    pub(super) fn add(&mut self, edit: Edit) -> Reply {
+        let before = self.diagram().ids();
+        let reply = self.edit(edit);
+        if self.diagram().ids() > before {
+            self.focus = Some(EventId::at(self.diagram().ids() - 1));
+        }
+        reply
+    }
+
+    /// The smallest distance that keys and pointers make: ten milliseconds, or one where events stand ten apart.
+    fn step(&self) -> Millis {
+        if self.diagram().is_log() { 1 } else { 10 }
+    }
+
+    /// A free time on a line, ten steps after everything else on it, or after a given time; half-way to the next event where
+    /// that is nearer.
+    pub(super) fn after(&self, process: ProcessId, at: Option<Millis>) -> Millis {
+        let (mut last, mut gap) = (self.from, 10 * self.step());
+        for &event in self.diagram().line(process).map_or(&[][..], |line| line.events()) {
+            let Some(place) = self.diagram().place(event) else { continue };
+            last = place.at;
+            if let Some(far) = at.and_then(|at| last.checked_sub(at)).filter(|&far| far > 0) {
+                gap = gap.min((far / 2).max(1));
+            }
+        }
+        self.diagram().free_near(process, at.unwrap_or(last) + gap).unwrap_or(0)
+    }
+
+    pub(super) fn nudge(&mut self, steps: i64) -> Reply {
+        let by = steps * i64::from(self.step());
+        let Some(event) = self.focus() else { return Reply::Quiet };
+        let (Some(place), Some(room)) = (self.diagram().place(event), self.diagram().room(event)) else {
+            return Reply::Quiet;
+        };
+        let at = (i64::from(place.at) + by).clamp(i64::from(*room.start()), i64::from(*room.end()));
+        self.edit(Edit::MoveEvent(event, Millis::try_from(at).unwrap_or(place.at)))
+    }
+
+    pub(super) fn another(&mut self) -> Reply {
+        self.seed += 1;
+        let shape = Shape { processes: 3, events: 10, sending_percent: 70, skew_ms: 0, drift_percent: 0 };
+        let diagram = random(&mut Generator::new(self.seed), shape);
+        self.replace(diagram, None);
+        Reply::Said(self.describe())
+    }
+
+    pub(super) fn set_clock(&mut self, word: &str, value: &str, is_rate: bool) -> Reply {
+        let process = process(word);
+        let Some(mut clock) = self.diagram().line(process).map(|line| line.clock) else {
+            return Reply::Quiet;
+        };
+        if is_rate {
+            clock.rate_percent = value.parse().unwrap_or(0);
+        } else {
+            clock.offset_ms = value.parse().unwrap_or(i32::MAX);
+        }
+        self.edit(Edit::SetClock(process, LocalClock { ..clock }))
+    }
+
+    /// Sets the clock of a process by so many milliseconds.
+    pub(super) fn skew(&mut self, word: &str, by: &str) -> Reply {
+        let (Some(line), Some(by)) = (self.diagram().line(process(word)), by.parse::<i32>().ok()) else {
+            return Reply::Quiet;
+        };
+        let offset_ms = line.clock.offset_ms.saturating_add(by);
+        self.edit(Edit::SetClock(process(word), LocalClock { offset_ms, ..line.clock }))
+    }
+
+    pub(super) fn of_two(&mut self) -> Reply {
+        let (Some(first), Some(second)) = (self.first, self.second) else {
+            return said("Select two events first: the sender, then the receiver.");
+        };
+        self.edit(Edit::Draw(End::Event(first), End::Event(second)))
+    }
+
+    /// A message from the event chosen to a new one on a line.
+    pub(super) fn send(&mut self, word: &str) -> Reply {
+        let place = self.first.and_then(|first| Some((first, self.diagram().place(first)?)));
+        let Some((first, place)) = place else { return Reply::Quiet };
+        let to = process(word);
+        let at = self.after(to, Some(place.at));
+        self.add(Edit::Draw(End::Event(first), End::New(to, at)))
+    }
+
+    pub(super) fn cut_to(&mut self, process: ProcessId, count: u32, is_over: bool) -> Reply {
+        let Some(cut) = &self.cut else { return Reply::Quiet };
+        let mut counts = cut.events().to_vec();
+        let Some(own) = counts.get_mut(process.index()) else { return Reply::Quiet };
+        *own = count;
+        let cut = Cut::new(self.diagram(), &counts);
+        self.cut = Some(cut);
+        // The sentence on the cut stands beside it, and is read from there.
+        if is_over { said("") } else { Reply::Quiet }
+    }
+
+    /// Shows a cut through the middle of the drawing, or none.
+    pub(super) fn switch_cut(&mut self) -> Reply {
+        self.cut = match self.cut {
+            Some(_) => None,
+            None => {
+                let order = self.stamps.order();
+                let middle = order.get(order.len() / 2).and_then(|&event| self.diagram().place(event));
+                Some(Cut::at_time(self.diagram(), middle.map_or(0, |place| place.at)))
+            }
+        };
+        said("")
+    }
+}
