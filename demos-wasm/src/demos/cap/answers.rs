@@ -72,8 +72,7 @@ impl Answers {
             self.judge(id, operation, answer);
         }
         if let Some(pending) = node.pending.as_ref().filter(|pending| pending.tries >= TRIES_MAX) {
-            let why =
-                || format!("{id} couldn’t reach a majority and left {} without a response", pending.ticket.0);
+            let why = || format!("{id} couldn’t reach a majority and didn’t respond to {}", pending.ticket.0);
             self.unanswered.get_or_insert_with(why);
         }
         self.note_heard(id, change);
@@ -124,7 +123,7 @@ impl Answers {
         self.heard.extend(told.map(|price| (id, price)));
         for price in change.sent.iter().filter_map(|sent| sent.message.price()) {
             if price != FIRST_PRICE && !self.heard.contains(&(id, price)) {
-                let why = || format!("{id} sent €{price} without ever receiving that price");
+                let why = || format!("{id} returned €{price}, a price that it had never received");
                 self.guessed.get_or_insert_with(why);
             }
         }

@@ -250,7 +250,7 @@ impl Demo for Cap {
             Message::Answer(_, Answer::Refused) => {
                 MessageView::refuses("error").meaning("the request is rejected")
             }
-            Message::Which(_) => MessageView::asks("get price").meaning("request for the stored price"),
+            Message::Which(_) => MessageView::asks("get price").meaning("a request for the stored price"),
             Message::Have(_, version) => MessageView::agrees(format!("has €{}", version.price))
                 .meaning(format!("the stored price is €{}", version.price)),
             Message::Store(_, version) => MessageView::carries(format!("store €{}", version.price))

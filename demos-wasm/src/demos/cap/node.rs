@@ -178,7 +178,7 @@ impl Node {
         (self.asked, self.told) = (Some(ask), None);
         let server = beside(out.id(), out.roster().servers);
         match ask {
-            Ask::Price => explain!(routine, out, "reads the price from {server}"),
+            Ask::Price => explain!(routine, out, "asks {server} for the price"),
             Ask::Set(price) => explain!(routine, out, "asks {server} to set the price to €{price}"),
         }
         out.send(server, message);
@@ -213,7 +213,7 @@ impl Node {
         let is_known = pending.found.values().all(|&found| found == newest);
         let version = match pending.ask {
             Ask::Price if is_known => {
-                explain!(out, "has found that a majority agrees on €{}", newest.price);
+                explain!(out, "finds that a majority agrees on €{}", newest.price);
                 return self.answer(Answer::Price(newest.price), out);
             }
             // Write it back, so that no later read returns an older version.

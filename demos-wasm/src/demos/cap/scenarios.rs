@@ -73,7 +73,7 @@ const ACROSS: &[CueOf<Cap>] = &[
             let known = if server == NodeId(0) {
                 "The only server is on Ann’s side.".to_owned()
             } else {
-                format!("{server} still has €10 and can’t find out whether that is current.")
+                format!("{server} still has €10 and can’t check whether that price is current.")
             };
             format!("Ann’s write succeeded. Now Ben reads the price. {known}")
         },
@@ -117,9 +117,7 @@ const fn bens_response(text: &'static str) -> QuestionOf<Cap> {
                 _ if server == NodeId(0) => Judgement::answer(2, "There is no server on Ben’s side."),
                 _ => Judgement::answer(
                     2,
-                    format!(
-                        "{server} has a price, but isn’t allowed to return it without hearing from a majority."
-                    ),
+                    format!("{server} stores a price but can’t return it without hearing from a majority."),
                 ),
             }
         },
@@ -153,9 +151,8 @@ const NO_ANSWER: ScenarioOf<Cap> = Scenario {
              get a result (availability). Which guarantee fails during a network partition?",
         ),
     ],
-    answer: "A write can’t cross a partition, so a server on the other side must choose. If it waits for a majority, it gives up \
-             availability. If it skips that check, it gives up consistency. That is the CAP theorem. The majority side keeps working.",
-    now_try: "While Ben is waiting, select his server and make the choice yourself.",
+    answer: "A write can’t cross a partition, so a server on the minority side must choose. If it waits for a majority, it gives up availability. If it responds anyway, it gives up consistency. That is the CAP theorem. The majority side keeps working.",
+    now_try: "While Ben is waiting, select his server and either respond to the read or reject it.",
     cues: ACROSS,
     ..scenario("no-answer", "Waiting for a majority")
 };
@@ -163,11 +160,11 @@ const NO_ANSWER: ScenarioOf<Cap> = Scenario {
 const OLD_PRICE: ScenarioOf<Cap> = Scenario {
     questions: &[
         broken_guarantee(
-            "A server that can’t reach a majority now responds from its local copy. A shop wants every read to be current (consistency) and \
+            "Now a server responds from its local copy if it can’t reach a majority. A shop wants every read to be current (consistency) and \
              every request to get a result (availability). Which guarantee fails during a network partition?",
         ),
         bens_response(
-            "A server that can’t reach a majority now responds from its local copy. During a network partition, Ann raises the price on the \
+            "Now a server responds from its local copy if it can’t reach a majority. During a network partition, Ann raises the price on the \
              majority side. Then Ben reads it on the minority side. What does he get?",
         ),
     ],
@@ -192,7 +189,7 @@ const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
             _ if beside_ben(now) == NodeId(0) => Judgement::answer(1, "The only server is on Ann’s side."),
             _ => Judgement::answer(
                 1,
-                "Any two majorities overlap, so only one side of a partition can have one.",
+                "Any two majorities overlap, so only one side of a partition can have a majority.",
             ),
         },
     }],
@@ -230,7 +227,7 @@ const TWO_CHANGES: ScenarioOf<Cap> = Scenario {
                     ),
                     (Some(Answer::Done), None) => {
                         format!(
-                            "Both writes were acknowledged, but €{price} wins when the copies are compared. The other write is a lost update."
+                            "Both writes were acknowledged, but €{price} wins when the copies are compared. The other write is discarded, which is called a lost update."
                         )
                     }
                     _ => format!("The price is €{price}, and Ben has to retry."),
@@ -263,7 +260,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
     }],
     answer: "Partitions are rare, but consistency costs latency all the time: a server must check whether a distant server has accepted a \
              newer write. This trade-off is the second half of PACELC (Abadi, 2012).",
-    now_try: "Turn off the rule “majority” and replay. Requests are much faster, but what can now go wrong without a partition?",
+    now_try: "Turn off the “majority” rule and replay. Requests are much faster, but what can now go wrong without a partition?",
     cues: &[
         Cue {
             when: settled,
@@ -286,7 +283,7 @@ const NOTHING_CUT: ScenarioOf<Cap> = Scenario {
                 let why = if answers_alone(now) {
                     "Her server didn’t wait for any other server"
                 } else {
-                    "Her server needed two round trips to a majority: one to find the newest version, and one to store the next"
+                    "Her server needed two round trips to a majority: one to find the newest version and one to store the new price"
                 };
                 format!("Ann’s write took {} ms. {why}.", now.ghost.latest(ANN).0)
             },
@@ -310,17 +307,17 @@ fn both_guarantees(now: &NowOf<'_, Cap>) -> Standing {
     Standing::Open(match (set_by_ann(now), told(now, BEN)) {
         (None, _) => "Ann hasn’t changed the price yet.".to_owned(),
         (Some(price), None) => format!(
-            "Ann has set €{price}, and Ben is waiting. Select {} to answer or reject his request.",
+            "Ann has set the price to €{price}, and Ben is waiting. Select {} to respond to his request or reject it.",
             beside_ben(now)
         ),
         (Some(price), Some(Answer::Price(read))) if read == price => {
             format!("Ben read €{price}, but only because a message crossed between the two sides.")
         }
         (Some(price), Some(Answer::Price(read))) => {
-            format!("Ann has set €{price}, but Ben’s latest read returned €{read}.")
+            format!("Ann has set the price to €{price}, but Ben’s latest read returned €{read}.")
         }
         (Some(price), Some(_)) => {
-            format!("Ann has set €{price}, but Ben’s latest response contains no price.")
+            format!("Ann has set the price to €{price}, but Ben’s latest request didn’t return a price.")
         }
     })
 }
@@ -338,7 +335,9 @@ fn two_down(now: &NowOf<'_, Cap>) -> Standing {
             return Standing::Done { because, evidence: running };
         }
         (.., Some(client)) => {
-            format!("{client}’s own server is down, and these clients don’t switch servers. Restart it.")
+            format!(
+                "{client}’s own server is down, and clients don’t switch servers. Restart that server and crash another one."
+            )
         }
         _ if down != 2 => format!("Crash exactly two servers (currently down: {down})."),
         (None, ..) => "Two servers are down. Now have Ann change the price.".to_owned(),
@@ -354,12 +353,11 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
             cues: &[Cue { say: |_| String::new(), ..CUT }],
             ..Scenario::new("both-promises", "Stay consistent and available")
         },
-        task: "A partition separates Ann’s side from Ben’s. Without healing it, have Ann change the price and Ben read the new price.",
+        task: "A partition separates Ann’s side from Ben’s. Without healing it, have Ann change the price, and then have Ben read the new price.",
         standing: |now, _, _| both_guarantees(now),
         solution: Solution::Nobody(
             "No message has reached Ben’s side since the partition began. His server is in the same state \
-             as if Ann had never changed the price, so it must behave the same way. It can only return the \
-             old price, so to stay consistent, it must not return a price at all.",
+             as if Ann had never changed the price, so it must behave the same way. It knows only the old price, so it can stay consistent only by not returning a price at all.",
         ),
     },
     Mission {
@@ -368,7 +366,7 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
             opening: settled,
             ..Scenario::new("two-down", "Survive two crashes")
         },
-        task: "Crash two of the five servers. Then have Ann change the price and Ben read the new price.",
+        task: "Crash two of the five servers. Then have Ann change the price, and have Ben read the new price.",
         standing: |now, _, _| two_down(now),
         solution: Solution::Run("seed=0;do=27.115.c3,28.116.c4,29.126.w65-set-12,44.376.w66-price"),
     },
@@ -380,22 +378,24 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
         },
         task: "Every server responds immediately from its local copy. Without losing any messages, make Ben read the old price after Ann’s \
                write has succeeded.",
-        standing: |now, _, _| match (&now.ghost.wrong, set_by_ann(now)) {
+        standing: |now, _, _| {
+            match (&now.ghost.wrong, set_by_ann(now)) {
             _ if now.ghost.was_partitioned => {
-                Standing::Open("A message was lost, which counts as a partition. Undo that.".to_owned())
+                Standing::Open("A message was lost, which counts as a partition. Undo the action that caused the loss.".to_owned())
             }
             (Some(wrong), _) => {
                 Standing::Done { because: format!("{wrong}."), evidence: vec![beside_ben(now), BEN] }
             }
             (None, Some(price)) if now.world.node(beside_ben(now)).disk.version.price == price => {
                 Standing::Open(format!(
-                    "Too late: €{price} has reached Ben’s server. Read while the update is still in flight."
+                    "Too late: €{price} has reached Ben’s server. Undo, advance one event at a time, and have Ben read while the update is still in flight."
                 ))
             }
             (None, Some(_)) => {
-                Standing::Open("Ann’s write succeeded, and the update is still in flight.".to_owned())
+                Standing::Open("Ann’s write succeeded, and the update is still in flight. Have Ben read now.".to_owned())
             }
-            (None, None) => Standing::Open("No read has been stale so far.".to_owned()),
+            (None, None) => Standing::Open("Ben hasn’t read a stale price yet. Have Ann change the price, and stop as soon as her write succeeds.".to_owned()),
+        }
         },
         solution: Solution::Run("seed=0;do=9.30.w65-set-12,12.52.w66-price"),
     },

@@ -82,8 +82,8 @@ fn policy(demo: &Cap) -> &'static str {
         _ if demo.servers == 1 => "One server stores the only copy of the price",
         _ if !demo.rules.majority => "Servers respond immediately from their local copy",
         Alone::Waits => "Servers respond only after hearing from a majority",
-        Alone::Refuses => "Servers ask a majority; without one, they return an error",
-        Alone::Answers => "Servers ask a majority; without one, they use the local copy",
+        Alone::Refuses => "Without a majority, a server returns an error",
+        Alone::Answers => "Without a majority, a server responds from its local copy",
     }
 }
 
@@ -168,7 +168,7 @@ fn server(demo: &Cap, moment: &View<'_>, id: NodeId) -> Card {
     let progress = pending.map_or_else(Text::default, |pending| {
         let majority = demo.servers / 2 + 1;
         let words = match pending.responses() {
-            1 if is_wide => format!("needs {majority}, has only itself"),
+            1 if is_wide => format!("1 of {majority} replies (its own)"),
             count => format!("{count} of {majority} replies"),
         };
         Text::new(words).tone(if pending.tries > 0 { Tone::Bad } else { Tone::Info })
@@ -191,7 +191,7 @@ fn conclusion(demo: &Cap, moment: &View<'_>) -> Text {
                 (format!("Available, but not consistent: {id} read €{read}, not €{current}"), Tone::Bad)
             }
             (_, Some(Answer::Refused)) => {
-                (format!("Not available: {home} has no majority and rejects {id}"), Tone::Warn)
+                (format!("Not available: {home} has no majority, so {id} gets an error"), Tone::Warn)
             }
             (_, None) if is_blocked && moment.world.is_up(home) => {
                 (format!("Not available: {home} has no majority, so {id} waits"), Tone::Warn)

@@ -68,13 +68,12 @@ pub(super) const EXAMPLES: &[Example] = &[
         diagram: "LLLA2sA5kA8cB2sB8cBb4C5kCdwM1-4M5-7",
         cut: &[],
         task: Task::Answer {
-            question: "Time runs from left to right, and arrows are messages. Which of these events can’t have influenced h?",
+            question: "Time runs from left to right, and arrows are messages. Which of these events cannot have influenced event h?",
             about: "7",
             answers: &["a", "c", "g"],
             compared: &[(EventId(0), EventId(7)), (EventId(2), EventId(7)), (EventId(6), EventId(7))],
             judge: influence,
-            lesson: "An event can influence h if a path of lines and arrows leads from it to h. Such paths start at a, b, d, e, \
-                     f and g. None starts at c, even though c occurred earlier in real time.",
+            lesson: "An event can influence h if a path of lines and arrows leads from it to h. Events a, b, d, e, f and g have such a path. Event c doesn’t, even though it occurred before h in real time.",
             now_try: "Draw one message so that c can influence h too.",
         },
     },
@@ -85,14 +84,14 @@ pub(super) const EXAMPLES: &[Example] = &[
         diagram: "LLLA1eB2sB5kB8cCdwM3-4",
         cut: &[],
         task: Task::Answer {
-            question: "Event a has a smaller Lamport timestamp than event d. Did a happen before d in the causal sense?",
+            question: "Event a has a smaller Lamport timestamp than event d. Does that mean that event a happened before d in the causal sense?",
             about: "3",
             answers: &["Yes", "No"],
             compared: &[(EventId(0), EventId(3)); 2],
             judge: happened_before,
-            lesson: "No. There is no path from a to d or from d to a, so they are concurrent. A Lamport clock orders every \
+            lesson: "No. There is no path between events a and d, so they are concurrent. A Lamport clock orders every \
                      cause before its effect, but it also orders unrelated events.",
-            now_try: "Draw one message that makes a happen before d, without moving anything.",
+            now_try: "Without moving any events, draw one message so that event a happens before d.",
         },
     },
     Example {
@@ -107,7 +106,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             answers: &["b", "d", "Neither"],
             compared: &[],
             judge: seems_early,
-            lesson: "By their physical timestamps, b and c precede a, although a caused both. A hybrid logical clock takes the \
+            lesson: "According to the physical timestamps, events b and c precede event a, which caused them both. A hybrid logical clock takes the \
                      maximum of the local and received times, so an effect is never stamped earlier than its cause.",
             now_try: "Switch to the hybrid clock. Which timestamps differ from the local time?",
         },
@@ -125,9 +124,9 @@ pub(super) const EXAMPLES: &[Example] = &[
             answers: &["Yes", "No"],
             compared: &[],
             judge: was_possible,
-            lesson: "No. The cut includes c, which receives a message, but not b, which sends it. The message from d is not a \
+            lesson: "No. The cut includes event c, which receives a message, but not event b, which sends that message. The message from d is not a \
                      problem, because it is simply in flight.",
-            now_try: "Make the cut consistent by dragging it on just one process. On which processes does that work?",
+            now_try: "Make the cut consistent by dragging it along just one process’s line. For which processes does that work?",
         },
     },
     Example {
@@ -137,16 +136,16 @@ pub(super) const EXAMPLES: &[Example] = &[
         diagram: "LLA2sA5kA8cBb4",
         cut: &[],
         task: Task::Answer {
-            question: "After c, a user at P1 phones a user at P2, who then triggers d. What do the vector clocks say about c \
+            question: "After event c, a user at P1 phones a user at P2, who then triggers event d. What do the vector clocks say about c \
                        and d?",
             about: "3",
             answers: &["c came first", "d came first", "They are concurrent"],
             compared: &[(PHONE_CALL.send, PHONE_CALL.receive); 3],
             judge: telephoned,
-            lesson: "They say that c and d are concurrent, and a Lamport clock even gives d the smaller timestamp. Logical \
+            lesson: "The vector clocks say that c and d are concurrent, and a Lamport clock even gives d the smaller timestamp. Logical \
                      clocks can’t see communication outside the system (Lamport 1978). Closely synchronized physical clocks would \
                      order the events correctly.",
-            now_try: "Make the call part of the system: draw it as a message.",
+            now_try: "Draw the phone call as a message, so that the clocks can track it.",
         },
     },
     Example {
@@ -161,7 +160,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             answers: &["Yes", "No"],
             compared: &[],
             judge: always_larger,
-            lesson: "No. Add two events to P1 and then a later one to P2. The last event gets timestamp 1, because P2 has \
+            lesson: "No. If you add two events to P1 and then a later one to P2, the last event gets timestamp 1, because P2 has \
                      received no messages.",
             now_try: "Select a spot on a line to add an event. Drag from one line to another to send a message.",
         },
@@ -216,8 +215,8 @@ fn gone(drawing: &Drawing, events: &[EventId]) -> Option<Judgement> {
 /// Whether news of one event can have reached another, and how.
 fn reach(drawing: &Drawing, from: EventId, to: EventId) -> (bool, String) {
     match words::way(drawing.diagram(), &drawing.stamps, from, to) {
-        Some(way) => (true, format!("A path leads from {from} to {to}: {way}.")),
-        None => (false, format!("No path of lines and arrows leads from {from} to {to}.")),
+        Some(way) => (true, format!("A path leads from event {from} to event {to}: {way}.")),
+        None => (false, format!("No path of lines and arrows leads from event {from} to event {to}.")),
     }
 }
 
@@ -254,7 +253,7 @@ fn by_clocks(drawing: &Drawing, Message { send, receive }: Message) -> (i64, i64
     };
     let (sent, arrived) = (clock(send), clock(receive));
     let told = format!(
-        "{}’s clock showed {sent} ms when {send} sent a message, and {}’s clock showed {arrived} ms when {receive} received it.",
+        "{}’s clock showed {sent} ms when event {send} sent a message, and {}’s clock showed {arrived} ms when event {receive} received it.",
         name(send),
         name(receive)
     );
@@ -274,7 +273,9 @@ fn seems_early(drawing: &Drawing, answer: usize) -> Judgement {
     let because = match shown {
         Some(Some((.., told))) => told.clone(),
         Some(None) => "That event doesn’t receive a message.".to_owned(),
-        None => "Neither b nor d is stamped earlier than the message that it receives.".to_owned(),
+        None => {
+            "Events b and d are both stamped no earlier than the events that sent their messages.".to_owned()
+        }
     };
     Judgement::answer(right, because)
 }
@@ -289,7 +290,9 @@ fn was_possible(drawing: &Drawing, _: usize) -> Judgement {
     match cut.offenders(drawing.diagram(), &drawing.stamps).first() {
         Some(Message { send, receive }) => Judgement::answer(
             1,
-            format!("The cut includes {receive}, which receives a message, but not {send}, which sends it."),
+            format!(
+                "The cut includes event {receive}, which receives a message, but not event {send}, which sends that message."
+            ),
         ),
         None => Judgement::answer(0, "Every message received before the cut was also sent before it."),
     }
@@ -319,7 +322,7 @@ fn always_larger(drawing: &Drawing, _: usize) -> Judgement {
         let is_later = drawing.diagram().place(late)?.at > drawing.diagram().place(*early)?.at;
         is_later.then(|| {
             format!(
-                "Event {early} occurred earlier and has timestamp {}, while {late} has {}.",
+                "Event {early} occurred earlier and has timestamp {}, while event {late} has timestamp {}.",
                 lamport(*early),
                 lamport(late)
             )
@@ -351,18 +354,22 @@ fn uncaused_order(drawing: &Drawing) -> (Standing, Vec<EventId>) {
             }
             if numbers.0 != numbers.1 {
                 let because = format!(
-                    "Event {one} has timestamp {} and {other} has {}, yet no path joins the two events.",
+                    "Event {one} has timestamp {} and event {other} has timestamp {}, yet no path joins the two events.",
                     numbers.0, numbers.1
                 );
                 return done(because, vec![one, other]);
             }
             near = Some(format!(
-                "Events {other} and {one} are concurrent, but both have timestamp {}.",
+                "Events {other} and {one} are concurrent, but both have timestamp {}. Add another event to one of their processes.",
                 numbers.0
             ));
         }
     }
-    open(near.unwrap_or_else(|| "No two events are concurrent yet.".to_owned()))
+    open(
+        near.unwrap_or_else(|| {
+            "The diagram has no concurrent events yet. Add an event to a process.".to_owned()
+        }),
+    )
 }
 
 fn lying_clock(drawing: &Drawing) -> (Standing, Vec<EventId>) {
@@ -376,10 +383,10 @@ fn lying_clock(drawing: &Drawing) -> (Standing, Vec<EventId>) {
     match arrived - sent {
         ..0 => done(told, vec![send, receive]),
         0 => open(format!(
-            "By the local clocks, {receive} receives the message at the instant that {send} sends it. Skew the clock further."
+            "According to the local clocks, event {receive} receives the message at the instant when event {send} sends it. Skew the clock further."
         )),
         takes => open(format!(
-            "By the local clocks, the message from {send} to {receive} takes {takes} ms. Select either event to adjust its clock."
+            "According to the local clocks, the message from event {send} to event {receive} takes {takes} ms. Select either event to adjust its clock."
         )),
     }
 }
@@ -390,13 +397,13 @@ fn impossible_state(drawing: &Drawing) -> (Standing, Vec<EventId>) {
     };
     if let Some(&Message { send, receive }) = cut.offenders(drawing.diagram(), &drawing.stamps).first() {
         let because = format!(
-            "The cut includes {receive} but not {send}, which sent the message. The system was never in this state."
+            "The cut includes event {receive}, which receives a message, but not event {send}, which sends it. The system was never in this state."
         );
         return done(because, vec![send, receive]);
     }
     open(match cut.under_way(drawing.diagram(), &drawing.stamps).first() {
         Some(Message { send, receive }) => format!(
-            "The message from {send} to {receive} is sent but not yet received, which is possible. You need one that is received but not yet sent."
+            "The message from event {send} to event {receive} is in flight, which is a valid state. You need a message that has been received but not yet sent."
         ),
         None => "No message crosses the cut, so it is consistent.".to_owned(),
     })

@@ -26,10 +26,10 @@ impl Drawing {
     fn finding(&self) -> Option<(&'static str, String)> {
         if let Some((a, b)) = self.compared() {
             let text = match relation(&self.stamps, a, b) {
-                Relation::Concurrent => format!("No path joins {a} and {b}: they are concurrent."),
-                Relation::After => format!("A path leads from {b} to {a}: {b} happened before {a}."),
+                Relation::Concurrent => format!("No path joins events {a} and {b}, so they are concurrent."),
+                Relation::After => format!("Event {b} happened before {a}, as the path shows."),
                 Relation::Before | Relation::Same => {
-                    format!("A path leads from {a} to {b}: {a} happened before {b}.")
+                    format!("Event {a} happened before {b}, as the path shows.")
                 }
             };
             return Some(("", text));
@@ -42,13 +42,17 @@ impl Drawing {
         {
             return Some((
                 " bad",
-                format!("Sent at {}, but received at {}.", self.label(0, send), self.label(0, receive)),
+                format!(
+                    "The message was sent at {} but received at {}.",
+                    self.label(0, send),
+                    self.label(0, receive)
+                ),
             ));
         }
         let cut = self.cut.as_ref().filter(|_| self.tells_of_cut() && self.quiz.is_none())?;
         Some(match cut.offenders(self.diagram(), &self.stamps).first() {
             Some(Message { send, receive }) => {
-                (" bad", format!("The cut includes {receive} but not its cause, {send}."))
+                (" bad", format!("The cut includes event {receive} but not its cause, event {send}."))
             }
             None => ("", "The cut is consistent.".to_owned()),
         })

@@ -118,7 +118,7 @@ impl Drawing {
                 if let Some(line) = self.log.as_ref().and_then(|log| log.lines.get(first.index())) {
                     put!(html, "<p>Line {} of the log.</p>", line);
                 }
-                put!(html, "<p class=\"hint\">Select a second event to compare them.</p>");
+                put!(html, "<p class=\"hint\">Select a second event to compare it with this one.</p>");
             }
             // A mission says by itself how the cut is.
             (None, _) if self.achieved().is_none() && self.tells_of_cut() => {
@@ -284,7 +284,7 @@ impl Drawing {
     pub(super) fn stamps_panel(&self, live: bool, html: &mut Html) {
         put!(html, "<details class=\"events\"><summary>Events and timestamps</summary>");
         if self.is_asking() {
-            put!(html, "<p class=\"hint\">Hidden until you have answered the question.</p>");
+            put!(html, "<p class=\"hint\">The timestamps are hidden until you answer the question.</p>");
         }
         put!(html, "<ol tabindex=\"-1\">");
         if !self.is_asking() {
@@ -375,7 +375,7 @@ impl Drawing {
             "<details class=\"share log\"><summary>Import your own log</summary>\
              <label>Paste a log with vector clocks in ShiViz format\
              <textarea rows=\"6\" data-do=\"log\" spellcheck=\"false\"{}>{}</textarea></label>\
-             <label>Regular expression with the groups event, host and clock\
+             <label>Regular expression with the named groups “event”, “host” and “clock”\
              <input type=\"text\" data-do=\"expression\" spellcheck=\"false\" autocomplete=\"off\" value=\"{}\"{}></label>",
             Flag("disabled", !live),
             log,
@@ -386,7 +386,11 @@ impl Drawing {
             put!(html, "<p class=\"violation\" role=\"alert\">{}</p>", flaw);
         }
         if let Some(log) = self.log.as_ref().filter(|log| log.gaps > 0) {
-            put!(html, "<p>Events that the clocks count but the log doesn’t contain: {}.</p>", log.gaps);
+            put!(
+                html,
+                "<p>Number of events that the clocks count but that are missing from the log: {}.</p>",
+                log.gaps
+            );
         }
         if let Some(log) = self.log.as_ref().filter(|log| !log.left_out.is_empty()) {
             put!(html, "<p>{}</p>", words::left_out(&log.left_out));

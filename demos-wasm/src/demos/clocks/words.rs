@@ -85,19 +85,19 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
         Edit::RemoveProcess => format!("Removed process {}.", ProcessId::at(diagram.lines().len())),
         Edit::SetClock(process, clock) => format!("The clock of {process} {}.", self::clock(clock)),
         Edit::AddEvent(process, _) if diagram.is_log() => {
-            format!("Added {newest} to {}.", diagram.name(process))
+            format!("Added event {newest} to {}.", diagram.name(process))
         }
-        Edit::AddEvent(process, at) => format!("Added {newest} to {process} at {at} ms."),
+        Edit::AddEvent(process, at) => format!("Added event {newest} to {process} at {at} ms."),
         Edit::Draw(from, to) => {
             let receive = if let End::Event(event) = to { event } else { newest };
             let send = match from {
                 End::Event(event) => event,
                 End::New(..) => EventId(newest.0.saturating_sub(u16::from(to.is_new()))),
             };
-            format!("Added a message from {send} to {receive}.")
+            format!("Added a message from event {send} to event {receive}.")
         }
         Edit::MoveEvent(event, at) => {
-            let mut text = format!("Moved {event}");
+            let mut text = format!("Moved event {event}");
             if !diagram.is_log() {
                 text.push_str(&format!(" to {at} ms"));
             }
@@ -105,12 +105,12 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
             text
         }
         Edit::DeleteEvent(event) => match gone {
-            0 => format!("Deleted {event}."),
-            1 => format!("Deleted {event} and its message."),
-            more => format!("Deleted {event} and its {more} messages."),
+            0 => format!("Deleted event {event}."),
+            1 => format!("Deleted event {event} and its message."),
+            more => format!("Deleted event {event} and its {more} messages."),
         },
         Edit::DeleteMessage(Message { send, receive }) => {
-            format!("Deleted the message from {send} to {receive}.")
+            format!("Deleted the message from event {send} to event {receive}.")
         }
     }
 }
@@ -135,7 +135,7 @@ pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
         Refusal::NoSuchProcess(process) => format!("there is no process {process}"),
         Refusal::NoSuchEvent(event) => format!("there is no event {event}"),
         Refusal::NoSuchMessage(Message { send, receive }) => {
-            format!("there is no message from {send} to {receive}")
+            format!("there is no message from event {send} to event {receive}")
         }
         Refusal::TooManyProcesses => format!("a diagram has at most {DRAWN_PROCESSES_MAX} processes"),
         Refusal::TooFewProcesses => "a diagram needs at least two processes".to_owned(),
@@ -148,7 +148,7 @@ pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
             "a clock’s offset can be at most 46,655 ms, and its rate must be from 10% to 1,000%".to_owned()
         }
         Refusal::Occupied(event) => {
-            format!("{event} is already there, and a process has only one event at a time")
+            format!("event {event} is already there, and a process can have only one event at a time")
         }
         Refusal::SameLine(process) => {
             let name = diagram.name(process);
@@ -156,23 +156,23 @@ pub fn refusal(diagram: &Diagram, refusal: Refusal) -> String {
         }
         Refusal::Backwards(Message { send, receive }) => {
             format!(
-                "the message would arrive at {receive} before {send} sends it; reverse the direction or move an event"
+                "the message would arrive at event {receive} before event {send} sends it; reverse the direction or move an event"
             )
         }
         Refusal::Sends(event) => {
-            format!("{event} already sends a message; add another event first")
+            format!("event {event} already sends a message; add another event first")
         }
         Refusal::Receives(event) => {
-            format!("{event} already receives a message; add another event first")
+            format!("event {event} already receives a message; add another event first")
         }
         Refusal::PastNeighbour(event, other) => {
-            format!("{event} can’t move past {other}, because that would change their order")
+            format!("event {event} can’t move past event {other}, because that would change their order")
         }
         Refusal::BeforeItsSend(Message { send, receive }) => {
-            format!("{receive} can’t come before {send}, which sends the message")
+            format!("event {receive} can’t come before event {send}, which sends the message")
         }
         Refusal::AfterItsReceive(Message { send, receive }) => {
-            format!("{send} can’t come after {receive}, which receives the message")
+            format!("event {send} can’t come after event {receive}, which receives the message")
         }
     }
 }
@@ -248,7 +248,7 @@ pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
     let offenders = cut.offenders(diagram, stamps);
     if let Some(Message { send, receive }) = offenders.first() {
         text.push_str(&format!(
-            "Inconsistent cut: {receive} receives a message that {send} has not sent yet"
+            "Inconsistent cut: event {receive} receives a message that event {send} has not sent yet"
         ));
         match offenders.len() - 1 {
             0 => text.push('.'),
@@ -269,14 +269,16 @@ pub fn cut(diagram: &Diagram, stamps: &Stamps, cut: &Cut) -> String {
 /// A question of the quiz.
 pub fn question(stamps: &Stamps, question: &Question) -> String {
     match question {
-        Question::Order(a, b) => format!("Did {a} happen before {b} or after it, or are they concurrent?"),
+        Question::Order(a, b) => {
+            format!("Did event {a} happen before or after event {b}, or are they concurrent?")
+        }
         Question::Vectors(a, b) => format!(
-            "V({a}) = {} and V({b}) = {}. Did {a} happen before {b} or after it, or are they concurrent?",
+            "V({a}) = {} and V({b}) = {}. Did event {a} happen before or after event {b}, or are they concurrent?",
             vector(stamps.vector(*a)),
             vector(stamps.vector(*b))
         ),
         Question::Lamport(a, b) => format!(
-            "L({a}) = {} is less than L({b}) = {}. Did {a} happen before {b}?",
+            "L({a}) = {} is less than L({b}) = {}. Does it follow that event {a} happened before event {b}?",
             stamps.lamport(*a),
             stamps.lamport(*b)
         ),
@@ -410,7 +412,7 @@ fn flaw(flaw: &Flaw) -> (String, String) {
         ),
         Flaw::KnowsTooLittle { other, entry, now, needed } => (
             format!(
-                "this event follows the one on line {other}, whose entry for “{entry}” is {needed}, but its own is only {now}"
+                "this event follows the one on line {other}, whose entry for “{entry}” is {needed}, but this event’s entry is only {now}"
             ),
             "a receiver must take the maximum of every entry".to_owned(),
         ),

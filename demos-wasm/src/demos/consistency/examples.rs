@@ -66,8 +66,7 @@ pub(super) const EXAMPLES: &[Example] = &[
                        nil. Could a store with a single copy of the data do this?",
             answers: &[(Model::Linearizable, true), (Model::Linearizable, false)],
             words: &["Yes", "No"],
-            lesson: "No. The write completed before the read began, so a single copy would have returned 1. If the two had \
-                     overlapped, either result would be valid. Consistency is defined by what clients observe.",
+            lesson: "No. The write completed before the read began, so a single copy would have returned 1. If the two operations had overlapped, either result would be valid. Consistency is defined by what clients observe.",
             now_try: "Drag the read to the left until it overlaps the write.",
         },
     },
@@ -77,10 +76,9 @@ pub(super) const EXAMPLES: &[Example] = &[
         models: &[Model::Linearizable, Model::Sequential, Model::Causal],
         history: "0w0.1.1.12-1r0.1.3.10-2r0.n.5.12",
         task: Task::Drag {
-            question: "Suppose the stock service reads after the other operations finish and still gets nil. Select the \
-                       models that this would violate, then drag its read to the right.",
+            question: "Suppose the stock service reads after the other operations finish and still gets nil. Select the models that this would violate, and then drag the stock service’s read to the right.",
             lesson: "Only linearizability depends on real time. The other models allow a client to lag behind indefinitely.",
-            now_try: "Violate the other two models: add a second read by the cart service that returns nil.",
+            now_try: "To violate the other two models, give the cart service a second read that returns nil.",
         },
     },
     Example {
@@ -101,9 +99,9 @@ pub(super) const EXAMPLES: &[Example] = &[
                 "No client sees an effect without its cause",
                 "A client never reads an older value after a newer one",
             ],
-            lesson: "Causal consistency. The stock service writes nothing and reads each key only once, so the other two \
+            lesson: "Causal consistency is violated. The stock service writes nothing and reads each key only once, so the other two \
                      guarantees hold. But the order depends on the payment, so a client that sees the order must also see the payment.",
-            now_try: "Drag the payment’s write onto the stale read, so that the read returns 1.",
+            now_try: "Drag the payment service’s write onto the stale read, so that the read returns 1.",
         },
     },
     Example {
@@ -125,8 +123,7 @@ pub(super) const EXAMPLES: &[Example] = &[
         models: &[Model::Sequential, Model::Causal],
         history: "0w0.1.1.8-0r1.1.11.18-1w1.1.1.8-1r0.1.11.18",
         task: Task::Achieve {
-            task: "Edit the history so that each client’s reads make sense on their own, but no single order explains both. \
-                   Select an operation to change it.",
+            task: "Edit the history so that each client’s reads make sense on their own, but no single order explains the reads of both clients. Select an operation to change it.",
             holds: Model::Causal,
             fails: Model::Sequential,
             solution: Solution::Run("pick:1;see:none;pick:3;see:none"),

@@ -303,7 +303,7 @@ impl Drawing {
                 "Each dot is the instant at which an operation takes effect."
             }
             Some(witness) if !witness.order.is_empty() => {
-                "The numbers give one order that explains every read."
+                "The numbers show one order that explains every read."
             }
             _ => "Each bar spans the time from a request to its response.",
         };

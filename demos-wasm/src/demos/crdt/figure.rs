@@ -232,7 +232,7 @@ impl Demo for Crdt {
         if replication != Replication::State {
             put!(
                 html,
-                "; sending the full state in every round would have taken {}",
+                "; sending the full state in every round would have taken {} bytes",
                 traffic.bytes_as_states
             );
         }

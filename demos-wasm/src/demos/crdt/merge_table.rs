@@ -149,9 +149,9 @@ fn rule(config: &Config) -> &'static str {
             "Rule: apply each increment or decrement to the total"
         }
         Kind::GCounter | Kind::PnCounter if rules.lacks(Breach::SumForMax) => {
-            "Broken rule: add the two counts of each entry"
+            "Broken rule: add the two counts for each entry"
         }
-        Kind::GCounter | Kind::PnCounter => "Rule: keep the larger count of each entry",
+        Kind::GCounter | Kind::PnCounter => "Rule: keep the larger count for each entry",
         Kind::GSet => "Rule: take the union of the items",
         Kind::TwoPhaseSet | Kind::LwwSet if rules.lacks(Breach::NoTombstones) => {
             "Broken rule: a removal leaves no tombstone"
@@ -160,7 +160,7 @@ fn rule(config: &Config) -> &'static str {
         Kind::LwwSet => "Rule: the latest addition or removal of each item wins",
         Kind::LwwRegister => "Rule: the higher timestamp wins",
         Kind::OrSet | Kind::MvRegister if by_operations => {
-            "Rule: an operation removes only the tags that it has seen"
+            "Rule: remove only the tags that the sender had seen"
         }
         Kind::OrSet | Kind::MvRegister if rules.lacks(Breach::NoContext) => {
             "Broken rule: keep every tag, even a removed one"

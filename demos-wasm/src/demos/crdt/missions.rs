@@ -29,8 +29,10 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
             match informed.iter().map(|&id| [informed[0], id]).find(apart) {
                 Some([one, other]) => Standing::Done {
                     because: format!(
-                        "{one} reads {} and {other} reads {}. Both have received every write, so no further message will reconcile them.",
+                        "Both replicas have received every write, but {} reads {} and {} reads {}. No further message will reconcile them.",
+                        words::device(one),
                         reads(now, one),
+                        words::device(other),
                         reads(now, other)
                     ),
                     evidence: vec![one, other],
@@ -40,7 +42,7 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
                     Standing::Open("Some writes have not reached every replica yet.".to_owned())
                 }
                 None => Standing::Open(format!(
-                    "{}. You need two different writes with exactly the same timestamp, so make both before any time passes.",
+                    "{}. You need two different writes with exactly the same timestamp, so write on two replicas while time is stopped.",
                     all_read(now)
                 )),
             }
@@ -57,8 +59,9 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
         standing: |now, _, _| match now.ghost.lost_writes().find(|(_, was_later)| *was_later) {
             Some((write, _)) => {
                 let (who, what) = (write.dot.replica, words::does(write.request.update));
+                let device = words::device(who);
                 let because = format!(
-                    "{who} {what} after seeing the current address, but its timestamp is lower, so the write is discarded."
+                    "After seeing the current address, {device} {what}, but the new write has a lower timestamp and is discarded."
                 );
                 Standing::Done { because, evidence: vec![who] }
             }
@@ -66,7 +69,7 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
                 Standing::Open("No replica has written an address yet.".to_owned())
             }
             None => Standing::Open(format!(
-                "{}. No later write has lost to an earlier one yet. The first writer’s clock must be ahead, and the second writer must write before its own clock catches up.",
+                "{}. Move one replica’s clock forward and write there. As soon as another replica has received that write, write on it too.",
                 all_read(now)
             )),
         },
@@ -74,14 +77,18 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
     },
     Mission {
         start: Scenario { opening: started, ..Scenario::new("same-news", "Same updates, different values") },
-        task: "All rules are on. Try to make two replicas that have received the same updates read different values.",
+        task: "All rules are on. Try to make two replicas read different values after they have received the same updates.",
         standing: |now, _, _| {
             let differ = |&id: &NodeId| strong_eventual_consistency(now.world, now.ghost, Some(id)).is_some();
             let evidence: Vec<NodeId> = now.world.ids().filter(differ).collect();
             if !evidence.is_empty() {
-                return Standing::Done { because: format!("{}.", each_reads(now)), evidence };
+                return Standing::Done {
+                    because: format!("The replicas differ: {}.", each_reads(now)),
+                    evidence,
+                };
             }
-            let heard = if all_agree(now) { "" } else { " They have not received the same updates yet." };
+            let heard =
+                if all_agree(now) { "" } else { " However, they have not received the same updates yet." };
             Standing::Open(format!("{}.{heard}", all_read(now)))
         },
         solution: Solution::Nobody(

@@ -38,7 +38,7 @@ options! {
             OptionSpec::integer("duplication", (0, 100, 0), "share of messages that are delivered twice").with_unit("%"),
         max: bool = OptionSpec::rule("max", "a counter merge takes the maximum of each entry instead of the sum"),
         own_entries: bool =
-            OptionSpec::rule("own-entries", "each replica has its own counter entry instead of sharing one"),
+            OptionSpec::rule("own-entries", "each replica has its own counter entry instead of a shared one"),
         tombstones: bool =
             OptionSpec::rule("tombstones", "in a 2P-Set or LWW-Set, a removal leaves a tombstone instead of deleting the entry"),
         tags: bool = OptionSpec::rule("tags", "in an OR-Set, every addition gets a unique tag instead of reusing the item’s tag"),

@@ -23,7 +23,7 @@ fn sides(law: Law) -> (&'static str, [&'static str; 2]) {
         Law::Commutative => ("The merge is not commutative", ["a ⊔ b", "b ⊔ a"]),
         Law::Associative => ("The merge is not associative", ["(a ⊔ b) ⊔ c", "a ⊔ (b ⊔ c)"]),
         Law::Inflating => ("The update from a to b is not monotonic", ["a ⊔ b", "b"]),
-        Law::Convergent => ("Two replicas have seen the same updates but differ", ["a", "b"]),
+        Law::Convergent => ("Two replicas have seen the same updates but have different states", ["a", "b"]),
         Law::Meant => ("An update is missing or counted twice", ["a", "a should read"]),
     }
 }

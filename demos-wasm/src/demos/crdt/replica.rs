@@ -251,7 +251,7 @@ impl Replica {
             explain!(
                 routine,
                 effects,
-                "merges the state from {from}, which changes nothing, and still reads {}",
+                "merges the state from {from} but learns nothing new and still reads {}",
                 self.reads()
             );
         } else {

@@ -233,7 +233,7 @@ pub const LAWS: [Invariant<Replica, GhostState>; 7] = [
     ),
     Invariant::new(
         "Every update counts once",
-        "a replica’s value is what the type’s specification prescribes for the updates that it has seen",
+        "a replica’s value matches the type’s specification, given the updates that the replica has seen",
         "Burckhardt et al., POPL 2014, §3",
         value_is_meant,
     ),
@@ -259,8 +259,11 @@ pub fn merge_commutes(world: &World<Replica>, _: &GhostState, at: Option<NodeId>
     let rules = merging(world)?;
     pairs(world, at).into_iter().find_map(|(left, right)| {
         let (a, b) = (payload(world, left), payload(world, right));
-        (a.joined(b, rules) != b.joined(a, rules))
-            .then(|| format!("the result of merging the states of {left} and {right} depends on their order"))
+        (a.joined(b, rules) != b.joined(a, rules)).then(|| {
+            format!(
+                "the result of merging the states of {left} and {right} depends on the order of the merge"
+            )
+        })
     })
 }
 
@@ -272,7 +275,7 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
         let (a, b, c) = (payload(world, *left), payload(world, *middle), payload(world, *right));
         (a.joined(b, rules).joined(c, rules) != a.joined(&b.joined(c, rules), rules)).then(|| {
             format!(
-                "the result of merging the states of {left}, {middle} and {right} depends on their grouping"
+                "the result of merging the states of {left}, {middle} and {right} depends on which two are merged first"
             )
         })
     })
@@ -282,7 +285,8 @@ pub fn merge_associates(world: &World<Replica>, _: &GhostState, at: Option<NodeI
 pub fn merge_is_idempotent(world: &World<Replica>, _: &GhostState, at: Option<NodeId>) -> Option<String> {
     let (at, rules) = (alive(world, at)?, merging(world)?);
     let a = payload(world, at);
-    (a.joined(a, rules) != *a).then(|| format!("merging the state of {at} with itself changes it"))
+    (a.joined(a, rules) != *a)
+        .then(|| format!("merging the state of {at} with itself produces a different state"))
 }
 
 /// Concurrent operations commute: those that a replica could apply next give the same in either order.

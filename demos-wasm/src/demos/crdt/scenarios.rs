@@ -10,6 +10,7 @@ use super::safety::value_is_meant;
 use super::words;
 use crate::figure::{Cue, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choices, Judgement, Question};
+use crate::names::capital;
 use crate::sim::{CommandId, Intervention, NodeId};
 
 /// All of them.
@@ -73,7 +74,11 @@ pub(super) fn reads(now: &NowOf<'_, Crdt>, id: NodeId) -> String {
 
 /// `S1 reads 1; S2 reads 2`
 pub(super) fn each_reads(now: &NowOf<'_, Crdt>) -> String {
-    now.world.ids().map(|id| format!("{id} reads {}", reads(now, id))).collect::<Vec<_>>().join("; ")
+    now.world
+        .ids()
+        .map(|id| format!("{} reads {}", words::device(id), reads(now, id)))
+        .collect::<Vec<_>>()
+        .join("; ")
 }
 
 pub(super) fn all_agree(now: &NowOf<'_, Crdt>) -> bool {
@@ -84,7 +89,7 @@ pub(super) fn all_agree(now: &NowOf<'_, Crdt>) -> bool {
 fn tells(now: &NowOf<'_, Crdt>, id: NodeId) -> Option<String> {
     let is_news = |message: &Message| !matches!(message, Message::Acknowledge(_) | Message::Applied(_));
     let news = now.world.flights().iter().find(|flight| flight.from == id && is_news(&flight.message))?;
-    Some(format!("{id} sends {}", words::message(&news.message)))
+    Some(format!("{} sends {}", capital(words::device(id)), words::message(&news.message)))
 }
 
 /// What everybody reads, or who reads what.
@@ -134,7 +139,7 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             }
         },
     }],
-    answer: "The replicas agree, and no update counts twice. A counter has one entry per replica, and a merge takes the maximum of each entry, so a duplicate, late or reordered message does no harm. This idempotence makes at-least-once delivery safe. Operations need not be idempotent, so in operation-based replication the receiver must discard duplicates.",
+    answer: "The replicas agree, and no update counts twice. A counter has one entry per replica, and a merge takes the maximum of each entry, so a duplicate, late or reordered message does no harm. This idempotence makes at-least-once delivery safe. Operations such as an increment are not idempotent, so operation-based replication must discard duplicates.",
     now_try: "With a counter, turn off the “max” rule so that a merge adds the entries. Which property breaks? Then set the replication to “operation” and turn off “once”.",
     options: &[Options::duplication.is(100)],
     requires: &[],
@@ -149,10 +154,12 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             },
             say: |now| {
                 let alone = match replication(now) {
-                    Replication::Operation => "sends it to the others at once",
-                    Replication::State | Replication::Delta => "has not yet seen the other updates",
+                    Replication::Operation => " and immediately sends it to the others",
+                    Replication::State | Replication::Delta => {
+                        ". None of them has seen the others’ updates yet"
+                    }
                 };
-                format!("Each replica accepts one update without coordination and {alone}.")
+                format!("Each replica accepts one update without coordination{alone}.")
             },
         },
         Cue {
@@ -169,7 +176,7 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
             say: |now| {
                 let (traffic, updates) = (now.ghost.traffic(), now.ghost.records().len());
                 format!(
-                    "{}. The {updates} updates took {} messages, of which {} were duplicates.",
+                    "{}. To sync {updates} updates, the replicas sent {} messages, and the network duplicated {}.",
                     all_read(now),
                     traffic.messages,
                     traffic.copies
@@ -184,7 +191,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
     title: "A concurrent add and remove",
     questions: &[Question {
         id: "added-and-removed",
-        text: "Every replica has milk in the cart. S1 removes it while S2 adds it again. Is milk in the cart after the replicas sync?",
+        text: "Every replica has milk in the cart. The laptop removes the milk while the phone adds it again. Is milk in the cart after the replicas sync?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
             let is_in = matches!(now.world.node(S1).process.value(), Value::Elements(elements) if elements.contains(&A));
@@ -194,14 +201,16 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
             let why = match kind(now) {
                 Kind::TwoPhaseSet => "In a 2P-Set, a removed item can never be added again",
                 Kind::LwwSet => "The later timestamp wins, and the replica ID breaks a tie",
-                _ if is_in => "S1 removed only the tag that it had seen, so the addition on S2 survives",
+                _ if is_in => {
+                    "The laptop removed only the tag that it had seen, so the addition on the phone survives"
+                }
                 _ => "The removal deleted all of the milk’s tags",
             };
             Judgement::answer(usize::from(!is_in), format!("{}. {why}.", all_read(now)))
         },
     }],
-    answer: "In an observed-remove set (OR-Set), the addition wins. A removal deletes only the tags that it has seen, and the addition on S2 has a new tag. Neither outcome suits every application; what matters is that all replicas choose the same one.",
-    now_try: "Set the type to “2p-set”, where the removal wins and the milk can never return. Then try “lww-set”, and move S1’s clock forward before the run starts.",
+    answer: "In an observed-remove set (OR-Set), the addition wins. A removal deletes only the tags that its replica has seen, and the addition on the phone has a new tag. Some applications need the removal to win instead; what matters is that all replicas apply the same rule.",
+    now_try: "Set the type to “2p-set”, where the removal wins and the milk can never return. Then try “lww-set”, and move the laptop’s clock forward before the run starts.",
     options: &[Options::kind.named("or-set")],
     requires: &[Options::kind.named("2p-set"), Options::kind.named("lww-set"), Options::kind.named("or-set")],
     opening: |now| agreed(now, 1),
@@ -212,7 +221,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
             act: |now| vec![ask(now, S1, Update::Remove(A)), ask(now, S2, Update::Add(A))],
             say: |now| {
                 let mut said =
-                    "S1 removes the milk. Concurrently, S2 adds milk again without having seen the removal."
+                    "The laptop removes the milk. Concurrently, the phone adds milk again without having seen the removal."
                         .to_owned();
                 for id in [S1, S2] {
                     if let Some(operation) = tells(now, id) {
@@ -234,7 +243,7 @@ const ADD_AND_REMOVE: ScenarioOf<Crdt> = Scenario {
                         "Each replica stores a timestamp for the latest addition and removal of an item."
                     }
                     _ => {
-                        "Each addition carries a tag that names its replica, and a removal deletes the tags that it has seen."
+                        "Each addition carries a unique tag, and a removal deletes the tags that its replica has seen."
                     }
                 };
                 format!("{metadata} A merge compares this metadata, not just the items.")
@@ -253,7 +262,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
     title: "A clock that is two seconds fast",
     questions: &[Question {
         id: "fast-clock",
-        text: "S1’s clock is two seconds fast. S1 sets the address to 12 Old Street. After that write has synced, S2 changes the address to 7 New Road. Which address do the replicas keep?",
+        text: "The laptop’s clock is two seconds fast. The laptop sets the address to 12 Old Street. After that write has synced, the phone changes the address to 7 New Road. Which address do the replicas keep?",
         choices: Choices::Answers(&["12 Old Street", "7 New Road", "Both"]),
         judge: |now, _, _| {
             let value = now.world.node(S1).process.value();
@@ -264,14 +273,17 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
                 }
                 (true, false) => Judgement::answer(
                     0,
-                    "S2 wrote later, but its write has the earlier timestamp, so it was discarded.",
+                    "The phone wrote later, but its write has the earlier timestamp, so it was discarded.",
                 ),
-                _ => Judgement::answer(1, "S2 had seen the old address, so the new address replaces it."),
+                _ => Judgement::answer(
+                    1,
+                    "The phone had seen the old address, so the new address replaces it.",
+                ),
             }
         },
     }],
-    answer: "With clock skew, a last-writer-wins (LWW) register keeps the old address. The later write has the earlier timestamp, so it is silently discarded. LWW needs timestamps that respect causality, which physical clocks do not guarantee. A multi-value (MV) register tracks what each write has seen, so it keeps the new address.",
-    now_try: "Turn on “causal-stamps”, so that S2 picks a timestamp later than any it has seen, or set the type to “mv-register”. With the original settings, how long must S2 wait before its writes take effect?",
+    answer: "With clock skew, a last-writer-wins (LWW) register keeps the old address. The later write has the earlier timestamp, so it is silently discarded. LWW needs timestamps that respect causality, which physical clocks do not guarantee. A multi-value (MV) register tracks what each writer has seen, so it keeps the new address.",
+    now_try: "Turn on “causal-stamps”, so that the phone picks a timestamp later than any that it has seen, or set the type to “mv-register”. With the original settings, how long must the phone wait before its writes take effect?",
     options: &[Options::kind.named("lww-register"), Options::causal_stamps.off()],
     requires: &[Options::kind.named("lww-register"), Options::kind.named("mv-register")],
     opening: |now| now.cues_given() > 0,
@@ -285,7 +297,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
                     Kind::MvRegister => "gives the write a unique tag instead of a timestamp",
                     _ => "takes the timestamp from its own clock, which is two seconds fast",
                 };
-                format!("S1 writes 12 Old Street and {stamp}.")
+                format!("The laptop writes 12 Old Street and {stamp}.")
             },
         },
         Cue {
@@ -293,7 +305,7 @@ const SKEWED_CLOCK: ScenarioOf<Crdt> = Scenario {
             act: |now| vec![ask(now, S2, Update::Write(B))],
             say: |now| {
                 format!(
-                    "Every replica has the first address. Now S2 writes 7 New Road, and immediately afterward it reads {}.",
+                    "Every replica has the first address. Now the phone writes 7 New Road. When it reads the address back, it gets {}.",
                     reads(now, S2)
                 )
             },
@@ -314,7 +326,7 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
     title: "The size of a sync message",
     questions: &[Question {
         id: "how-much-is-sent",
-        text: "Every replica has the same six items, and S2 adds a seventh. What does S2 send to the other replicas?",
+        text: "Every replica has the same six items, and the phone adds a seventh. What does the phone send to the other replicas?",
         choices: Choices::Answers(&["All seven items", "Only the new item"]),
         judge: |now, _, _| {
             let traffic = now.ghost.traffic();
@@ -322,7 +334,7 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
                 Replication::State => Judgement::answer(
                     0,
                     format!(
-                        "State-based replication sends the full state in every round: {} bytes so far.",
+                        "State-based replication sends the full state in every round, which has taken {} bytes so far.",
                         traffic.bytes
                     ),
                 ),
@@ -337,7 +349,7 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
         },
     }],
     answer: "A delta contains only the changes that its receiver has not acknowledged, so its size depends on the update rather than on the whole set. A replica that is up to date receives nothing. Deltas pay off when the state is large: for a set with one item, a delta and its acknowledgment are larger than the full state.",
-    now_try: "Set the replication to “state”, and watch the byte count grow while no replica writes. Then switch back to “delta” and drop an acknowledgment. What does that cost?",
+    now_try: "Set the replication to “state”, and watch the byte count grow while no replica writes. Then switch back to “delta” and drop an acknowledgment. How many extra bytes are sent?",
     options: &[Options::kind.named("g-set"), Options::replication.named("delta")],
     requires: &[
         Options::kind.named("g-set"),
@@ -360,7 +372,8 @@ const BYTES: ScenarioOf<Crdt> = Scenario {
                     Replication::State => "resends them in every round",
                     Replication::Delta | Replication::Operation => "has acknowledged them",
                 };
-                let mut said = format!("Every replica has the six items and {rest}. Now S2 adds soap.");
+                let mut said =
+                    format!("Every replica has the six items and {rest}. Now the phone adds soap.");
                 if let Some(operation) = tells(now, S2) {
                     said.push_str(&format!(" {operation}."));
                 }

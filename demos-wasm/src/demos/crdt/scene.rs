@@ -18,13 +18,13 @@ const ENTRIES_MAX: usize = 3;
 
 pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     let ids: Vec<NodeId> = moment.world.ids().collect();
-    let per_tier = if ids.len() == 4 { 2 } else { 3 };
+    let per_tier = if is_compact(moment) { 2 } else { 3 };
     let tier =
         |network: Network, tier: &[NodeId]| network.tier(tier.iter().map(|&id| replica(config, moment, id)));
     let network = ids.chunks(per_tier).fold(Network::new().tier_gap(44).keep_messages(2), tier);
     let table = merge_table::card(config, moment.ghost.trace.merge.as_ref(), moment.ghost.records());
     let table = if has_lost_later_write(config, moment) {
-        table.text(Text::new("In real time, the lost write came after the winner").tone(Tone::Bad))
+        table.text(Text::new("The lost write was made after the winning write").tone(Tone::Bad))
     } else {
         table
     };
@@ -33,6 +33,16 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         .with(network.link_all(&ids, &ids))
         .with(Network::new().tier([table.min_height(127)]).cards_only())
         .conclusion(conclusion(config, moment))
+}
+
+/// Four replicas form a square. Their cards use the extra width to save height, so that the scene fits on a phone.
+fn is_compact(moment: &View<'_>) -> bool {
+    moment.world.nodes().len() == 4
+}
+
+/// Adds the replica's value: beside the title of a compact card, or else as the first line.
+fn with_value(card: Card, moment: &View<'_>, value: Text) -> Card {
+    if is_compact(moment) { card.badge(value.tone(Tone::Info).bold()) } else { card.text(value) }
 }
 
 fn has_lost_later_write(config: &Config, moment: &View<'_>) -> bool {
@@ -64,7 +74,7 @@ fn state<'a>(moment: &View<'a>, id: NodeId) -> &'a Payload {
 
 fn replica(config: &Config, moment: &View<'_>, id: NodeId) -> Card {
     let kind = config.rules.kind;
-    let card = Card::node(id).min_height(168);
+    let card = Card::node(id).min_height(if is_compact(moment) { 114 } else { 168 });
     let card = match kind {
         Kind::GCounter | Kind::PnCounter => counter(card, kind, moment, id),
         Kind::LwwRegister => lww_register(card, moment, id),
@@ -105,7 +115,8 @@ fn buttons(kind: Kind, id: NodeId) -> Vec<(Update, &'static str)> {
 /// The total above the count of each replica.
 fn counter(card: Card, kind: Kind, moment: &View<'_>, id: NodeId) -> Card {
     let state = state(moment, id);
-    let card = card.text(Text::new(words::reading(kind, state).trim_start_matches("an ")).large());
+    let total = Text::new(words::reading(kind, state).trim_start_matches("an "));
+    let card = with_value(card, moment, if is_compact(moment) { total } else { total.large() });
     let counts = |of| {
         let [up, down] =
             [Half::Added, Half::Removed].map(|half| words::count(state.count(Slot { half, of })));
@@ -115,13 +126,20 @@ fn counter(card: Card, kind: Kind, moment: &View<'_>, id: NodeId) -> Card {
     if config.replication == Replication::Operation || config.rules.lacks(super::Breach::OneEntry) {
         return card.row("total", counts(Of::Object));
     }
+    if is_compact(moment) && kind == Kind::GCounter {
+        let cell = |other| Text::new(format!("{other}: {}", counts(Of::Replica(other))));
+        return [[0, 1], [2, 3]]
+            .into_iter()
+            .fold(card, |card, pair| card.columns(pair.map(NodeId).map(cell)));
+    }
     moment.world.ids().fold(card, |card, other| card.row(other.to_string(), counts(Of::Replica(other))))
 }
 
 /// The replica's clock, the winning write, and the latest write that lost to it.
 fn lww_register(card: Card, moment: &View<'_>, id: NodeId) -> Card {
     let clock = words::time(moment.log.clock(id));
-    let card = card.text(Text::muted(format!("clock {}", &clock[..clock.len() - 2])));
+    let clock = Text::muted(format!("clock {}", &clock[..clock.len() - 2]));
+    let card = if is_compact(moment) { card.badge(clock) } else { card.text(clock) };
     let Some(&(_, Weight::Written(stamp, value))) = state(moment, id).slots().first() else {
         return card.item(Item::new(Text::muted("no address")).dashed());
     };
@@ -164,7 +182,11 @@ fn collection(card: Card, kind: Kind, moment: &View<'_>, id: NodeId) -> Card {
         _ => format!("{} items", names.len()),
     };
     let value = Text::new(value).bold();
-    let mut card = card.text(if kind.is_register() { value } else { value.large() });
+    let mut card = with_value(
+        card,
+        moment,
+        if kind.is_register() || is_compact(moment) { value } else { value.large() },
+    );
     if kind == Kind::GSet {
         return if names.len() > 2 { card.text(names.join(", ")) } else { card };
     }
@@ -173,7 +195,8 @@ fn collection(card: Card, kind: Kind, moment: &View<'_>, id: NodeId) -> Card {
     let hidden = entries.len().saturating_sub(room);
     card = entries.into_iter().take(room).fold(card, Card::item);
     if hidden > 0 {
-        return card.badge(format!("{hidden} more"));
+        let more = format!("{hidden} more");
+        return if is_compact(moment) { card.text(Text::muted(more)) } else { card.badge(more) };
     }
     match moment
         .ghost
@@ -241,7 +264,7 @@ fn conclusion(config: &Config, moment: &View<'_>) -> Text {
         return Text::muted("Some updates have not reached every replica");
     }
     if world.ids().any(|id| state(moment, id).value(kind) != first.value(kind)) {
-        return Text::new("Diverged: the same updates, but different values").tone(Tone::Bad);
+        return Text::new("Diverged: the same updates led to different values").tone(Tone::Bad);
     }
     if value_is_meant(world, ghost, Some(NodeId(0))).is_some() {
         return Text::new("The replicas agree, but on the wrong value").tone(Tone::Bad);
@@ -254,7 +277,7 @@ fn conclusion(config: &Config, moment: &View<'_>) -> Text {
     };
     let traffic = ghost.traffic();
     let words = if ghost.records().iter().any(survives) {
-        "The removal never saw the new tag, so it survives".to_owned()
+        "The new tag survives: the removal didn’t include it".to_owned()
     } else if world.ids().any(|id| ghost.trace.duplicates(id).received > 0) {
         "Converged: duplicate messages had no effect".to_owned()
     } else if config.replication != Replication::Delta {

@@ -244,3 +244,8 @@ pub(super) fn summary(payload: &Payload) -> String {
         (slots, _) => format!("{} entries", slots.len()),
     }
 }
+
+/// A replica as a sentence refers to it, such as “the laptop”.
+pub(super) fn device(id: NodeId) -> String {
+    format!("the {}", NAMES.of(id).to_lowercase())
+}

@@ -114,7 +114,7 @@ impl Demo for CrdtText {
         let (key, steps, nothing) = match typing {
             Typing::Value { value, caret, is_new } => {
                 let (asks, fits) = edit::typed(replica, value, caret, is_new);
-                let too_long = "A document holds at most 250 characters, including deleted ones. The rest was not inserted.";
+                let too_long = "A document holds at most 250 characters, including deleted ones, so the rest of your text was not inserted.";
                 return (asks, if fits { "" } else { too_long });
             }
             Typing::Undo => (Key::Undo, replica.undoable(), "There is nothing to undo in this editor."),
@@ -251,7 +251,7 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
         "<p class=\"rival{}\"><span class=\"hint\">{} {}</span> ",
         if differs { " apart" } else { "" },
         name,
-        if differs { "would show:" } else { "shows the same:" }
+        if differs { "would show:" } else { "would also show:" }
     );
     html.add(&runs(replica.document(), other));
     put!(html, "</p></section>");

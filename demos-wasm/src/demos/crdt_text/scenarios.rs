@@ -34,7 +34,7 @@ const STORIES: [Story; 4] = [
         base: "Hi !",
         typed: &[(S1, 3, "Ann"), (S2, 3, "Bob")],
         said: [
-            "Both editors go offline and type before the “!”. Each replica applies its own edits immediately.",
+            "Ann and Bob go offline, and each types a name in front of the “!”. Each replica applies its own edits immediately.",
             "S1 sees “①” and S2 sees “②”. Neither has received the other’s edits, so the edits are concurrent.",
             "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so the insertion still applies after the text has changed.",
         ],
@@ -43,8 +43,8 @@ const STORIES: [Story; 4] = [
         base: "Buy:",
         typed: &[(S1, 4, "a"), (S1, 4, "e"), (S1, 4, "t"), (S2, 4, "m"), (S2, 4, "a"), (S2, 4, "j")],
         said: [
-            "Both editors go offline and type each letter directly after the colon, so every new letter appears before the previous one.",
-            "S1 sees “①” and S2 sees “②”. In Fugue’s tree, each letter is a left child of the previous one, so a word forms one branch.‖S1 sees “①” and S2 sees “②”. In RGA’s tree, every letter is a child of the colon, so nothing holds a word together.",
+            "Ann and Bob go offline and type backward: each letter goes directly after the colon, in front of the previous one.",
+            "S1 sees “①” and S2 sees “②”. In Fugue’s tree, each letter is a left child of the previous one, so a word forms one branch.‖S1 sees “①” and S2 sees “②”. In RGA’s tree, every letter is a child of the colon, so a word’s letters aren’t kept together.",
             "From the same operations, Fugue produces “Ⓕ” and RGA produces “Ⓡ”. RGA sorts the children of the colon by timestamp, which interleaves the words.",
         ],
     },
@@ -52,16 +52,16 @@ const STORIES: [Story; 4] = [
         base: "cat",
         typed: &[(S1, 2, "⌫"), (S2, 2, "r")],
         said: [
-            "Both editors go offline. S1 deletes the “a”, and S2 types an “r” after it.",
+            "Both editors go offline. S1 deletes the “a”, while S2 types an “r” after that “a”.",
             "S1 sees “①” and S2 sees “②”. The deleted “a” stays in S1’s tree as a tombstone.",
-            "S1 sees “①” and S2 sees “②”. Both edits took effect: the “a” is deleted, and the “r” follows its tombstone.",
+            "S1 sees “①” and S2 sees “②”. Both edits took effect: the “a” is deleted, and the “r” follows the tombstone of the “a”.",
         ],
     },
     Story {
         base: "boook",
         typed: &[(S1, 2, "⌫"), (S2, 2, "⌫")],
         said: [
-            "Both editors go offline and delete the first “o”.",
+            "Ann and Bob go offline, and each deletes the first “o”.",
             "S1 sees “①” and S2 sees “②”. The two deletions refer to the same character.",
             "S1 sees “①” and S2 sees “②”. The second deletion of the same character changed nothing.",
         ],
@@ -75,7 +75,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         title: "Two words at the same position",
         questions: &[Question {
             id: "two-names",
-            text: "S1 and S2 go offline, and each user types a name before the “!”. What do they see after they reconnect?",
+            text: "S1 and S2 go offline, and each types a name in front of the “!”. What do they see after they reconnect?",
             choices: Choices::Answers(&[
                 "Only the name that was typed last",
                 "Both names, one after the other",
@@ -95,7 +95,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
                 )
             },
         }],
-        answer: "Both names stay intact, and every replica has the same text. Character IDs decide which name comes first, because concurrent edits have no order of their own.",
+        answer: "Both names stay intact, and every replica has the same text. Character IDs decide which name comes first, because concurrent edits have no inherent order.",
         now_try: "Go offline, type at the same position in both editors, and then go online again.",
         options: &[],
         requires: &[],
@@ -107,7 +107,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         title: "Two words typed backward",
         questions: &[Question {
             id: "mixed-letters",
-            text: "S1 and S2 go offline. After the colon, S1 types “tea” and S2 types “jam”, each starting with the last letter. What do they see after they reconnect?",
+            text: "S1 and S2 go offline. After the colon, S1 types “tea” and S2 types “jam”. Both type backward, starting with the last letter. What do they see after they reconnect?",
             choices: Choices::Answers(&["Two whole words", "The letters of both, interleaved"]),
             judge: |now, _, _| {
                 let text = replica(now, S1).text();
@@ -153,7 +153,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
                 Judgement::answer(usize::from(letters < 4), shown(now))
             },
         }],
-        answer: "Only one letter is deleted. A deletion identifies its character by ID, so the second deletion has no effect. If the editors had chosen different letters, both would be deleted, because operations do not record intent.",
+        answer: "Only one letter is deleted. A deletion identifies its character by ID, so the second deletion has no effect. If Ann and Bob had each chosen a different “o”, both letters would be deleted, because operations do not record intent.",
         now_try: "Type “boook” again and go offline. Delete the first “o” in one editor and the last “o” in the other. What remains after you go online?",
         options: &[],
         requires: &[],
@@ -171,14 +171,15 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
             cues: &[Cue { when: has_started, act: |_| press(&[(S1, 0, "Buy:")]), say: |_| String::new() }],
             ..Scenario::new("shuffled", "Interleave two words")
         },
-        task: "The editors use RGA. Type a word in each of them at the same position so that the letters end up interleaved.",
-        standing: |now, _, _| {
+        task: "The editors use RGA. Type a word at the same position in each editor, so that the letters of the two words end up interleaved.",
+        standing: |now, links, _| {
             let shuffled = |id| Some((id, now.ghost.shuffled(replica(now, id))?));
             match now.world.ids().find_map(shuffled) {
                 Some((id, how)) => Standing::Done {
                     because: format!("{id} sees “{}”: {how}.", quote(&replica(now, id).text(), 40)),
                     evidence: vec![id],
                 },
+                None if links.any_broken() => Standing::Open(format!("{} {GO_ONLINE}", shown(now))),
                 None if now.ghost.worked_apart("Buy:".len()) => Standing::Open(format!(
                     "{} RGA interleaves concurrent words only if they were typed from right to left.",
                     shown(now)
@@ -200,7 +201,7 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
             ..Scenario::new("nobody-wrote-it", "A word that neither editor typed")
         },
         task: "Both editors show “cat”. Change it to “art” with concurrent edits, so that each editor makes only part of the change.",
-        standing: |now, _, _| {
+        standing: |now, links, _| {
             let is_there = now.world.ids().all(|id| replica(now, id).text() == "art");
             match (is_there, now.ghost.worked_apart("cat".len())) {
                 (true, true) => Standing::Done {
@@ -209,8 +210,9 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
                     evidence: vec![S1, S2],
                 },
                 (true, false) => Standing::Open(
-                    "Both see “art”, but the edits were not concurrent. Start again, go offline, and make one edit in each editor.".to_owned(),
+                    "Both editors show “art”, but the edits were not concurrent. Start again, go offline, and make one edit in each editor.".to_owned(),
                 ),
+                (false, _) if links.any_broken() => Standing::Open(format!("{} {GO_ONLINE}", shown(now))),
                 (false, _) => Standing::Open(shown(now)),
             }
         },
@@ -235,13 +237,14 @@ impl<const STORY: usize> Course<STORY> {
     ];
 }
 
+const GO_ONLINE: &str = "After you have edited the text in both editors, go online to merge the edits.";
 const MEET: &str = "Both editors go back online and send their unacknowledged operations.";
 
 /// What they read in the end.
 fn shown(now: &NowOf<'_, CrdtText>) -> String {
     let (first, second) = (replica(now, S1).text(), replica(now, S2).text());
     if first == second {
-        return format!("Both see “{}”.", quote(&first, 40));
+        return format!("Both editors show “{}”.", quote(&first, 40));
     }
     format!("S1 sees “{}” and S2 sees “{}”.", quote(&first, 40), quote(&second, 40))
 }

@@ -2,6 +2,8 @@
 //!
 //! While the replicas differ, the trees are those of two replicas. Once they agree, the trees are those of the two algorithms.
 
+use std::collections::BTreeSet;
+
 use super::document::{Algorithm, Document};
 use super::figure::CrdtText;
 use super::tree;
@@ -11,6 +13,7 @@ use crate::scene::{Align, Card, Diagram, Network, Scene, Text, Tone, WIDTH};
 use crate::sim::NodeId;
 
 const HEADING_HEIGHT: i64 = 20;
+const KEY_HEIGHT: i64 = 16;
 
 /// One of the two trees.
 struct Pane<'a> {
@@ -75,11 +78,19 @@ fn trees(panes: &[Pane<'_>; 2]) -> Diagram {
     let describe = |pane: &Pane<'_>| {
         let tombstones =
             pane.document.elements(pane.algorithm).iter().filter(|element| element.is_deleted).count();
+        let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
         let text = quote(&pane.document.text(pane.algorithm), 60);
-        format!("{}’s tree reads “{text}”; tombstones: {tombstones}", pane.title)
+        format!("{}’s tree reads “{text}” and has {tombstones} {noun}", pane.title)
     };
     let height = HEADING_HEIGHT + tree::HEIGHT;
-    let mut diagram = Diagram::new(height, format!("{}. {}", describe(&panes[0]), describe(&panes[1])));
+    let backward = typed_backward(panes);
+    let sentences: Vec<String> = panes.iter().map(describe).chain(backward.clone()).collect();
+    let mut diagram = Diagram::new(height + KEY_HEIGHT, sentences.join(". "));
+    let key = match backward {
+        Some(backward) => format!("Read left to right · Arcs: {backward}"),
+        None => "Reading the boxes from left to right gives the text".to_owned(),
+    };
+    diagram.text((WIDTH / 2, height + KEY_HEIGHT / 2), Align::Center, Text::muted(key));
     diagram.line((WIDTH / 2, 0), (WIDTH / 2, height), Tone::Muted, true);
     for (pane, left) in panes.iter().zip([8, WIDTH - 8 - tree::WIDTH]) {
         let heading = fitted(
@@ -96,10 +107,24 @@ fn trees(panes: &[Pane<'_>; 2]) -> Diagram {
         );
         if pane.algorithm == Algorithm::Rga && is_one_row_of_siblings(pane.document) {
             let key = Text::muted("timestamps, newest first");
-            diagram.text((left + tree::WIDTH, height - 10), Align::End, key);
+            diagram.text((left + tree::WIDTH, HEADING_HEIGHT + tree::BOXES_HEIGHT - 10), Align::End, key);
         }
     }
     diagram
+}
+
+/// A clause that names the authors who typed backward in either tree, if any did.
+fn typed_backward(panes: &[Pane<'_>; 2]) -> Option<String> {
+    let mut authors = BTreeSet::new();
+    for elements in panes.iter().map(|pane| pane.document.elements(pane.algorithm)) {
+        authors.extend(tree::typed_backward(elements).map(|(_, next)| elements[next].id.replica));
+    }
+    let names: Vec<String> = authors.into_iter().map(|id| NAMES.of(id)).collect();
+    match names.len() {
+        0 => None,
+        1 | 2 => Some(format!("{} typed backward", names.join(" and "))),
+        _ => Some("All three typed backward".to_owned()),
+    }
 }
 
 /// Whether RGA's tree is one run of text with single characters below it. Such a tree has timestamps, and room for a key below them.
@@ -121,12 +146,12 @@ fn conclusion(algorithm: Algorithm, moment: &Moment<'_, CrdtText>, is_diverged: 
     if is_diverged {
         Text::muted(format!("Not synced yet: each editor has its own {} tree", name(algorithm)))
     } else if fugue != rga && moment.ghost.is_interleaved(rga) {
-        Text::new("RGA sorts siblings by timestamp: the words interleave").tone(Tone::Bad)
+        Text::new("RGA sorts siblings by timestamp, so the words interleave").tone(Tone::Bad)
     } else if fugue != rga {
         Text::new("Fugue orders siblings by author, RGA by timestamp")
     } else if fugue.iter().any(|element| element.is_deleted) {
         Text::new("A deleted character stays in the tree as a tombstone")
     } else {
-        Text::muted(format!("The editors use {}; a tree reads from left to right", name(algorithm)))
+        Text::muted(format!("The editors are in sync and use {}", name(algorithm)))
     }
 }

@@ -1,7 +1,8 @@
 //! The tree of a document: boxes in text order from left to right, each below its parent.
 //!
 //! Characters that one author typed from left to right share a box. Deleted characters stay as struck-out tombstones. If the boxes don't
-//! fit, the tree shows those around the latest insertion.
+//! fit, the tree shows those around the latest insertion. Below the tree, the boxes are projected onto a line of text, on which arrows
+//! follow backward typing.
 
 use std::ops::Range;
 
@@ -13,8 +14,10 @@ use crate::sim::NodeId;
 
 /// The width of a tree.
 pub(super) const WIDTH: i64 = 176;
-/// The height of a tree, including the timestamps below its last row.
-pub(super) const HEIGHT: i64 = 104;
+/// The height of the boxes, including the timestamps below their last row.
+pub(super) const BOXES_HEIGHT: i64 = 90;
+/// The height of a tree, including the line of text below it.
+pub(super) const HEIGHT: i64 = BOXES_HEIGHT + 30;
 const ROW_HEIGHT: i64 = 27;
 const BOX_HEIGHT: i64 = 20;
 const GAP: i64 = 2;
@@ -86,6 +89,19 @@ fn window(runs: &[Run], focus: usize) -> Range<usize> {
     }
 }
 
+/// Each pair of positions at which an author typed a character and then typed the next one in front of it.
+pub(super) fn typed_backward(elements: &[Element]) -> impl Iterator<Item = (usize, usize)> {
+    elements.iter().enumerate().filter_map(|(next, element)| {
+        let numbered = |number| find(elements, Dot { number, ..element.id });
+        let previous = numbered(element.id.number.checked_sub(1)?)?;
+        let is_in_front = next < previous && elements[previous].inserted.left == element.inserted.left;
+        // The first letter of an ordinary word can also land in front of the author's previous character.
+        let starts_word = numbered(element.id.number + 1)
+            .is_some_and(|following| elements[following].inserted.left == Some(element.id));
+        (is_in_front && !starts_word).then_some((previous, next))
+    })
+}
+
 /// The CSS class of an author.
 pub(super) fn author(id: NodeId) -> &'static str {
     ["by-1", "by-2", "by-3"].get(id.index()).copied().unwrap_or("by-3")
@@ -114,8 +130,11 @@ pub(super) fn draw(
     };
     let deepest: i64 = shown.clone().map(depth).max().unwrap_or(0);
     let timestamps = if algorithm == Algorithm::Rga { 16 } else { 0 };
-    let pitch =
-        ((HEIGHT - BOX_HEIGHT - timestamps) / deepest.max(1)).min(if deepest > 1 { ROW_HEIGHT } else { 46 });
+    let pitch = ((BOXES_HEIGHT - BOX_HEIGHT - timestamps) / deepest.max(1)).min(if deepest > 1 {
+        ROW_HEIGHT
+    } else {
+        34
+    });
     let width = |range: Range<usize>| runs[range].iter().map(|run| run.width() + GAP).sum::<i64>();
     let start = left + (WIDTH - width(shown.clone())) / 2;
     let center = |index: usize| {
@@ -151,11 +170,52 @@ pub(super) fn draw(
             diagram.text((x, y + BOX_HEIGHT - 1), Align::Center, timestamp);
         }
     }
+    let placed: Vec<(&Run, (i64, i64))> = shown.clone().map(|index| (&runs[index], center(index))).collect();
+    draw_text(diagram, (left, top + BOXES_HEIGHT + 3), elements, &placed, algorithm);
     for (is_cut, x, align) in
         [(shown.start > 0, left, Align::Start), (shown.end < runs.len(), left + WIDTH, Align::End)]
     {
         if is_cut {
-            diagram.text((x, top + HEIGHT / 2), align, Text::muted("…"));
+            diagram.text((x, top + BOXES_HEIGHT / 2), align, Text::muted("…"));
+        }
+    }
+}
+
+/// Draws an arrow in reading direction from `(left, axis)`, and below it the text of each box, in the box's column.
+fn draw_text(
+    diagram: &mut Diagram,
+    (left, axis): (i64, i64),
+    elements: &[Element],
+    placed: &[(&Run, (i64, i64))],
+    algorithm: Algorithm,
+) {
+    diagram.arrow((left, axis), (left + WIDTH, axis), 0, Tone::Muted, false);
+    let has_sibling = |run: &Run| placed.iter().filter(|(other, _)| other.parent == run.parent).count() > 1;
+    // The guides would cross RGA's timestamps.
+    let has_guides = algorithm == Algorithm::Fugue || !placed.iter().any(|(run, _)| has_sibling(run));
+    for &(run, (x, y)) in placed {
+        let first = &elements[run.characters.start];
+        if first.is_deleted {
+            continue;
+        }
+        if has_guides {
+            diagram.line((x, y + BOX_HEIGHT / 2), (x, axis), Tone::Muted, true);
+        }
+        diagram.text((x, axis + 10), Align::Center, run.label.clone().tone(tone(first.id.replica)));
+    }
+    let column = |place: usize| {
+        let found = placed.iter().find(|(run, _)| run.characters.contains(&place));
+        found.filter(|_| !elements[place].is_deleted).map(|(_, (x, _))| *x)
+    };
+    for (previous, next) in typed_backward(elements) {
+        if let (Some(from), Some(to)) = (column(previous), column(next)) {
+            diagram.arrow(
+                (from - 2, axis + 20),
+                (to + 2, axis + 20),
+                4,
+                tone(elements[next].id.replica),
+                false,
+            );
         }
     }
 }

@@ -38,9 +38,9 @@ options! {
     struct Options {
         detector: Detector = OptionSpec::choice("detector", Detector::NAMES, "a fixed timeout, a phi accrual detector that adapts its timeout, or a timeout followed by an indirect probe"),
         timeout: u64 = OptionSpec::integer("timeout", (150, 1_000, 300), "how long a server waits for a heartbeat").with_unit("ms"),
-        slow: u8 = OptionSpec::integer("slow", (0, 20, 5), "percentage of messages that take 100 to 500 ms"),
+        slow: u8 = OptionSpec::integer("slow", (0, 20, 5), "percentage of messages that take between 100 and 500 ms to arrive"),
         forgive: bool = OptionSpec::rule("forgive", "a message from a suspected server clears the suspicion"),
-        from_start: bool = OptionSpec::rule("from-start", "timers start when a server starts, not at the first heartbeat it receives"),
+        from_start: bool = OptionSpec::rule("from-start", "a server starts its timers at startup instead of waiting for the first heartbeat"),
         curtain: bool = OptionSpec { kind: OptionKind::Flag { default: false }, ..OptionSpec::rule("curtain", "hide the state of Payment until an operator checks on it") },
     }
 }
@@ -66,7 +66,7 @@ const INVARIANTS: [Invariant<Node, Truth>; 2] = [
     ),
     Invariant::new(
         "Recovery from false suspicion",
-        "a server is no longer suspected once it is heard from again",
+        "a suspicion is cleared when a message from the suspected server arrives",
         "Chandra and Toueg 1996, §2",
         |_, truth, _| {
             let (watcher, heard) = truth.unforgiven?;
@@ -146,7 +146,7 @@ impl Demo for FailureDetector {
                     watcher != peer && (node.heard_at(peer) <= since || is_still_suspected)
                 })?;
                 Some(format!(
-                    "{watcher} has not heard from {peer}, or suspects it despite a recent heartbeat"
+                    "{watcher} either has not heard from {peer} or suspects it despite a recent heartbeat"
                 ))
             },
         );

@@ -156,7 +156,7 @@ impl Node {
         (peer.heard_at, peer.is_asked_for, self.resumed_at) = (clock, false, Some(clock));
         explain!(
             out,
-            "notices that its timer for {id} fired {delay} ms late, assumes a local pause, and restarts the timer"
+            "notices that its timer for {id} fired {delay} ms late, concludes that it was itself paused, and restarts the timer"
         );
         self.wait_for(id, out);
     }

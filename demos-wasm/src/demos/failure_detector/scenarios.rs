@@ -76,9 +76,7 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
             Judgement::answer(fate, because[fate])
         },
     }],
-    answer: "The shop has no more evidence than you had. A crash, a pause and a network partition all look the \
-        same from outside, so any reaction must be safe even if the suspicion is wrong: a replacement may \
-        find the original still running.",
+    answer: "The shop has the same evidence that you had. A crash, a pause and a network partition all look the same from outside, so a failover must be safe even if the suspected server is still running.",
     now_try: "Select Replay. The cause varies from run to run.",
     options: &[Options::curtain.on(), Options::slow.is(0)],
     cues: &[
@@ -100,7 +98,7 @@ const CURTAIN: ScenarioOf<FailureDetector> = Scenario {
         wait(
             |now| suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG,
             |_| {
-                "The timeout expires, and the shop suspects Payment. The shop knows no more than you do."
+                "The timeout expires, and the shop suspects Payment. Like you, the shop can’t see the cause."
                     .to_owned()
             },
         ),
@@ -133,11 +131,10 @@ const HASTY: ScenarioOf<FailureDetector> = Scenario {
                 1 | 2 => 1,
                 _ => 2,
             };
-            Judgement::answer(right, format!("False alarms in this run: {alarms}."))
+            Judgement::answer(right, format!("This run had {}.", false_alarms(now)))
         },
     }],
-    answer: "A longer timeout causes fewer false alarms but detects every crash later. No timeout avoids both \
-        costs; it only sets the trade-off.",
+    answer: "A longer timeout causes fewer false alarms but delays the detection of every crash. Choosing a timeout means trading one cost against the other.",
     now_try: "Choose another timeout, then replay.",
     options: &[Options::timeout.is(200)],
     cues: &[
@@ -153,14 +150,13 @@ const HASTY: ScenarioOf<FailureDetector> = Scenario {
             when: |now| now.progress.now.0 > 2_000,
             act: |_| vec![Intervention::Crash(PAYMENT)],
             say: |now| {
-                format!("False alarms so far: {}. Now Payment really crashes.", now.ghost.false_alarms)
+                format!("The servers have raised {} so far. Now Payment really crashes.", false_alarms(now))
             },
         },
         wait(
             |now| now.since_cue() > 0 && suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG,
             |_| {
-                "The shop suspects Payment, and this time it is right. A longer timeout would have \
-                    taken longer to detect the crash."
+                "The shop suspects Payment, and this time it is right. With a longer timeout, it would have detected the crash later."
                     .to_owned()
             },
         ),
@@ -178,12 +174,12 @@ const ASK: ScenarioOf<FailureDetector> = Scenario {
             0 => Judgement::answer(1, "Inventory probed Payment and relayed its reply in time."),
             _ => Judgement::answer(
                 0,
-                "A timeout expired, and no other server vouched for the silent one in time.",
+                "A timeout expired, and no other server confirmed in time that the silent server was alive.",
             ),
         },
     }],
-    answer: "A broken link is not a crashed server. An indirect probe, as in SWIM, takes a little longer but \
-        avoids false alarms caused by a single link.",
+    answer: "A broken link doesn’t mean that a server has crashed. An indirect probe, as in SWIM, takes a little longer but \
+        avoids false alarms caused by a single broken link.",
     now_try: "Partition Payment from Inventory as well.",
     options: &[Options::detector.named("ask"), Options::slow.is(0)],
     cues: &[
@@ -198,14 +194,16 @@ const ASK: ScenarioOf<FailureDetector> = Scenario {
                 let is_asking = now.world.flights().iter().any(|flight| asks(flight.message));
                 is_asking || suspects(now, SHOP, PAYMENT) || now.since_cue() > LONG
             },
-            |now| match detector(now) {
+            |now| {
+                match detector(now) {
                 Detector::Ask => {
-                    "The timeout expires. The shop asks Inventory to probe Payment before suspecting a crash."
+                    "The timeout expires. Before it suspects a crash, the shop asks Inventory to probe Payment."
                         .to_owned()
                 }
                 Detector::Timeout | Detector::Phi => {
                     "The timeout expires, and this detector doesn’t consult other servers.".to_owned()
                 }
+            }
             },
         ),
         wait(
@@ -227,7 +225,7 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
     questions: &[Question {
         id: "ten-times-slower",
         text: "A phi accrual detector derives its timeout from recent heartbeat intervals. The link between \
-            the shop and Payment becomes ten times slower and stays that way. Do they suspect each other?",
+            the shop and Payment becomes ten times slower and stays that way. Do the two servers suspect each other?",
         choices: Choices::Answers(&["No", "Only at first", "Yes, indefinitely"]),
         judge: |now, _, _| {
             let alarms = now.ghost.false_alarms;
@@ -237,18 +235,21 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
                 0 => Judgement::answer(0, "The timeout was long enough from the start."),
                 _ if is_suspected => Judgement::answer(
                     2,
-                    format!("False alarms so far: {alarms}. A healthy server is still suspected."),
+                    format!(
+                        "The detectors have raised {}, and a healthy server is still suspected.",
+                        false_alarms(now)
+                    ),
                 ),
                 _ => Judgement::answer(
                     1,
-                    format!("False alarms after the link slowed down: {alarms}. No server is suspected now."),
+                    format!("The slow link caused {}, but no server is suspected now.", false_alarms(now)),
                 ),
             }
         },
     }],
     answer: "An adaptive detector needs no hand-tuned timeout, but the trade-off remains: once its timeout has \
         grown, a real crash takes longer to detect.",
-    now_try: "Crash Payment now, and compare how long the other two take to detect it.",
+    now_try: "Crash Payment now, and compare how long the shop and Inventory take to detect the crash.",
     options: &[Options::detector.named("phi"), Options::slow.is(0)],
     cues: &[
         Cue {
@@ -281,10 +282,10 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
                 let patience = now.world.node(SHOP).process.patience(PAYMENT);
                 match detector(now) {
                     Detector::Phi => format!(
-                        "The detector has adapted to the irregular heartbeats. The shop now waits {patience} ms."
+                        "The detector has adapted to the irregular heartbeats. The shop’s timeout is now {patience} ms."
                     ),
                     Detector::Timeout | Detector::Ask => {
-                        format!("This detector doesn’t adapt. The shop still waits {patience} ms.")
+                        format!("This detector doesn’t adapt. The shop’s timeout is still {patience} ms.")
                     }
                 }
             },
@@ -298,36 +299,48 @@ const SOON: u64 = 1_000;
 /// Milliseconds in which there must be no false alarm.
 const TRIAL: u64 = 3_000;
 
+/// The number of false alarms so far, with its noun.
+fn false_alarms(now: &NowOf<'_, FailureDetector>) -> String {
+    match now.ghost.false_alarms {
+        0 => "no false alarms".to_owned(),
+        1 => "one false alarm".to_owned(),
+        count => format!("{count} false alarms"),
+    }
+}
+
 /// Done when every running server suspects a crashed one in time, and there has been no false alarm.
 fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Record]) -> Standing {
-    let alarms = now.ghost.false_alarms;
-    if alarms > 0 {
-        return Standing::Open(format!("False alarms: {alarms}. Start over with a longer timeout."));
+    if now.ghost.false_alarms > 0 {
+        return Standing::Open(format!(
+            "This timeout has caused {}. Choose a longer one.",
+            false_alarms(now)
+        ));
     }
     let crash = records.iter().rev().find(|record| record.happening == EventKind::Crash);
     let Some((at, crashed)) = crash.and_then(|record| Some((record.at.0, record.node?))) else {
         let status = match now.progress.now.0 {
-            TRIAL.. => "No false alarms in three seconds. Now crash one server.",
-            _ => "No false alarms so far.",
+            TRIAL.. => "Three seconds have passed without a false alarm. Now crash one server.",
+            _ => "There hasn’t been a false alarm yet. Wait until three seconds have passed.",
         };
         return Standing::Open(status.to_owned());
     };
     let evidence: Vec<NodeId> = now.world.servers().filter(|id| now.world.is_up(*id)).collect();
     let elapsed = now.progress.now.0 - at;
     Standing::Open(if at < TRIAL {
-        format!("Too early: {crashed} crashed before three seconds had passed.")
+        format!(
+            "Too early: {crashed} crashed before three seconds had passed. Undo the crash and wait longer."
+        )
     } else if evidence.is_empty() {
-        "No server is left to detect the crash.".to_owned()
+        "Every server is down, so none can detect the crash. Undo the extra crashes.".to_owned()
     } else if now.world.is_up(crashed) {
         format!("{crashed} is running again, so there is no crash to detect.")
     } else if elapsed > SOON {
         format!("Too late: the crash of {crashed} went undetected for a second. Try a shorter timeout.")
     } else if evidence.iter().any(|&id| !suspects(now, id, crashed)) {
-        format!("{crashed} has crashed. Not every server has detected it yet.")
+        format!("{crashed} has crashed. Wait until the other servers suspect it.")
     } else {
         let because = format!(
-            "The crash was detected after {elapsed} ms. This works because no message on this network takes longer than half \
-             a second. Without such a bound, no timeout is safe."
+            "The crash was detected after {elapsed} ms. Your timeout works because messages on this network take at most half a second. Without such a bound, any timeout can cause a false alarm."
         );
         return Standing::Done { because, evidence };
     })
@@ -337,7 +350,7 @@ fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Reco
 pub(super) const MISSIONS: &[MissionOf<FailureDetector>] = &[
     Mission {
         start: scenario("sharp", "Tune the timeout"),
-        task: "Choose a timeout that causes no false alarm for three simulated seconds, then crash a server. \
+        task: "Choose a timeout, run for three simulated seconds without a false alarm, and then crash a server. \
             The others must detect the crash within one second.",
         standing: detected_in_time,
         solution: Solution::Run("seed=0;timeout=700;do=276.3026.c2"),
@@ -360,9 +373,8 @@ pub(super) const MISSIONS: &[MissionOf<FailureDetector>] = &[
                     ),
                     evidence: vec![one, other],
                 },
-                None => Standing::Open(format!(
-                    "No two servers suspect each other yet. False alarms so far: {}.",
-                    now.ghost.false_alarms
+                None => Standing::Open(String::from(
+                    "So far, there is no mutual suspicion. An indirect probe succeeds only if the third server can reach both of the others.",
                 )),
             }
         },

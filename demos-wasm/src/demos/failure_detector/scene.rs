@@ -108,7 +108,7 @@ fn timeline(
     let (earlier, visible) = heard.split_at(heard.partition_point(|fact| fact.at.0 < from));
     let node = &moment.world.node(watcher).process;
     let timeout = log.scheduler().clock(watcher).real(node.patience(peer));
-    let name = if node.detector() == Detector::Phi { "adaptive timeout, now" } else { "timeout" };
+    let name = if node.detector() == Detector::Phi { "current timeout" } else { "timeout" };
     let max = (timeout * 8 / 5).max(400);
     let points = sawtooth(earlier.last().map_or(0, |fact| fact.at.0), visible, from, now, max);
     let label = Text::new(format!("{name} {timeout} ms")).tone(Tone::Warn);
@@ -157,7 +157,8 @@ fn trade_off(demo: &FailureDetector, moment: &Moment<'_, FailureDetector>) -> Di
         true => moment.ghost.false_alarms,
         false => moment.ghost.alarms_with(timeout, moment.world, &clock),
     });
-    let spoken = alarms.iter().zip(PATIENCES).map(|(alarms, timeout)| format!("{alarms} with {timeout} ms"));
+    let spoken =
+        alarms.iter().zip(PATIENCES).map(|(alarms, timeout)| format!("{alarms} with a {timeout} ms timeout"));
     let mut chart =
         Diagram::new(58, format!("False alarms by timeout: {}", spoken.collect::<Vec<_>>().join(", ")));
     chart.text((8, 12), Align::Start, Text::muted("false alarms"));

@@ -91,11 +91,13 @@ fn the_curve_and_the_story_count_the_same_false_alarms() {
             assert!(cells.is_sorted_by(|shorter, longer| shorter >= longer), "seed {seed}: {cells:?}");
             let Some(Standing::Open(told)) = run.standing() else { panic!("nobody has crashed") };
             let here = cells.get(1).copied().unwrap_or(0);
-            let expected = format!("False alarms: {here}.");
-            assert!(
-                told.starts_with(if here == 0 { "No false alarm" } else { &expected }),
-                "{told} {cells:?}"
-            );
+            let expected = match here {
+                0 => "There hasn’t been a false alarm".to_owned(),
+                1 => "This timeout has caused one false alarm.".to_owned(),
+                _ => format!("This timeout has caused {here} false alarms."),
+            };
+            let is_over = here == 0 && told.starts_with("Three seconds have passed without a false alarm");
+            assert!(is_over || told.starts_with(&expected), "{told} {cells:?}");
             alarms += here;
         }
     }
@@ -135,7 +137,7 @@ fn a_server_does_not_blame_its_own_pause_on_the_others() {
         play_until(&mut run, 3_000 + pause);
         let own: Vec<_> = run.records().iter().filter(|record| record.node == Some(SHOP)).collect();
         assert!(!own.iter().any(|record| is_alarm(record)), "{detector}, {pause} ms");
-        assert!(own.iter().any(|record| record.sentence.contains("local pause")), "{detector}, {pause} ms");
+        assert!(own.iter().any(|record| record.sentence.contains("itself paused")), "{detector}, {pause} ms");
     }
 }
 

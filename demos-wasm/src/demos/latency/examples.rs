@@ -51,10 +51,8 @@ pub(super) const EXAMPLES: &[Example] = &[
         task: Task::Answer {
             question: "A page makes 100 calls in parallel and waits for all of them. Each call has a 1% chance of being slow. \
                        What percentage of page loads are slow?",
-            lesson: "63%. A page is fast only if all of its calls are. For independent calls, that probability is \
-                     0.99¹⁰⁰ = 37%. A delay that is rare for one server is common for a page that calls a hundred.",
-            now_try: "Hedge after 30 ms: if a server hasn’t responded by then, the page sends the same request to a second \
-                      one. Then open the Lab and make the servers slow down together.",
+            lesson: "About 63% of page loads are slow. A page is fast only if all of its calls are fast, and for independent calls, that probability is 0.99¹⁰⁰ = 37%. A delay that is rare for one server is common for a page that calls 100 servers.",
+            now_try: "Set the hedging delay to 30 ms, so that the page repeats any slower request on a second server. Then open the Lab and make the servers slow down together.",
         },
     },
     Example {
@@ -73,8 +71,7 @@ pub(super) const EXAMPLES: &[Example] = &[
         title: "Make hedging backfire",
         options: &[Options::calls.is(20), Options::place.named("frankfurt"), Options::hedge.is(30)],
         task: Task::Achieve {
-            task: "This page sends a hedged request after 30 ms, which makes it much faster. Change the settings so that \
-                   hedging at least doubles its p99 latency instead.",
+            task: "This page sends a hedged request after 30 ms, which makes the page much faster. Change the settings so that hedging makes the p99 latency at least twice as high as it is without hedging.",
             standing: harmful_hedging,
             solution: Solution::Run("set:hedge 5;set:busy 60"),
         },
@@ -87,7 +84,7 @@ fn no_faster_server(drawing: &Drawing) -> Standing {
     // Only how it asks is up to the reader.
     if (Page { is_in_turn: start.is_in_turn, hedge_after: start.hedge_after, ..page }) != start {
         return Standing::Open(
-            "You changed the workload or the servers. Undo that: you may change only the call order and hedging."
+            "You changed the workload or the servers. Undo that change: you may only turn off sequential calls and adjust hedging."
                 .to_owned(),
         );
     }
@@ -107,9 +104,9 @@ fn no_faster_server(drawing: &Drawing) -> Standing {
             )
         }
         _ if page.hedge_after.is_some_and(|delay| delay < page.way() + 10_000) => {
-            "Most calls are hedged, which adds load. Try a longer delay.".to_owned()
+            "Most calls are hedged, which adds load. Try a longer hedging delay.".to_owned()
         }
-        _ => "Most of that time is spent waiting for a slow server.".to_owned(),
+        _ => "Most of that time is spent waiting for a slow server. Try hedging.".to_owned(),
     };
     Standing::Open(format!("The p99 latency is {}. {why}", told(late)))
 }

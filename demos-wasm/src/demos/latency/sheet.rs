@@ -244,11 +244,11 @@ impl Drawing {
         let expected = page.expected_slow();
         let why = if page.is_together {
             format!(
-                "All servers slow down at the same time, so the slow calls hit the same pages. With independent servers, the share would be about {}.",
+                "All servers slow down at the same time, so the slow calls affect the same pages. With independent servers, about {} of the pages would be slow.",
                 percent(expected)
             )
         } else if page.hedge_after.is_some() {
-            format!("Without hedging, the share would be about {}.", percent(expected))
+            format!("Without hedging, about {} of the pages would be slow.", percent(expected))
         } else {
             let fast = 100 - page.slow_percent;
             let power: String = page.calls.to_string().chars().map(raised).collect();

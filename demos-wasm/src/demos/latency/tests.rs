@@ -370,7 +370,7 @@ fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
     assert!(
         !text.any(|text| text.contains("63"))
             && !question.stage.contains("63%")
-            && question.story.contains("class=\"answer\">63%.")
+            && question.story.contains("class=\"answer\">About 63% ")
     );
     // Where an author asks, nobody judges, and nothing is held back.
     let predict = Some("How long does it take?");

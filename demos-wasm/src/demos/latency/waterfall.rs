@@ -70,10 +70,10 @@ fn remark(calls: &[Call], slowest: &Call) -> String {
             format!("The calls run in sequence; the slowest takes {longest}.")
         }
         Some(fast) if slow == 1 => {
-            format!("One slow call takes {longest}; the rest, at most {}.", told(fast))
+            format!("One slow call takes {longest}; others take up to {}.", told(fast))
         }
         Some(fast) if slow > 1 => {
-            format!("{slow} slow calls take up to {longest}; the rest, at most {}.", told(fast))
+            format!("{slow} slow calls take up to {longest}; others take up to {}.", told(fast))
         }
         Some(_) if saved > slowest.end => "A hedged request avoids a slow server (dotted).".to_owned(),
         _ if hedged > 0 => {

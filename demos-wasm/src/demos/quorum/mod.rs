@@ -57,9 +57,9 @@ choices! {
     enum TreesShown {
         /// Never.
         Hidden = "hidden",
-        /// From the first comparison that finds a difference.
+        /// Always: the shape of a tree at first, and then the latest comparison that found a difference.
         Below = "below",
-        /// Only during such a comparison.
+        /// Only during a comparison that finds a difference.
         Instead = "instead",
     }
 }
@@ -76,14 +76,14 @@ choices! {
 
 options! {
     struct Options {
-        read_quorum: usize = OptionSpec::integer("r", (1, 3, 2), "R: responses that a read waits for"),
-        write_quorum: usize = OptionSpec::integer("w", (1, 3, 2), "W: acknowledgments that a write waits for"),
+        read_quorum: usize = OptionSpec::integer("r", (1, 3, 2), "R: the number of responses that a read waits for"),
+        write_quorum: usize = OptionSpec::integer("w", (1, 3, 2), "W: the number of acknowledgments that a write waits for"),
         repair: Repair = OptionSpec::choice("repair", Repair::NAMES, "whether read repair runs in the background (later) or before the read returns (first)"),
         strict: bool = OptionSpec::rule("strict", "only the three replicas count toward a quorum, never the fallback node"),
         trees: TreesShown = OptionSpec::choice(
             "trees",
             TreesShown::NAMES,
-            "when to show Merkle trees that differ: never (hidden), permanently (below), or only during a comparison (instead)",
+            "when to show the Merkle trees: never (hidden), always (below), or only during a comparison (instead)",
         ),
     }
 }
@@ -267,7 +267,7 @@ impl Demo for Quorum {
                 let orders =
                     entries.iter().map(|(order, _)| order.to_string()).collect::<Vec<_>>().join(", ");
                 MessageView::carries(format!("order {orders}"))
-                    .meaning(format!("its version of order {orders}"))
+                    .meaning(format!("the sender’s version of order {orders}"))
             }
         }
     }

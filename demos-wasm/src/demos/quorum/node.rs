@@ -254,7 +254,7 @@ impl Node {
             out.send(owner, message(None));
         }
         if is_missed && !self.rules.strict && !has_answered(&HELPER) {
-            explain!(out, "times out without a quorum and tries {HELPER}");
+            explain!(out, "times out without a quorum and tries the fallback node");
             out.send(HELPER, message(missing.next_back()));
         }
         out.set_timer((), RETRY_AFTER);
@@ -377,7 +377,7 @@ impl Node {
         let mut newer = Vec::new();
         for (order, entry) in theirs {
             if self.store(order, entry, out) {
-                explain!(out, "repairs order {order} after a comparison of {compared} hashes");
+                explain!(out, "repairs order {order} after comparing {compared} hashes");
             } else if self.entry(order) > entry {
                 newer.push((order, self.entry(order)));
             }

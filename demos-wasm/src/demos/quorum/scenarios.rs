@@ -119,7 +119,7 @@ const READS_TWICE: &[CueOf<Quorum>] = &[
         act: |_| Vec::new(),
         say: |now| match (bens_read(now), &now.ghost.older) {
             ((address, quorum), Some(_)) => format!(
-                "The read from {quorum} returns “{address}”, although nobody changed the address back."
+                "The read from {quorum} returns “{address}”, although Ann never changed the address back."
             ),
             ((address, quorum), None) => format!("The read from {quorum} returns “{address}”."),
         },
@@ -134,7 +134,7 @@ fn judge_second_read(now: &NowOf<'_, Quorum>) -> Judgement {
     match now.ghost.older {
         Some(_) if repair_first => Judgement::answer(
             0,
-            format!("Read repair waited for only W = {write}, and the second read, from {quorum}, missed the repaired copies."),
+            format!("With W = {write}, read repair updated too few replicas, and the second read, from {quorum}, missed them."),
         ),
         Some(_) => Judgement::answer(0, format!("The second read used {quorum}, which the write hadn’t reached yet.")),
         None if strict && read == OWNERS.len() => {
@@ -146,7 +146,7 @@ fn judge_second_read(now: &NowOf<'_, Quorum>) -> Judgement {
         ),
         None => Judgement {
             right: None,
-            because: "The second read wasn’t older than the first in this run, but these options don’t guarantee that.".to_owned(),
+            because: "In this run, the second read didn’t return an older value, but these options don’t guarantee that.".to_owned(),
         },
     }
 }
@@ -168,7 +168,7 @@ const GONE_AGAIN: ScenarioOf<Quorum> = Scenario {
     )],
     answer: "If R + W > N, every read overlaps every completed write. A write that is still in progress has no such guarantee: one read \
              may see it and the next may miss it. Quorum overlap alone doesn’t provide linearizability.",
-    now_try: "Set R to 3. Then set R back to 2 and “repair” to “first”.",
+    now_try: "Set R to 3 and replay. Then set R back to 2, set “repair” to “first”, and replay again.",
     cues: READS_TWICE,
     ..scenario("gone-again", "Two reads during a write")
 };
@@ -199,7 +199,7 @@ fn used_fallback(now: &NowOf<'_, Quorum>) -> bool {
 const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
     questions: &[Question {
         id: "other-side",
-        text: "During a network partition, Ann reaches only one of the three replicas. A fallback node stands in for a second one, so her \
+        text: "During a network partition, Ann reaches only one of the three replicas. A fallback node stands in for a second replica, so her \
                write succeeds. Ben then reads from the two replicas on the other side. What does he get?",
         choices: Choices::Answers(&["The new address", "The old address", "No response"]),
         judge: |now, _, _| match (&now.ghost.apart, now.ghost.newest(BEN, 1)) {
@@ -215,10 +215,8 @@ const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
             }
         },
     }],
-    answer: "Dynamo was designed to accept writes even during failures. Any reachable nodes can form a \
-             sloppy quorum, and a fallback node later passes the writes to the intended replica, which is \
-             called hinted handoff. The cost is that R + W > N no longer guarantees overlap.",
-    now_try: "Turn on the rule “strict”. What happens to Ann’s write?",
+    answer: "Dynamo was designed to accept writes even during failures. Any reachable nodes can form a sloppy quorum. In a hinted handoff, the fallback node later passes the writes to the intended replica. The cost is that R + W > N no longer guarantees overlap.",
+    now_try: "Turn on the “strict” rule. What happens to Ann’s write?",
     options: &[Options::strict.off()],
     cues: &[
         Cue {
@@ -237,7 +235,7 @@ const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
             act: |_| vec![Intervention::Request(ANN, OFFICE)],
             say: |now| {
                 format!(
-                    "Ann changes the address to “office”. She needs W = {} and can reach one of the three replicas.",
+                    "Ann changes the address to “office”. The write quorum is {}, and she can reach only one replica.",
                     rules(now).write
                 )
             },
@@ -248,7 +246,7 @@ const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
             say: |now| {
                 match told(now, ANN) {
                 Some(_) if used_fallback(now) => {
-                    "The fallback node stored the write for an unreachable replica, so the write succeeded. Now Ben reads.".to_owned()
+                    "The fallback node stored the write on behalf of an unreachable replica, so the write succeeded. Now Ben reads.".to_owned()
                 }
                 Some(_) => "One acknowledgment was enough, so the write succeeded. Now Ben reads.".to_owned(),
                 None => "Ann is still waiting for a quorum. Now Ben reads.".to_owned(),
@@ -293,14 +291,14 @@ fn depth(now: &NowOf<'_, Quorum>) -> usize {
 const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     questions: &[Question {
         id: "how-many-sums",
-        text: "Each replica stores 1,024 addresses under a tree of hashes, in which every inner node has \
-               four children. One replica has missed one write. How many hashes do two replicas compare to \
-               find that write?",
+        text: "Each replica stores 1,024 addresses under a tree of hashes in which every inner node has four children. One replica has missed one write. How many hashes must two replicas compare to find that write?",
         choices: Choices::Answers(&["1", "21", "1,024"]),
         judge: |now, _, _| match compared(now) {
             Some((hashes, _)) => Judgement::answer(
                 1,
-                format!("They compared {hashes}: the root, and four hashes on each of five levels."),
+                format!(
+                    "The replicas compared {hashes} hashes: the root, and then four on each of five levels."
+                ),
             ),
             None => {
                 Judgement { right: None, because: "The replicas found no difference in this run.".to_owned() }
@@ -309,8 +307,8 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
     }],
     answer: "In a Merkle tree, each hash covers the hashes below it. If the roots match, all the data matches. Otherwise, the replicas \
              descend only into the subtrees that differ. This background repair is called anti-entropy (Dynamo, §4.7).",
-    now_try: "Make Replica 3 miss two writes. Do orders 1 and 2 take as many hashes as orders 1 and 900?",
-    options: &[Options::trees.named("instead")],
+    now_try: "Make Replica 3 miss two writes. Does finding orders 1 and 2 take as many hashes as finding orders 1 and 900?",
+    options: &[Options::trees.named("below")],
     cues: &[
         Cue {
             when: settled,
@@ -334,11 +332,12 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
         Cue {
             when: |now| depth(now) >= 2 || now.since_cue() > 500,
             act: |_| Vec::new(),
-            say: |now| match depth(now) {
+            say: |now| {
+                match depth(now) {
                 0 | 1 => String::new(),
-                _ => "The roots differ, so the replicas compare the four hashes below, one for each quarter \
-                      of the orders. Three match, so the search descends into the fourth."
+                _ => "The roots differ, so the replicas compare the next four hashes, one for each quarter of the orders. Three match, so the search continues in the remaining quarter."
                     .to_owned(),
+            }
             },
         },
         Cue {
@@ -346,7 +345,7 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
             act: |_| Vec::new(),
             say: |now| match compared(now) {
                 Some((hashes, _)) => format!(
-                    "After {hashes} hashes, the replicas have found order 900 and can repair it on S3."
+                    "After comparing {hashes} hashes, the replicas find that order 900 differs and can repair it on S3."
                 ),
                 None => "The replicas found no difference.".to_owned(),
             },
@@ -372,18 +371,20 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
             opening: settled,
             ..Scenario::new("new-then-old", "Read the new value, then the old")
         },
-        task: "Have Ann change the address. Then make Ben read the new address, followed by the old one, although Ann never changes the address back.",
-        standing: |now, _, _| match (&now.ghost.older, updated(now).len(), now.ghost.newest(BEN, 1)) {
+        task: "Have Ann change the address. Then, without changing it back, make Ben read the new address and then the old one.",
+        standing: |now, _, _| {
+            match (&now.ghost.older, updated(now).len(), now.ghost.newest(BEN, 1)) {
             (Some(older), ..) => Standing::Done { because: format!("{older}."), evidence: vec![BEN] },
-            (None, 0, _) => Standing::Open("No replica has the new address yet.".to_owned()),
+            (None, 0, _) => Standing::Open("No replica has the new address yet. Ann reads the current version before she writes. When she starts writing, cut her links to two replicas.".to_owned()),
             (None, count, _) if count + rules(now).read > OWNERS.len() => Standing::Open(format!(
-                "Too late: {count} of 3 replicas have the new address, so every read quorum includes one. Undo, and let the write reach fewer replicas."
+                "Too late: {count} of 3 replicas have the new address, so every read quorum includes one of them. Undo, and let the write reach fewer replicas."
             )),
-            (None, _, Address::Home) => Standing::Open("Ben hasn’t read the new address yet.".to_owned()),
+            (None, _, Address::Home) => Standing::Open("Ben hasn’t read the new address yet. His quorum must include the replica that has it.".to_owned()),
             (None, _, Address::Office) => Standing::Open(
-                "Ben has read the new address. His next read must avoid the replica that has that address."
+                "Ben has read the new address. Cut his link to the replica that has it, restore his other links, and read again right away."
                     .to_owned(),
             ),
+        }
         },
         solution: Solution::Run(
             "seed=0;do=18.59.w65-office,22.90.x65-2,23.90.x65-3,29.150.x66-3,30.150.w66-look,36.212.m66-3,37.212.x66-1,38.212.w66-look",
@@ -395,14 +396,14 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
         standing: |now, _, _| {
             if !now.ghost.lost(now.world).is_empty() {
                 let because =
-                    "Every disk that had the write is gone. An acknowledgment guarantees only W copies."
+                    "Every disk that had the write is gone. An acknowledgment guarantees only that W copies were stored."
                         .to_owned();
                 return Standing::Done { because, evidence: OWNERS.to_vec() };
             }
             Standing::Open(match &updated(now)[..] {
                 [] => "No replica has the new address for order 1.".to_owned(),
                 replicas => format!(
-                    "The new address is on disk on {}. A crash alone doesn’t erase it.",
+                    "The new address is stored on {}. A crash doesn’t erase a disk, so crash each replica that has the address and wipe its disk.",
                     list(replicas.iter().copied())
                 ),
             })
@@ -422,7 +423,7 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
         standing: |now, _, _| {
             match compared(now) {
             Some((hashes @ ..=21, 2..)) => Standing::Done {
-                because: format!("{hashes} hashes were enough: neighboring keys share the same path through the tree."),
+                because: format!("{hashes} hashes were enough, because neighboring orders share a path through the tree."),
                 evidence: vec![S3],
             },
             Some((_, ..=1)) => Standing::Open(

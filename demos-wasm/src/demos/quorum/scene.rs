@@ -41,6 +41,10 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
             .with(compared_trees(moment, compared))
             .conclusion(trees::summary(compared));
     }
+    if demo.trees == TreesShown::Below {
+        let status = Text::muted("No comparison has found a difference yet");
+        return scene.with(network.cards_only()).with(trees::outline()).conclusion(status);
+    }
     let network = network
         .tier_gap(if rules.strict { 56 } else { 48 })
         .keep_messages(0)
@@ -178,9 +182,9 @@ fn conclusion(moment: &View<'_>, operations: &[Logged<'_>]) -> Text {
         };
         let words = match operations[..stale].iter().find(is_missed) {
             Some(write) if write.stored(HELPER).is_some() => {
-                "Stale read: the write used the fallback, so no overlap"
+                "Stale read: the write’s sloppy quorum missed these replicas"
             }
-            Some(_) => "Stale read: its quorum doesn’t overlap the write’s quorum",
+            Some(_) => "Stale read: the read and write quorums don’t overlap",
             None => "Stale read: a later read returned an older version",
         };
         return Text::new(words).tone(Tone::Bad);
@@ -189,7 +193,7 @@ fn conclusion(moment: &View<'_>, operations: &[Logged<'_>]) -> Text {
         |operation: &Logged<'_>| SERVERS.into_iter().find_map(|id| Some((id, operation.repair(id)?.1)));
     match operations.iter().find_map(repair) {
         Some((id, version)) => {
-            Text::new(format!("Read repair wrote v{version} to {id} before returning")).tone(Tone::Good)
+            Text::new(format!("The read repaired {id} to v{version} before returning")).tone(Tone::Good)
         }
         None => Text::default(),
     }

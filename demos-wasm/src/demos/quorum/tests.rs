@@ -102,7 +102,7 @@ fn a_server_that_overlooks_a_difference_at_any_level_breaks_convergence() {
 #[test]
 fn the_guided_run_ends_with_both_trees_and_the_way_down_to_the_difference() {
     for seed in 0..30 {
-        let settings = parse_settings(&format!("seed={seed};scenario=one-in-a-thousand"));
+        let settings = parse_settings(&format!("seed={seed};scenario=one-in-a-thousand;trees=instead"));
         let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
         for _ in 0..500 {
             if shell.region("bar").as_str().contains("Replay") {
@@ -121,6 +121,19 @@ fn the_guided_run_ends_with_both_trees_and_the_way_down_to_the_difference() {
         }
         assert!(!shell.region("picture").as_str().contains("0–1023"), "the messages come back");
     }
+}
+
+#[test]
+fn the_question_about_hashes_shows_a_tree_from_its_opening_until_after_its_verdict() {
+    let settings = parse_settings("scenario=one-in-a-thousand");
+    let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
+    shell.handle("choose:1", "");
+    for step in 0..200 {
+        assert!(shell.region("picture").as_str().contains("hash tree"), "step {step}");
+        shell.handle("next", "");
+    }
+    assert!(shell.region("story").as_str().contains("compared 21 hashes"));
+    assert!(shell.region("picture").as_str().contains("then 900."));
 }
 
 #[test]

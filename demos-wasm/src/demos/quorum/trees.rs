@@ -1,4 +1,4 @@
-//! Two Merkle trees side by side, as far as they were compared. The ranges of orders that differ appear between them.
+//! Merkle trees: the outline of one, or two side by side as far as they were compared, with the ranges that differ between them.
 
 use super::comparisons::Trees;
 use super::node::Part;
@@ -22,6 +22,45 @@ fn differing(level: &Level) -> Vec<String> {
         if count == 1 { first.to_string() } else { format!("{first}–{}", first + count - 1) }
     };
     level.iter().filter(|(_, [one, other])| one != other).map(|(part, _)| range(*part)).collect()
+}
+
+/// The top three levels of the tree that every replica keeps, above the addresses that it covers.
+pub(super) fn outline() -> Diagram {
+    let description = "The Merkle tree of each replica: a root hash, 4 hashes below it, 16 below those, and so on down to 1,024 addresses";
+    let mut diagram = Diagram::new(HEIGHT, description);
+    let (middle, full) = (WIDTH / 2, WIDTH - 16);
+    let (quarters, sixteenths, leaves) = (ROOT + 40, ROOT + 80, ROOT + 5 * PITCH);
+    let center = |index: i64, count: i64| 8 + full * (2 * index + 1) / (2 * count);
+    diagram.text((middle, 8), Align::Center, Text::new("Each replica’s hash tree").bold());
+    diagram.item((middle, ROOT), None, Item::new("root hash").tone(Tone::Info));
+    for quarter in 0..4 {
+        let (x, first) = (center(quarter, 4), quarter * 256);
+        diagram.line((middle, ROOT + HALF), (x, quarters - HALF), Tone::Muted, false);
+        diagram.item(
+            (x, quarters),
+            Some(86),
+            Item::new(format!("# {first}–{}", first + 255)).tone(Tone::Info),
+        );
+        for child in (0..4).map(|child| center(4 * quarter + child, 16)) {
+            diagram.line((x, quarters + HALF), (child, sixteenths - HALF), Tone::Muted, false);
+            diagram.item((child, sixteenths), Some(20), Item::new("#").tone(Tone::Info));
+            for spread in [-9, -3, 3, 9] {
+                diagram.line(
+                    (child, sixteenths + HALF),
+                    (child + spread, sixteenths + 26),
+                    Tone::Muted,
+                    false,
+                );
+            }
+        }
+    }
+    diagram.text(
+        (middle, leaves - 27),
+        Align::Center,
+        Text::muted("and so on: each hash (#) covers the four below it"),
+    );
+    diagram.item((middle, leaves), Some(full), Item::new("the addresses of orders 0–1023"));
+    diagram
 }
 
 pub(super) fn draw(Trees { servers, levels }: &Trees) -> Diagram {
@@ -82,7 +121,7 @@ pub(super) fn summary(Trees { levels, .. }: &Trees) -> Text {
     let hashes: usize = levels.iter().map(Vec::len).sum();
     match levels.last().filter(|level| level.iter().all(|((_, count), _)| *count == 1)) {
         Some(leaves) => Text::new(format!(
-            "{hashes} hashes compared: {} of 1,024 orders differed",
+            "Comparing {hashes} hashes showed a difference in {} of 1,024 orders",
             differing(leaves).len()
         ))
         .tone(Tone::Good),

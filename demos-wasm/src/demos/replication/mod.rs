@@ -117,7 +117,8 @@ const INVARIANTS: [Invariant<Node, Told>; 2] = [
         "Liskov and Cowling 2012, §8.1",
         |world, ghost, _| {
             let lost = ghost.lost(world);
-            (!lost.is_empty()).then(|| format!("the replicas acknowledged {} but lost the data", told(&lost)))
+            (!lost.is_empty())
+                .then(|| format!("the replicas acknowledged {} and then lost the data", told(&lost)))
         },
     ),
     Invariant::new(
@@ -263,20 +264,19 @@ impl Demo for Replication {
             Message::Order(order) => MessageView::carries(scene::label(order.number.into()))
                 .meaning(format!("place order {}", order.number)),
             Message::Confirmed(order) => MessageView::agrees(format!("OK #{}", order.number))
-                .meaning(format!("acknowledgment for order {}", order.number)),
+                .meaning(format!("the acknowledgment for order {}", order.number)),
             Message::Look(_) => MessageView::asks("read").meaning("read the orders"),
             Message::Orders(_, orders) => {
                 MessageView::new("client-answer", format!("orders: {}", tail(orders)))
                     .meaning(format!("the read returns {}", told(orders)))
             }
             Message::Copy(_, orders, _) if orders.is_empty() => {
-                MessageView::new("beat", "").meaning("heartbeat with an empty log")
+                MessageView::new("beat", "").meaning("a heartbeat with an empty log")
             }
             Message::Copy(_, orders, _) => MessageView::new("sync", format!("log: {}", tail(orders)))
                 .meaning(format!("a log with {}", told(orders))),
-            Message::Stored(_, count) => {
-                MessageView::new("ack", "").meaning(format!("stored log length: {count}"))
-            }
+            Message::Stored(_, count) => MessageView::new("ack", "")
+                .meaning(format!("an acknowledgment that the stored log has length {count}")),
             Message::Latest(_) => MessageView::asks("get log").meaning("a candidate requests the log"),
             Message::Has(_, (_, orders)) => MessageView::agrees(format!("my log: {}", tail(orders)))
                 .meaning(format!("the sender’s log has {}", told(orders))),

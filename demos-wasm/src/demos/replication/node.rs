@@ -291,7 +291,7 @@ impl Node {
                     told(&self.erased)
                 );
             } else if orders.len() > self.orders().len() {
-                explain!(out, "replicates {} from {from}", told(&orders[self.orders().len()..]));
+                explain!(out, "copies {} from {from}", told(&orders[self.orders().len()..]));
             }
             self.disk = Disk { promised: epoch, list: (epoch, orders), confirmed };
             out.persist(self.disk.clone());
@@ -311,7 +311,7 @@ impl Node {
         }
         if self.orders().len() > before {
             self.disk.confirmed = self.orders().len();
-            explain!(out, "replicates {}", told(&self.orders()[before..]));
+            explain!(out, "stores a copy of {}", told(&self.orders()[before..]));
             out.persist(self.disk.clone());
         }
     }
@@ -384,7 +384,7 @@ impl Customer {
                 self.send(order, way, out);
             }
             Event::Command(Command::Look(number)) => {
-                explain!(routine, out, "reads the orders from {}", near(out.id()));
+                explain!(routine, out, "asks {} for the list of orders", near(out.id()));
                 (self.looks, self.told) = (Some(number), None);
                 out.send(near(out.id()), Message::Look(number));
             }

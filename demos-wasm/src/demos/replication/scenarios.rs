@@ -66,9 +66,9 @@ fn outcome(now: &NowOf<'_, Replication>) -> String {
     match (&now.ghost.lost(now.world)[..], &now.ghost.unavailable(now.world)[..]) {
         ([], []) => "No acknowledged order is lost.".to_owned(),
         ([], orders) => {
-            format!("Only a crashed replica has {}, so the data is unavailable, but not lost.", told(orders))
+            format!("Only a crashed replica has {}, so the data is unavailable but not lost.", told(orders))
         }
-        (lost, _) => format!("Its log lacks {}, despite the acknowledgment.", told(lost)),
+        (lost, _) => format!("Despite the acknowledgment, the log no longer contains {}.", told(lost)),
     }
 }
 
@@ -91,17 +91,17 @@ pub(super) const ALL: &[ScenarioOf<Replication>] = &[LEADER_DIES, ONE_MORE, ALL_
 const LEADER_DIES: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "which-survive",
-        text: "A leader replicates its log in the background. It acknowledges Ann’s order. A while later, it acknowledges Ben’s order and \
-               crashes immediately. A follower takes over. Select the orders that survive.",
+        text: "A leader replicates its log in the background. It acknowledges Ann’s order and, a while later, Ben’s. Immediately afterward, it crashes, and a follower takes over. Select the orders that survive.",
         choices: Choices::Marks(&["Ann’s order 1", "Ben’s order 2"]),
         judge: |now, _, _| match now.ghost.lost(now.world)[..] {
             [] if way(now) == Way::SeveralLeaders => Judgement::answer(
                 0b11,
-                "Both survive: multi-leader replicas merge their logs, so the restarted replica sent order 2 to the others.",
+                "Both orders survive: with multiple leaders, replicas merge their logs, so the restarted replica sent order 2 to the others.",
             ),
-            [] => {
-                Judgement::answer(0b11, "Both survive: each order reached a second replica before the crash.")
-            }
+            [] => Judgement::answer(
+                0b11,
+                "Both orders survive: each one reached a second replica before the crash.",
+            ),
             [Order { number, by }] => Judgement::answer(
                 if by == BEN { 0b01 } else { 0b10 },
                 format!(
@@ -111,8 +111,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
             _ => Judgement::answer(0, "Both orders were acknowledged before the new leader had a copy."),
         },
     }],
-    answer: "With asynchronous replication, an acknowledgment only means that the leader has stored the write. A failover loses every \
-             write that is still within the replication lag. PostgreSQL and MySQL replicate asynchronously by default.",
+    answer: "With asynchronous replication, an acknowledgment means only that the leader has stored the write. Because of replication lag, a failover loses any write that hasn’t reached the new leader. PostgreSQL and MySQL replicate asynchronously by default.",
     now_try: "Set “way” to “synchronous” and replay. What does the stronger guarantee cost Ben?",
     cues: &[
         Cue {
@@ -168,7 +167,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
 const ONE_MORE: ScenarioOf<Replication> = Scenario {
     questions: &[Question {
         id: "is-it-lost",
-        text: "The leader acknowledges an order once one follower has stored it, and then crashes. The other follower, which never \
+        text: "The leader acknowledges an order as soon as one follower has stored it. Then the leader crashes. The other follower, which never \
                received the order, contacts a majority and takes over. Is the order lost?",
         choices: Choices::Answers(&["Yes", "No"]),
         judge: |now, _, _| {
@@ -186,14 +185,14 @@ const ONE_MORE: ScenarioOf<Replication> = Scenario {
                 (_, true) => Judgement::answer(0, "Only the crashed leader had the order."),
                 (_, false) => Judgement::answer(
                     0,
-                    "The new leader kept its own log without checking the other follower’s.",
+                    "The new leader kept its own log without checking the other follower’s log.",
                 ),
             }
         },
     }],
     answer: "A second copy helps only if the new leader finds it. If two of three replicas store each write, and a new leader checks two \
              of three logs, the two sets always overlap. Consensus protocols rely on the same overlap.",
-    now_try: "Turn off the rule “latest” and replay.",
+    now_try: "Turn off the “latest” rule and replay.",
     options: &[Options::way.named("semi-synchronous")],
     requires: &[
         Options::way.named("asynchronous"),
@@ -223,7 +222,7 @@ const ONE_MORE: ScenarioOf<Replication> = Scenario {
             say: |now| {
                 let status = if is_confirmed(now, ANN) { "acknowledged" } else { "not acknowledged yet" };
                 format!(
-                    "Order 2 is {status}. Now {} crashes, and S3, which lacks the order, times out first.",
+                    "Order 2 is {status}. Now {} crashes. S3 lacks the order but is the first to time out.",
                     crashed(now)
                 )
             },
@@ -244,15 +243,18 @@ const ALL_OF_THEM: ScenarioOf<Replication> = Scenario {
                next order?",
         choices: Choices::Answers(&["It is acknowledged", "It has to wait", "It is lost"]),
         judge: |now, _, _| match is_confirmed(now, BEN) {
-            true => Judgement::answer(0, "This mode doesn’t need all three replicas."),
+            true => Judgement::answer(
+                0,
+                "In this mode, an order is acknowledged before all three replicas have it.",
+            ),
             false => Judgement::answer(
                 1,
                 format!("The leader waits for {}, which may never restart.", crashed(now)),
             ),
         },
     }],
-    answer: "Fully synchronous replication keeps every acknowledged write through a failover, but a single \
-             crash blocks all writes. Each added replica makes the system less available, so most systems \
+    answer: "Fully synchronous replication preserves every acknowledged write during a failover, but a single \
+             crash blocks all writes. Each additional replica makes the system less available, so most systems \
              wait for a subset, such as a majority.",
     now_try: "Restart the crashed replica. What happens to Ben’s order?",
     options: &[Options::way.named("synchronous")],
@@ -332,7 +334,7 @@ const OWN_ORDER: ScenarioOf<Replication> = Scenario {
 fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> Standing {
     let (lost, leaders) = (now.ghost.lost(now.world), leaders(now.world));
     if !lost.is_empty() {
-        let because = format!("No running replica has {} anymore, despite the acknowledgment.", told(&lost));
+        let because = format!("Despite the acknowledgment, every running replica now lacks {}.", told(&lost));
         return Standing::Done { because, evidence: leaders };
     }
     let lacks = |id: &NodeId| {
@@ -342,10 +344,10 @@ fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> Stand
         _ if now.ghost.confirmed.is_empty() => "No order has been acknowledged yet.".to_owned(),
         Some(leader) if way(now).has_leader() => {
             format!(
-                "The new leader, {leader}, lacks an order, but another replica still has that order. Let the leader reach that replica."
+                "The new leader, {leader}, lacks an order that another replica still has. Let the leader reach that replica and overwrite its log."
             )
         }
-        _ => "No acknowledged order is lost. Make a replica miss an order and then become the leader."
+        _ => "No acknowledged order has been lost yet. Make a follower miss an order, and then make that follower the leader."
             .to_owned(),
     })
 }
@@ -361,12 +363,13 @@ fn one_crash(now: &NowOf<'_, Replication>, links: &Links, past: &[Record]) -> St
     match [ANN, BEN].into_iter().filter_map(|id| Some((attempts(id)?, id))).max() {
         _ if crashes > 1 => open("Only one crash is allowed. Undo the others."),
         _ if links.any_broken() => open("A partition doesn’t count. Heal the network."),
-        _ if (crashes, down) != (1, 1) => open("All replicas are running."),
-        None => open("One replica is down, but no order is waiting. Place one."),
+        _ if (crashes, down) == (1, 0) => open("The crashed replica is running again. Undo the restart."),
+        _ if (crashes, down) != (1, 1) => open("All replicas are running. Crash one of them."),
+        None => open("One replica is down, but no client is waiting. Place an order."),
         Some((..4, client)) => Standing::Open(format!("{client} is waiting. Let more time pass.")),
         Some((_, client)) => Standing::Done {
             because: format!(
-                "{client} has sent the order four times without a response. Crashing any replica has this effect."
+                "{client} has sent the order four times without getting a response. A crash of any one replica blocks all writes."
             ),
             evidence: vec![crashed(now), client],
         },
@@ -380,8 +383,7 @@ pub(super) const MISSIONS: &[MissionOf<Replication>] = &[
             options: &[Options::way.named("semi-synchronous"), Options::latest.off()],
             ..scenario("lose-an-order", "Lose an acknowledged order")
         },
-        task: "Two replicas store each order before it is acknowledged, but a new leader doesn’t check the other logs. Lose an \
-               acknowledged order.",
+        task: "Two replicas store each order before it is acknowledged, but a new leader doesn’t check the other logs. Make the system lose an acknowledged order.",
         standing: lose_an_order,
         solution: Solution::Run("seed=0;do=6.10.x1-3,7.11.w65-order,15.96.c1,16.97.t3"),
     },
@@ -400,19 +402,21 @@ pub(super) const MISSIONS: &[MissionOf<Replication>] = &[
             ..scenario("not-there", "Miss your own write")
         },
         task: "Two replicas store each order before it is acknowledged. Make Ann’s read miss her own acknowledged order.",
-        standing: |now, _, _| match &now.ghost.missing {
+        standing: |now, _, _| {
+            match &now.ghost.missing {
             Some(missing) => {
                 Standing::Done { because: format!("{missing}."), evidence: vec![ANN, near(ANN)] }
             }
             None => Standing::Open(match reply(now, ANN) {
                 Some(Reply::Orders(orders)) if orders.iter().any(|order| order.by == ANN) => {
-                    "Too late: S3 already had Ann’s order. Keep her next order from reaching S3.".to_owned()
+                    "Too late: S3 already had Ann’s order. Cut the link from the leader to S3, place another order, and read as soon as it is acknowledged.".to_owned()
                 }
                 Some(Reply::Orders(_)) => {
                     "Too early: Ann must read after her order is acknowledged.".to_owned()
                 }
-                _ => "Ann reads from S3. No read has missed an acknowledged order yet.".to_owned(),
+                _ => "Ann’s reads go to S3. So far, none of them has missed an acknowledged order.".to_owned(),
             }),
+        }
         },
         solution: Solution::Run("seed=0;do=6.10.x1-3,7.11.w65-order,15.96.w65-look"),
     },

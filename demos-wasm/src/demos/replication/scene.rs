@@ -121,7 +121,7 @@ fn client(moment: &View<'_>, id: NodeId, lost: &[Order]) -> Card {
         (Some((order, _)), _) => item(order, "retrying").tone(Tone::Warn).dashed(),
         (None, Some(order)) if lost.contains(order) => item(*order, "acknowledged, lost").tone(Tone::Bad),
         (None, Some(order)) if leader_log(moment).is_some_and(|log| !log.contains(order)) => {
-            item(*order, "got OK, at risk").tone(Tone::Warn)
+            item(*order, "OK, but at risk").tone(Tone::Warn)
         }
         (None, Some(order)) => item(*order, "acknowledged").tone(Tone::Good),
         (None, None) => Item::new(Text::muted("no order yet")).dashed(),
@@ -217,7 +217,7 @@ fn conclusion(rules: Rules, moment: &View<'_>, lost: &[Order]) -> Text {
         [ANN, BEN].into_iter().find_map(|id| Some((id, missed_order(moment, id)?)))
     {
         return text(
-            format!("Stale read: {client} read {} before #{number} reached it", near(client)),
+            format!("Stale read: {client} asked {} before #{number} arrived", near(client)),
             Tone::Bad,
         );
     }

@@ -83,7 +83,7 @@ impl Demo for UncertainCall {
     const INFO: Info = Info {
         id: "uncertain-call",
         title: "Timeouts, retries and idempotency",
-        summary: "Drop a response and see what a retry does to a payment, with and without idempotency keys.",
+        summary: "Drop a response and see how a retry affects a payment, with and without idempotency keys.",
         source: "Birrell and Nelson, Implementing Remote Procedure Calls, 1984, §3; Bronson and others, Metastable Failures in Distributed Systems, 2021",
     };
     const VERSION: u32 = 1;
@@ -203,10 +203,11 @@ impl Demo for UncertainCall {
 /// `Ann, Ben`, or how many they are.
 fn people(buyers: impl Iterator<Item = Buyer>) -> String {
     let names: Vec<String> = buyers.map(|buyer| buyer.to_string()).collect();
-    match names.len() {
-        0 => "none".to_owned(),
-        1..=FEW => names.join(", "),
-        more => format!("{more} customers"),
+    match &names[..] {
+        [] => "none".to_owned(),
+        [one] => one.clone(),
+        [rest @ .., last] if names.len() <= FEW => format!("{} and {last}", rest.join(", ")),
+        more => format!("{} customers", more.len()),
     }
 }
 

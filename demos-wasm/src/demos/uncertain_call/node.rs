@@ -208,7 +208,7 @@ impl Shop {
                     return explain!(
                         routine,
                         out,
-                        "ignores a response for {buyer}, whose order is already closed"
+                        "ignores the response about {buyer}’s order, which is already closed"
                     );
                 };
                 explain!(routine, out, "learns that {buyer} has paid and confirms the order");

@@ -68,8 +68,7 @@ fn how_much(now: &NowOf<'_, UncertainCall>, _: &[Record], _: Choice) -> Judgemen
         more => Judgement::answer(
             1,
             format!(
-                "Ann paid €{}. The first €{PRICE} was charged before the response was lost, and the \
-                    retry looked like a new order.",
+                "Ann paid €{}. She was charged €{PRICE} before the response was lost, and Payment treated the retry as a new order.",
                 more * PRICE
             ),
         ),
@@ -96,7 +95,7 @@ const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
             match lamps(now, ANN) {
             2.. => "The shop timed out and retried. Payment treats the retry as a new request and charges another €30.".to_owned(),
             _ if now.ghost.known > 0 => {
-                "The shop retried with the same idempotency key. Payment recognizes the key and only repeats its response."
+                "The shop retried with the same idempotency key. Payment recognizes the key and responds without charging again."
                     .to_owned()
             }
             _ => "The shop timed out and told Ann that the payment failed.".to_owned(),
@@ -106,9 +105,9 @@ const LOST_ANSWER: &[CueOf<UncertainCall>] = &[
     wait(is_over, |now| {
         let charged = lamps(now, ANN) * PRICE;
         if now.ghost.thanked().any(|buyer| buyer == ANN) {
-            format!("Ann gets one lamp and has paid €{charged}. The shop saw a single successful payment.")
+            format!("Ann has paid €{charged} for one lamp. The shop saw a single successful payment.")
         } else {
-            format!("Ann gets no lamp but has paid €{charged}. The shop believes that the payment failed.")
+            format!("Ann has paid €{charged} but gets no lamp. The shop believes that the payment failed.")
         }
     }),
 ];
@@ -160,7 +159,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             Judgement::answer(
                 right,
                 format!(
-                    "Customers charged: {}. The shop saw the same timeout for all five.",
+                    "The shop saw the same timeout for all five customers. Payment charged {}.",
                     people(buyers())
                 ),
             )
@@ -199,8 +198,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             when: |now| queue(now.world).iter().any(|id| id.buyer == DAN),
             act: |_| vec![Intervention::Pause(PAYMENT)],
             say: |_| {
-                "Cleo is charged, but the response is delayed. Payment then pauses with Dan’s request \
-                    in its queue. Eve has yet to order."
+                "Cleo is charged, but the response is delayed. Payment then pauses with Dan’s request in its queue. Eve hasn’t ordered yet."
                     .to_owned()
             },
         },
@@ -220,7 +218,7 @@ const SILENCE: ScenarioOf<UncertainCall> = Scenario {
             say: |_| String::new(),
         },
         wait(is_over, |_| {
-            "Payment resumes and charges Dan and Eve, after they were told that their payments had failed."
+            "Payment resumes and charges Dan and Eve, who have already been told that their payments failed."
                 .to_owned()
         }),
     ],
@@ -245,12 +243,11 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
                     format!("The last {vain} responses all arrived after the shop had given up."),
                 )
             } else {
-                Judgement::answer(1, "Payment worked through its backlog.")
+                Judgement::answer(1, "Payment cleared its backlog, so orders succeeded again.")
             }
         },
     }],
-    answer: "In a retry storm, the overload outlasts its cause. Every request that times out is sent up to \
-        three times, which triples the load and causes more timeouts. Clients should send less traffic to \
+    answer: "In a retry storm, the overload outlasts its cause. The shop sends each request up to three times, which triples the load and causes more timeouts. Clients should send less traffic to \
         a slow service, not more.",
     now_try: "Set “retry” to “backoff” or “never”, then replay.",
     options: &[Options::buyers.is(200), Options::retry.named("steady")],
@@ -300,11 +297,13 @@ fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> Standi
             evidence: vec![PAYMENT, BUYER],
         },
         Some((buyer, _)) if now.ghost.known > 0 => Standing::Open(format!(
-            "Payment still had the idempotency key when the retry arrived, so {buyer} paid only €{PRICE}."
+            "Payment still had the idempotency key when the retry arrived, so {buyer} paid only €{PRICE}. Undo, drop the response, and pause the shop until the key expires."
         )),
-        Some((buyer, _)) if shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0) => Standing::Open(
-            format!("{buyer} has been charged once. The shop is still waiting for a response."),
-        ),
+        Some((buyer, _)) if shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0) => {
+            Standing::Open(format!(
+                "{buyer} has been charged once, and the shop is still waiting. It will retry if the response never arrives."
+            ))
+        }
         Some((buyer, _)) => Standing::Open(format!(
             "Too late: {buyer} was charged once, and the shop has closed the order. Place another order, and act before \
              the response arrives."
@@ -323,7 +322,7 @@ fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> S
     }
     if !retries(now) {
         return Standing::Open(
-            "Without retries, any backlog drains by itself. Turn retries back on.".to_owned(),
+            "Without retries, the backlog clears by itself. Turn retries back on.".to_owned(),
         );
     }
     if wasted >= IN_VAIN && queued >= TOO_MANY {
@@ -335,9 +334,9 @@ fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> S
     }
     Standing::Open(match wasted {
         0 => format!(
-            "Queue length: {queued}. Build up a backlog that takes longer to clear than the shop will wait."
+            "Queue length: {queued}. Build up a backlog so long that the shop times out before Payment responds."
         ),
-        _ => format!("Queue length: {queued}. Late responses in a row: {wasted} of {IN_VAIN}."),
+        _ => format!("Queue length: {queued}. Consecutive late responses: {wasted} (you need {IN_VAIN})."),
     })
 }
 
@@ -366,8 +365,7 @@ pub(super) const MISSIONS: &[MissionOf<UncertainCall>] = &[
             options: &[Options::buyers.is(200), Options::retry.named("steady")],
             ..scenario("finish-off", "Start a retry storm")
         },
-        task: "Payment has spare capacity. Cause a brief fault that leaves Payment overloaded, so that \
-            every response comes too late.",
+        task: "Payment has spare capacity. Cause a brief fault after which Payment stays overloaded and every response comes too late.",
         standing: storm_rages,
         solution: Solution::Run("seed=0;do=22.195.z2,59.700.a2"),
     },

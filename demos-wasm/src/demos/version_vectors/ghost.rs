@@ -170,7 +170,7 @@ impl GhostState {
         let is_lost = |write: &&Mark| !has.iter().any(|kept| self.has_seen(kept.mark, **write));
         if let (None, Some(&lost)) = (&self.lost, owed.iter().filter(is_lost).min()) {
             let instead = has.first().map_or("stored nothing in its place".to_owned(), |kept| {
-                format!("kept {}, which had not seen it", self.name(kept.mark))
+                format!("kept {}, whose writer had not seen the discarded version", self.name(kept.mark))
             });
             self.lost = Some(format!("{id} discarded {} and {instead}", self.name(lost)));
         }
@@ -199,7 +199,7 @@ impl GhostState {
                     if said != truth {
                         let (left, right) = (self.name(version.mark), self.name(other.mark));
                         self.misordered = Some(format!(
-                            "according to the vectors, {left} {said} {right}, but it actually {truth} that write"
+                            "according to the vectors, {left} {said} {right}, but in fact the former {truth} the latter"
                         ));
                     }
                 }

@@ -2,10 +2,12 @@
 
 use super::mechanism::Item::{Book, Milk};
 use super::mechanism::{self, Siblings};
+use super::notation::NAMES;
 use super::scenarios::{BOOK_IS_ADDED, BOOK_IS_READ, S1, both_show_the_book, settled, siblings};
 use super::{Options, VersionVectors};
 use crate::figure::{MissionOf, NowOf, Scenario};
 use crate::lesson::{Mission, Solution, Standing};
+use crate::names::Names;
 
 pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
     Mission {
@@ -14,7 +16,7 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
             cues: &[BOOK_IS_ADDED, BOOK_IS_READ],
             ..Scenario::new("book-comes-back", "Bring the book back")
         },
-        task: "Remove the book on one device, and then make it reappear in the cart. No device is allowed to add it again.",
+        task: "Remove the book on one device, and then make it reappear in the cart. You may not add the book again.",
         standing: |now, _, _| book_is_back(now),
         solution: Solution::Run("seed=0;do=18.200.w65-remove-book-S1,w66-add-bread-S1"),
     },
@@ -38,7 +40,7 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
         standing: |now, _, _| {
             match siblings(now, S1).versions.len() {
             10.. => Standing::Done {
-                because: "With one vector for all siblings, S1 cannot tell which of them a client has seen, so it keeps them all."
+                because: "With one vector for all siblings, S1 cannot tell which of them a device has seen, so it keeps them all."
                     .to_owned(),
                 evidence: vec![S1],
             },
@@ -67,11 +69,11 @@ fn book_is_back(now: &NowOf<'_, VersionVectors>) -> Standing {
         _ if now.ghost.trace.removals(Book).next().is_none() => {
             "The book has not been removed yet.".to_owned()
         }
-        Some(client) => format!("The book was removed, but {client} still shows it."),
+        Some(client) => format!("The book was removed, but the {} still shows it. Edit the cart on that device before it reads again.", Names(NAMES).of(client).to_lowercase()),
         None if now.world.servers().any(has_book) => {
-            "No device shows the book, but a server still has it.".to_owned()
+            "No device shows the book, but a server still has it. Read from that server, or undo.".to_owned()
         }
-        None => "Too late: every device has seen the removal, so none can write the book back.".to_owned(),
+        None => "Too late: every device has seen the removal, so none can write the book back. Undo and try again.".to_owned(),
     })
 }
 
@@ -94,9 +96,13 @@ fn milk_is_lost(now: &NowOf<'_, VersionVectors>) -> Standing {
     Standing::Open(match now.world.servers().find(|&id| has_milk(siblings(now, id))) {
         _ if trace.additions(Milk).next().is_none() => "No device has added milk yet.".to_owned(),
         Some(server) => {
-            format!("{server} has the milk. Overwrite it from a device that has not seen the milk.")
+            format!(
+                "{server} has the milk. Select a device that has not seen the milk, and add bread via the server that accepted the milk."
+            )
         }
-        None if trace.removals(Milk).next().is_some() => "Removing the milk does not count.".to_owned(),
+        None if trace.removals(Milk).next().is_some() => {
+            "Removing the milk does not count. Undo the removal.".to_owned()
+        }
         None => "The milk has not reached a server yet.".to_owned(),
     })
 }

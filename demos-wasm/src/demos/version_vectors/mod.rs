@@ -81,7 +81,7 @@ options! {
 const INVARIANTS: [Invariant<Node, GhostState>; 3] = [
     Invariant::new(
         "No lost updates",
-        "a version is discarded only if a surviving version has seen it",
+        "a version is discarded only if the writer of a surviving version had seen it",
         "DeCandia et al., SOSP 2007, §4.4",
         |_, ghost, _| ghost.lost.clone(),
     ),
@@ -136,7 +136,7 @@ impl Demo for VersionVectors {
     const INFO: Info = Info {
         id: "version-vectors",
         title: "Version vectors: a cart on several servers",
-        summary: "Edit one cart from several devices, and see how version vectors distinguish a newer version from a conflict. A device’s context changes only when it reads.",
+        summary: "Edit one cart from several devices, and see how version vectors distinguish a newer version from a conflict. A device learns of other writes only when it reads.",
         source: "Parker et al., Detection of Mutual Inconsistency in Distributed Systems, 1983; Preguiça et al., Dotted Version \
                  Vectors, 2010; DeCandia et al., Dynamo, 2007, §4.4",
     };
@@ -261,7 +261,7 @@ impl Demo for VersionVectors {
             Message::Overtaken(write) => MessageView::refuses("rejected")
                 .meaning(format!("{write} is rejected because a later write arrived first")),
             Message::Sync(all) => MessageView::new("sync", format!("sync {}", contents(all)))
-                .meaning(format!("a sync with {all}")),
+                .meaning(format!("a sync message containing {all}")),
         }
     }
 }

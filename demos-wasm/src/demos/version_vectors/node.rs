@@ -256,7 +256,7 @@ impl Client {
                 self.save(out);
             }
             Message::Stored(write) => {
-                explain!(routine, out, "receives the acknowledgment of write {}", write.number);
+                explain!(routine, out, "receives the acknowledgment for write {}", write.number);
             }
             Message::Overtaken(write) => {
                 explain!(

@@ -108,7 +108,7 @@ fn sibling_count(now: &NowOf<'_, VersionVectors>) -> String {
 fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
     match now.world.node(S1).process.mechanism {
         Mechanism::Dotted => {
-            "The dot in parentheses identifies a write, and the vector in brackets lists the writes that its device had seen."
+            "The dot in parentheses identifies a write, and the vector in brackets lists the writes that the device had seen."
         }
         Mechanism::PerServer => "The vector in brackets counts writes per server.",
         Mechanism::PerClient { .. } => "The vector in brackets counts writes per device.",
@@ -136,7 +136,7 @@ const YES_OR_NO: Choices = Choices::Answers(&["Yes", "No"]);
 
 const ANCESTOR_ASKS: QuestionOf<VersionVectors> = Question {
     id: "two-writes",
-    text: "During a network partition, C1 adds milk via S1 and C2 adds bread via S2. What does S1 store after the servers sync?",
+    text: "During a network partition, the phone adds milk via S1 and the laptop adds bread via S2. What does S1 store after the servers sync?",
     choices: Choices::Answers(&[
         "Only the later write",
         "Both, as two separate versions",
@@ -154,26 +154,26 @@ const ANCESTOR_ASKS: QuestionOf<VersionVectors> = Question {
 
 const LOST_UPDATE_ASKS: QuestionOf<VersionVectors> = Question {
     id: "is-the-milk-there",
-    text: "Both devices have read the empty cart. C1 adds milk, and then C2 adds bread, both via S1. Is the milk still in the cart?",
+    text: "Both devices have read the empty cart. The phone adds milk via S1, and then the laptop adds bread via the same server. Is the milk still in the cart?",
     choices: YES_OR_NO,
     judge: |now, _, _| {
         milk_is_there(
             now,
-            "S1 treated the bread as a newer version of the cart, although C2 had never seen the milk.",
-            "S1 detected that C2 had not seen the milk, so it kept both versions.",
+            "S1 treated the cart with bread as the newer version, although the laptop had never seen the milk.",
+            "S1 detected that the laptop had not seen the milk, so it kept both versions.",
         )
     },
 };
 
 const EXPLOSION_ASKS: QuestionOf<VersionVectors> = Question {
     id: "how-many-versions",
-    text: "Two devices take turns editing one cart, and each edit misses the other device’s latest edit. How many versions does S1 store after six edits?",
+    text: "Two devices take turns editing one cart, and neither sees the other’s latest edit before it writes. How many versions does S1 store after six edits?",
     choices: Choices::Answers(&["One", "Two", "One for every edit"]),
     judge: |now, _, _| match count(now) {
         1 => Judgement::answer(0, "S1 has one version, because each write overwrote the previous one."),
         2 => Judgement::answer(
             1,
-            "S1 has two versions, because each write replaced every version except the one that it had missed.",
+            "S1 has two versions, because each write replaced every version except the one that its device had not seen.",
         ),
         more => Judgement::answer(
             2,
@@ -184,7 +184,7 @@ const EXPLOSION_ASKS: QuestionOf<VersionVectors> = Question {
 
 const RESURRECTION_ASKS: QuestionOf<VersionVectors> = Question {
     id: "taken-out",
-    text: "While the servers are partitioned, you remove the book on your phone and add bread on your laptop. What is in your cart after they reconnect?",
+    text: "While the servers are partitioned, you remove the book on your phone and add bread on your laptop. What is in your cart after the servers reconnect?",
     choices: Choices::Answers(&["Bread", "Book and bread", "Nothing"]),
     judge: |now, _, _| {
         let cart = siblings(now, C1).union();
@@ -202,20 +202,20 @@ const RESURRECTION_ASKS: QuestionOf<VersionVectors> = Question {
 
 const PRUNING_ASKS: QuestionOf<VersionVectors> = Question {
     id: "is-the-milk-back",
-    text: "C1 adds milk, and C2 removes it. S2 misses the removal and later sends its old version to S1. Does the milk come back?",
+    text: "The phone adds milk, and the laptop removes it. S2 misses the removal and later sends its old version to S1. Does the milk come back?",
     choices: YES_OR_NO,
     judge: |now, _, _| {
         milk_is_there(
             now,
             "The vector on S1 still dominated the old version, so S1 discarded it.",
-            "Pruning had removed the entry for C1, so S1 treated the old version as concurrent.",
+            "Pruning had removed the entry for the phone, so S1 treated the old version as concurrent.",
         )
     },
 };
 
 const FORGETFUL_ASKS: QuestionOf<VersionVectors> = Question {
     id: "lost-cookie",
-    text: "C1 adds milk and then loses its cookies. It now shows an empty cart and adds bread. Is the milk still in the cart?",
+    text: "The phone adds milk and then loses its cookies, so it shows an empty cart. Then it adds bread. Is the milk still in the cart?",
     choices: YES_OR_NO,
     judge: |now, _, _| {
         milk_is_there(
@@ -228,8 +228,8 @@ const FORGETFUL_ASKS: QuestionOf<VersionVectors> = Question {
 
 const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
     questions: &[ANCESTOR_ASKS],
-    answer: "Every mechanism keeps two siblings. The writes came from different devices and went through different servers, and neither had seen the other.",
-    now_try: "On C1, read from S1 and then add eggs. How many versions remain?",
+    answer: "Whichever mechanism you choose, the servers keep two siblings. The writes went through different servers, and neither device had seen the other’s write.",
+    now_try: "On the phone, read from S1 and then add eggs. How many versions remain?",
     options: &[Options::mechanism.named("dotted")],
     opening: has_opened,
     cues: &[
@@ -240,7 +240,7 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
         then(
             |_| vec![ask(1, Add(Milk), 1), ask(2, Add(Bread), 2)],
             |_| {
-                "C1 adds milk via S1 while C2 adds bread via S2. A server accepts a write without consulting the other server.".to_owned()
+                "The phone adds milk via S1 while the laptop adds bread via S2. Each server accepts its write without consulting the other.".to_owned()
             },
         ),
         then(meet, |now| {
@@ -265,31 +265,31 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
 
 const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
     questions: &[LOST_UPDATE_ASKS],
-    answer: "With one vector entry per server, the milk is lost. S1 numbers the bread as its second write, and [A:2] dominates [A:1] even though C2 never saw the milk. A dotted version vector avoids this lost update by recording a write’s identity separately from what the write had seen.",
-    now_try: "Set the mechanism to “dotted”, and then to “per-client”. Why does each of them keep the milk?",
+    answer: "With one vector entry per server, the milk is lost. S1 counts the cart with bread as its second write, and [A:2] dominates [A:1] even though the laptop never saw the milk. A dotted version vector avoids this lost update by recording a write’s identity separately from what the device had seen.",
+    now_try: "Set the mechanism to “dotted”, and then to “per-client”. Why does each of these mechanisms keep the milk?",
     options: &[Options::mechanism.named("per-server")],
     opening: has_opened,
     cues: &[
         then(
             |_| vec![ask(1, Add(Milk), 1)],
             |_| {
-                "C1 adds milk. The write carries a context, which is the vector of the versions that the device has read. Here the context is empty.".to_owned()
+                "The phone adds milk. The write carries a context, which is the vector of the versions that the device has read. Here the context is empty.".to_owned()
             },
         ),
         then(
             |_| vec![ask(2, Add(Bread), 1)],
             |now| {
                 format!(
-                    "{}. C2 has not read the cart again, so it adds bread with an empty context too.",
+                    "{}. The laptop has not read the cart again, so its context is also empty when it adds bread.",
                     has(now, S1)
                 )
             },
         ),
         then(nothing, |now| {
             let what = if count(now) > 1 {
-                "The empty context shows that C2 had not seen the milk, so the milk is kept as a sibling"
+                "The empty context shows that the laptop had not seen the milk, so the milk is kept as a sibling"
             } else {
-                "That vector dominates [A:1], so S1 discards the milk, which C2 never saw"
+                "That vector dominates [A:1], so S1 discards the milk, which the laptop never saw"
             };
             format!("{}. {what}.", has(now, S1))
         }),
@@ -299,17 +299,23 @@ const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
 
 const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[EXPLOSION_ASKS],
-    answer: "Only two writes are ever concurrent, so dotted version vectors keep two siblings. With one vector for all siblings, S1 knows that the device missed a version but not which one, so it keeps all six. This is called sibling explosion.",
-    now_try: "On C1, read from S1 and then add an item, with no other write in between. What happens to the siblings?",
+    answer: "At most two writes are concurrent at any time, so dotted version vectors keep two siblings. With one vector for all siblings, S1 knows that the device missed a version but not which one, so it keeps all six. This is called sibling explosion.",
+    now_try: "On the phone, read from S1 and then add an item, with no other write in between. What happens to the siblings?",
     options: &[Options::mechanism.named("per-object")],
     opening: has_opened,
     cues: &[
         silently(|_| vec![ask(2, Add(Milk), 1)]),
         then(
             |_| vec![ask(2, Read, 1)],
-            |_| "C2 has added milk and reads the cart again. C1 still shows the empty cart.".to_owned(),
+            |_| {
+                "The laptop has added milk and reads the cart again. The phone still shows the empty cart."
+                    .to_owned()
+            },
         ),
-        then(|_| vec![ask(1, Add(Bread), 1)], |_| "C1 adds bread without having seen the milk.".to_owned()),
+        then(
+            |_| vec![ask(1, Add(Bread), 1)],
+            |_| "The phone adds bread without having seen the milk.".to_owned(),
+        ),
         then(
             |_| vec![ask(1, Read, 1)],
             |now| {
@@ -323,14 +329,14 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
         then(
             |_| vec![ask(2, Add(Eggs), 1)],
             |_| {
-                "C2 has seen only the milk, and adds eggs. Its write should replace only the version with the milk.".to_owned()
+                "The laptop, which has seen only the milk, adds eggs. Its write should replace only the version with the milk.".to_owned()
             },
         ),
         then(
             |_| vec![ask(2, Read, 1)],
             |now| {
                 let verdict = match count(now) {
-                    2 => "The new write replaced only the version that it had seen",
+                    2 => "The new write replaced only the version that its device had seen",
                     _ => "There should be two versions: “bread” and “milk, eggs”",
                 };
                 format!("{}. {verdict}.", sibling_count(now))
@@ -342,7 +348,7 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
         silently(|_| vec![ask(2, Read, 1)]),
         silently(|_| vec![ask(1, Add(Eggs), 1)]),
         then(nothing, |now| {
-            format!("After six writes, each of which missed only one other write, {}.", sibling_count(now))
+            format!("Each of the six writes missed at most one other write, and {}.", sibling_count(now))
         }),
     ],
     ..Scenario::new("sibling-explosion", "Taking turns on one cart")
@@ -350,8 +356,8 @@ const EXPLOSION: ScenarioOf<VersionVectors> = Scenario {
 
 const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
     questions: &[RESURRECTION_ASKS],
-    answer: "The two writes were concurrent, so the server kept both carts. Merging them by union cannot distinguish a removed item from one that was never added, so the book returns. Amazon’s shopping cart had this anomaly (DeCandia et al., 2007, §4.4).",
-    now_try: "C1 has now read both versions. Remove the book again. Does it come back this time?",
+    answer: "The two writes were concurrent, so the server kept both carts. A union of the carts cannot distinguish a removed item from one that was never added, so the book returns. Amazon’s shopping cart had this anomaly (DeCandia et al., 2007, §4.4).",
+    now_try: "The phone has now read both versions. Remove the book again. Does it come back this time?",
     options: &[Options::mechanism.named("dotted")],
     opening: both_show_the_book,
     cues: &[
@@ -381,7 +387,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
             act: |_| vec![ask(1, Read, 1)],
             say: |now| {
                 format!(
-                    "Neither version has seen the other, so {}. The next morning, you open the cart on your phone.",
+                    "The two versions are concurrent, so {}. The next morning, you open the cart on your phone.",
                     sibling_count(now)
                 )
             },
@@ -389,7 +395,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
         then(nothing, |now| {
             let cart = siblings(now, C1).union();
             format!(
-                "Your phone merges the siblings by taking their union, and shows “{cart}”. A union does not preserve removals."
+                "Your phone merges the siblings by taking their union and shows “{cart}”. A union does not preserve removals."
             )
         }),
     ],
@@ -398,8 +404,8 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
 
 const PRUNING: ScenarioOf<VersionVectors> = Scenario {
     questions: &[PRUNING_ASKS],
-    answer: "Pruning a vector causes false conflicts. Without the entry for C1, the newest version no longer records that it has seen the milk. The old version looks concurrent, and the union brings the milk back.",
-    now_try: "Set “entries” to 2, and then to 3. How many entries do three devices need? Then set it to 0, select S1 and prune its vectors yourself.",
+    answer: "Pruning a vector causes false conflicts. Without the entry for the phone, the newest version no longer records that its writer had seen the milk. The old version looks concurrent, and the union brings the milk back.",
+    now_try: "Set “entries” to 2, and then to 3. How many entries do three devices need? Then set “entries” to 0, select S1, and prune its vectors yourself.",
     options: &[Options::mechanism.named("per-client"), Options::clients.is(3), Options::entries.is(1)],
     requires: &[Options::clients.is(3)],
     opening: has_opened,
@@ -414,18 +420,18 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
             },
             say: |now| {
                 format!(
-                    "{}, and so does S2. A network partition now separates the servers, and C2 reads from S1.",
+                    "{}, and so does S2. A network partition now separates the servers, and the laptop reads from S1.",
                     has(now, S1)
                 )
             },
         },
         then(
             |_| vec![ask(2, Remove(Milk), 1)],
-            |_| "C2 removes the milk via S1. The removal cannot reach S2.".to_owned(),
+            |_| "The laptop removes the milk via S1. The removal cannot reach S2.".to_owned(),
         ),
         then(
             |_| vec![ask(3, Read, 1)],
-            |now| format!("{}. C3 reads the cart and will add bread.", has(now, S1)),
+            |now| format!("{}. The tablet reads the cart and will add bread.", has(now, S1)),
         ),
         silently(|_| vec![ask(3, Add(Bread), 1)]),
         then(meet, |now| {
@@ -439,9 +445,9 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
             act: nothing,
             say: |now| {
                 let what = match count(now) {
-                    1 => "It dominates the old version from S2".to_owned(),
+                    1 => "That version dominates the old one from S2".to_owned(),
                     _ => format!(
-                        "The vectors make them look concurrent, and their union is “{}”",
+                        "Their vectors make them look concurrent, and their union is “{}”",
                         siblings(now, S1).union()
                     ),
                 };
@@ -454,22 +460,25 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
 
 const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
     questions: &[FORGETFUL_ASKS],
-    answer: "With one vector entry per device, a write is lost. The second write from C1 dominates the first, although the device had forgotten the milk. A node that numbers writes must also remember them, and servers do that more reliably than clients.",
-    now_try: "Replay the run. After C1 loses its cookies, make it read from S1 before you resume.",
+    answer: "With one vector entry per device, a write is lost. The second write from the phone dominates the first, although the device had forgotten the milk. A node that assigns numbers to writes must also remember those writes, and servers do that more reliably than clients.",
+    now_try: "Replay the run. After the phone loses its cookies, make it read from S1 before you resume.",
     options: &[Options::mechanism.named("per-client")],
     opening: has_opened,
     cues: &[
         silently(|_| vec![ask(1, Add(Milk), 1)]),
-        then(|_| vec![ask(1, Forget, 1)], |now| format!("{}. Now C1 loses its cookies.", has(now, S1))),
+        then(
+            |_| vec![ask(1, Forget, 1)],
+            |now| format!("{}. Now the phone loses its cookies.", has(now, S1)),
+        ),
         Cue {
             // A moment later, so that a reader may let C1 read first.
             when: |now| settled(now) && now.since_cue() > 0,
             act: |_| vec![ask(1, Add(Bread), 1)],
             say: |now| {
                 let knows = if !siblings(now, C1).union().0.contains(&Milk) {
-                    "C1 has forgotten the milk and adds bread. Its write counter survived, so this is its second write"
+                    "The phone has forgotten the milk and adds bread. It still has its write counter, so this counts as its second write"
                 } else {
-                    "C1 has read the milk again and adds bread"
+                    "The phone has read the milk again and adds bread"
                 };
                 format!("{knows}.")
             },
@@ -478,9 +487,9 @@ const FORGETFUL: ScenarioOf<VersionVectors> = Scenario {
             let what = if count(now) > 1 {
                 "The second write’s context does not include the milk, so both versions are kept"
             } else if siblings(now, S1).union().0.contains(&Milk) {
-                "The second write had seen the first and correctly replaces it"
+                "The device had read the first write, so the second write correctly replaces it"
             } else {
-                "The second write dominates the first, even though C1 had forgotten the milk"
+                "The second write dominates the first, even though the phone had forgotten the milk"
             };
             format!("{}. {what}.", has(now, S1))
         }),

@@ -27,7 +27,7 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
 
 fn legend(mechanism: Mechanism) -> String {
     match mechanism {
-        Mechanism::Dotted => "(B:1) = first write on Server B · [A:1] = writes it had seen".to_owned(),
+        Mechanism::Dotted => "(B:1) = first write on Server B · [A:1] = what the writer saw".to_owned(),
         Mechanism::PerServer => "Version vectors count the writes on each server".to_owned(),
         Mechanism::PerObject => "All siblings on a server share one version vector".to_owned(),
         Mechanism::PER_CLIENT => "Version vectors count the writes of each device".to_owned(),
@@ -151,11 +151,11 @@ fn conclusion(moment: &View<'_>) -> Text {
         let dominates = |new: &&Version| new.dot.is_none() && !old.is_empty() && new.past.covers(old);
         let words = match siblings(moment, id).versions.iter().find(dominates) {
             Some(new) => format!(
-                "{} dominates {}, but never saw “{cart}”",
+                "{} dominates {}, so “{cart}” is lost",
                 notation::vector(&new.past),
                 notation::vector(old)
             ),
-            None => format!("“{cart}” was overwritten by a write that never saw it"),
+            None => format!("“{cart}” was overwritten by a device that never saw it"),
         };
         return Text::new(words).tone(Tone::Bad);
     }

@@ -91,7 +91,7 @@ fn an_inconsistent_cut_names_the_message_from_the_future() {
     let cut = Cut::new(&diagram, &[1, 2, 1]);
     assert_eq!(
         words::cut(&diagram, &stamps, &cut),
-        "Inconsistent cut: c receives a message that b has not sent yet."
+        "Inconsistent cut: event c receives a message that event b has not sent yet."
     );
     let mended = cut.mended(&diagram, &stamps);
     assert_eq!(mended.events(), [2, 2, 1]);

@@ -228,7 +228,7 @@ fn each_rule_refuses_what_it_is_for_and_says_what_to_do() {
     assert_eq!(drawn.apply(Edit::RemoveProcess), Err(Refusal::LineInUse(ProcessId(5))));
     assert_eq!(
         words::refusal(&drawn, Refusal::Backwards(message(d, b))),
-        "the message would arrive at b before d sends it; reverse the direction or move an event"
+        "the message would arrive at event b before event d sends it; reverse the direction or move an event"
     );
 }
 

@@ -140,7 +140,7 @@ fn clocks_that_no_run_could_have_written_are_refused() {
     );
     assert_eq!(
         refused(&[("c", r#"{"c":1}"#), ("b", r#"{"b":1,"c":1}"#), ("a", r#"{"a":1,"b":1}"#)]),
-        "line 3: this event follows the one on line 2, whose entry for “c” is 1, but its own is only 0"
+        "line 3: this event follows the one on line 2, whose entry for “c” is 1, but this event’s entry is only 0"
     );
     assert_eq!(
         refused(&[("a", r#"{"a":1,"b":1}"#), ("b", r#"{"a":1,"b":1}"#)]),

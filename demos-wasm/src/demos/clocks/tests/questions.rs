@@ -81,7 +81,10 @@ fn a_wrong_answer_is_told_why() {
     let diagram = diagram("LLLA1eB2sB5kB8cCdwM3-4");
     let stamps = Stamps::of(&diagram);
     let asked = Question::Lamport(super::event('a'), super::event('d'));
-    assert_eq!(words::question(&stamps, &asked), "L(a) = 1 is less than L(d) = 3. Did a happen before d?");
+    assert_eq!(
+        words::question(&stamps, &asked),
+        "L(a) = 1 is less than L(d) = 3. Does it follow that event a happened before event d?"
+    );
     assert_eq!(
         words::verdict(&diagram, &stamps, &asked, Answer::YesNo(true)),
         "Not quite. a ∥ d: a has seen 1 event on P1, but d has seen none; d has seen 3 events on P2, but a has seen none. They are concurrent. A cause always has the smaller timestamp, but a smaller timestamp doesn’t imply causality."

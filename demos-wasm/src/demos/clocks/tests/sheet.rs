@@ -95,7 +95,7 @@ fn dragging_moves_an_event_within_its_room_and_no_further() {
         sheet.handle("pull:e1", &value);
         says(&*sheet, "over", "<g class=\"pulled\">");
         sheet.handle("drop:e1", &value);
-        says(&*sheet, "said", &format!("Moved b to {at} ms."));
+        says(&*sheet, "said", &format!("Moved event b to {at} ms."));
         assert!(!part(&*sheet, "over").contains("pulled"));
     }
 }
@@ -106,17 +106,17 @@ fn dragging_to_another_line_sends_a_message_to_what_is_there_or_to_something_new
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
     // To the event c.
     act(&mut *sheet, &[&format!("drop:e0 {} {} {ax} {ay}", cx + 9, cy - 9)]);
-    says(&*sheet, "said", "Added a message from a to c.");
+    says(&*sheet, "said", "Added a message from event a to event c.");
     act(&mut *sheet, &["undo"]);
     // To where nothing is yet: one gesture, one step of undo.
     let before = drawing(&*sheet);
     act(&mut *sheet, &[&format!("drop:e0 {} {cy} {ax} {ay}", ax + 374)]);
-    says(&*sheet, "said", "Added a message from a to f.");
+    says(&*sheet, "said", "Added a message from event a to event f.");
     act(&mut *sheet, &["undo"]);
     assert_eq!(drawing(&*sheet), before);
     // From an empty place of a line.
     act(&mut *sheet, &[&format!("drop:p0 600 {cy} 400 {ay}")]);
-    says(&*sheet, "said", "Added a message from f to g.");
+    says(&*sheet, "said", "Added a message from event f to event g.");
     // To no line at all, and against time.
     let before = drawing(&*sheet);
     act(&mut *sheet, &["drop:e0 200 2 10 10", "drop:e0"]);
@@ -129,7 +129,7 @@ fn a_message_back_in_time_is_refused_with_what_to_do() {
     let ((ax, ay), (cx, cy)) = (place(&*sheet, 0), place(&*sheet, 2));
     let before = drawing(&*sheet);
     act(&mut *sheet, &[&format!("drop:e2 {ax} {ay} {cx} {cy}")]);
-    says(&*sheet, "said", "the message would arrive at a before c sends it");
+    says(&*sheet, "said", "the message would arrive at event a before event c sends it");
     assert_eq!(drawing(&*sheet), before);
 }
 
@@ -137,7 +137,7 @@ fn a_message_back_in_time_is_refused_with_what_to_do() {
 fn everything_is_drawn_by_keyboard_too() {
     let mut sheet = sheet("blank");
     act(&mut *sheet, &["grow:0", "grow:1", "grow:0", "grow:2"]);
-    says(&*sheet, "said", "Added d to P3 at 100 ms.");
+    says(&*sheet, "said", "Added event d to P3 at 100 ms.");
     let keys = |sheet: &mut dyn Widget, keys: &[&str]| {
         for key in keys {
             assert_eq!(sheet.key(key), Some(PageRequest::None), "{key}");
@@ -154,15 +154,15 @@ fn everything_is_drawn_by_keyboard_too() {
     keys(&mut *sheet, &["ArrowUp", "ArrowRight", "ArrowRight"]);
     assert_eq!(focus(&*sheet), "c", "from a to c, and no further");
     keys(&mut *sheet, &[".", ".", ","]);
-    says(&*sheet, "said", "Moved c to 210 ms.");
+    says(&*sheet, "said", "Moved event c to 210 ms.");
     keys(&mut *sheet, &["ArrowLeft", "ArrowDown", ".", "ArrowUp"]);
     act(&mut *sheet, &["pick:0", "pick:1"]);
     keys(&mut *sheet, &["m"]);
-    says(&*sheet, "said", "Added a message from a to b.");
+    says(&*sheet, "said", "Added a message from event a to event b.");
     says(&*sheet, "why", "a → b: b receives a message from a.");
     act(&mut *sheet, &["part"]);
     keys(&mut *sheet, &["z", "y", "Escape", "Delete"]);
-    says(&*sheet, "said", ">Deleted b.<");
+    says(&*sheet, "said", ">Deleted event b.<");
     keys(&mut *sheet, &["a", "c", "?"]);
     says(&*sheet, "why", "Consistent");
     says(&*sheet, "help", "select the event");
@@ -172,7 +172,7 @@ fn everything_is_drawn_by_keyboard_too() {
 fn a_deleted_event_takes_along_the_messages_that_it_had_and_no_others() {
     let mut sheet = sheet("order");
     // a stands alone; e receives what b sent.
-    for (event, said) in [(0, "Deleted a."), (4, "Deleted e and its message.")] {
+    for (event, said) in [(0, "Deleted event a."), (4, "Deleted event e and its message.")] {
         act(&mut *sheet, &[&format!("pick:{event}"), "delete"]);
         says(&*sheet, "said", &format!(">{said}<"));
         act(&mut *sheet, &["undo"]);
@@ -188,7 +188,7 @@ fn a_cut_is_dragged_and_moved_by_sliders_and_says_what_breaks_it() {
     assert!(part(&*sheet, "over").contains("frontier") && !part(&*sheet, "over").contains("offender"));
     assert!(!part(&*sheet, "why").contains("onsistent") && !part(&*sheet, "cut").contains("onsistent"));
     act(&mut *sheet, &["choose:0"]);
-    says(&*sheet, "why", "✗ Inconsistent cut: c receives a message that b has not sent yet.");
+    says(&*sheet, "why", "✗ Inconsistent cut: event c receives a message that event b has not sent yet.");
     says(&*sheet, "over", "<g class=\"offender\">");
     says(&*sheet, "over", "<g class=\"underway\">");
     let (bx, by) = place(&*sheet, 1);
@@ -211,16 +211,20 @@ fn a_cut_is_dragged_and_moved_by_sliders_and_says_what_breaks_it() {
 fn a_judgement_is_about_the_drawing_as_it_is_now() {
     let mut sheet = sheet("order");
     act(&mut *sheet, &["choose:0"]);
-    let way = "A path leads from a to h: along the line to b, by message to e, along the line to f, by message to h.";
+    let way = "A path leads from event a to event h: along the line to b, by message to e, along the line to f, by message to h.";
     says(&*sheet, "story", &format!("<p class=\"verdict is-wrong\"><strong>Not quite.</strong> {way}</p>"));
     act(&mut *sheet, &["choose:1"]);
-    says(&*sheet, "story", "<strong>Correct.</strong> No path of lines and arrows leads from c to h.");
+    says(
+        &*sheet,
+        "story",
+        "<strong>Correct.</strong> No path of lines and arrows leads from event c to event h.",
+    );
     // What it says to try next.
     act(&mut *sheet, &["pick:2", "send:2"]);
     says(
         &*sheet,
         "story",
-        "<strong>No answer is correct after your edit.</strong> A path leads from c to h: by message to i, along the line to h.",
+        "<strong>No answer is correct after your edit.</strong> A path leads from event c to event h: by message to i, along the line to h.",
     );
     act(&mut *sheet, &["let-go", "pick:7", "delete"]);
     says(&*sheet, "story", "Event h was deleted.");
@@ -234,7 +238,7 @@ fn the_answer_button_and_the_highlighted_path_follow_the_diagram() {
     assert!(!part(&*sheet, "drawing").contains("trail"));
     act(&mut *sheet, &["choose:1"]);
     says(&*sheet, "story", "✓ No");
-    says(&*sheet, "legend", "No path joins a and d");
+    says(&*sheet, "legend", "No path joins events a and d");
     act(&mut *sheet, &["pick:0", "pick:2", "join", "let-go"]);
     says(&*sheet, "story", "✗ No");
     says(&*sheet, "legend", "a happened before d");
@@ -301,7 +305,7 @@ fn the_quiz_asks_hides_what_would_tell_counts_and_explains() {
             kinds |= 1;
             assert!(!part(&*sheet, "drawing").contains("class=\"shaft"), "the vectors alone are to tell");
         }
-        if quiz.contains("after it, or") && !quiz.contains("V(") {
+        if quiz.contains("before or after event") && !quiz.contains("V(") {
             kinds |= 2;
             assert!(!part(&*sheet, "drawing").contains("class=\"stamp\""), "the picture alone is to tell");
         }
@@ -398,23 +402,23 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
     let logged = drawing(&*sheet);
     // What if stock had never answered? Events of a log stand ten apart, so a key moves one by one.
     act(&mut *sheet, &["pick:1", "pick:3", "part"]);
-    says(&*sheet, "said", "Deleted the message from b to d.");
+    says(&*sheet, "said", "Deleted the message from event b to event d.");
     act(&mut *sheet, &["let-go", "pick:3"]);
     says(&*sheet, "why", "1 event happened before d, 0 after it, and 2 are concurrent.");
     act(&mut *sheet, &["later"]);
-    says(&*sheet, "said", "Moved d. The causal order is unchanged.");
+    says(&*sheet, "said", "Moved event d. The causal order is unchanged.");
     // Between two neighbours there is room for one more.
     act(&mut *sheet, &["let-go", "pick:0", "after"]);
-    says(&*sheet, "said", "Added e to shop.");
+    says(&*sheet, "said", "Added event e to shop.");
     let ((a, _), (e, _), (d, _)) = (place(&*sheet, 0), place(&*sheet, 4), place(&*sheet, 3));
     assert!(a + 14 < e && e + 14 < d, "{a} {e} {d}");
     act(&mut *sheet, &["send:2"]);
     says(&*sheet, "said", "a already sends a message");
     act(&mut *sheet, &["let-go", "pick:4", "send:2"]);
-    says(&*sheet, "said", "Added a message from e to f.");
+    says(&*sheet, "said", "Added a message from event e to event f.");
     let (x, y) = place(&*sheet, 2);
     act(&mut *sheet, &[&format!("add:2 {} {y}", x + 200)]);
-    says(&*sheet, "said", "Added g to web.");
+    says(&*sheet, "said", "Added event g to web.");
     act(&mut *sheet, &["process"]);
     says(&*sheet, "names", ">P4</text>");
     act(&mut *sheet, &["let-go"]);

@@ -139,12 +139,12 @@ fn of_a_set_that_has_six_elements_deltas_are_shorter_than_states_with_every_seed
             assert!(bytes < as_states, "{kind}, {replicas} replicas, seed {seed}: {bytes}, {as_states}");
             // What S2 sends says nothing of the six.
             let told = notes(&run)[1];
-            assert!(told.starts_with("Phone sends the delta {"), "{kind}, seed {seed}: {told}");
+            assert!(told.starts_with("The phone sends the delta {"), "{kind}, seed {seed}: {told}");
             assert!(!told.contains("milk") && !told.contains("Laptop"), "{kind}, seed {seed}: {told}");
         }
         notes(&guided("bytes", vec![text("type", kind)], 0))[1].to_owned()
     });
-    assert_eq!(whole[0], "Phone sends the delta {soap} (13 bytes). The full state would take 38 bytes.");
+    assert_eq!(whole[0], "The phone sends the delta {soap} (13 bytes). The full state would take 38 bytes.");
 }
 
 #[test]
@@ -301,7 +301,7 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
             "skewed-clock",
             &["12 Old Street 10:00:02.060", "7 New Road (struck out) 10:00:00.", "so it is lost"][..],
         ),
-        ("add-and-remove", &["milk Phone:1", "milk (struck out) Laptop:1", "Last merge", "it survives"]),
+        ("add-and-remove", &["milk Phone:1", "milk (struck out) Laptop:1", "Last merge", "tag survives"]),
         ("duplicates", &["3 likes, Laptop 1, Phone 1, Tablet 1", "duplicate messages had no effect"]),
     ] {
         let scene = guided(scenario, Vec::new(), 7).describe();
@@ -407,4 +407,20 @@ fn what_it_says_and_shows_was_reviewed() {
             &[("type", 7), ("replication", 2), ("context", 0)],
         ],
     );
+}
+
+#[test]
+fn four_replicas_fit_on_a_phone_in_every_guided_run() {
+    for scenario in FIGURE.scenarios() {
+        let options = vec![("replicas".to_owned(), Value::Integer(4))];
+        let mut run = FIGURE.open(&settings(scenario.id, options, 0)).unwrap();
+        while run.is_guided() && run.forward() {
+            let (cursor, mut html) = (run.now().0 * 1_000, Html::new());
+            run.picture(cursor, None, true, &mut html);
+            let view_box = html.as_str().split("viewBox=\"").nth(1).unwrap().split('"').next().unwrap();
+            let height: u32 = view_box.rsplit(' ').next().unwrap().parse().unwrap();
+            assert!(height <= 620, "{} is {height} units high at step {}", scenario.id, run.position());
+            assert_eq!(run.scene_problems(cursor), [""; 0], "{}", scenario.id);
+        }
+    }
 }

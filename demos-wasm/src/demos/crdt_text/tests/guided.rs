@@ -92,6 +92,22 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
 }
 
 #[test]
+fn the_trees_show_the_reading_order_and_who_typed_backward() {
+    let picture = |scenario: &str| {
+        let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
+        let mut shell = Shell::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
+        for _ in 0..400 {
+            shell.handle("next", "");
+        }
+        shell.region("picture").into_string()
+    };
+    let (forward, backward) = (picture("two-words"), picture("from-the-top"));
+    assert!(forward.contains("from left to right gives the text") && !forward.contains("backward"));
+    assert!(backward.contains("Arcs: Ann and Bob typed backward"));
+    assert!(backward.matches(">j<").count() >= 4, "in a box and in the line of text, in both trees");
+}
+
+#[test]
 fn the_trees_fit_whatever_is_typed() {
     let mut run = find_run("crdt-text").unwrap().open(&Settings::default()).unwrap();
     let mut random = Generator::new(1);

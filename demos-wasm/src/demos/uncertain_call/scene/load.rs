@@ -49,9 +49,7 @@ fn queue_card(moment: &Moment<'_, UncertainCall>) -> Card {
     });
     let more = (rest > 0).then(|| Item::new(Text::muted(format!("+{rest}"))).dashed());
     let empty = (head.len() + rest == 0).then(|| Item::new(Text::muted("empty")).dashed());
-    Card::titled("Payment’s queue")
-        .badge("struck out: no longer awaited")
-        .chips(requests.chain(more).chain(empty))
+    Card::titled("Payment’s queue").badge("struck out = timed out").chips(requests.chain(more).chain(empty))
 }
 
 /// Recent facts of one kind per second.

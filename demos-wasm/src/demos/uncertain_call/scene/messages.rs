@@ -14,8 +14,7 @@ const LISTED: usize = 2;
 
 pub(super) fn scene(rules: Rules, moment: &Moment<'_, UncertainCall>) -> Scene {
     let deduplicated = moment.log.facts_of(DEDUPLICATED).next_back().map(|fact| {
-        Text::new(format!("The retry had the known key {}, so it was not applied", fact.text))
-            .tone(Tone::Good)
+        Text::new(format!("Payment recognized key {} and did not charge again", fact.text)).tone(Tone::Good)
     });
     Scene::new()
         .with(sequence(rules, moment))
@@ -34,7 +33,7 @@ fn sequence(rules: Rules, moment: &Moment<'_, UncertainCall>) -> Sequence {
             RETRIED => (format!("timeout: retry{key}"), Tone::Warn),
             FAILED => ("timeout: give up".to_owned(), Tone::Bad),
             CHARGED if rules.ids && was_charged_before(moment, fact) => {
-                ("key forgotten: charges again".to_owned(), Tone::Bad)
+                ("key expired: charges again".to_owned(), Tone::Bad)
             }
             CHARGED => (format!("charges €{PRICE}"), Tone::Neutral),
             DEDUPLICATED => ("known key: no charge".to_owned(), Tone::Good),

@@ -248,7 +248,10 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
         }
         run.seek(run.position() + 1);
         let notes: Vec<&str> = run.records().iter().filter_map(|record| record.note.as_deref()).collect();
-        assert!(notes.contains(&"Phone has read the milk again and adds bread."), "{mechanism}: {notes:?}");
+        assert!(
+            notes.contains(&"The phone has read the milk again and adds bread."),
+            "{mechanism}: {notes:?}"
+        );
         assert!(notes.last().unwrap().ends_with("correctly replaces it."), "{mechanism}: {notes:?}");
         assert_eq!(broken(&run), None, "{mechanism}");
     }

@@ -209,7 +209,8 @@ fn a_client_that_loses_count_loses_a_write_and_that_is_seen() {
     shop.ask(C1, Deed::Add(Item::Bread));
     shop.deliver(None);
     assert_eq!(shop.s1(), "one version: milk");
-    let lost = "S1 discarded C1’s write 2 and kept C1’s write 1, which had not seen it";
+    let lost =
+        "S1 discarded C1’s write 2 and kept C1’s write 1, whose writer had not seen the discarded version";
     assert_eq!(shop.ghost.lost.as_deref(), Some(lost));
 }
 
