@@ -8,6 +8,7 @@ mod coordination;
 mod counterexamples;
 mod every_demo;
 mod every_editor;
+mod hints;
 mod history;
 mod judgements;
 mod late;

@@ -1,0 +1,65 @@
+//! A reader who follows a mission’s hints, using only the controls on the page, completes the mission.
+//!
+//! Each line of `hints/replicas.txt` is `DEMO MISSION: STEP; STEP; …`, and must end with the mission complete. A step is one of:
+//!
+//! * `COMMAND` or `COMMAND=VALUE`: uses a control, which must be on the page and enabled.
+//! * `? TEXT`: the hint must contain the text.
+//! * `until TEXT`: selects “Next event” until the hint or the scene contains the text.
+
+use demos::figure::{Settings, find_run};
+use demos::shell::Shell;
+
+const EVENTS_MAX: usize = 400;
+
+fn page(shell: &Shell, regions: &[&str]) -> String {
+    regions.iter().map(|region| shell.region(region).into_string()).collect()
+}
+
+fn press(shell: &mut Shell, step: &str) -> Result<(), String> {
+    let (command, value) = step.split_once('=').unwrap_or((step, ""));
+    // The page appends the caret's position to the command of a text area.
+    let control = if command.starts_with("type:") { command.rsplit_once(':').unwrap().0 } else { command };
+    let html = page(shell, &["picture", "bench", "tools", "bar"]);
+    let is_enabled = |rest: &str| !rest.split('>').next().unwrap().contains(" disabled");
+    if !html.split(&format!("data-do=\"{control}\"")).skip(1).any(is_enabled) {
+        let controls: Vec<&str> =
+            html.split("data-do=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        return Err(format!("no such control among {}", controls.join(" ")));
+    }
+    shell.handle(command, value);
+    Ok(())
+}
+
+fn take_step(shell: &mut Shell, step: &str) -> Result<(), String> {
+    if let Some(text) = step.strip_prefix("? ") {
+        return page(shell, &["ask", "story"]).contains(text).then_some(()).ok_or("another hint".to_owned());
+    }
+    let Some(text) = step.strip_prefix("until ") else { return press(shell, step) };
+    for _ in 0..EVENTS_MAX {
+        if page(shell, &["story", "picture"]).contains(text) {
+            return Ok(());
+        }
+        shell.handle("next", "");
+    }
+    Err("it never appears".to_owned())
+}
+
+fn follow(line: &str) -> Result<(), String> {
+    let (name, steps) = line.split_once(": ").unwrap();
+    let (demo, mission) = name.split_once(' ').unwrap();
+    let settings = Settings { scenario: Some(mission.to_owned()), ..Settings::default() };
+    let mut shell = Shell::new(find_run(demo).unwrap(), "f", settings, None).unwrap();
+    for step in steps.split("; ").chain(["? Mission complete"]) {
+        take_step(&mut shell, step)
+            .map_err(|why| format!("{name}, at `{step}`: {why}\n{}", page(&shell, &["story"])))?;
+    }
+    Ok(())
+}
+
+#[test]
+fn following_the_hints_completes_each_mission() {
+    let scripts =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/hints/replicas.txt")).unwrap();
+    let failures: Vec<String> = scripts.lines().filter_map(|line| follow(line).err()).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
