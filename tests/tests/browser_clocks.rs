@@ -239,7 +239,7 @@ fn events_and_messages_are_drawn_moved_and_taken_back_by_mouse_and_by_finger() {
             let before = clocks.drawn().await;
             // a → c, from one event that is there to another.
             browser.drag(&dot(0), &dot(2), by_finger).await;
-            clocks.until_says("said", "Added a message from a to c.").await;
+            clocks.until_says("said", "Added a message from event a to event c.").await;
             assert!(clocks.link().await.ends_with("M0-2M3-4"), "{}", clocks.link().await);
             clocks.tap(0).await;
             clocks.tap(3).await;
@@ -251,12 +251,12 @@ fn events_and_messages_are_drawn_moved_and_taken_back_by_mouse_and_by_finger() {
             // Along its own line: to where the cut goes through it.
             clocks.click("cut").await;
             browser.drag(&dot(0), &handle(0), by_finger).await;
-            clocks.until_says("said", "Moved a to ").await;
+            clocks.until_says("said", "Moved event a to ").await;
             browser.expect_no_complaint("drawing").await;
         }
         let clocks = Clocks::open(&browser, &page(&server)).await;
         browser.click(&format!("{FIGURE} .band[data-do=\"add:2\"]")).await;
-        clocks.until_says("said", "Added f to P3 at ").await;
+        clocks.until_says("said", "Added event f to P3 at ").await;
     });
 }
 
@@ -268,7 +268,7 @@ fn two_events_are_chosen_compared_and_joined_by_keyboard_alone() {
         browser.script(&format!("document.querySelector('{FIGURE} [data-focus]').focus()")).await;
         assert!(clocks.focused().await.starts_with("event a on P1"), "{}", clocks.focused().await);
         browser.press(&Key::Enter.to_string()).await;
-        clocks.until_says("why", "Select a second event to compare them.").await;
+        clocks.until_says("why", "Select a second event to compare it with this one.").await;
         browser.press(&Key::Down.to_string()).await;
         browser.press(&Key::Right.to_string()).await;
         assert!(clocks.focused().await.starts_with("event c on P2"), "{}", clocks.focused().await);
@@ -277,12 +277,15 @@ fn two_events_are_chosen_compared_and_joined_by_keyboard_alone() {
             .until_says("why", "a ∥ c: a has seen 1 event on P1, but c has seen none; c has seen 2 events on P2, but a has seen none.")
             .await;
         browser.press("m").await;
-        clocks.until_says("said", "Added a message from a to c.").await;
+        clocks.until_says("said", "Added a message from event a to event c.").await;
+        // A triangle in front of the status line would look like a disclosure control.
+        let status = format!("document.querySelector('{FIGURE} .demo-now')");
+        browser.until(&format!("getComputedStyle({status}, '::before').content === 'none'")).await;
         clocks.until_says("why", "a → c: c receives a message from a.").await;
         browser.press(".").await;
-        clocks.until_says("said", "Moved c to 210 ms.").await;
+        clocks.until_says("said", "Moved event c to 210 ms.").await;
         browser.press(&Key::Delete.to_string()).await;
-        clocks.until_says("said", "Deleted c and its message.").await;
+        clocks.until_says("said", "Deleted event c and its message.").await;
         for _ in 0..3 {
             clocks.click("undo").await;
         }
@@ -301,7 +304,7 @@ fn a_shared_link_restores_the_same_document_byte_for_byte() {
         clocks.click("process").await;
         clocks.click("grow:3").await;
         browser.drag(&dot(0), &dot(2), false).await;
-        clocks.until_says("said", "Added a message from a to c.").await;
+        clocks.until_says("said", "Added a message from event a to event c.").await;
         clocks.unfold("physical").await;
         clocks.paste("\"offset:1\"", "-150").await;
         clocks.until_says("said", "The clock of P2 starts 150 ms behind.").await;
@@ -331,7 +334,10 @@ fn a_cut_is_moved_by_mouse_by_finger_and_by_keyboard_and_judged() {
             assert_eq!(clocks.count(".offender").await, 0, "that is the question");
             clocks.click("choose:1").await;
             clocks
-                .until_says("why", "✗ Inconsistent cut: c receives a message that b has not sent yet")
+                .until_says(
+                    "why",
+                    "✗ Inconsistent cut: event c receives a message that event b has not sent yet",
+                )
                 .await;
             assert_eq!((clocks.count(".offender").await, clocks.count(".underway").await), (1, 1));
             // To the right, past b.
