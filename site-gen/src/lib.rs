@@ -21,4 +21,5 @@ pub use base::progress::{Progress, Silent};
 pub use lints::ModuleTime;
 pub use pipeline::demo_list::{DemoList, list_demos};
 pub use pipeline::renew::{Renewal, renew};
+pub use pipeline::template_copy::{copy_template, template_names};
 pub use pipeline::{BuildReport, Builder, Generated, Made, build, generate};

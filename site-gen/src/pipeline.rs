@@ -7,6 +7,7 @@ pub(crate) mod discover;
 pub(crate) mod renew;
 mod report;
 mod stages;
+pub(crate) mod template_copy;
 
 pub use builder::{Builder, generate};
 pub use report::{BuildReport, Generated, Made};

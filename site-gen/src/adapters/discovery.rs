@@ -169,7 +169,7 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Project {
 /// Combines the configurations of two tools, as in a project that is being migrated. The conventions are those of `first`;
 /// `second` adds its settings, including everything that it hides.
 fn merge(mut first: Project, second: Project) -> Project {
-    let Project { layout, metadata, dialect, includes, navigation, redirects, .. } = second;
+    let Project { layout, metadata, branding, dialect, includes, navigation, redirects, .. } = second;
     first.layout.mounts.extend(layout.mounts);
     first.layout.statics.extend(layout.statics);
     first.layout.exclusions.extend(layout.exclusions);
@@ -177,6 +177,7 @@ fn merge(mut first: Project, second: Project) -> Project {
     first.metadata.title = first.metadata.title.or(metadata.title);
     first.metadata.language = first.metadata.language.or(metadata.language);
     first.metadata.locales.extend(metadata.locales);
+    first.branding.fill_from(branding, |_| false);
     first.dialect.marks = std::array::from_fn(|mark| first.dialect.marks[mark] || dialect.marks[mark]);
     first.dialect.brackets = first.dialect.brackets.or(dialect.brackets);
     first.dialect.has_formulas |= dialect.has_formulas;

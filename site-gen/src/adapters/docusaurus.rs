@@ -1,5 +1,7 @@
 //! Docusaurus: `docusaurus.config.js` and `sidebars.js`, at the root or in `website/`.
 
+mod branding;
+
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -58,6 +60,7 @@ impl Adapter for Docusaurus {
         diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
+        project.branding = branding::read(site, &scripts);
         project.dialect.has_components = true;
         project.layout.exclusions = exclusions(&scripts, diagnostics);
         project.pages.underscore_partials = true;

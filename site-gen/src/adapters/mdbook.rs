@@ -1,13 +1,15 @@
 //! mdBook: `book.toml`. Its navigation, `SUMMARY.md`, is a page of the content and is read in any project.
 
+use super::shared::branding::Collector;
 use super::shared::files::{Folder, Located};
-use super::shared::settings::Settings;
+use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
 use crate::base::url::is_address;
 use crate::markdown::{Brackets, Syntax};
+use crate::site::branding::Branding;
 use crate::site::project::{Project, Redirect, UrlForm};
 
 const FILES: &[&str] = &["book.toml"];
@@ -48,8 +50,19 @@ impl Adapter for MdBook {
         // Books are often published next to each other, and link to each other with `../`.
         project.links.stops_at_root = false;
         project.redirects = redirects(&settings);
+        project.branding = branding(&site.folder, &settings);
         Some(project)
     }
+}
+
+fn branding(folder: &Folder<'_>, settings: &Settings) -> Branding {
+    let theme = settings.text(&["output.html.theme"]).unwrap_or_else(|| "theme".to_owned());
+    let mut found = Collector::of(settings);
+    found.favicon(None, &["favicon.svg", "favicon.png"], &[folder.join(&theme)]);
+    found.repository(settings.text(&["output.html.git-repository-url"]).as_deref());
+    found.styles(strings(settings.get("output.html.additional-css")), &[folder.join("")]);
+    found.scripts(strings(settings.get("output.html.additional-js")));
+    found.branding
 }
 
 /// Reads `output.html.redirect`. A relative target is relative to the old URL.

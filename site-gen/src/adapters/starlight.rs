@@ -1,5 +1,7 @@
 //! Starlight: `astro.config.mjs`.
 
+mod branding;
+
 use super::shared::files::{Folder, Located};
 use super::shared::folders::{file_routes, scripted_front_page};
 use super::shared::scripts::Scripts;
@@ -35,6 +37,7 @@ impl Adapter for Starlight {
         diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("starlight", &mut project);
+        project.branding = branding::read(site, &scripts);
         project.pages.underscore_partials = true;
         project.navigation.sidebar = sidebar(&scripts);
         project.navigation.groups_named_by_folder = true;

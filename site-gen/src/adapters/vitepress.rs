@@ -1,5 +1,7 @@
 //! VitePress: the scripts in `.vitepress/`.
 
+mod branding;
+
 use std::path::{Path, PathBuf};
 
 use walkdir::WalkDir;
@@ -41,10 +43,12 @@ impl Adapter for VitePress {
     }
 
     fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
-        let scripts = read(&site.folder, &own_folder(site)?);
+        let own = own_folder(site)?;
+        let scripts = read(&site.folder, &own);
         diagnostics.extend(scripts.errors());
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("", &mut project);
+        project.branding = branding::read(site, &own, &scripts);
         project.dialect.has_macros = true;
         project.dialect.has_components = true;
 

@@ -1,6 +1,9 @@
 //! Building blocks that know nothing about Markdown or sites. Every other layer may import them.
 
+pub(crate) mod allow_list;
 pub(crate) mod catalog;
+pub(crate) mod color;
+pub(crate) mod css;
 pub(crate) mod diagnostic;
 pub(crate) mod disk_cache;
 pub(crate) mod error;

@@ -25,6 +25,7 @@ macro_rules! rules {
 }
 
 rules! {
+    BlockedResource = "blocked-resource",
     Config = "config",
     Crash = "crash",
     DeadAnchor = "dead-anchor",
@@ -36,6 +37,7 @@ rules! {
     Encoding = "encoding",
     ExternalImage = "external-image",
     FrontMatter = "front-matter",
+    IgnoredSetting = "ignored-setting",
     ImageAlternative = "image-alternative",
     LongLine = "long-line",
     Math = "math",

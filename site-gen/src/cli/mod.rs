@@ -4,6 +4,7 @@ mod demo_list;
 mod init;
 mod new;
 mod progress_line;
+mod template;
 mod workflow;
 
 use std::io::{IsTerminal, Write};
@@ -77,6 +78,17 @@ enum Command {
     Renew {
         #[command(flatten)]
         source: SourceArguments,
+    },
+    /// Copy a built-in template into the site for editing, or list the templates
+    Template {
+        /// Template to copy, such as `head.html`; an existing file is not overwritten
+        name: Option<String>,
+        /// Configuration file of the site [default: site.toml, if it exists]
+        #[arg(long, value_name = "FILE")]
+        config: Option<PathBuf>,
+        /// Theme folder to copy into [default: the folder of the configuration file]
+        #[arg(long, value_name = "DIR")]
+        theme: Option<PathBuf>,
     },
     /// List the available demos with their options and scenarios
     Demos {
@@ -174,6 +186,12 @@ pub(crate) fn run() -> ExitCode {
             listed(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
         }
         Command::Completions { shell } => print_completions(shell),
+        Command::Template { name, config, theme } => {
+            let options = SourceArguments { config, theme, ..SourceArguments::default() }.options();
+            template::run(name.as_deref(), &options)
+                .and_then(|text| printed(&text))
+                .map(|()| ExitCode::SUCCESS)
+        }
     };
     outcome.unwrap_or_else(|error| {
         eprintln!("error: {error}");

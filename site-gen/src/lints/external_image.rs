@@ -5,6 +5,7 @@ use std::cell::LazyCell;
 use foldhash::HashMap;
 
 use crate::Diagnostic;
+use crate::base::allow_list::{AllowList, Resource};
 use crate::markdown::{Document, Piece, Value};
 use crate::site::{Site, Target};
 
@@ -35,21 +36,27 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         let roles = LazyCell::new(|| roles(document));
         for (number, (link, target)) in document.links.iter().zip(&page.targets).enumerate() {
             let Target::Blocked(_) = target else { continue };
-            // A badge shows its words, and a copy of it would go stale: there is nothing to do.
+            let blocked = AllowList::default().blocked(Resource::Images, &link.destination, false);
+            // A badge shows its text instead, and a copy of it would go stale, so this is only a note.
             let address = link.destination.to_lowercase().replace('_', "-");
             if BADGES.iter().any(|sign| address.contains(sign)) {
+                found.extend(blocked.map(|blocked| {
+                    let problem = document.warning("blocked-resource", link.span.clone(), blocked.message());
+                    problem.one_of(blocked.cause()).note()
+                }));
                 continue;
             }
             let message = match roles.get(&number) {
                 Some(Role::Source) => {
-                    format!("`{}` is omitted because it is hosted on another site", link.destination)
+                    format!("`{}` is omitted because its host is not in `allow.images`", link.destination)
                 }
                 _ => format!(
-                    "image `{}` is hosted on another site, so it is shown as a link",
+                    "image `{}` is hosted on another site that is not in `allow.images`, so it is shown as a link",
                     link.destination
                 ),
             };
-            let hint = "copy it into the content folder; pages do not load resources from other sites";
+            let remedy = blocked.map(|blocked| format!(", or {}", blocked.remedy())).unwrap_or_default();
+            let hint = format!("copy it into the content folder{remedy}");
             let problem = document.warning("external-image", link.span.clone(), message).hint(hint);
             found.push(match roles.get(&number) {
                 Some(Role::Small) => problem.one_of("external icons and linked images").note(),

@@ -1,6 +1,7 @@
 //! One rule a file: `Site → Diagnostics`. Rules that only need one text are checked by the parser.
 
 mod allow_comments;
+pub(crate) mod blocked_resource;
 mod dead_anchor;
 mod dead_link;
 mod external_image;

@@ -21,8 +21,14 @@ const ADVICE: [RuleId; 5] = [
     RuleId::UnknownLanguage,
 ];
 
-/// Rules whose notes are caused by a change in the generator, not in the site. They never become warnings by default.
-const UPGRADE_NOTES: [RuleId; 3] = [RuleId::LongLine, RuleId::PromisedTime, RuleId::SavedRun];
+/// Rules whose notes can be caused by a change in the generator, not in the site. They never become warnings by default.
+const UPGRADE_NOTES: [RuleId; 5] = [
+    RuleId::BlockedResource,
+    RuleId::IgnoredSetting,
+    RuleId::LongLine,
+    RuleId::PromisedTime,
+    RuleId::SavedRun,
+];
 
 /// The diagnostics of a build, by what their file names are relative to.
 #[derive(Debug, Default)]

@@ -11,7 +11,8 @@ use super::html::{self, Tag, Token, Verdict};
 use super::image_layout::ImageLayout;
 use super::mapped_text::Stretched;
 use super::prepare::{self, Marker};
-use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, foreign};
+use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, foreign};
+use crate::base::allow_list::Resource;
 
 /// What a box of another dialect is called among open elements.
 const BOX: &str = "\u{1}";
@@ -247,6 +248,7 @@ impl Walker<'_> {
             self.body.summaries.push(span.clone());
         }
         if self.options.trust_raw_html && html::verdict(&tag.name) != Verdict::Text {
+            self.check_trusted(tag, &span);
             return self.piece(Piece::Html(tag.source.to_owned()));
         }
         match html::verdict(&tag.name) {
@@ -299,13 +301,17 @@ impl Walker<'_> {
         let address =
             tag.attribute("src").filter(|address| tag.name == "iframe" && address.starts_with("https://"));
         match address {
+            _ if self.embed_frame(tag, &span) => {}
             Some(address) => self.link_to(address, tag.attribute("title"), &span),
             // It only imports components, and those are told where they stand.
             None if tag.name == "script" && tag.attribute("setup").is_some() => {}
             None if html::is_document_structure(&tag.name) => {}
             None => {
                 let message = format!("`<{}>` is not allowed and was removed", tag.name);
-                let problem = refusal(span.clone(), &message, html::diagnostic_group(&tag.name));
+                let problem = embeds::with_remedy(
+                    refusal(span.clone(), &message, html::diagnostic_group(&tag.name)),
+                    tag,
+                );
                 let has_other_way = self.written(&(0..span.start)).trim_end().ends_with("</noscript>");
                 // A script there only serves components, which are told where they stand.
                 let is_look = html::is_presentation(tag)
@@ -438,6 +444,9 @@ impl Walker<'_> {
         let Some(address) = address.filter(|at| at.contains("//") && html::is_harmless_address(at)) else {
             return false;
         };
+        if self.allowed_url(Resource::Media, address, span).is_some() {
+            return false;
+        }
         self.link_to(address, tag.attribute("title"), span);
         self.html.swallowing = held.map(|_| tag.name.clone());
         true
@@ -469,7 +478,9 @@ impl Walker<'_> {
         let mut attributes = Vec::new();
         for (name, value) in html::allowed_attributes(tag).0 {
             let value = match name {
-                "src" | "poster" => Value::Files(vec![(self.link(&value, "", true, span), String::new())]),
+                "src" if let Some(source) = self.media_source(&value, span) => source,
+                "src" => continue,
+                "poster" => Value::Files(vec![(self.link(&value, "", true, span), String::new())]),
                 "srcset" => {
                     let files = value.split(',').map(|candidate| {
                         let (address, size) =

@@ -54,6 +54,7 @@ impl Record {
         for (name, bytes) in &inputs.context.theme.statics {
             parts.add(name).add(bytes);
         }
+        parts.add(format!("{:?}", inputs.context.dates));
         parts.add(inputs.context.demos.catalog.key()).add("pages");
         let pages = parallel::map(&inputs.tree.pages, |(path, text)| key(&[path.as_str(), text]));
         parts.add(pages.concat());

@@ -17,7 +17,7 @@ use crate::markdown::{Document, Included, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::source::{SourceTree, Theme};
-use crate::site::{self, Site, active_content, history};
+use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
 
 /// What every stage passes on to the next.
@@ -27,6 +27,8 @@ pub(super) struct Context {
     pub(super) theme: Theme,
     pub(super) demos: SiteDemos,
     pub(super) problems: Problems,
+    /// The date of each page's last commit, until the site takes them.
+    pub(super) dates: last_updated::Dates,
     /// The text of each page that has an `allow` comment.
     allowing: BTreeMap<SourcePath, String>,
 }
@@ -49,8 +51,9 @@ pub(super) fn load(
     let at_root =
         (folders.templates.clone().unwrap_or_default(), folders.statics.clone().unwrap_or_default());
     let own = folders.theme.as_ref().map(|folder| (folder.join("templates"), folder.join("static")));
-    let mut theme = Theme::read_all(&Vec::from_iter([at_root].into_iter().chain(own)))?;
-    let mut tree = SourceTree::default();
+    let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
+    let mut theme = Theme::read_all(&theme_folders)?;
+    let (mut tree, mut dates) = (SourceTree::default(), last_updated::Dates::new());
     if is_incomplete {
         // No page is read, and `[rules]` cannot turn these errors into warnings.
         config = Config::default();
@@ -61,11 +64,14 @@ pub(super) fn load(
         tree.include(&folders.content, options.root(), &config);
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
+        diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
+        diagnostics.extend(lints::blocked_resource::check(&theme, &config, &theme_folders));
+        dates = last_updated::dates(tree.pages.keys(), &folders.content, &config, &mut diagnostics);
     }
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
     let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
     let allowing = lints::silencing(&tree.pages);
-    Ok(Inputs { context: Context { config, folders, theme, demos, problems, allowing }, tree })
+    Ok(Inputs { context: Context { config, folders, theme, demos, problems, dates, allowing }, tree })
 }
 
 /// The pages as documents.
@@ -109,7 +115,7 @@ pub(super) struct Linked {
 /// Decides which documents and files are published, places them, and resolves their links.
 pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress: &dyn Progress) -> Linked {
     progress.stage("resolving links");
-    let Context { config, folders, mut problems, .. } = context;
+    let Context { config, folders, mut problems, dates, .. } = context;
     let mut omitted = if config.trust_raw_html {
         Vec::new()
     } else {
@@ -125,6 +131,8 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
 
     let (mut site, assembly) = Site::new(documents, tree.files, &config);
+    site.dates = dates;
+    problems.elsewhere.append(&mut site.menus.problems);
     if folders.is_whole_project {
         site.keep_linked_files();
         policy::retain_linked(&mut omitted, &site);
@@ -138,7 +146,10 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     problems.add_assembly(assembly, &site, &config);
     problems.content.extend(non_pages);
     problems.elsewhere.extend(unread_sidebar.into_iter().chain(site.missing_entries(&config.contents)));
-    Linked { context: Context { config, folders, problems, ..context }, site }
+    Linked {
+        context: Context { config, folders, problems, dates: last_updated::Dates::new(), ..context },
+        site,
+    }
 }
 
 /// A site that is ready to be rendered.

@@ -20,6 +20,24 @@ pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrl
     assets.urls
 }
 
+/// The logical name of the style sheet of the 404 page. Only sites with extra style sheets have it.
+pub(super) const NOT_FOUND_SHEET: &str = "_404.css";
+
+/// Adds [`NOT_FOUND_SHEET`], which imports `style.css` and then `extra`: logical names, or URLs on other hosts.
+pub(super) fn add_not_found_sheet(extra: &[String], urls: &mut AssetUrls, output: &mut Output) {
+    if extra.is_empty() {
+        return;
+    }
+    let imports = ["style.css"].into_iter().chain(extra.iter().map(String::as_str)).map(|name| {
+        let url = urls.get(name).map_or_else(|| name.to_owned(), |url| relative_url("assets/", url));
+        format!("@import \"{}\";", url.replace('\\', "%5C").replace('"', "%22"))
+    });
+    let sheet: String = imports.collect();
+    let url = hashed_name(NOT_FOUND_SHEET, sheet.as_bytes());
+    output.files.insert(url.clone(), sheet.into());
+    urls.insert(NOT_FOUND_SHEET.to_owned(), url);
+}
+
 struct Assets<'a> {
     statics: &'a BTreeMap<String, Vec<u8>>,
     urls: AssetUrls,

@@ -41,12 +41,12 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
         all.add(key);
     }
     let key = all.add(&list).key();
-    if is_free("llms-full.txt") && !destination.reuse("llms-full.txt", key) {
+    if config.markdown_copies && is_free("llms-full.txt") && !destination.reuse("llms-full.txt", key) {
         let texts =
             copies.iter().flat_map(|copy| [format!("\n---\n\nSource: {}\n\n", copy.address), copy.text()]);
         destination.put_parts("llms-full.txt", key, &mut std::iter::once(head).chain(texts));
     }
-    parallel::map(copies.iter().filter(|copy| is_free(&copy.url)), |copy| {
+    parallel::map(copies.iter().filter(|copy| config.markdown_copies && is_free(&copy.url)), |copy| {
         if !destination.reuse(&copy.url, copy.key()) {
             destination.put(&copy.url, copy.key(), copy.text().into());
         }
@@ -69,7 +69,9 @@ struct PageCopy<'a> {
 impl<'a> PageCopy<'a> {
     fn of(site: &Site, config: &Config, page: &'a Page) -> Option<Self> {
         let (document, url) = (page.document.as_deref()?, url(page));
-        let address = site_files::published(config, &url).unwrap_or_else(|| relative_url("llms.txt", &url));
+        let listed = if config.markdown_copies { &url } else { &page.url };
+        let address =
+            site_files::published(config, listed).unwrap_or_else(|| relative_url("llms.txt", listed));
         Some(Self {
             title: &page.title,
             document,

@@ -33,6 +33,7 @@ use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
 use crate::demos::{Bundle, LiveDemos};
+use crate::site::branding::GENERATED_SHEET;
 use crate::site::cache::Cache;
 use crate::site::config::Config;
 use crate::site::source::Theme;
@@ -66,6 +67,7 @@ pub(crate) fn render(
     let bundle = live.map(|live| &live.bundle);
     let mut output = Output::default();
     let mut assets = assets::add(&theme.statics, &mut output);
+    assets::add_not_found_sheet(&config.brand_assets.styles, &mut assets, &mut output);
     add_words(site, theme, &mut output, &mut assets);
     assets.insert("search/index.js".to_owned(), search::INDEX.to_owned());
     for (name, bytes) in bundle.into_iter().flat_map(|bundle| &bundle.files) {
@@ -247,6 +249,7 @@ fn surroundings(
     let mut parts = Parts::default();
     let bundle = bundle.map(|bundle| (&bundle.loader, &bundle.families));
     parts.add(format!("{config:?}{assets:?}{bundle:?}{:?}{:?}", site.homes, theme.words));
+    parts.add(page::menu_destinations(site));
     for (name, text) in &theme.templates {
         parts.add(name).add(text);
     }
@@ -263,8 +266,9 @@ pub struct Mistakes {
 }
 
 fn tokens_of(theme: &Theme) -> Tokens {
-    let style = theme.statics.get("style.css").and_then(|css| std::str::from_utf8(css).ok());
-    Tokens::read(style.unwrap_or_default())
+    // The first declaration of a token counts.
+    let sheets = [GENERATED_SHEET, "style.css"].into_iter().filter_map(|name| theme.statics.get(name));
+    Tokens::read(&sheets.filter_map(|css| std::str::from_utf8(css).ok()).collect::<String>())
 }
 
 /// Each page's card: its file and its bytes. None at all where nobody said where the site will be published, because a

@@ -1,5 +1,6 @@
 //! The variables that templates receive, as listed in `templates/README.md`.
 
+mod brand;
 mod listing;
 mod playground;
 mod whole_track;
@@ -10,7 +11,8 @@ use foldhash::HashSet;
 use serde::Serialize;
 use tera::{Context, Value};
 
-use super::assets::AssetUrls;
+pub(super) use self::brand::menu_destinations;
+use super::assets::{AssetUrls, NOT_FOUND_SHEET};
 use super::body::Sheet;
 use super::navigation::Navigation;
 use super::outline;
@@ -104,6 +106,7 @@ impl Shared<'_> {
         parts.add(surroundings).add(nav).add(format!("{card:?}{:?}", self.whole_url(page)));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
+        parts.add(site.last_updated(page).unwrap_or_default());
         parts.add(self.written_listing(page).unwrap_or_default());
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
@@ -192,11 +195,14 @@ impl Shared<'_> {
         });
         context.insert("own_title", own.as_ref().map_or("", |page| page.title.as_str()));
         context.insert_value("own_text", Value::safe_string(text.unwrap_or_default().trim()));
-        if base.is_some() {
-            let urls: BTreeMap<_, _> =
-                self.assets.iter().map(|(name, url)| (name, format!("{root}{url}"))).collect();
-            context.insert("asset", &urls);
-        }
+        let mut urls: BTreeMap<_, _> = self
+            .assets
+            .iter()
+            .map(|(name, url)| (name.as_str(), format!("{root}{}", relative_url("", url))))
+            .collect();
+        // This page's script loads a single style sheet, so that one has to import the branding too.
+        urls.extend(urls.get(NOT_FOUND_SHEET).cloned().map(|url| ("style.css", url)));
+        context.insert("asset", &urls);
         context
     }
 
@@ -266,10 +272,11 @@ impl Shared<'_> {
                 ("base_url", config.base_url.as_deref().map_or_else(Value::none, Value::from)),
                 ("footer", Value::from(config.footer.as_str())),
                 ("has_modules", Value::from(self.has_modules)),
-                ("csp", Value::from(policy)),
+                ("csp", Value::from(config.allow.widen(policy))),
             ]),
         );
         context.insert("root", root);
+        context.insert("brand", &self.brand(url, root, language));
         let urls: BTreeMap<_, _> =
             self.assets.iter().map(|(name, to)| (name, relative_url(url, to))).collect();
         context.insert("asset", &urls);
@@ -359,8 +366,10 @@ impl Shared<'_> {
             (
                 "markdown",
                 document
+                    .filter(|_| self.config.markdown_copies)
                     .map_or_else(Value::none, |_| Value::from(relative_url(&page.url, &markdown::url(page)))),
             ),
+            ("last_updated", self.site.last_updated(page).map_or_else(Value::none, Value::from)),
             ("edit_url", edit_url.map_or_else(Value::none, |base| Value::from(format!("{base}{source}")))),
             ("metadata", Value::from(self.metadata(page, str::to_owned))),
             ("has_demo", Value::from(has_demo(page))),

@@ -63,8 +63,11 @@ fn sitemap(site: &Site, config: &Config) -> String {
     let mut xml = String::from(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n",
     );
-    for url in site.pages.iter().filter(|page| !page.is_borrowed).filter_map(|page| canonical(config, page)) {
-        xml.push_str(&format!("<url><loc>{}</loc></url>\n", escaped(&url).replace('\'', "&apos;")));
+    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+        let Some(url) = canonical(config, page) else { continue };
+        let date =
+            site.last_updated(page).map(|date| format!("<lastmod>{date}</lastmod>")).unwrap_or_default();
+        xml.push_str(&format!("<url><loc>{}</loc>{date}</url>\n", escaped(&url).replace('\'', "&apos;")));
     }
     xml + "</urlset>\n"
 }

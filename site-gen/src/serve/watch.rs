@@ -16,6 +16,7 @@ use crate::base::path::{SourcePath, linked_path};
 use crate::demos::packs::CrateSources;
 use crate::markdown::includes;
 use crate::pipeline::discover::discover_leniently;
+use crate::site::branding;
 use crate::site::project::Project;
 use crate::site::source::{WELL_KNOWN, include_candidates};
 use crate::{BuildOptions, Error};
@@ -28,6 +29,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 /// Watches as long as it lives.
 pub(super) struct Watcher {
     system: RecommendedWatcher,
+    options: BuildOptions,
     sources: Sources,
     watched: Vec<String>,
 }
@@ -59,6 +61,27 @@ impl Watcher {
         }
         for path in changed {
             self.follow_outside(path);
+        }
+        if changed.iter().any(|path| !SourcePath::new(path.to_string_lossy()).is_markdown()) {
+            self.follow_branding();
+        }
+    }
+
+    /// Follows the logo and the other files that the configuration names. They and their folders need not exist yet.
+    fn follow_branding(&mut self) {
+        let found = discover_leniently(&self.options);
+        for file in branding::watched_files(&found.config, self.options.root(), &found.folders.content) {
+            let file = std::path::absolute(&file).unwrap_or(file);
+            let nearest =
+                file.ancestors().find_map(|it| Some((it.parent()?.canonicalize().ok()?, it.file_name()?)));
+            let Some((folder, name)) = nearest else { continue };
+            if let Ok(mut outside) = self.sources.outside.lock() {
+                outside.insert(folder.join(name));
+            }
+            if !self.sources.folders.iter().any(|watched| folder.starts_with(watched)) {
+                // If this fails, the file is still read with the next save of a page.
+                let _ = self.system.watch(&folder, RecursiveMode::NonRecursive);
+            }
         }
     }
 
@@ -116,7 +139,8 @@ pub(super) fn start(options: &BuildOptions, sender: Sender<Event>) -> Result<Wat
         system.watch(parent, RecursiveMode::NonRecursive).map_err(cannot)?;
     }
     let content = sources.content.clone();
-    let mut watcher = Watcher { system, sources, watched };
+    let mut watcher = Watcher { system, options: options.clone(), sources, watched };
+    watcher.follow_branding();
     watcher.follow_outside(&content);
     Ok(watcher)
 }

@@ -19,15 +19,8 @@ const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "ap
 /// Takes the files away that could run script, and says so. Hugo's pages in HTML are left out anyway, as what they are.
 pub(crate) fn without_script(tree: &mut SourceTree, project: &Project) -> Vec<Diagnostic> {
     let active = tree.files.extract_if(.., |path, bytes| {
-        // Some hosts go by any of a name's endings, and without one a browser guesses.
-        let mut endings = path.name().split('.').skip(1);
-        let is_guessed = !path.name().contains('.') && bytes.trim_ascii_start().starts_with(b"<");
-        (is_guessed
-            || is_xml(bytes)
-            || endings.any(|ending| ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(ending)))
-                && !is_packed(path.name()))
+        could_run_script(path.name(), bytes)
             && !(project.pages.html_pages && is_html_page(path.as_str(), bytes))
-            && runs_script(bytes)
     });
     let reported = active.map(|(path, _)| {
         let message = "this file is not published because it could run scripts on the site's origin";
@@ -35,6 +28,16 @@ pub(crate) fn without_script(tree: &mut SourceTree, project: &Project) -> Vec<Di
         diagnostic.hint("to publish it, set `trust_raw_html = true` in `site.toml`")
     });
     reported.collect()
+}
+
+/// Whether a file with this name could run a script when a reader opens its URL.
+pub(super) fn could_run_script(name: &str, bytes: &[u8]) -> bool {
+    // Some hosts use any of a name's extensions, and without one a browser guesses.
+    let mut extensions = name.split('.').skip(1);
+    let is_guessed = !name.contains('.') && bytes.trim_ascii_start().starts_with(b"<");
+    let is_active =
+        extensions.any(|extension| ACTIVE.iter().any(|active| active.eq_ignore_ascii_case(extension)));
+    (is_guessed || is_xml(bytes) || is_active && !is_packed(name)) && runs_script(bytes)
 }
 
 /// Whether the last ending says that a file is no text, as in `a.svg.png`.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::branding::Menus;
 use super::config::Config;
 use super::navigation::take_contents;
 use super::{
@@ -101,12 +102,15 @@ impl Site {
         let targets: Vec<Vec<Target>> =
             parallel::map(&self.pages, |page| links::targets(self, page, config, &named));
         let moved = links::moved(self, config, &named);
+        let menus = Menus::resolve(self, config, &named);
         let lost = self.not_found.as_ref().map(|page| links::targets(self, page, config, &named));
         let mut listed = self.listed.clone();
         for (page, id) in listed.values_mut().flatten().filter_map(|entry| entry.section.as_mut()) {
             *id = named.anchor(self, *page, id).map(|anchor| anchor.id).unwrap_or_default();
         }
         self.listed = listed;
+        self.in_navigation.extend(menus.pages());
+        self.menus = menus;
         self.set_not_found_targets(lost.unwrap_or_default());
         for (page, targets) in self.pages.iter_mut().zip(targets) {
             page.targets = targets;

@@ -1,13 +1,17 @@
 //! `site.toml`. An unknown key or a wrong value is a diagnostic with its line.
 
+mod branding;
+
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
 use super::Contents;
+use super::branding::{BrandAssets, Branding, Source};
 use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
+use crate::base::allow_list::AllowList;
 use crate::base::diagnostic::alternatives;
 use crate::base::rules::RULES;
 use crate::base::typography::Typography;
@@ -42,6 +46,16 @@ pub struct Config {
     pub(crate) emit_demos: EmitDemos,
     /// The enabled demo packs, by name.
     pub(crate) packs: Vec<PackConfig>,
+    /// The logo, the accent color, the links and the extra files.
+    pub(crate) branding: Branding,
+    /// The branding keys that `site.toml` sets, and where.
+    pub(crate) branding_keys: BTreeMap<&'static str, Source>,
+    /// The branding's files, once they have been read. This is not a key.
+    pub(crate) brand_assets: BrandAssets,
+    /// The other hosts that pages may load from.
+    pub(crate) allow: AllowList,
+    /// Whether each page is also published as Markdown, and all of them in `llms-full.txt`.
+    pub(crate) markdown_copies: bool,
     /// Whether raw HTML may run script and set styles.
     pub trust_raw_html: bool,
     /// Whether quotes, dashes and ellipses are set as printers set them.
@@ -90,6 +104,11 @@ impl Default for Config {
             playground: false,
             emit_demos: EmitDemos::All,
             packs: Vec::new(),
+            branding: Branding::default(),
+            branding_keys: BTreeMap::new(),
+            brand_assets: BrandAssets::default(),
+            allow: AllowList::default(),
+            markdown_copies: true,
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
@@ -113,12 +132,23 @@ const KEYS: &[&str] = &[
     "base_url",
     "footer",
     "edit_url",
+    "logo",
+    "favicon",
+    "accent",
+    "repo_url",
+    "links",
+    "footer_links",
+    "extra_css",
+    "extra_js",
+    "last_updated",
+    "markdown_copies",
     "one_page",
     "playground",
     "emit_demos",
     "packs",
     "trust_raw_html",
     "typography",
+    "allow",
     "external",
     "rules",
 ];
@@ -142,7 +172,9 @@ impl Config {
     }
 
     /// Adds the project's own settings where `site.toml` has none, and the options of the build.
-    pub(crate) fn with_project(self, project: Project, options: &BuildOptions) -> Self {
+    pub(crate) fn with_project(mut self, mut project: Project, options: &BuildOptions) -> Self {
+        self.branding
+            .fill_from(std::mem::take(&mut project.branding), |key| self.branding_keys.contains_key(key));
         let language = project.metadata.language.clone().filter(|_| !self.has_language);
         Self {
             title: if self.title.is_empty() {
@@ -150,6 +182,7 @@ impl Config {
             } else {
                 self.title
             },
+            footer: self.branding.footer.take().filter(|_| self.footer.is_empty()).unwrap_or(self.footer),
             wants_advice: !project.is_foreign(),
             has_language: self.has_language || language.is_some(),
             language: language.unwrap_or(self.language),
@@ -196,6 +229,7 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn entry(&mut self, config: &mut Config, key: &str, place: Range<usize>, value: &Value<'_>) {
+        self.claim(config, key, place.clone());
         match key {
             "title" => self.text_into(&mut config.title, key, value),
             "content" => config.content = self.folder(key, value),
@@ -214,8 +248,11 @@ impl Reader<'_> {
             "packs" => config.packs = self.pack_keys().packs(value),
             "trust_raw_html" => self.flag_into(&mut config.trust_raw_html, key, value),
             "typography" => self.flag_into(&mut config.typography, key, value),
+            "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),
+            "allow" => self.allow(config, value),
             "external" => self.external(config, value),
             "rules" => self.rules(config, value),
+            _ if self.branding(config, key, value) => {}
             unknown => {
                 let problem = self.diagnostic(place, format!("unknown key `{unknown}`"));
                 let problem = problem.did_you_mean(unknown, KEYS.iter().copied());
@@ -256,7 +293,11 @@ impl Reader<'_> {
         for (rule, level) in table {
             let name: &str = rule.get_ref();
             if !RULES.contains(&name) {
-                let problem = self.diagnostic(rule.span(), format!("unknown rule `{name}`"));
+                let mut problem = self.diagnostic(rule.span(), format!("unknown rule `{name}`"));
+                if KEYS.contains(&name) {
+                    problem = problem
+                        .hint(format!("to set the site's `{name}`, move this line above the first table"));
+                }
                 self.problems.push(problem.did_you_mean(name, RULES.iter().copied()));
                 continue;
             }

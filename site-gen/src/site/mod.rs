@@ -2,6 +2,7 @@
 
 pub(crate) mod active_content;
 mod assemble;
+pub(crate) mod branding;
 pub(crate) mod cache;
 mod cascade;
 mod categories;
@@ -10,6 +11,7 @@ mod folders;
 pub(crate) mod history;
 mod inferred;
 mod languages;
+pub(crate) mod last_updated;
 mod links;
 mod missing_targets;
 pub(crate) mod navigation;
@@ -67,6 +69,10 @@ pub struct Site {
     pub homes: Homes,
     /// The author's own page for missing URLs. It is not one of `pages`.
     pub(crate) not_found: Option<Page>,
+    /// The links in the header and the footer.
+    pub(crate) menus: branding::Menus,
+    /// The date of each page's last commit; empty unless `last_updated` is on.
+    pub(crate) dates: last_updated::Dates,
     /// The navigation that the author wrote, by the folder that each language begins at.
     listed: BTreeMap<String, Vec<Listed>>,
     /// The folder that the site's own language begins at.
@@ -121,7 +127,13 @@ impl Site {
     fn keep_linked_files_in(&mut self, folder: &str) {
         let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));
+        linked.extend(self.menus.files());
         self.files.retain(|path, _| !path.starts_with(folder) || linked.contains(path.as_str()));
+    }
+
+    /// The date of a page's last commit, if it is known.
+    pub(crate) fn last_updated(&self, page: &Page) -> Option<&str> {
+        self.dates.get(&page.document.as_ref()?.path).map(String::as_str)
     }
 
     /// The page written in this file. Letters with accents are the same, in one character or in two.

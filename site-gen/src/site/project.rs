@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use super::branding::Branding;
 use super::navigation::{Contents, Sidebar};
 use crate::base::glob::Patterns;
 use crate::base::values;
@@ -18,6 +19,8 @@ use crate::markdown::{Dialect, Syntax};
 pub(crate) struct Project {
     pub(crate) layout: Layout,
     pub(crate) metadata: Metadata,
+    /// Moved into the configuration, for each key that `site.toml` does not set.
+    pub(crate) branding: Branding,
     /// The Markdown syntax that is enabled.
     pub(crate) dialect: Dialect,
     pub(crate) includes: IncludeRules,

@@ -182,7 +182,8 @@ pub(crate) fn is_html_page(path: &str, bytes: &[u8]) -> bool {
 impl Site {
     /// Forgets the files of withheld bundles, but for those that a published page uses: that is what a headless bundle is for.
     pub(super) fn withhold_files(&mut self, bundles: &Bundles) {
-        let linked = linked_files(self.pages.iter().chain(&self.not_found));
+        let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
+        linked.extend(self.menus.files());
         self.files.retain(|path, _| {
             linked.contains(path.as_str()) || !bundles.around(path).is_some_and(|bundle| bundle.is_withheld)
         });

@@ -1,5 +1,6 @@
 //! Hugo: `hugo.toml` or `config.toml`, also in YAML or JSON, or split up in `config/_default/`.
 
+mod branding;
 mod exclusions;
 mod mounts;
 mod shortcodes;
@@ -97,6 +98,7 @@ impl Adapter for Hugo {
         project.links = link_policy(&settings, project.links);
         mounts::read(site, &settings, &mut project, diagnostics);
         project.layout.exclusions = exclusions::read(site, &settings, diagnostics);
+        project.branding = branding::read(site, &settings);
         use_static_folder(site, &mut project);
         Some(project)
     }

@@ -1,5 +1,6 @@
 //! MkDocs and Zensical: `mkdocs.yml` or `zensical.toml`.
 
+mod branding;
 mod exclusions;
 mod navigation;
 
@@ -50,6 +51,7 @@ impl Adapter for MkDocs {
         let listed = settings.items("plugins.i18n.languages").filter_map(|entry| entry["locale"].as_str());
         project.metadata.locales = locales(by_key.chain(listed).map(|name| (name, None)));
 
+        project.branding = branding::read(site, &settings);
         read_dialect(&settings, &mut project.dialect);
         diagnostics.extend(custom_delimiters(&settings, file));
         project.includes = includes(&settings);

@@ -1,5 +1,6 @@
 //! Helpers for the adapters: reading configuration files, and conventions that several tools have in common.
 
+pub(super) mod branding;
 pub(super) mod exclusions;
 pub(super) mod files;
 pub(super) mod folders;

@@ -118,6 +118,7 @@ enum Quote {
 pub(super) struct Walker<'a> {
     pub(super) source: &'a str,
     pub(super) options: ParseOptions,
+    pub(super) allowed: crate::base::allow_list::AllowList,
     pub(super) body: Body,
     pub(super) html: RawHtml,
     /// The markers in the prepared text.
@@ -154,6 +155,7 @@ impl<'a> Walker<'a> {
             parts: &prepared.parts,
             is_mdx: prepared.is_mdx,
             options,
+            allowed: super::embeds::allow_list(prepared),
             body: Body::default(),
             html: RawHtml::default(),
             definitions: prepared.macros,

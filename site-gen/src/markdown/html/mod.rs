@@ -1,6 +1,9 @@
 //! Raw HTML in Markdown: the tokenizer, and the allowlists that decide what is published.
 
 mod elements;
+mod frame;
+mod plain_text;
+mod requests;
 mod sanitize;
 #[cfg(test)]
 mod tests;
@@ -10,6 +13,10 @@ pub(super) use self::elements::{
     Verdict, diagnostic_group, end_is_optional, ends, is_document_structure, is_heading, is_opaque,
     is_phrasing, is_presentation, is_void, verdict,
 };
+pub(super) use self::frame::frame;
+pub(crate) use self::plain_text::PlainText;
+pub(super) use self::requests::requests;
+pub(crate) use self::requests::{Request, requests_in};
 pub(crate) use self::sanitize::is_harmless_address;
 pub(super) use self::sanitize::{allowed_attributes, clean, has_behavior};
 pub(super) use self::tokenizer::{Tag, Token, end_tag_names, tokens, unescaped};

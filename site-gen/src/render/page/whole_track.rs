@@ -75,6 +75,7 @@ impl Shared<'_> {
                 ("kind", Value::from("whole")),
                 ("edit_url", Value::none()),
                 ("markdown", Value::none()),
+                ("last_updated", Value::none()),
                 ("has_demo", Value::from(has_demo)),
                 ("has_formula", Value::from(self.modules(track).any(|(module, _)| has_formula(module)))),
             ]),

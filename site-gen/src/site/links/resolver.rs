@@ -8,6 +8,7 @@ use foldhash::HashSet;
 
 use super::index::{LinkIndex, as_served, canonical_old_url, without_routes};
 use super::{Anchor, AnchorState, Target, encoded, has_scheme};
+use crate::base::allow_list::{Resource, with_scheme};
 use crate::base::images::{outside_url, shared_url};
 use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::decoded;
@@ -66,6 +67,9 @@ pub(in crate::site) fn targets<'a>(
                 target => target,
             }
         }
+        Target::External(url) if link.is_image && config.allow.permits(Resource::Images, &url) => {
+            Target::External(with_scheme(&url))
+        }
         Target::External(url) if link.is_image && !(config.trust_raw_html && url.starts_with("https://")) => {
             Target::Blocked(url)
         }
@@ -73,6 +77,16 @@ pub(in crate::site) fn targets<'a>(
         target => target,
     });
     targets.collect()
+}
+
+/// Where a link in the configuration leads. `None` if the site has no pages.
+pub(in crate::site) fn from_root<'a>(
+    site: &'a Site,
+    config: &Config,
+    named: &LinkIndex<'a>,
+    destination: &str,
+) -> Option<Target> {
+    Some(Resolver::of(site, site.pages.first()?, &SourcePath::new(""), config, named).resolve(destination))
 }
 
 /// The old URLs in the project's redirects that lead to pages.
@@ -104,6 +118,7 @@ struct Resolver<'a, 's> {
     language: &'a str,
     project: &'a Project,
     has_base_url: bool,
+    has_markdown_copies: bool,
     named: &'a LinkIndex<'s>,
     /// How many redirects have led here.
     redirects: usize,
@@ -126,6 +141,7 @@ impl<'a, 's> Resolver<'a, 's> {
             language: &config.language,
             project: &config.project,
             has_base_url: config.base_url.is_some(),
+            has_markdown_copies: config.markdown_copies,
             named,
             redirects: 0,
         }
@@ -235,8 +251,10 @@ impl<'a, 's> Resolver<'a, 's> {
     /// Whether a build writes this file for programs that read the site.
     fn is_ours(&self, path: &str) -> bool {
         match path {
-            "llms.txt" | "llms-full.txt" => true,
+            "llms.txt" => true,
             "sitemap.xml" | "robots.txt" => self.has_base_url,
+            _ if !self.has_markdown_copies => false,
+            "llms-full.txt" => true,
             _ => path.strip_suffix(".md").is_some_and(|stem| {
                 let url = format!("{stem}.html");
                 let page = self.named.by_url.get(&url).map(|index| &self.site.pages[*index]);

@@ -13,7 +13,8 @@ use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, includes, link_definition, parse,
+    ALLOWED_HOSTS, DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, includes, link_definition,
+    parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -45,6 +46,7 @@ impl SourceTree {
         let definitions = sandbox.link_definitions();
         let declared = if project.pages.cascade.is_some() { self.declared_cascades() } else { Vec::new() };
         let cascades = Cascades::new(declared.iter().map(|(path, cascade)| (path, cascade)), config);
+        let allowed = Some(config.allow.encode()).filter(|hosts| !hosts.is_empty());
         let read = parallel::map(&self.pages, |(path, text)| {
             let (mut included, brought) = sandbox.included(path, text);
             let shown = sandbox.all_shown(path, text, &included, &self.files);
@@ -54,6 +56,7 @@ impl SourceTree {
             included.extend(
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
+            included.extend(allowed.clone().map(|hosts| (ALLOWED_HOSTS.to_owned(), hosts)));
             (path, included, brought, shown)
         });
         let mut unreadable = sandbox.unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);

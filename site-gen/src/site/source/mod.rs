@@ -16,7 +16,7 @@ use walkdir::{DirEntry, WalkDir};
 pub(crate) use includes::include_candidates;
 pub(crate) use layout::has_pages;
 pub use theme::Theme;
-pub(crate) use theme::is_built_in;
+pub(crate) use theme::{built_in_template, built_in_templates, is_built_in};
 
 use crate::base::parallel;
 use crate::base::path::{SourcePath, is_hidden, is_open};

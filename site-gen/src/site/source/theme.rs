@@ -91,6 +91,12 @@ impl Theme {
         Ok(theme)
     }
 
+    /// Whether the site adds or changes this template.
+    pub(crate) fn has_own_template(&self, name: &str) -> bool {
+        let (text, built_in) = (self.templates.get(name), built_in_template(name));
+        text.is_some_and(|text| built_in.is_none_or(|built_in| built_in.lines().ne(text.lines())))
+    }
+
     /// Reports templates that nothing uses. Most likely they were meant to override a built-in one.
     fn unused(&self, place: impl Fn(&str) -> String) -> Vec<Diagnostic> {
         let is_used = |name: &str, text: &str| {
@@ -110,6 +116,16 @@ impl Theme {
         });
         reported.collect()
     }
+}
+
+/// The names of the built-in templates.
+pub(crate) fn built_in_templates() -> impl Iterator<Item = &'static str> {
+    BUILT_IN_TEMPLATES.files().filter_map(|file| file.path().to_str()).filter(|name| name.ends_with(".html"))
+}
+
+/// The text of a built-in template.
+pub(crate) fn built_in_template(name: &str) -> Option<&'static str> {
+    BUILT_IN_TEMPLATES.get_file(name)?.contents_utf8()
 }
 
 /// Whether a static file is built in and unchanged.

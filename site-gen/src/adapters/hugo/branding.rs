@@ -1,0 +1,37 @@
+//! The branding that Hugo itself defines. Logos and colors are parameters of each theme, and are not read.
+
+use serde_json::Value;
+
+use super::default_language;
+use crate::adapters::shared::branding::{Collector, Menu};
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::settings::Settings;
+use crate::base::url::is_address;
+use crate::base::values::member;
+use crate::site::branding::Branding;
+
+pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
+    let language = format!("languages.{}.", default_language(settings));
+    let get = |key: &str| settings.get(&format!("{language}{key}")).or_else(|| settings.get(key));
+    let mut found = Collector::of(settings);
+    found.favicon(None, &["favicon.svg", "favicon.png", "favicon.ico"], &[site.folder.join("static")]);
+    found.footer(get("copyright").and_then(Value::as_str).unwrap_or_default());
+    found.last_updated("enableGitInfo", get("enableGitInfo").is_some_and(|value| *value == true));
+    for (name, menu) in [("main", Menu::Header), ("footer", Menu::Footer)] {
+        let list = get(&format!("menus.{name}")).or_else(|| get(&format!("menu.{name}")));
+        let mut entries = Vec::from_iter(list.and_then(Value::as_array).into_iter().flatten());
+        entries.sort_by_key(|entry| member(entry, "weight").and_then(Value::as_i64).unwrap_or(i64::MAX));
+        for entry in entries {
+            let text = |key: &str| member(entry, key)?.as_str();
+            match (menu, text("url").or(text("pageRef"))) {
+                (Menu::Footer, Some(url)) => found.link(menu, text("name"), url),
+                // The main menu's pages are in the navigation already.
+                (Menu::Header, Some(url)) if is_address(url) => {
+                    found.link_or_repository(menu, text("name"), url)
+                }
+                _ => {}
+            }
+        }
+    }
+    found.branding
+}

@@ -1,0 +1,72 @@
+//! The branding in `mkdocs.yml`, including the settings of the Material theme.
+
+use super::enabled;
+use crate::adapters::shared::branding::{Collector, Menu};
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::settings::{Settings, strings};
+use crate::base::color::Color;
+use crate::site::branding::Branding;
+
+/// A shade that works as a text color for each of Material's named colors. Its grays would not stand out as links.
+const PALETTE: [(&str, &str); 18] = [
+    ("red", "#c62828"),
+    ("pink", "#ad1457"),
+    ("purple", "#6a1b9a"),
+    ("deep purple", "#512da8"),
+    ("indigo", "#3f51b5"),
+    ("blue", "#1565c0"),
+    ("light blue", "#0269a8"),
+    ("cyan", "#00707d"),
+    ("teal", "#00695c"),
+    ("green", "#27702b"),
+    ("light green", "#8bc34a"),
+    ("lime", "#cddc39"),
+    ("yellow", "#ffeb3b"),
+    ("amber", "#ffc107"),
+    ("orange", "#ff9800"),
+    ("deep orange", "#bf360c"),
+    ("brown", "#795548"),
+    ("blue grey", "#455a64"),
+];
+
+pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
+    let text = |path: &str| settings.get(path)?.as_str();
+    let theme_folder = text("theme.custom_dir").map(|name| site.folder.join(name));
+    let folders = Vec::from_iter([site.content.clone()].into_iter().chain(theme_folder));
+    let mut found = Collector::of(settings);
+    found.logo(text("theme.logo"), None, &folders);
+    if let Some(icon) = text("theme.icon.logo").filter(|_| text("theme.logo").is_none()) {
+        found.skip("logo", icon, &format!("the logo `{icon}` is an icon of another theme"));
+    }
+    found.favicon(text("theme.favicon"), &["img/favicon.ico"], &folders);
+    found.repository(text("repo_url"));
+    found.footer(text("copyright").unwrap_or_default());
+    for entry in settings.items("extra.social") {
+        if let Some(url) = entry["link"].as_str() {
+            found.link(Menu::Footer, entry["name"].as_str(), url);
+        }
+    }
+
+    if let Some(name) = text("theme.palette.primary") {
+        let shade = PALETTE.iter().find(|(known, _)| *known == name.replace('-', " "));
+        if let Some(color) = Color::parse(shade.map_or(name, |(_, shade)| shade)) {
+            found.accent(name, color);
+        }
+    }
+    for sheet in strings(settings.get("extra_css")).filter(|sheet| !sheet.contains("//")) {
+        found.accent_from(
+            &site.folder,
+            &site.content.join(sheet.trim_start_matches('/')),
+            "--md-primary-fg-color",
+        );
+    }
+    found.styles(strings(settings.get("extra_css")), &folders);
+    found.scripts(settings.items("extra_javascript").filter_map(|it| it.as_str().or(it["path"].as_str())));
+    if text("extra.analytics.provider").is_some() {
+        found.skip("extra_js", "analytics", "the theme's analytics are not loaded");
+    }
+    let has_dates =
+        enabled(settings, "plugins").iter().any(|(name, _)| name.starts_with("git-revision-date"));
+    found.last_updated("git-revision-date", has_dates);
+    found.branding
+}

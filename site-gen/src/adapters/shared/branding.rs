@@ -1,0 +1,278 @@
+//! Collects another tool's logo, color, links and style sheets, with the position of each setting.
+//!
+//! Scripts are never taken over. They are usually written against that tool's theme, and may be in the content folder, whose authors
+//! are not trusted to run code.
+
+use std::path::{Path, PathBuf};
+
+use super::files::{ConfigFile, Folder};
+use super::scripts::{Script, Scripts, literal};
+use super::settings::Settings;
+use crate::base::allow_list::Origin;
+use crate::base::color::Color;
+use crate::base::css;
+use crate::base::diagnostic::Place;
+use crate::base::javascript::{self, Node};
+use crate::base::url::is_address;
+use crate::markdown::PlainText;
+use crate::site::branding::{Branding, Link, NamedFile, Schemes, Setting, Source};
+
+/// The most entries of one list that are read. Every page repeats them.
+const ENTRIES_MAX: usize = 60;
+
+/// Hosts on which `/OWNER/NAME` is a repository.
+const FORGES: [&str; 4] = ["github.com", "gitlab.com", "codeberg.org", "bitbucket.org"];
+
+/// Which list a link belongs to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::adapters) enum Menu {
+    Header,
+    Footer,
+}
+
+impl Menu {
+    fn key(self) -> &'static str {
+        match self {
+            Self::Header => "links",
+            Self::Footer => "footer_links",
+        }
+    }
+}
+
+/// Builds a [`Branding`] from the values in a tool's configuration files.
+pub(in crate::adapters) struct Collector<'a> {
+    files: Vec<&'a ConfigFile>,
+    pub(in crate::adapters) branding: Branding,
+}
+
+impl<'a> Collector<'a> {
+    pub(in crate::adapters) fn of(settings: &'a Settings) -> Self {
+        Self { files: settings.files.iter().map(|file| &**file).collect(), branding: Branding::default() }
+    }
+
+    pub(in crate::adapters) fn of_scripts(scripts: &'a Scripts) -> Self {
+        Self { files: scripts.main().map(|script| &*script.file).collect(), branding: Branding::default() }
+    }
+
+    /// The first occurrence of `text` in the configuration.
+    fn source(&self, text: &str) -> Source {
+        let file = self.files.iter().find(|file| file.text.contains(text)).or(self.files.first());
+        file.map_or(Source { file: String::new(), place: None, is_inherited: true }, |file| {
+            source_in(file, text)
+        })
+    }
+
+    fn file(&self, written: &str, folders: &[PathBuf]) -> NamedFile {
+        NamedFile { written: written.to_owned(), folders: folders.to_vec(), source: self.source(written) }
+    }
+
+    pub(in crate::adapters) fn logo(&mut self, light: Option<&str>, dark: Option<&str>, folders: &[PathBuf]) {
+        self.branding.logo = light.filter(|light| !light.is_empty()).map(|light| Schemes {
+            light: self.file(light, folders),
+            dark: dark.map(|dark| self.file(dark, folders)),
+        });
+    }
+
+    /// Uses the configured favicon, or else the first of the tool's `defaults` that exists.
+    pub(in crate::adapters) fn favicon(
+        &mut self,
+        written: Option<&str>,
+        defaults: &[&str],
+        folders: &[PathBuf],
+    ) {
+        let exists = |name: &&str| folders.iter().any(|folder| folder.join(name).is_file());
+        let name = written.or_else(|| defaults.iter().copied().find(exists));
+        self.branding.favicon = name.map(|name| self.file(name, folders));
+    }
+
+    /// Uses a color that the configuration calls `name`.
+    pub(in crate::adapters) fn accent(&mut self, name: &str, color: Color) {
+        self.branding.accent =
+            Some(Schemes { light: Setting { value: color, source: self.source(name) }, dark: None });
+    }
+
+    /// Uses the value of the theme's custom `property` in a style sheet, if it sets one.
+    pub(in crate::adapters) fn accent_from(&mut self, folder: &Folder<'_>, sheet: &Path, property: &str) {
+        let Some(file) = folder.file_at(sheet).filter(|file| file.text.contains(property)) else { return };
+        let declared = css::declarations(&file.text);
+        let last = |is_dark: bool| {
+            let mut matching = declared.iter().filter(|declaration| {
+                let selectors = &declaration.selectors;
+                declaration.property == property
+                    && (selectors.contains("dark") || selectors.contains("slate")) == is_dark
+            });
+            matching.next_back().map(|declaration| declaration.value.as_str())
+        };
+        let setting =
+            |value: &str| Some(Setting { value: Color::parse(value)?, source: source_in(&file, value) });
+        let Some(value) = last(false) else { return };
+        match setting(value) {
+            Some(light) => self.branding.accent = Some(Schemes { light, dark: last(true).and_then(setting) }),
+            None => {
+                let message =
+                    format!("the color `{value}` is not hexadecimal; to use it, set `accent` in `site.toml`");
+                self.branding.unused.push(("accent", source_in(&file, value).ignored(message)));
+            }
+        }
+    }
+
+    pub(in crate::adapters) fn styles<'s>(
+        &mut self,
+        names: impl Iterator<Item = &'s str>,
+        folders: &[PathBuf],
+    ) {
+        let files: Vec<_> = names.take(ENTRIES_MAX).map(|name| self.file(name, folders)).collect();
+        self.branding.extra_css.extend(files);
+    }
+
+    /// Reports scripts, which are not loaded.
+    pub(in crate::adapters) fn scripts<'s>(&mut self, names: impl Iterator<Item = &'s str>) {
+        for name in names.take(ENTRIES_MAX) {
+            let host = if Origin::of(name).is_some() { " and its host to `allow.scripts`" } else { "" };
+            let message = format!(
+                "the script `{name}` is not loaded because it may depend on another theme; to load it, add it to \
+                 `extra_js`{host} in `site.toml`"
+            );
+            self.branding
+                .unused
+                .push(("extra_js", self.source(name).ignored(message).one_of("such scripts")));
+        }
+    }
+
+    /// Reports a setting that contains `text` and cannot be used. `key` replaces it in `site.toml`.
+    pub(in crate::adapters) fn skip(&mut self, key: &'static str, text: &str, reason: &str) {
+        let message = format!("{reason}; to replace this setting, set `{key}` in `site.toml`");
+        self.branding.unused.push((key, self.source(text).ignored(message)));
+    }
+
+    pub(in crate::adapters) fn repository(&mut self, url: Option<&str>) {
+        match url.filter(|url| !url.is_empty()) {
+            Some(url) if is_address(url) => self.branding.repo_url = Some(url.to_owned()),
+            Some(url) => self.skip("repo_url", url, &format!("`{url}` is not the URL of a web page")),
+            None => {}
+        }
+    }
+
+    /// Adds a link. Without a label, it is named after its host.
+    pub(in crate::adapters) fn link(&mut self, menu: Menu, label: Option<&str>, url: &str) {
+        if url.contains("${") || label.is_some_and(|label| label.contains("${")) {
+            return self.skip(menu.key(), url, "a computed link is omitted");
+        }
+        let host = || url.split(['/', ':']).skip(1).find(|part| !part.is_empty()).unwrap_or(url);
+        let label = label.map(|label| PlainText::of(label).text).filter(|label| !label.is_empty());
+        let label = label.unwrap_or_else(|| host().trim_start_matches("www.").to_owned());
+        let link = Link { label, url: url.to_owned(), source: self.source(url) };
+        let list =
+            if menu == Menu::Header { &mut self.branding.links } else { &mut self.branding.footer_links };
+        if list.len() < ENTRIES_MAX && list.iter().all(|other| other.url != url) {
+            list.push(link);
+        }
+    }
+
+    /// Like [`Collector::link`], but the first link to a repository becomes the repository link.
+    pub(in crate::adapters) fn link_or_repository(&mut self, menu: Menu, label: Option<&str>, url: &str) {
+        let parts: Vec<_> = url.trim_start_matches("https://").trim_end_matches('/').split('/').collect();
+        let is_repository =
+            matches!(parts[..], [host, _, _] if FORGES.contains(&host)) && !url.contains("${");
+        match self.branding.repo_url.as_deref() {
+            None if is_repository => self.repository(Some(url)),
+            Some(known) if known == url => {}
+            _ => self.link(menu, label, url),
+        }
+    }
+
+    /// Adds a line of HTML to the footer as plain text, and its links to the footer's links.
+    pub(in crate::adapters) fn footer(&mut self, html: &str) {
+        // The output must not depend on the current date.
+        let years = ["${new Date().getFullYear()}", "{year}"];
+        let without_year = years.iter().fold(html.to_owned(), |html, year| {
+            html.replace(&format!("-{year}"), "").replace(&format!("–{year}"), "").replace(year, "")
+        });
+        if without_year.contains("${") || without_year.contains("{{") {
+            return self.skip("footer", html, "the footer text is omitted because it is computed");
+        }
+        let PlainText { text, links } = PlainText::of(&without_year);
+        for (label, url) in links.iter().filter(|(_, url)| !url.starts_with('#')) {
+            self.link(Menu::Footer, Some(label), url);
+        }
+        if !text.is_empty() {
+            let before = self.branding.footer.take().map(|before| before + " ");
+            self.branding.footer = Some(before.unwrap_or_default() + &text);
+        }
+    }
+
+    /// Turns on the dates from Git if `is_on`. `key` is the tool's setting for them.
+    pub(in crate::adapters) fn last_updated(&mut self, key: &str, is_on: bool) {
+        self.branding.last_updated = is_on.then(|| self.source(key));
+    }
+
+    /// Adds the links in a JavaScript array, including those of nested groups. The keys are in order of preference.
+    pub(in crate::adapters) fn links_in(
+        &mut self,
+        menu: Menu,
+        list: &[Node],
+        label: &str,
+        url_keys: &[&str],
+    ) {
+        for item in entries(list) {
+            let nested = javascript::property(item, "items");
+            match url_keys.iter().find_map(|key| Some((key, javascript::property(item, key)?))) {
+                Some((_, [Node::Text(url)])) if menu == Menu::Header => {
+                    self.link_or_repository(menu, javascript::text(item, label), url);
+                }
+                Some((_, [Node::Text(url)])) => self.link(menu, javascript::text(item, label), url),
+                Some((key, _)) => {
+                    self.skip(
+                        menu.key(),
+                        javascript::text(item, label).unwrap_or(key),
+                        "a computed link is omitted",
+                    );
+                }
+                None => {}
+            }
+            self.links_in(menu, nested.unwrap_or_default(), label, url_keys);
+        }
+    }
+}
+
+fn source_in(file: &ConfigFile, text: &str) -> Source {
+    let place = file.text.find(text).map(|start| Place::of(&file.text, start..start + text.len()));
+    Source { file: file.path.display().to_string(), place, is_inherited: true }
+}
+
+/// The objects in a JavaScript array.
+pub(in crate::adapters) fn entries(list: &[Node]) -> impl Iterator<Item = &[Node]> {
+    let items = if let [Node::Group('[', items), ..] = list { items.as_slice() } else { &[] };
+    javascript::items(items).filter_map(object)
+}
+
+/// The members of a JavaScript object.
+pub(in crate::adapters) fn object(value: &[Node]) -> Option<&[Node]> {
+    if let [Node::Group('{', members), ..] = value { Some(members) } else { None }
+}
+
+/// The value at a dotted path such as `navbar.logo.src`. The first key may be at any depth of a main script.
+///
+/// Variables and calls of local functions are replaced by their values.
+pub(in crate::adapters) fn value<'a>(scripts: &'a Scripts, path: &'a str) -> Option<&'a [Node]> {
+    let (first, rest) = path.split_once('.').unwrap_or((path, ""));
+    scripts.main().find_map(|script| {
+        script.values(first).find_map(|start| {
+            rest.split_terminator('.').try_fold(resolved(script, start), |value, key| {
+                Some(resolved(script, javascript::property(object(value)?, key)?))
+            })
+        })
+    })
+}
+
+/// The string literal at a dotted path.
+pub(in crate::adapters) fn text<'a>(scripts: &'a Scripts, path: &'a str) -> Option<&'a str> {
+    literal(value(scripts, path)?)
+}
+
+fn resolved<'a>(script: &'a Script, value: &'a [Node]) -> &'a [Node] {
+    let ([Node::Name(name)] | [Node::Name(name), Node::Group('(', _)]) = value else { return value };
+    javascript::declarations(script.nodes())
+        .find(|(other, _)| other == name)
+        .map_or(value, |(_, value)| value)
+}

@@ -1,0 +1,37 @@
+//! The branding in the options of Starlight.
+
+use crate::adapters::shared::branding::{Collector, Menu, entries, object, text, value};
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::scripts::{Scripts, literal, strings};
+use crate::base::javascript;
+use crate::site::branding::Branding;
+
+pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
+    let list = |path| value(scripts, path).unwrap_or_default();
+    let home = [site.folder.join("")];
+    let mut found = Collector::of_scripts(scripts);
+    let logo = text(scripts, "logo.src").or(text(scripts, "logo.light"));
+    found.logo(logo, text(scripts, "logo.dark"), &home);
+    found.favicon(text(scripts, "favicon"), &["favicon.svg"], &[site.folder.join("public")]);
+
+    found.links_in(Menu::Header, list("social"), "label", &["href"]);
+    // Older versions map the name of an icon to a URL.
+    for (_, url) in javascript::properties(object(list("social")).unwrap_or_default()) {
+        if let Some(url) = literal(url) {
+            found.link_or_repository(Menu::Header, None, url);
+        }
+    }
+
+    for sheet in strings(list("customCss")) {
+        found.accent_from(
+            &site.folder,
+            &site.folder.join(sheet.trim_start_matches('/')),
+            "--sl-color-accent",
+        );
+    }
+    found.styles(strings(list("customCss")), &home);
+    let tags = entries(list("head")).filter(|tag| javascript::text(tag, "tag") == Some("script"));
+    found.scripts(tags.map(|tag| javascript::text(tag, "attrs.src").unwrap_or("head")));
+    found.last_updated("lastUpdated", scripts.is_true("lastUpdated"));
+    found.branding
+}

@@ -1,0 +1,72 @@
+//! The branding in the configuration of VitePress and its default theme.
+
+use std::path::Path;
+
+use crate::adapters::shared::branding::{Collector, Menu, object, text, value};
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::scripts::{Scripts, literal};
+use crate::base::javascript::{self, Node};
+use crate::site::branding::Branding;
+
+/// The usual names of the style sheet that a theme's script imports.
+const THEME_SHEETS: [&str; 4] = ["custom.css", "style.css", "styles.css", "vars.css"];
+
+/// `own` is the `.vitepress` folder.
+pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Branding {
+    let list = |path| value(scripts, path).unwrap_or_default();
+    let public = [site.content.join("public")];
+    let mut found = Collector::of_scripts(scripts);
+    let paths = ["themeConfig.logo", "themeConfig.logo.src", "themeConfig.logo.light"];
+    let logo = paths.into_iter().find_map(|path| text(scripts, path));
+    found.logo(logo, text(scripts, "themeConfig.logo.dark"), &public);
+
+    let head = head_tags(list("head"));
+    let is_icon = |attributes| {
+        javascript::text(attributes, "rel").is_some_and(|rel| matches!(rel, "icon" | "shortcut icon"))
+    };
+    let icon = head.iter().find(|(name, attributes)| *name == "link" && is_icon(attributes));
+    let icon = icon.and_then(|(_, attributes)| javascript::text(attributes, "href"));
+    // Unlike the logo, this URL includes the site's base path.
+    let base = text(scripts, "base").unwrap_or_default();
+    found.favicon(icon.map(|url| url.strip_prefix(base).unwrap_or(url)), &["favicon.ico"], &public);
+    let tags = head.iter().filter(|(name, _)| *name == "script");
+    found.scripts(tags.map(|(_, attributes)| javascript::text(attributes, "src").unwrap_or("head")));
+
+    found.links_in(Menu::Header, list("themeConfig.socialLinks"), "ariaLabel", &["link"]);
+    // Social links are icons, and would crowd the header as text.
+    found.branding.footer_links = std::mem::take(&mut found.branding.links);
+    match list("themeConfig.nav") {
+        [Node::Name(name), ..] => {
+            found.skip("links", name, "the navigation bar is omitted because it is computed")
+        }
+        nav => found.links_in(Menu::Header, nav, "text", &["link"]),
+    }
+    for path in ["themeConfig.footer.message", "themeConfig.footer.copyright"] {
+        if let [Node::Text(line)] = list(path) {
+            found.footer(line);
+        }
+    }
+
+    for name in THEME_SHEETS.into_iter().filter(|name| own.join("theme").join(name).is_file()) {
+        found.accent_from(&site.folder, &own.join("theme").join(name), "--vp-c-brand-1");
+        found.skip(
+            "extra_css",
+            name,
+            &format!("`theme/{name}` is not loaded because it is part of another theme"),
+        );
+    }
+    let has_dates = scripts.is_true("lastUpdated") || object(list("themeConfig.lastUpdated")).is_some();
+    found.last_updated("lastUpdated", has_dates);
+    found.branding
+}
+
+/// The name and the attributes of each entry in `head`, such as `['link', { rel: 'icon' }]`.
+fn head_tags(head: &[Node]) -> Vec<(&str, &[Node])> {
+    let [Node::Group('[', tags)] = head else { return Vec::new() };
+    let tags = javascript::items(tags).filter_map(|tag| {
+        let [Node::Group('[', parts)] = tag else { return None };
+        let mut parts = javascript::items(parts);
+        Some((literal(parts.next()?)?, object(parts.next()?)?))
+    });
+    tags.collect()
+}

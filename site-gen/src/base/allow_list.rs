@@ -1,0 +1,239 @@
+//! The other hosts that pages may load from: the `[allow]` table of `site.toml`.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+/// A kind of resource that the Content Security Policy restricts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Resource {
+    Images,
+    Media,
+    Frames,
+    Scripts,
+    Styles,
+    Fonts,
+    Connections,
+}
+
+impl Resource {
+    pub(crate) const ALL: [Self; 7] = [
+        Self::Images,
+        Self::Media,
+        Self::Frames,
+        Self::Scripts,
+        Self::Styles,
+        Self::Fonts,
+        Self::Connections,
+    ];
+
+    /// The key in `[allow]`.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            Self::Images => "images",
+            Self::Media => "media",
+            Self::Frames => "frames",
+            Self::Scripts => "scripts",
+            Self::Styles => "styles",
+            Self::Fonts => "fonts",
+            Self::Connections => "connections",
+        }
+    }
+
+    pub(crate) fn named(key: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|resource| resource.key() == key)
+    }
+
+    fn directive(self) -> &'static str {
+        match self {
+            Self::Images => "img-src",
+            Self::Media => "media-src",
+            Self::Frames => "frame-src",
+            Self::Scripts => "script-src",
+            Self::Styles => "style-src",
+            Self::Fonts => "font-src",
+            Self::Connections => "connect-src",
+        }
+    }
+
+    fn noun(self) -> &'static str {
+        match self {
+            Self::Images => "an image",
+            Self::Media => "a video or audio file",
+            Self::Frames => "a frame",
+            Self::Scripts => "a script",
+            Self::Styles => "a style sheet",
+            Self::Fonts => "a font",
+            Self::Connections => "a response",
+        }
+    }
+}
+
+/// A scheme, a host and a port. It contains no character that has a meaning in a policy.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Origin {
+    scheme: &'static str,
+    /// In lowercase. A leading `*.` stands for any subdomain.
+    host: String,
+    /// `None` for the scheme's default port.
+    port: Option<u16>,
+}
+
+impl Origin {
+    /// Parses an entry of `[allow]`, such as `example.org`, `*.example.org` or `http://localhost:8080`.
+    ///
+    /// # Errors
+    /// Returns the reason why the entry is invalid.
+    pub(crate) fn parse(entry: &str) -> Result<Self, &'static str> {
+        let entry = entry.to_ascii_lowercase();
+        let (scheme, rest) = entry.split_once("://").map_or((None, &*entry), |(it, rest)| (Some(it), rest));
+        let rest = rest.strip_suffix('/').unwrap_or(rest);
+        if rest.contains(['/', '?', '#']) {
+            return Err("it has a path");
+        }
+        let (host, port) = rest.split_once(':').map_or((rest, None), |(host, port)| (host, Some(port)));
+        let name = host.strip_prefix("*.").unwrap_or(host);
+        if host == "*" || name != host && !name.contains('.') || port == Some("") {
+            return Err("it would allow too many hosts");
+        }
+        let is_label = |label: &str| {
+            !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+        };
+        if !name.split('.').all(is_label) {
+            return Err("a host name consists of ASCII letters, digits, hyphens and dots");
+        }
+        let scheme = match scheme {
+            // Local servers rarely have a certificate.
+            None if matches!(host, "localhost" | "127.0.0.1") => "http",
+            None => "https",
+            Some(written) => ["https", "http", "wss", "ws"]
+                .into_iter()
+                .find(|known| *known == written)
+                .ok_or("the scheme must be `https`, `http`, `wss` or `ws`")?,
+        };
+        let port = port.map(str::parse::<u16>).transpose().map_err(|_| "its port is invalid")?;
+        let default = if matches!(scheme, "https" | "wss") { 443 } else { 80 };
+        Ok(Self { scheme, host: host.to_owned(), port: port.filter(|port| *port != default) })
+    }
+
+    /// The origin of an absolute URL. `None` for any other URL, and for a host that a policy cannot name.
+    pub(crate) fn of(url: &str) -> Option<Self> {
+        let url = with_scheme(url.trim());
+        let (scheme, rest) = url.split_once("://")?;
+        // Browsers read a backslash as a slash.
+        let authority = rest.split(['/', '\\', '?', '#']).next().filter(|host| !host.contains('*'))?;
+        Self::parse(&format!("{scheme}://{authority}")).ok()
+    }
+
+    /// Whether a policy that lists this origin permits a request to `other`.
+    fn covers(&self, other: &Self) -> bool {
+        let is_host = match self.host.strip_prefix('*') {
+            Some(suffix) => other.host.ends_with(suffix),
+            None => self.host == other.host,
+        };
+        // An insecure scheme also matches its secure counterpart.
+        let is_scheme = self.scheme == other.scheme || other.scheme.strip_suffix('s') == Some(self.scheme);
+        is_host && is_scheme && self.port == other.port
+    }
+
+    /// The shortest entry of `[allow]` that names this origin.
+    pub(crate) fn entry(&self) -> String {
+        let full = self.to_string();
+        full.strip_prefix("https://").unwrap_or(&full).to_owned()
+    }
+}
+
+impl fmt::Display for Origin {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{}://{}", self.scheme, self.host)?;
+        self.port.map_or(Ok(()), |port| write!(formatter, ":{port}"))
+    }
+}
+
+/// Adds `https:` to a URL that starts with `//`, which would otherwise not work in a page opened from disk.
+pub(crate) fn with_scheme(url: &str) -> String {
+    if url.starts_with("//") { format!("https:{url}") } else { url.to_owned() }
+}
+
+/// The origins that the owner allows for each kind of resource.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct AllowList(BTreeSet<(Resource, Origin)>);
+
+impl AllowList {
+    pub(crate) fn insert(&mut self, resource: Resource, origin: Origin) {
+        self.0.insert((resource, origin));
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The origins that are allowed for one kind of resource.
+    pub(crate) fn origins(&self, resource: Resource) -> impl Iterator<Item = &Origin> {
+        self.0.iter().filter(move |(kind, _)| *kind == resource).map(|(_, origin)| origin)
+    }
+
+    /// Whether `url` is on a host that is listed for `resource`.
+    pub(crate) fn permits(&self, resource: Resource, url: &str) -> bool {
+        !self.is_empty()
+            && Origin::of(url).is_some_and(|to| self.origins(resource).any(|origin| origin.covers(&to)))
+    }
+
+    /// Describes a request to another host if the policy blocks it. `trusts_raw_html` is the setting of that name.
+    pub(crate) fn blocked(&self, resource: Resource, url: &str, trusts_raw_html: bool) -> Option<Blocked> {
+        let origin = Origin::of(url)?;
+        let is_trusted = trusts_raw_html
+            && origin.scheme == "https"
+            && matches!(resource, Resource::Images | Resource::Media | Resource::Frames);
+        (!is_trusted && !self.permits(resource, url)).then_some(Blocked { resource, origin })
+    }
+
+    /// Adds the allowed origins to a Content Security Policy whose `default-src` is `'self'`.
+    pub(crate) fn widen(&self, policy: &str) -> String {
+        let mut directives: Vec<String> = policy.split("; ").map(str::to_owned).collect();
+        for (resource, origin) in &self.0 {
+            let name = resource.directive();
+            match directives.iter_mut().find(|directive| directive.starts_with(name)) {
+                Some(directive) => directive.push_str(&format!(" {origin}")),
+                None => directives.push(format!("{name} 'self' {origin}")),
+            }
+        }
+        directives.join("; ")
+    }
+
+    /// The list as text, which [`AllowList::decode`] reads.
+    pub(crate) fn encode(&self) -> String {
+        self.0.iter().map(|(resource, origin)| format!("{} {origin}\n", resource.key())).collect()
+    }
+
+    pub(crate) fn decode(text: &str) -> Self {
+        let entries = text.lines().filter_map(|line| {
+            let (key, origin) = line.split_once(' ')?;
+            Some((Resource::named(key)?, Origin::parse(origin).ok()?))
+        });
+        Self(entries.collect())
+    }
+}
+
+/// A request that the policy blocks.
+#[derive(Debug)]
+pub(crate) struct Blocked {
+    resource: Resource,
+    origin: Origin,
+}
+
+impl Blocked {
+    /// What to change in the configuration.
+    pub(crate) fn remedy(&self) -> String {
+        format!("add \"{}\" to `allow.{}` in `site.toml`", self.origin.entry(), self.resource.key())
+    }
+
+    /// A message that includes the remedy, because notes are shown without their hints.
+    pub(crate) fn message(&self) -> String {
+        format!("{} from another host is not loaded; to allow it, {}", self.resource.noun(), self.remedy())
+    }
+
+    /// The group that requests with the same remedy are reported in.
+    pub(crate) fn cause(&self) -> String {
+        format!("{} from {}", self.resource.key(), self.origin)
+    }
+}

@@ -1,0 +1,107 @@
+//! Finds the files that a style sheet refers to, and the values that it declares.
+
+use std::ops::Range;
+
+use super::allow_list::Resource;
+use super::minify;
+
+/// A `url(…)`, or the string of an `@import`.
+#[derive(Debug)]
+pub(crate) struct Reference<'a> {
+    /// The whole token, including `url(` or the quotes.
+    pub(crate) span: Range<usize>,
+    pub(crate) url: &'a str,
+    pub(crate) resource: Resource,
+}
+
+/// The references of a style sheet, in order. Comments and other strings are skipped.
+pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
+    let mut found = Vec::new();
+    let (mut at, mut rule) = (0, "");
+    while let Some(first) = css[at..].chars().next() {
+        let rest = &css[at..];
+        let mut url = None;
+        let length = match first {
+            '/' if rest.starts_with("/*") => rest[2..].find("*/").map_or(rest.len(), |end| end + 4),
+            '"' | '\'' => {
+                let (text, length) = string(rest, first);
+                url = Some(text).filter(|_| rule == "@import");
+                length
+            }
+            'u' | 'U' if rest.get(..4).is_some_and(|name| name.eq_ignore_ascii_case("url(")) => {
+                let (text, length) = url_token(rest);
+                url = Some(text).filter(|_| rule != "@namespace");
+                length
+            }
+            '@' => {
+                let end = rest[1..].find(|c: char| !c.is_ascii_alphabetic() && c != '-');
+                rule = &rest[..end.map_or(rest.len(), |end| end + 1)];
+                rule.len()
+            }
+            '}' | ';' if first == '}' || rule != "@font-face" => {
+                rule = "";
+                1
+            }
+            _ => first.len_utf8(),
+        };
+        let resource = match rule {
+            "@import" => Resource::Styles,
+            "@font-face" => Resource::Fonts,
+            _ => Resource::Images,
+        };
+        found.extend(url.map(|url| Reference { span: at..at + length, url, resource }));
+        at += length;
+    }
+    found
+}
+
+/// The content of the string that `text` starts with, and the length of the string with its quotes.
+fn string(text: &str, quote: char) -> (&str, usize) {
+    let mut is_escaped = false;
+    for (at, character) in text.char_indices().skip(1) {
+        if character == quote && !is_escaped {
+            return (&text[1..at], at + 1);
+        }
+        is_escaped = character == '\\' && !is_escaped;
+    }
+    (&text[1..], text.len())
+}
+
+/// The URL in the `url(…)` that `text` starts with, and the length of that token.
+fn url_token(text: &str) -> (&str, usize) {
+    let inside = text["url(".len()..].trim_start();
+    let (url, length) = match inside.chars().next() {
+        Some(quote @ ('"' | '\'')) => string(inside, quote),
+        _ => {
+            let end = inside.find(')').unwrap_or(inside.len());
+            (inside[..end].trim_end(), end)
+        }
+    };
+    let end = text.len() - inside.len() + length;
+    (url, text[end..].find(')').map_or(text.len(), |parenthesis| end + parenthesis + 1))
+}
+
+/// A declaration and the selector list of its rule.
+#[derive(Debug)]
+pub(crate) struct Declaration {
+    pub(crate) selectors: String,
+    pub(crate) property: String,
+    pub(crate) value: String,
+}
+
+/// The declarations in the innermost blocks of a style sheet. Braces in strings are not recognized as text.
+pub(crate) fn declarations(css: &str) -> Vec<Declaration> {
+    let css = minify::css(css);
+    let mut found = Vec::new();
+    for (head, block) in css.split('}').filter_map(|rule| rule.rsplit_once('{')) {
+        let selectors = head.rsplit(['{', ';']).next().unwrap_or_default().trim();
+        found.extend(block.split(';').filter_map(|it| it.split_once(':')).map(|(property, value)| {
+            Declaration {
+                selectors: selectors.to_owned(),
+                property: property.trim().to_owned(),
+                value: value.trim().trim_end_matches("!important").trim_end().to_owned(),
+            }
+        }));
+    }
+    found
+}

@@ -1,0 +1,31 @@
+//! `site-gen template`: lists the built-in templates, or copies one into the site.
+
+use site_gen::{BuildOptions, Error, copy_template, template_names};
+
+const PURPOSES: [(&str, &str); 12] = [
+    ("404.html", "The \"not found\" page"),
+    ("base.html", "The shared layout, including the header, navigation and footer"),
+    ("brand.html", "The logo, favicon and links from site.toml"),
+    ("demo.html", "The standalone page of an embedded demo"),
+    ("head.html", "Extra elements for <head>; empty by default"),
+    ("index.html", "The index page of a track or folder"),
+    ("mark.html", "An inline logo before the site's name; empty by default"),
+    ("page.html", "An ordinary page or module"),
+    ("playground-demo.html", "The playground's page for one demo"),
+    ("playground.html", "The playground's overview"),
+    ("search.html", "The search button and dialog"),
+    ("whole.html", "The single-page version of a track"),
+];
+
+/// Runs the command, and returns the text to print.
+pub(crate) fn run(name: Option<&str>, options: &BuildOptions) -> Result<String, Error> {
+    if let Some(name) = name {
+        return Ok(format!("created  {}\n", copy_template(options, name)?.display()));
+    }
+    let lines = template_names().into_iter().map(|name| {
+        let purpose = PURPOSES.iter().find(|(known, _)| *known == name).map_or("", |(_, purpose)| purpose);
+        format!("{name:<22}{purpose}\n")
+    });
+    Ok(lines.collect::<String>()
+        + "\nRun `site-gen template NAME` to copy a template into your site for editing.\n")
+}

@@ -1,0 +1,86 @@
+//! Raw HTML that loads something from another host, which works only if the owner allows that host.
+
+use std::ops::Range;
+
+use super::body::Walker;
+use super::html::{self, Request, Tag};
+use super::prepare::Prepared;
+use super::{Piece, Problem, Value};
+use crate::base::allow_list::{AllowList, Origin, Resource, with_scheme};
+
+/// The name among a page's included files of the encoded `AllowList`. No file can have this name.
+pub(crate) const ALLOWED_HOSTS: &str = ":allowed-hosts";
+
+/// The hosts that a page may load from.
+pub(super) fn allow_list(page: &Prepared<'_>) -> AllowList {
+    AllowList::decode(page.values.and_then(|values| values.get(ALLOWED_HOSTS)).map_or("", String::as_str))
+}
+
+impl Walker<'_> {
+    /// The URL in an attribute's value, if its host is allowed. A URL on any other host is reported.
+    pub(super) fn allowed_url(
+        &mut self,
+        resource: Resource,
+        value: &str,
+        span: &Range<usize>,
+    ) -> Option<String> {
+        let url = with_scheme(html::unescaped(value).trim());
+        self.report_blocked(resource, &url, span);
+        self.allowed.permits(resource, &url).then_some(url)
+    }
+
+    /// Adds an `<iframe>` if its host is allowed, and returns whether it did.
+    pub(super) fn embed_frame(&mut self, tag: &Tag<'_>, span: &Range<usize>) -> bool {
+        let source = tag.attribute("src").filter(|_| tag.name == "iframe");
+        let Some(url) = source.and_then(|value| self.allowed_url(Resource::Frames, value, span)) else {
+            return false;
+        };
+        self.piece(Piece::Html(html::frame(tag, &url)));
+        true
+    }
+
+    /// The `src` of a player or one of its sources. `None` if it is on a host that is not allowed.
+    pub(super) fn media_source(&mut self, value: &str, span: &Range<usize>) -> Option<Value> {
+        if Origin::of(&html::unescaped(value)).is_none() {
+            return Some(Value::Files(vec![(self.link(value, "", true, span), String::new())]));
+        }
+        Some(Value::Text(self.allowed_url(Resource::Media, value, span)?.replace('&', "&amp;")))
+    }
+
+    /// Reports what the policy blocks in a tag that `trust_raw_html` publishes unchanged.
+    pub(super) fn check_trusted(&mut self, tag: &Tag<'_>, span: &Range<usize>) {
+        for request in html::requests(tag) {
+            if let Request::Load(resource, url) = request {
+                self.report_blocked(resource, &url, span);
+            }
+        }
+    }
+
+    fn report_blocked(&mut self, resource: Resource, url: &str, span: &Range<usize>) {
+        if let Some(blocked) = self.allowed.blocked(resource, url, self.options.trust_raw_html) {
+            let problem = Problem::warning("blocked-resource", span.clone(), blocked.message());
+            self.body.problems.push(problem.one_of(&blocked.cause()).note());
+        }
+    }
+}
+
+/// Explains how to load a removed script or style sheet. Pages cannot load them even from an allowed host, because a
+/// public host such as a CDN would let any author run any code.
+pub(super) fn with_remedy(problem: Problem, tag: &Tag<'_>) -> Problem {
+    let key = html::requests(tag).into_iter().find_map(|request| match request {
+        Request::Load(resource @ Resource::Scripts, url) if url.contains("//") => {
+            Some(("extra_js", resource))
+        }
+        Request::Load(resource @ Resource::Styles, url) if url.contains("//") => {
+            Some(("extra_css", resource))
+        }
+        _ => None,
+    });
+    match key {
+        Some((key, resource)) => problem.hint(&format!(
+            "to load it on every page, add its URL to `{key}` and its host to `allow.{}` in `site.toml`",
+            resource.key()
+        )),
+        None => problem,
+    }
+}

@@ -1,0 +1,59 @@
+//! The `<iframe>` for a page on an allowed host.
+
+use super::{Tag, unescaped};
+
+/// The features that a frame may request. Video players use these; the camera, the microphone and the location stay off.
+const FEATURES: [&str; 8] = [
+    "accelerometer",
+    "autoplay",
+    "clipboard-write",
+    "encrypted-media",
+    "fullscreen",
+    "gyroscope",
+    "picture-in-picture",
+    "web-share",
+];
+
+/// Serializes a complete frame that shows `url`, with only the harmless attributes of `tag`.
+pub(in crate::markdown) fn frame(tag: &Tag<'_>, url: &str) -> String {
+    let size = |name| {
+        let value = tag.attribute(name)?.trim().trim_end_matches("px");
+        value.trim_end_matches('%').parse::<u16>().is_ok().then(|| value.to_owned())
+    };
+    let (width, height) = (size("width"), size("height"));
+    let class = is_widescreen(width.as_deref(), height.as_deref()).then(|| "widescreen".to_owned());
+    // Screen readers announce a frame by its title.
+    let title =
+        tag.attribute("title").filter(|title| !title.trim().is_empty()).map_or(url.to_owned(), unescaped);
+    let attributes = [
+        ("class", class),
+        ("src", Some(url.to_owned())),
+        ("title", Some(title)),
+        ("width", width),
+        ("height", height),
+        ("allow", features(tag)),
+        ("sandbox", tag.attribute("sandbox").map(unescaped)),
+        ("loading", Some("lazy".to_owned())),
+    ];
+    let written = attributes.into_iter().filter_map(|(name, value)| {
+        let value =
+            value?.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;");
+        Some(format!(" {name}=\"{value}\""))
+    });
+    format!("<iframe{}></iframe>", written.collect::<String>())
+}
+
+/// Whether a frame should fill the text column at 16:9, because it has about that shape or no height.
+fn is_widescreen(width: Option<&str>, height: Option<&str>) -> bool {
+    let pixels = |size: Option<&str>| size?.parse::<f64>().ok();
+    let ratio = pixels(width).zip(pixels(height)).map(|(width, height)| width / height);
+    height.is_none() || ratio.is_some_and(|ratio| (1.7..1.85).contains(&ratio))
+}
+
+fn features(tag: &Tag<'_>) -> Option<String> {
+    let listed = tag.attribute("allow").unwrap_or_default().split(';');
+    let mut requested: Vec<_> = listed.filter_map(|entry| entry.split_whitespace().next()).collect();
+    requested.extend(tag.attribute("allowfullscreen").map(|_| "fullscreen"));
+    let granted: Vec<_> = FEATURES.into_iter().filter(|feature| requested.contains(feature)).collect();
+    (!granted.is_empty()).then(|| granted.join("; "))
+}

@@ -1,0 +1,56 @@
+//! Copies a built-in template into a site, where it overrides the original.
+
+use std::fs;
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+
+use super::discover::discover;
+use crate::base::diagnostic::alternatives;
+use crate::site::source::{built_in_template, built_in_templates};
+use crate::{BuildOptions, Error};
+
+/// The names of the built-in templates, in alphabetical order.
+#[must_use]
+pub fn template_names() -> Vec<&'static str> {
+    built_in_templates().collect()
+}
+
+/// Copies the built-in template `name` into the site's templates folder, and returns the new file. `.html` may be omitted.
+///
+/// # Errors
+/// If there is no such template, the site already overrides it, or the file cannot be written.
+pub fn copy_template(options: &BuildOptions, name: &str) -> Result<PathBuf, Error> {
+    let file_name = format!("{}.html", name.strip_suffix(".html").unwrap_or(name));
+    let text = built_in_template(&file_name).ok_or_else(|| {
+        let names = alternatives(built_in_templates());
+        Error::Environment(format!("there is no built-in template `{name}`; use {names}"))
+    })?;
+    let folders = discover(options)?.folders;
+    let mut candidates: Vec<PathBuf> =
+        folders.templates.into_iter().chain(folders.theme.map(|theme| theme.join("templates"))).collect();
+    if options.theme.is_some() {
+        candidates.reverse();
+    }
+    let mut overrides = candidates.iter().map(|folder| folder.join(&file_name));
+    if let Some(existing) = overrides.find(|file| file.symlink_metadata().is_ok()) {
+        let existing = existing.display();
+        return Err(Error::Environment(format!("`{existing}` already exists; rename it to get a new copy")));
+    }
+    let folder = candidates.first().ok_or_else(|| {
+        Error::Environment(
+            "this project has no `site.toml`, so its `templates/` folder would be ignored; create that file, or pass \
+             `--theme DIR` to this command and to `build`"
+                .to_owned(),
+        )
+    })?;
+    fs::create_dir_all(folder).map_err(Error::io("create", folder))?;
+    let path = folder.join(file_name);
+    write_new(&path, text).map_err(Error::io("write", &path))?;
+    Ok(path)
+}
+
+/// Creates a file that must not exist yet, and removes it again if it cannot be written completely.
+fn write_new(path: &Path, text: &str) -> std::io::Result<()> {
+    let written = fs::File::create_new(path)?.write_all(text.as_bytes());
+    written.inspect_err(|_| drop(fs::remove_file(path)))
+}

@@ -1,0 +1,148 @@
+//! The template variable `brand`: the logo, the favicon, the links, and the extra style sheets and scripts.
+
+use serde::Serialize;
+
+use super::Shared;
+use crate::base::allow_list::with_scheme;
+use crate::base::words::say;
+use crate::site::branding::MenuLink;
+use crate::site::{Site, Target, relative_url};
+
+/// The room for links in the header, in characters. The remaining links go into a menu.
+const HEADER_WIDTH: usize = 56;
+
+/// The padding around a link, and the width of the menu's button, in characters.
+const LINK_PADDING: usize = 3;
+const MENU_WIDTH: usize = 9;
+
+/// The names of well-known repository hosts, by the first label of their domain.
+const FORGES: [(&str, &str); 4] =
+    [("github", "GitHub"), ("gitlab", "GitLab"), ("codeberg", "Codeberg"), ("bitbucket", "Bitbucket")];
+
+#[derive(Serialize)]
+pub(super) struct Brand<'a> {
+    logo: Option<String>,
+    dark_logo: Option<String>,
+    favicon: Option<String>,
+    styles: Vec<String>,
+    scripts: Vec<Script>,
+    repo: Option<Link<'a>>,
+    links: Vec<Link<'a>>,
+    /// How many of `links` fit into the header.
+    links_shown: usize,
+    footer_links: Vec<Link<'a>>,
+}
+
+#[derive(Serialize)]
+struct Script {
+    url: String,
+    is_module: bool,
+}
+
+#[derive(Serialize)]
+struct Link<'a> {
+    label: &'a str,
+    url: String,
+    is_current: bool,
+}
+
+impl Shared<'_> {
+    /// The variable for the page at `url`. `root` is the path from there to the site's root.
+    pub(super) fn brand(&self, url: &str, root: &str, language: &str) -> Brand<'_> {
+        let (assets, words) = (&self.config.brand_assets, self.tables.of(language));
+        let from_root = |to: &str| match root.starts_with('/') {
+            true => format!("{root}{}", relative_url("", to)),
+            false => relative_url(url, to),
+        };
+        let file = |name: &String| self.assets.get(name).map_or_else(|| name.clone(), |to| from_root(to));
+        let home = self.site.home(url.rsplit_once('/').map_or("", |(folder, _)| folder));
+        let [links, footer_links] = [&self.site.menus.header, &self.site.menus.footer].map(|menu| {
+            let links = menu.iter().map(|link| {
+                let label = say(words, &link.label);
+                match destination(self.site, link, home) {
+                    Destination::Outside(url) => Link { label, url, is_current: false },
+                    Destination::Inside { path, fragment } => Link {
+                        label,
+                        url: from_root(path) + &fragment,
+                        is_current: path == url && fragment.is_empty(),
+                    },
+                }
+            });
+            links.collect::<Vec<_>>()
+        });
+        let repo = self.config.branding.repo_url.as_ref().map(|url| {
+            let label = forge(url).unwrap_or_else(|| say(words, "Repository"));
+            Link { label, url: url.clone(), is_current: false }
+        });
+        let script = |name: &String| Script { url: file(name), is_module: name.ends_with(".mjs") };
+        Brand {
+            logo: assets.logo.as_ref().map(file),
+            dark_logo: assets.dark_logo.as_ref().map(file),
+            favicon: assets.favicon.as_ref().map(file),
+            styles: assets.styles.iter().map(file).collect(),
+            scripts: assets.scripts.iter().map(script).collect(),
+            repo,
+            links_shown: fitting(&links),
+            links,
+            footer_links,
+        }
+    }
+}
+
+#[derive(Debug)]
+enum Destination<'a> {
+    Outside(String),
+    /// A path from the site's root, and a fragment with its `#`.
+    Inside {
+        path: &'a str,
+        fragment: String,
+    },
+}
+
+/// Where a link leads for readers of the language that starts at the folder `home`.
+fn destination<'a>(site: &'a Site, link: &'a MenuLink, home: &str) -> Destination<'a> {
+    match &link.target {
+        Target::Page { page, anchor } => {
+            let translated = site.translation(&site.pages[*page], home).unwrap_or(*page);
+            // A translated heading has another anchor.
+            let anchor =
+                anchor.as_ref().filter(|_| translated == *page || site.pages[translated].is_borrowed);
+            let fragment = anchor.map(|anchor| format!("#{}", anchor.id)).unwrap_or_default();
+            Destination::Inside { path: &site.pages[translated].url, fragment }
+        }
+        Target::File(path) | Target::Dead(path) => Destination::Inside { path, fragment: String::new() },
+        Target::External(url) | Target::Blocked(url) | Target::Other(url) => {
+            Destination::Outside(with_scheme(url))
+        }
+        Target::Refused => Destination::Outside(String::new()),
+    }
+}
+
+/// Describes where the links lead in every language, for the cache key of the pages.
+pub(in crate::render) fn menu_destinations(site: &Site) -> String {
+    let homes = site.homes.keys().map(String::as_str).chain([""]);
+    let links = || site.menus.header.iter().chain(&site.menus.footer);
+    let all = homes.flat_map(|home| links().map(move |link| (&link.label, destination(site, link, home))));
+    format!("{:?}", all.collect::<Vec<_>>())
+}
+
+/// How many links fit into the header.
+fn fitting(links: &[Link<'_>]) -> usize {
+    let ends = links.iter().scan(0, |end, link| {
+        *end += unicode_width::UnicodeWidthStr::width(link.label) + LINK_PADDING;
+        Some(*end)
+    });
+    let ends: Vec<usize> = ends.collect();
+    let room = if ends.last().is_some_and(|end| *end > HEADER_WIDTH) {
+        HEADER_WIDTH - MENU_WIDTH
+    } else {
+        HEADER_WIDTH
+    };
+    ends.partition_point(|end| *end <= room)
+}
+
+fn forge(url: &str) -> Option<&'static str> {
+    let host = url.split_once("://")?.1.trim_start_matches("www.");
+    let (label, _) = host.split_once('.')?;
+    FORGES.into_iter().find(|(known, _)| label.eq_ignore_ascii_case(known)).map(|(_, name)| name)
+}

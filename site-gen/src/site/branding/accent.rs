@@ -1,0 +1,103 @@
+//! Checks the accent color against the theme's backgrounds, and derives the color for the other scheme.
+
+use super::{Schemes, Setting};
+use crate::Diagnostic;
+use crate::base::color::Color;
+use crate::base::css;
+
+/// The contrast that WCAG level AA requires of text.
+const CONTRAST_MIN: f64 = 4.5;
+
+/// The design tokens of the backgrounds that links appear on.
+const BACKGROUNDS: [&str; 3] = ["--paper", "--paper-raised", "--paper-sunk"];
+
+/// A color scheme.
+struct Scheme {
+    name: &'static str,
+    backgrounds: Vec<Color>,
+    /// The contrast of a derived color. Text at the minimum looks dim, especially on a dark background.
+    comfortable: f64,
+}
+
+impl Scheme {
+    /// The light and the dark scheme of a style sheet. White and black stand in for backgrounds that it does not declare.
+    fn both(style: &str) -> [Self; 2] {
+        let declared = css::declarations(style);
+        let pairs = BACKGROUNDS.into_iter().filter_map(|token| {
+            let value = &declared.iter().find(|declaration| declaration.property == token)?.value;
+            let (light, dark) = value.strip_prefix("light-dark(")?.strip_suffix(')')?.split_once(',')?;
+            Color::parse(light).zip(Color::parse(dark))
+        });
+        let (mut light, mut dark): (Vec<_>, Vec<_>) = pairs.unzip();
+        if light.is_empty() {
+            (light, dark) = (vec![Color([u8::MAX; 3])], vec![Color([0; 3])]);
+        }
+        [
+            Self { name: "light", backgrounds: light, comfortable: 5.0 },
+            Self { name: "dark", backgrounds: dark, comfortable: 7.0 },
+        ]
+    }
+
+    /// The lowest contrast of a color with any of the backgrounds.
+    fn contrast(&self, color: Color) -> f64 {
+        self.backgrounds.iter().map(|background| color.contrast(*background)).fold(f64::MAX, f64::min)
+    }
+
+    fn is_readable(&self, color: Color) -> bool {
+        self.contrast(color) >= CONTRAST_MIN
+    }
+
+    /// The closest shade of `color` that has the given contrast.
+    fn adjusted(&self, color: Color, contrast: f64) -> Color {
+        let is_dark = self.backgrounds.iter().all(|background| background.luminance() < 0.2);
+        let shade = |amount| if is_dark { color.lightened(amount) } else { color.darkened(amount) };
+        (0..u8::MAX).map(shade).find(|shade| self.contrast(*shade) >= contrast).unwrap_or(shade(u8::MAX))
+    }
+
+    /// The color itself if it is readable, and otherwise a shade of it that is.
+    fn variant(&self, color: Color) -> Color {
+        if self.is_readable(color) { color } else { self.adjusted(color, self.comfortable) }
+    }
+
+    /// Such as "3.1:1 in the light scheme". The ratio is rounded down, so that 4.49 does not appear to pass.
+    fn describe(&self, color: Color) -> String {
+        format!("{:.1}:1 in the {} scheme", (self.contrast(color) * 10.0).floor() / 10.0, self.name)
+    }
+}
+
+/// The readable colors for the light and the dark scheme. `style` is the text of the theme's `style.css`.
+pub(super) fn resolve(
+    accent: &Schemes<Setting<Color>>,
+    style: &str,
+    problems: &mut Vec<Diagnostic>,
+) -> [Color; 2] {
+    let [light, dark] = &Scheme::both(style);
+    let mut require_one_of = |setting: &Setting<Color>, schemes: &[&Scheme]| {
+        if !schemes.iter().any(|scheme| scheme.is_readable(setting.value)) {
+            problems.push(unreadable(setting, schemes));
+        }
+    };
+    match &accent.dark {
+        None => require_one_of(&accent.light, &[light, dark]),
+        Some(for_dark) => {
+            require_one_of(&accent.light, &[light]);
+            require_one_of(for_dark, &[dark]);
+        }
+    }
+    [light.variant(accent.light.value), dark.variant(accent.dark.as_ref().unwrap_or(&accent.light).value)]
+}
+
+/// Reports a color that is readable in none of `schemes`, and suggests one for the first of them.
+fn unreadable(Setting { value: color, source }: &Setting<Color>, schemes: &[&Scheme]) -> Diagnostic {
+    let ratios: Vec<_> = schemes.iter().map(|scheme| scheme.describe(*color)).collect();
+    let message = format!(
+        "the accent color `{color}` is hard to read: its contrast is {}, but text needs {CONTRAST_MIN}:1",
+        ratios.join(" and ")
+    );
+    if source.is_inherited {
+        let used = schemes[0].variant(*color);
+        return source.ignored(format!("{message}; `{used}` is used unless you set `accent` in `site.toml`"));
+    }
+    let hint = format!("use `{}`, the closest readable shade", schemes[0].adjusted(*color, CONTRAST_MIN));
+    source.invalid("accent", &message, &hint)
+}

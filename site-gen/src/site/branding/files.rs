@@ -1,0 +1,241 @@
+//! Reads the files that the branding names, and the images and fonts that its style sheets refer to.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::{FOLDER, NamedFile, Source};
+use crate::Diagnostic;
+use crate::base::allow_list::{Origin, Resource, with_scheme};
+use crate::base::css::{self, Reference};
+use crate::base::path::{is_open, linked_path};
+use crate::base::url::decoded;
+use crate::base::{images, text};
+use crate::site::active_content::could_run_script;
+use crate::site::config::Config;
+
+/// The longest chain of `@import` rules that is followed.
+const IMPORTS_MAX: usize = 16;
+
+/// A kind of file that a key of `site.toml` names.
+#[derive(Clone, Copy)]
+pub(super) struct Kind {
+    pub(super) key: &'static str,
+    pub(super) resource: Resource,
+    pub(super) extensions: &'static [&'static str],
+}
+
+/// Why a file cannot be used, and what to do about it.
+struct Refusal {
+    reason: String,
+    hint: String,
+}
+
+impl Refusal {
+    fn new(reason: impl Into<String>, hint: &str) -> Self {
+        Self { reason: reason.into(), hint: hint.to_owned() }
+    }
+}
+
+/// Collects files under the names that they get among the theme's static files.
+pub(super) struct Files<'a> {
+    config: &'a Config,
+    /// The folder of `site.toml` and the content folder, as a person would type them.
+    root: &'a Path,
+    content: &'a Path,
+    /// The name of each file so far, by its canonical path.
+    names: BTreeMap<PathBuf, String>,
+    /// How many style sheets are being read.
+    depth: usize,
+    pub(super) statics: BTreeMap<String, Vec<u8>>,
+    /// Every path that was looked for, whether or not it exists.
+    pub(super) requested: Vec<PathBuf>,
+    pub(super) problems: Vec<Diagnostic>,
+}
+
+impl<'a> Files<'a> {
+    pub(super) fn new(config: &'a Config, root: &'a Path, content: &'a Path) -> Self {
+        let (names, statics) = Default::default();
+        Self { config, root, content, names, depth: 0, statics, requested: Vec::new(), problems: Vec::new() }
+    }
+
+    /// Returns the file's name among the static files, or its URL if it is on an allowed host. Reports it otherwise.
+    pub(super) fn add(&mut self, file: &NamedFile, kind: Kind) -> Option<String> {
+        let added = match Origin::of(&file.written) {
+            Some(_) => self.external(&file.written, kind.resource),
+            None => self.local(file, kind),
+        };
+        let report = |Refusal { reason, hint }| {
+            let message = format!("cannot use `{}` as `{}`: {reason}", file.written, kind.key);
+            self.problems.push(file.source.invalid(kind.key, &message, &hint));
+        };
+        added.map_err(report).ok()
+    }
+
+    fn external(&self, url: &str, resource: Resource) -> Result<String, Refusal> {
+        match self.config.allow.blocked(resource, url, self.config.trust_raw_html) {
+            None => Ok(with_scheme(url)),
+            Some(blocked) => Err(Refusal {
+                reason: format!("its host is not listed in `allow.{}`", resource.key()),
+                hint: format!("{}, or copy the file into the project", blocked.remedy()),
+            }),
+        }
+    }
+
+    fn local(&mut self, file: &NamedFile, kind: Kind) -> Result<String, Refusal> {
+        let NamedFile { written, folders, source } = file;
+        let extension = Path::new(written).extension().unwrap_or_default();
+        if !kind.extensions.iter().any(|known| extension.eq_ignore_ascii_case(known)) {
+            let reason = format!("its name must end in `.{}`", kind.extensions.join("`, `."));
+            return Err(Refusal::new(reason, "convert the file to a supported format"));
+        }
+        let relative = written.replace('\\', "/");
+        let relative = relative.trim_start_matches('/');
+        let candidates = match source.is_inherited {
+            true => folders.iter().map(|folder| folder.join(relative)).collect(),
+            false => vec![self.in_root(relative)],
+        };
+        let path = self.first_existing(candidates).ok_or_else(|| self.missing(relative))?;
+        // The owner may name any file, even a hidden one. A symbolic link could have been put there by someone else.
+        let is_owners = !source.is_inherited && !self.passes_symbolic_link(relative);
+        self.read(&path, is_owners, source)
+    }
+
+    /// A path that is relative to `site.toml`, as a person would type it.
+    pub(super) fn in_root(&self, relative: &str) -> PathBuf {
+        if self.root == Path::new(".") { relative.into() } else { self.root.join(relative) }
+    }
+
+    fn first_existing(&mut self, candidates: Vec<PathBuf>) -> Option<PathBuf> {
+        let found = candidates.iter().find(|path| path.is_file()).cloned();
+        self.requested.extend(candidates);
+        found
+    }
+
+    fn missing(&self, relative: &str) -> Refusal {
+        let content = self.content.strip_prefix(self.root).unwrap_or(self.content);
+        let mut nearby = [content, Path::new("static")].into_iter().map(|folder| folder.join(relative));
+        let hint = match nearby.find(|path| self.root.join(path).is_file()) {
+            Some(path) => format!("paths are relative to this file; did you mean `{}`?", path.display()),
+            None => "paths are relative to this file".to_owned(),
+        };
+        Refusal { reason: "the file does not exist".to_owned(), hint }
+    }
+
+    fn passes_symbolic_link(&self, relative: &str) -> bool {
+        let mut steps = Path::new(relative).ancestors().filter(|step| !step.as_os_str().is_empty());
+        steps.any(|step| self.root.join(step).is_symlink())
+    }
+
+    /// Adds a file. Unless the owner named it directly, it must be a visible file in the project.
+    fn read(&mut self, path: &Path, is_owners: bool, source: &Source) -> Result<String, Refusal> {
+        let unreadable =
+            |error: std::io::Error| Refusal::new(error.to_string(), "check the file's permissions");
+        let real = path.canonicalize().map_err(unreadable)?;
+        if let Some(name) = self.names.get(&real) {
+            return Ok(name.clone());
+        }
+        let is_in = |folder: &Path| folder.canonicalize().is_ok_and(|folder| is_open(&folder, &real));
+        if !is_owners && !is_in(self.root) && !is_in(self.content) {
+            let reason = "it leads to a hidden file or out of the project";
+            return Err(Refusal::new(reason, "copy the file into the project"));
+        }
+        let mut bytes = fs::read(&real).map_err(unreadable)?;
+        let name = self.free_name(path);
+        let is_authors = !is_owners || is_in(self.content);
+        if is_authors && !self.config.trust_raw_html && could_run_script(&name, &bytes) {
+            let hint = "remove its scripts, or move it out of the content folder";
+            return Err(Refusal::new("it could run scripts on the site's origin", hint));
+        }
+        if name.ends_with(".css") {
+            let css = text::decode(bytes)
+                .map_err(|_| Refusal::new("it is not valid UTF-8", "save the file as UTF-8"))?;
+            if source.is_inherited && restyles_page(&css) {
+                let reason = "it sets the colors or the font size of the whole page for another theme";
+                return Err(Refusal::new(reason, ""));
+            }
+            // Named before its references are read, because style sheets may import each other.
+            self.names.insert(real.clone(), name.clone());
+            bytes = self.with_references(path, &css, source).into_bytes();
+        }
+        self.names.insert(real, name.clone());
+        self.statics.insert(name.clone(), bytes);
+        Ok(name)
+    }
+
+    /// A name in [`FOLDER`] that no other file has, and that needs no escaping in a URL.
+    fn free_name(&self, path: &Path) -> String {
+        let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+        let mut name = name.replace(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '-'), "_");
+        while self.names.values().any(|taken| taken.strip_prefix(FOLDER) == Some(&name)) {
+            name = format!("{}-{name}", self.names.len());
+        }
+        format!("{FOLDER}{name}")
+    }
+
+    /// Adds the files that a style sheet refers to, and returns its text with their new names.
+    fn with_references(&mut self, path: &Path, css: &str, source: &Source) -> String {
+        self.depth += 1;
+        let (mut rewritten, mut copied) = (String::with_capacity(css.len()), 0);
+        for reference in css::references(css) {
+            let replacement = self.reference(path, &reference, source).unwrap_or_else(|problem| {
+                let problem = problem.at(css, reference.span.clone());
+                self.problems.push(if source.is_inherited { problem.note() } else { problem });
+                // Browsers skip an invalid `@import` or `src`, and `none` is a valid image.
+                Some("none".to_owned())
+            });
+            if let Some(replacement) = replacement {
+                rewritten.push_str(&css[copied..reference.span.start]);
+                rewritten.push_str(&replacement);
+                copied = reference.span.end;
+            }
+        }
+        self.depth -= 1;
+        rewritten + &css[copied..]
+    }
+
+    /// The replacement for a reference in the style sheet at `sheet`, or `None` if it stays as written.
+    fn reference(
+        &mut self,
+        sheet: &Path,
+        &Reference { url, resource, .. }: &Reference<'_>,
+        source: &Source,
+    ) -> Result<Option<String>, Box<Diagnostic>> {
+        let file = sheet.display().to_string();
+        if let Some(blocked) = self.config.allow.blocked(resource, url, self.config.trust_raw_html) {
+            let problem = Diagnostic::warning("blocked-resource", file, blocked.message());
+            return Err(Box::new(problem.one_of(blocked.cause())));
+        }
+        let (written, suffix) = url.split_at(url.find(['?', '#']).unwrap_or(url.len()));
+        if written.is_empty() || written.contains(':') || written.starts_with("//") {
+            return Ok(None);
+        }
+        let candidates = match written.starts_with('/') {
+            true => {
+                [vec![self.content.join(linked_path("", written))], images::shared_files(self.root, written)]
+                    .concat()
+            }
+            false => vec![sheet.with_file_name("").join(decoded(written))],
+        };
+        let name = match self.first_existing(candidates) {
+            Some(_) if self.depth > IMPORTS_MAX => Err("the imports are nested too deeply".to_owned()),
+            Some(path) => self.read(&path, false, source).map_err(|refusal| refusal.reason),
+            None => Err("the file does not exist".to_owned()),
+        };
+        let fragment = suffix.find('#').map_or("", |start| &suffix[start..]);
+        name.map(|name| Some(format!("url(\"{}{fragment}\")", &name[FOLDER.len()..]))).map_err(|reason| {
+            let rule = if source.is_inherited { "ignored-setting" } else { "dead-link" };
+            Box::new(Diagnostic::warning(rule, file, format!("`{url}` is not loaded: {reason}")))
+        })
+    }
+}
+
+/// Whether a style sheet sets the base colors or font size. Written for another theme, it could make a color scheme unreadable.
+fn restyles_page(css: &str) -> bool {
+    const PAGE: [&str; 6] = ["html", "body", ":root", "main", "p", "*"];
+    const PROPERTIES: [&str; 5] = ["color", "background", "background-color", "font", "font-size"];
+    css::declarations(css).iter().any(|declaration| {
+        PROPERTIES.contains(&declaration.property.as_str())
+            && declaration.selectors.split(',').any(|selector| PAGE.contains(&selector.trim()))
+    })
+}

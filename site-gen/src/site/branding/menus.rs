@@ -1,0 +1,83 @@
+//! The links in the header and the footer, resolved like the links in a page.
+
+use super::Link;
+use crate::Diagnostic;
+use crate::site::config::Config;
+use crate::site::links::{self, LinkIndex};
+use crate::site::{AnchorState, PageIndex, Site, Target};
+
+/// A link that leads somewhere.
+#[derive(Debug, Clone)]
+pub(crate) struct MenuLink {
+    pub(crate) label: String,
+    pub(crate) target: Target,
+}
+
+/// The configured links of a site.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Menus {
+    pub(crate) header: Vec<MenuLink>,
+    pub(crate) footer: Vec<MenuLink>,
+    /// The links that were omitted. File names are relative to the working directory.
+    pub(crate) problems: Vec<Diagnostic>,
+}
+
+impl Menus {
+    pub(in crate::site) fn resolve<'a>(site: &'a Site, config: &Config, index: &LinkIndex<'a>) -> Self {
+        let mut problems = Vec::new();
+        let mut resolve_all = |key: &str, links: &[Link]| -> Vec<MenuLink> {
+            let resolved = links.iter().filter_map(|link| {
+                let target = target(site, config, index, &link.url).map_err(|reason| {
+                    let message = format!("the link to `{}` {reason}", link.url);
+                    let hint =
+                        "use the path of a page, such as `guide.md`, or a URL that starts with `https://`";
+                    problems.push(link.source.invalid(key, &message, hint));
+                });
+                Some(MenuLink { label: link.label.clone(), target: target.ok()? })
+            });
+            resolved.collect()
+        };
+        let header = resolve_all("links", &config.branding.links);
+        let footer = resolve_all("footer_links", &config.branding.footer_links);
+        Self { header, footer, problems }
+    }
+
+    /// The pages that the links lead to.
+    pub(crate) fn pages(&self) -> impl Iterator<Item = PageIndex> {
+        self.targets()
+            .filter_map(|target| if let Target::Page { page, .. } = target { Some(*page) } else { None })
+    }
+
+    /// The other files of the site that the links lead to.
+    pub(crate) fn files(&self) -> impl Iterator<Item = &str> {
+        self.targets()
+            .filter_map(|target| if let Target::File(path) = target { Some(path.as_str()) } else { None })
+    }
+
+    fn targets(&self) -> impl Iterator<Item = &Target> {
+        self.header.iter().chain(&self.footer).map(|link| &link.target)
+    }
+}
+
+/// Resolves a path relative to the content folder, or else to `site.toml`. The error completes "the link …".
+fn target<'a>(
+    site: &'a Site,
+    config: &Config,
+    index: &LinkIndex<'a>,
+    url: &str,
+) -> Result<Target, &'static str> {
+    let resolve =
+        |url: &str| links::from_root(site, config, index, url).filter(|it| !matches!(it, Target::Dead(_)));
+    let content = format!("{}/", config.content.as_deref().unwrap_or("content").trim_matches(['.', '/']));
+    let in_content = || resolve(url.trim_start_matches("./").strip_prefix(&content)?);
+    match resolve(url).or_else(in_content) {
+        None => Err("does not lead to a page or file of this site"),
+        Some(Target::Page { anchor: Some(anchor), .. }) if anchor.state == AnchorState::Dead => {
+            Err("names a heading that does not exist")
+        }
+        Some(Target::Other(url)) if !url.starts_with("mailto:") && !url.starts_with("tel:") => {
+            Err("has an unsupported scheme")
+        }
+        Some(target) => Ok(target),
+    }
+}

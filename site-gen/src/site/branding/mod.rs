@@ -1,0 +1,127 @@
+//! The settings that give a site its own identity: logo, accent color, links, and extra style sheets and scripts.
+//!
+//! They come from `site.toml` or from an adapter. A mistake in `site.toml` is an error. A setting of another tool that cannot be
+//! used is only a note, because that project must keep building unedited.
+
+mod accent;
+mod files;
+mod load;
+mod menus;
+
+use std::path::PathBuf;
+
+pub(crate) use self::load::{BrandAssets, FOLDER, GENERATED_SHEET, load, watched_files};
+pub(crate) use self::menus::{MenuLink, Menus};
+use crate::Diagnostic;
+use crate::base::color::Color;
+use crate::base::diagnostic::Place;
+
+/// Where a setting is written.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Source {
+    /// The configuration file, as a person would type it.
+    pub(crate) file: String,
+    pub(crate) place: Option<Place>,
+    /// Whether the file belongs to another tool.
+    pub(crate) is_inherited: bool,
+}
+
+impl Source {
+    /// Reports that the setting is invalid. The hint applies to `site.toml` only.
+    pub(crate) fn invalid(&self, key: &str, message: &str, hint: &str) -> Diagnostic {
+        if self.is_inherited {
+            return self.ignored(format!("{message}; to replace this setting, set `{key}` in `site.toml`"));
+        }
+        Diagnostic {
+            place: self.place.clone(),
+            ..Diagnostic::error("config", &self.file, message).hint(hint)
+        }
+    }
+
+    /// A note that the setting is not applied as written.
+    pub(crate) fn ignored(&self, message: String) -> Diagnostic {
+        Diagnostic {
+            place: self.place.clone(),
+            ..Diagnostic::warning("ignored-setting", &self.file, message).note()
+        }
+    }
+}
+
+/// A value and where it is written.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Setting<T> {
+    pub(crate) value: T,
+    pub(crate) source: Source,
+}
+
+/// A file that a setting names.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct NamedFile {
+    /// The path or URL as written.
+    pub(crate) written: String,
+    /// The folders that the path may be relative to, most likely first. Empty for the folder of `site.toml`.
+    pub(crate) folders: Vec<PathBuf>,
+    pub(crate) source: Source,
+}
+
+/// A value for the light color scheme, and optionally another for the dark one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Schemes<T> {
+    pub(crate) light: T,
+    pub(crate) dark: Option<T>,
+}
+
+/// A link in the header or the footer, before it is resolved.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Link {
+    pub(crate) label: String,
+    /// A URL, or a path in the content folder.
+    pub(crate) url: String,
+    pub(crate) source: Source,
+}
+
+/// The branding of a site, as configured.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Branding {
+    pub(crate) logo: Option<Schemes<NamedFile>>,
+    pub(crate) favicon: Option<NamedFile>,
+    /// A single color may suit either scheme.
+    pub(crate) accent: Option<Schemes<Setting<Color>>>,
+    pub(crate) repo_url: Option<String>,
+    pub(crate) links: Vec<Link>,
+    pub(crate) footer_links: Vec<Link>,
+    pub(crate) extra_css: Vec<NamedFile>,
+    pub(crate) extra_js: Vec<NamedFile>,
+    /// `Some` if pages show the date of their last commit.
+    pub(crate) last_updated: Option<Source>,
+    /// Another tool's footer as plain text.
+    pub(crate) footer: Option<String>,
+    /// Notes about another tool's settings that are not used, each with the key of `site.toml` that replaces the setting.
+    pub(crate) unused: Vec<(&'static str, Diagnostic)>,
+}
+
+impl Branding {
+    /// Takes the settings that `is_set` does not claim from `other`. `is_set` receives keys of `site.toml`.
+    pub(crate) fn fill_from(&mut self, other: Self, is_set: impl Fn(&str) -> bool) {
+        macro_rules! fill {
+            ($($key:ident),*) => {
+                $(if !is_set(stringify!($key)) && self.$key == Self::default().$key {
+                    self.$key = other.$key;
+                })*
+            };
+        }
+        fill!(
+            logo,
+            favicon,
+            accent,
+            repo_url,
+            links,
+            footer_links,
+            extra_css,
+            extra_js,
+            last_updated,
+            footer
+        );
+        self.unused.extend(other.unused.into_iter().filter(|(key, _)| !is_set(key)));
+    }
+}

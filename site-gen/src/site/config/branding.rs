@@ -1,0 +1,204 @@
+//! Reads the branding keys of `site.toml`, and its `[allow]` table.
+
+use std::ops::Range;
+
+use toml::de::DeTable;
+
+use super::{Config, KEYS, Reader, Value};
+use crate::base::allow_list::{Origin, Resource};
+use crate::base::color::Color;
+use crate::base::diagnostic::{Place, alternatives};
+use crate::base::url::is_address;
+use crate::site::branding::{Link, NamedFile, Schemes, Setting, Source};
+
+/// The keys that take precedence over another tool's branding.
+const BRANDING_KEYS: [&str; 10] = [
+    "logo",
+    "favicon",
+    "accent",
+    "repo_url",
+    "links",
+    "footer",
+    "footer_links",
+    "extra_css",
+    "extra_js",
+    "last_updated",
+];
+
+impl Reader<'_> {
+    /// Records that `site.toml` sets a branding key. Even an empty value overrides another tool's setting.
+    pub(super) fn claim(&self, config: &mut Config, key: &str, place: Range<usize>) {
+        if let Some(key) = BRANDING_KEYS.into_iter().find(|known| *known == key) {
+            config.branding_keys.insert(key, self.source(place));
+        }
+    }
+
+    /// Reads one of the branding keys. Returns false for any other key.
+    pub(super) fn branding(&mut self, config: &mut Config, key: &str, value: &Value<'_>) -> bool {
+        let branding = &mut config.branding;
+        match key {
+            "logo" | "favicon" | "accent" | "repo_url" if value.get_ref().as_str() == Some("") => {}
+            "logo" => branding.logo = self.schemes(key, value, Self::named_file),
+            "favicon" => branding.favicon = self.named_file(key, value),
+            "accent" => branding.accent = self.schemes(key, value, Self::color),
+            "repo_url" => branding.repo_url = self.repository(value),
+            "links" => branding.links = self.list(key, value, Self::link),
+            "footer_links" => branding.footer_links = self.list(key, value, Self::link),
+            "extra_css" => branding.extra_css = self.list(key, value, Self::named_file),
+            "extra_js" => branding.extra_js = self.list(key, value, Self::named_file),
+            "last_updated" => {
+                let mut is_on = false;
+                self.flag_into(&mut is_on, key, value);
+                branding.last_updated = is_on.then(|| self.source(value.span()));
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    pub(super) fn allow(&mut self, config: &mut Config, value: &Value<'_>) {
+        let Some(table) = value.get_ref().as_table() else {
+            let hint = "write `[allow]`, and below it a line such as `images = [\"img.shields.io\"]`";
+            return self.invalid(value.span(), "`allow` must be a table".to_owned(), hint);
+        };
+        self.reject_other_keys("allow", table, &Resource::ALL.map(Resource::key));
+        for (key, hosts) in table {
+            let Some(resource) = Resource::named(key.get_ref()) else { continue };
+            for origin in self.list(&format!("allow.{}", resource.key()), hosts, Self::origin) {
+                config.allow.insert(resource, origin);
+            }
+        }
+    }
+
+    fn origin(&mut self, key: &str, value: &Value<'_>) -> Option<Origin> {
+        let entry = self.string(key, value)?;
+        let report = |reason| {
+            let hint = match Origin::of(entry).or_else(|| Origin::of(&format!("//{entry}"))) {
+                Some(origin) => format!("list only the host: `\"{}\"`", origin.entry()),
+                None => {
+                    "list each host by itself, such as `\"example.org\"` or `\"*.example.org\"`".to_owned()
+                }
+            };
+            self.invalid(value.span(), format!("`{entry}` is not a valid host for `{key}`: {reason}"), &hint);
+        };
+        Origin::parse(entry).map_err(report).ok()
+    }
+
+    fn repository(&mut self, value: &Value<'_>) -> Option<String> {
+        let url = value.get_ref().as_str().filter(|url| is_address(url) && Origin::of(url).is_some());
+        if url.is_none() {
+            let message = "`repo_url` must be a URL that starts with `https://` or `http://`".to_owned();
+            self.invalid(
+                value.span(),
+                message,
+                "use the repository's web page, such as `https://github.com/me/docs`",
+            );
+        }
+        url.map(str::to_owned)
+    }
+
+    fn color(&mut self, key: &str, value: &Value<'_>) -> Option<Setting<Color>> {
+        let color = value.get_ref().as_str().and_then(Color::parse);
+        if color.is_none() {
+            let message = format!("`{key}` must be a color in the form `\"#rrggbb\"` or `\"#rgb\"`");
+            self.invalid(value.span(), message, "for example, teal is `\"#00796b\"`");
+        }
+        Some(Setting { value: color?, source: self.source(value.span()) })
+    }
+
+    fn named_file(&mut self, key: &str, value: &Value<'_>) -> Option<NamedFile> {
+        let written = self.string(key, value)?.to_owned();
+        Some(NamedFile { written, folders: Vec::new(), source: self.source(value.span()) })
+    }
+
+    fn link(&mut self, key: &str, value: &Value<'_>) -> Option<Link> {
+        let table = value.get_ref().as_table();
+        let has_other_keys = table.is_some_and(|table| self.reject_other_keys(key, table, &["label", "url"]));
+        let Some((label, url)) = table.and_then(|table| table.get("label").zip(table.get("url"))) else {
+            if !has_other_keys {
+                let hint = "write `{ label = \"Blog\", url = \"https://example.org/blog/\" }`";
+                self.invalid(
+                    value.span(),
+                    format!("each entry of `{key}` needs a `label` and a `url`"),
+                    hint,
+                );
+            }
+            return None;
+        };
+        let source = self.source(url.span());
+        let (label, url) = (self.string("label", label), self.string("url", url));
+        Some(Link { label: label?.to_owned(), url: url?.to_owned(), source })
+    }
+
+    /// Reads one value, or a table with the keys `light` and `dark`.
+    fn schemes<T>(
+        &mut self,
+        key: &str,
+        value: &Value<'_>,
+        read: impl Fn(&mut Self, &str, &Value<'_>) -> Option<T>,
+    ) -> Option<Schemes<T>> {
+        let Some(table) = value.get_ref().as_table() else {
+            return Some(Schemes { light: read(self, key, value)?, dark: None });
+        };
+        let has_other_keys = self.reject_other_keys(key, table, &["light", "dark"]);
+        let Some((light, dark)) = table.get("light").zip(table.get("dark")) else {
+            if !has_other_keys {
+                let message = format!("`{key}` needs both `light` and `dark`");
+                self.invalid(value.span(), message, &format!("for a single value, write `{key} = \"…\"`"));
+            }
+            return None;
+        };
+        let (light, dark) = (read(self, key, light), read(self, key, dark));
+        Some(Schemes { light: light?, dark: Some(dark?) })
+    }
+
+    /// Reads an array. Any other value counts as an array of one.
+    fn list<T>(
+        &mut self,
+        key: &str,
+        value: &Value<'_>,
+        read: impl Fn(&mut Self, &str, &Value<'_>) -> Option<T>,
+    ) -> Vec<T> {
+        match value.get_ref().as_array() {
+            Some(items) => items.iter().filter_map(|item| read(self, key, item)).collect(),
+            None => Vec::from_iter(read(self, key, value)),
+        }
+    }
+
+    fn string<'v>(&mut self, key: &str, value: &'v Value<'_>) -> Option<&'v str> {
+        let text = value.get_ref().as_str().map(str::trim).filter(|text| !text.is_empty());
+        if text.is_none() {
+            self.problem(value.span(), format!("expected a nonempty string for `{key}`"));
+        }
+        text
+    }
+
+    /// Reports the keys of a table that are not `known`. Returns whether there are any.
+    fn reject_other_keys(&mut self, parent: &str, table: &DeTable<'_>, known: &[&str]) -> bool {
+        let before = self.problems.len();
+        for (key, _) in table {
+            let name: &str = key.get_ref();
+            if known.contains(&name) {
+                continue;
+            }
+            let valid = format!("valid keys are {}", alternatives(known.iter().copied()));
+            let hint = match KEYS.contains(&name) {
+                true => format!("{valid}; to set the site's `{name}`, move this line above the first table"),
+                false => valid,
+            };
+            let problem =
+                self.diagnostic(key.span(), format!("unknown key `{name}` in `{parent}`")).hint(hint);
+            self.problems.push(problem.did_you_mean(name, known.iter().copied()));
+        }
+        self.problems.len() > before
+    }
+
+    fn invalid(&mut self, place: Range<usize>, message: String, hint: &str) {
+        let problem = self.diagnostic(place, message).hint(hint);
+        self.problems.push(problem);
+    }
+
+    fn source(&self, place: Range<usize>) -> Source {
+        Source { file: self.file.to_owned(), place: Some(Place::of(self.text, place)), is_inherited: false }
+    }
+}

@@ -1,0 +1,102 @@
+//! The date of each page's last commit, from one run of `git log`.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use foldhash::HashMap;
+
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+use crate::site::config::Config;
+
+/// Dates in the form `2024-05-31`, by page.
+pub(crate) type Dates = BTreeMap<SourcePath, String>;
+
+/// Starts the line of a commit in the output of `git log`.
+const COMMIT_MARK: char = '\u{1}';
+
+/// The dates of the committed pages if `last_updated` is on. Adds a note if the history is incomplete.
+///
+/// Only commits count, never the time of a file, so that every clone builds the same site.
+pub(crate) fn dates<'a>(
+    pages: impl Iterator<Item = &'a SourcePath>,
+    content: &Path,
+    config: &Config,
+    notes: &mut Vec<Diagnostic>,
+) -> Dates {
+    let Some(source) = &config.branding.last_updated else { return Dates::new() };
+    let on_disk =
+        |page: &SourcePath| config.project.layout.on_disk(content, page.as_str()).canonicalize().ok();
+    let files: Vec<(&SourcePath, PathBuf)> = pages.filter_map(|page| Some((page, on_disk(page)?))).collect();
+    let Some(folder) = common_folder(&files) else { return Dates::new() };
+    let log = match log(folder) {
+        Ok(log) => log,
+        Err(reason) => {
+            notes.push(source.ignored(format!("pages show no `last_updated` date: {reason}")));
+            return Dates::new();
+        }
+    };
+    let commits = last_commits(&log);
+    let (mut dates, mut unknown) = (Dates::new(), 0);
+    for (page, file) in &files {
+        match file.strip_prefix(folder).ok().and_then(|path| commits.get(path)) {
+            Some(Commit { is_boundary: true, .. }) => unknown += 1,
+            Some(Commit { date, .. }) => drop(dates.insert((*page).clone(), (*date).to_owned())),
+            None => {}
+        }
+    }
+    notes.extend((unknown > 0).then(|| {
+        source.ignored(format!(
+            "the `last_updated` date is unknown for {unknown} of {} pages because this is a shallow clone; run \
+             `git fetch --unshallow`, or set `fetch-depth: 0` for `actions/checkout`",
+            files.len()
+        ))
+    }));
+    dates
+}
+
+/// The innermost folder that contains all files. Translations and mounts may be outside the content folder.
+fn common_folder<'a>(files: &'a [(&SourcePath, PathBuf)]) -> Option<&'a Path> {
+    let mut folders = files.first()?.1.ancestors().skip(1);
+    folders.find(|folder| files.iter().all(|(_, file)| file.starts_with(folder)))
+}
+
+/// The commits that changed Markdown in a folder, newest first, each followed by the names of those files.
+fn log(folder: &Path) -> Result<String, &'static str> {
+    // Several of these options only undo settings that the user's Git configuration may have.
+    let options =
+        ["--name-only", "-z", "--relative", "--root", "--no-renames", "--no-show-signature", "--no-color"];
+    let output = Command::new("git")
+        .args(["log", "--format=%x01%cs %D"])
+        .args(options)
+        .args(["--", ":(icase)*.md", ":(icase)*.mdx", ":(icase)*.markdown"])
+        .current_dir(folder)
+        .stdin(Stdio::null())
+        .output()
+        .map_err(|_| "Git is not installed")?;
+    if !output.status.success() {
+        return Err("the pages are not in a Git repository with a readable history");
+    }
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+#[derive(Clone, Copy)]
+struct Commit<'a> {
+    date: &'a str,
+    /// Whether a shallow clone ends here. Such a commit appears to add every file, so its date says nothing about them.
+    is_boundary: bool,
+}
+
+/// The newest commit of each file in the output of [`log`].
+fn last_commits(log: &str) -> HashMap<&Path, Commit<'_>> {
+    let (mut commits, mut current) = (HashMap::default(), None);
+    for field in log.split('\0').map(|field| field.trim_start_matches('\n')) {
+        if let Some((date, decorations)) = field.strip_prefix(COMMIT_MARK).and_then(|it| it.split_once(' ')) {
+            current = Some(Commit { date, is_boundary: decorations.split(", ").any(|it| it == "grafted") });
+        } else if let Some(commit) = current {
+            commits.entry(Path::new(field)).or_insert(commit);
+        }
+    }
+    commits
+}
