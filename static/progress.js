@@ -87,7 +87,7 @@
       const { done, marks, tasks } = page(data, address);
       const begun = data.last?.page === address || entries(marks).length + entries(tasks).length > 0 || hasSolved(data, address);
       card.classList.toggle('done', done);
-      mark(card, done ? word('Done') : begun && word('Begun'), done ? 'is-done' : 'is-begun');
+      mark(card, done ? word('Done') : begun && word('Started'), done ? 'is-done' : 'is-begun');
     }
   };
 
@@ -105,7 +105,7 @@
     panel.querySelector('.how-far').textContent = word('{done} of {count} module done|{done} of {count} modules done', { done, count: modules.length });
 
     let { page: target, id, text } = data.last ?? {};
-    let label = word('Continue where you stopped');
+    let label = word('Continue where you left off');
     if (!modules.includes(target) || page(data, target).done) {
       const rest = [...modules.slice(modules.indexOf(target) + 1), ...modules];
       target = rest.find((address) => !page(data, address).done);
@@ -170,7 +170,7 @@
     let isTried = false;
     const tell = (isRight, why) => {
       outcome.dataset.mark = isRight ? 'right' : 'wrong';
-      outcome.replaceChildren(make('strong', '', word(isRight ? 'Right.' : 'Not quite.')), ' ', ...why);
+      outcome.replaceChildren(make('strong', '', word(isRight ? 'Correct.' : 'Not quite.')), ' ', ...why);
       if (!isTried) change(({ marks }) => (marks[id] = outcome.dataset.mark));
       isTried = true;
     };
@@ -200,7 +200,7 @@
         event.preventDefault();
         const guess = number(field.value.trim());
         const isRight = guess >= from && guess <= to;
-        tell(isRight, isRight ? [] : [word(guess < from ? 'It’s more than that.' : guess > to ? 'It’s less than that.' : 'That’s no number.')]);
+        tell(isRight, isRight ? [] : [word(guess < from ? 'Too low.' : guess > to ? 'Too high.' : 'Enter a number.')]);
       });
       details.before(form, outcome);
     }
@@ -210,13 +210,13 @@
   // ---- quiz: the reader opens the answer and says how it went
 
   const questions = all('.question[data-question]').filter((question) => question.querySelector('details'));
-  const choices = { right: word('I had it right'), wrong: word('I had it wrong') };
+  const choices = { right: word('I got it right'), wrong: word('I got it wrong') };
   for (const question of questions) {
     if (judge(question)) continue;
     const id = question.dataset.question;
     const group = make('div', 'marks');
     group.role = 'group';
-    group.ariaLabel = word('How did it go?');
+    group.ariaLabel = word('How did you do?');
     for (const [value, text] of Object.entries(choices)) {
       const press = () => change(({ marks }) => (marks[id] === value ? delete marks[id] : (marks[id] = value)));
       const choice = button(`choice ${value}`, text, press);
@@ -258,7 +258,7 @@
       const begun = open < own.length;
       const texts = begun
         ? open ? '{right} of {count} right, {open} to go' : '{right} of {count} right'
-        : '{count} question: think first, then open the answer and say how it went.|{count} questions: think first, then open the answer and say how it went.';
+        : '{count} question: think first, then open the answer and grade yourself.|{count} questions: think first, then open each answer and grade yourself.';
       const text = word(texts, { right, open, count: own.length });
       if (score.textContent !== text) score.textContent = text;
       values.forEach((value, index) => (pips.children[index].dataset.mark = value ?? ''));
@@ -351,7 +351,7 @@
       if (!entry.isIntersecting || reached) return;
       reached = true;
       show(load());
-      if (finish.matches('.ready')) say(word('Every question is answered. You can mark this module as done.'));
+      if (finish.matches('.ready')) say(word('All questions answered. You can mark this module as done.'));
     }).observe(finish);
   }
 
@@ -414,7 +414,7 @@
       }
       file.value = '';
       if (found?.format !== 'book-progress' || found.version !== 1) {
-        answer.textContent = word('“{file}” holds no progress. Nothing was changed.', { file: chosen.name });
+        answer.textContent = word('“{file}” is not a progress file. Nothing was changed.', { file: chosen.name });
       } else if (found.book !== book) {
         answer.textContent = word('“{file}” is from another book, “{book}”. Nothing was changed.', { file: chosen.name, book: found.book });
       } else {
@@ -428,13 +428,13 @@
         data.last ??= news.last;
         save(data);
         show(data);
-        answer.textContent = word('Loaded and added to what was here: {what}.', { what: what(news) });
+        answer.textContent = word('Added to your progress: {what}.', { what: what(news) });
       }
     });
 
     const dialog = tools.querySelector('dialog');
     get('ask').addEventListener('click', () => {
-      dialog.querySelector('p').textContent = word('This forgets {what}. It can’t be taken back, unless you have saved it to a file.', { what: what(load()) });
+      dialog.querySelector('p').textContent = word('This deletes {what}. You can’t undo this without a saved file.', { what: what(load()) });
       dialog.showModal();
     });
     get('keep').addEventListener('click', () => dialog.close());

@@ -99,7 +99,7 @@
     bar = document.createElement('div');
     bar.className = 'search-bar';
     bar.setAttribute('role', 'group');
-    bar.setAttribute('aria-label', bookSay('Marked on this page: {query}', { query }));
+    bar.setAttribute('aria-label', bookSay('Matches on this page: {query}', { query }));
     const words = document.createElement('span');
     words.className = 'search-query';
     words.textContent = query;
@@ -108,9 +108,9 @@
     bar.append(
       words,
       place,
-      button(bookSay('Previous mark'), 'M6 15l6-6 6 6', () => step(-1)),
-      button(bookSay('Next mark'), 'M6 9l6 6 6-6', () => step(1)),
-      button(bookSay('Clear the marks'), 'M6 6l12 12M18 6L6 18', forget),
+      button(bookSay('Previous match'), 'M6 15l6-6 6 6', () => step(-1)),
+      button(bookSay('Next match'), 'M6 9l6 6 6-6', () => step(1)),
+      button(bookSay('Clear highlights'), 'M6 6l12 12M18 6L6 18', forget),
     );
     document.body.append(bar);
   };

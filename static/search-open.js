@@ -35,7 +35,7 @@
     } catch (error) {
       console.error(error);
       dialog.querySelector('.search-note').textContent =
-        bookSay('Search could not be loaded. Close it and open it again for another try.');
+        bookSay('Search failed to load. Close and reopen it to retry.');
     }
   };
 

@@ -185,18 +185,18 @@
   // What no page says, and what is near to it.
   const remarks = async ({ results, unknown, misspelled, query }) => {
     const said = [];
-    if (results.length === 0) said.push(element('p', 'search-none', word('Nothing found for “{query}”.', { query })));
+    if (results.length === 0) said.push(element('p', 'search-none', word('No results for “{query}”.', { query })));
     for (const { typed, words } of misspelled) {
-      said.push(element('p', '', word('No page says “{typed}”; this is “{words}”.', { typed, words: words.join('”, “') })));
+      said.push(element('p', '', word('No results for “{typed}”. Showing “{words}” instead.', { typed, words: words.join('”, “') })));
     }
     for (const typed of unknown) {
       const nearest = await book.nearest(typed);
       if (!nearest && results.length === 0) continue;
-      const line = element('p', '', results.length === 0 && unknown.length === 1 ? '' : word('No page says “{typed}”.', { typed }));
+      const line = element('p', '', results.length === 0 && unknown.length === 1 ? '' : word('No page contains “{typed}”.', { typed }));
       if (nearest) line.append(` ${word('Did you mean')} `, tryInstead(typed, nearest), '?');
       said.push(line);
     }
-    if (said.length === 1 && results.length === 0) said.push(element('p', '', word('Try another word for it, or only its beginning.')));
+    if (said.length === 1 && results.length === 0) said.push(element('p', '', word('Try a different word, or just its first letters.')));
     return said;
   };
 
@@ -222,7 +222,7 @@
     list.replaceChildren();
     choose(-1);
     input.setAttribute('aria-expanded', 'false');
-    note.replaceChildren(element('p', '', word('Looks through all {count} pages as you type.', { count: book.index.pages })));
+    note.replaceChildren(element('p', '', word('Type to search all {count} pages.', { count: book.index.pages })));
     say('');
   };
 
@@ -255,7 +255,7 @@
       if (ours !== turn) return;
       console.error(error);
       if (await isRenewed()) return answer();
-      note.textContent = word('A part of the search could not be loaded. Type on for another try.');
+      note.textContent = word('Part of the search index failed to load. Keep typing to retry.');
     }
   };
 

@@ -180,7 +180,7 @@ globalThis.bookSay = (english, values = {}) => {
         button.dataset.done = 'yes';
         say(word('Copied'));
       } catch {
-        label.textContent = word('Not copied');
+        label.textContent = word('Copy failed');
         button.dataset.done = 'no';
         say(word('The browser did not allow copying'));
       }

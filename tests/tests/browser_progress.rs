@@ -118,7 +118,7 @@ fn a_question_on_the_way_is_judged_by_the_page_and_offered_again_when_it_was_mis
         );
         browser.click("#_ask-2 li:nth-child(3) .pick").await;
         let told = browser.text("#_ask-2 .outcome").await;
-        assert!(told.starts_with("Right. One stale read violates both guarantees."), "{told}");
+        assert!(told.starts_with("Correct. One stale read violates both guarantees."), "{told}");
         let guess = |value: &str| {
             format!(
                 "const form = document.querySelector('.guess');
@@ -127,8 +127,8 @@ fn a_question_on_the_way_is_judged_by_the_page_and_offered_again_when_it_was_mis
                  return document.querySelector('.guess + .outcome').textContent"
             )
         };
-        assert_eq!(browser.script(&guess("-4")).await, "Not quite. It’s more than that.");
-        assert_eq!(browser.script(&guess("−1")).await, "Right. ");
+        assert_eq!(browser.script(&guess("-4")).await, "Not quite. Too low.");
+        assert_eq!(browser.script(&guess("−1")).await, "Correct. ");
         browser.click("#_ask-1 li:nth-child(2) .pick").await;
 
         browser.open(&format!("{}index.html", server.url())).await;

@@ -636,7 +636,7 @@ fn a_translation_whose_original_has_changed_since_says_so() {
         let config = site.path().join("site.toml");
         let options = BuildOptions { demos: DemoMode::None, ..BuildOptions::new(config) };
         let built = generate(&options, &Silent).unwrap();
-        page(&built, "uk/guide/index.html").contains("Цей переклад старший за оригінал.")
+        page(&built, "uk/guide/index.html").contains("Цей переклад може бути застарілим.")
     };
     assert!(!is_outdated());
     write("content/guide.md", "# Guide\n\nAnother way.\n");

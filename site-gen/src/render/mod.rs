@@ -32,11 +32,12 @@ use crate::base::guard::guarded;
 use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
+use crate::base::words::with_former_keys;
 use crate::demos::{Bundle, LiveDemos};
-use crate::site::branding::GENERATED_SHEET;
+use crate::site::branding::{self, GENERATED_SHEET};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
-use crate::site::source::Theme;
+use crate::site::source::{Theme, is_built_in};
 use crate::site::{EMBEDDED, PageKind, Site};
 use crate::{Diagnostic, Output};
 use card::{Painter, Words};
@@ -225,11 +226,16 @@ fn mistakes(rendered: Vec<Rendered>) -> Mistakes {
 /// The interface's words for scripts, in each language that isn't English.
 fn add_words(site: &Site, theme: &Theme, output: &mut Output, assets: &mut assets::AssetUrls) {
     let languages: BTreeSet<&str> = site.pages.iter().map(|page| site.language(page)).collect();
+    let is_own_script = |(name, bytes): (&String, &Vec<u8>)| {
+        name.ends_with(".js") && !name.starts_with(branding::FOLDER) && !is_built_in(name, bytes)
+    };
+    let has_own_scripts = theme.statics.iter().any(is_own_script);
     for language in languages {
         let words = theme.words.of(language);
         if words.is_empty() {
             continue;
         }
+        let words = if has_own_scripts { &with_former_keys(words) } else { words };
         let script = format!("globalThis.bookWords={};", serde_json::json!(words));
         let name = format!("words/{language}.js");
         let url = assets::hashed_name(&name, script.as_bytes());

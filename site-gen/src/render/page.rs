@@ -223,8 +223,10 @@ impl Shared<'_> {
         let homes = self.site.homes.iter();
         let translations = homes.map(|(home, tag)| {
             let Some(other) = self.site.translation(page, home).map(|other| &self.site.pages[other]) else {
-                let notice =
-                    say(self.tables.of(tag), "This page isn’t translated yet. Here it is in {language}.");
+                let notice = say(
+                    self.tables.of(tag),
+                    "This page has not been translated yet, so it is shown in {language}.",
+                );
                 return Translation {
                     language: tag.clone(),
                     name: language::name(tag),

@@ -57,7 +57,10 @@ impl Theme {
             let found = folders.clone().find(|path| path.exists()).or_else(|| folders.next());
             found.unwrap_or_default().display().to_string()
         };
-        for (name, bytes) in &files {
+        // A site's translation file adds to the built-in one instead of replacing it.
+        let built_in = overlay(&BUILT_IN_TEMPLATES, [])?;
+        let overridden = built_in.iter().filter(|(name, bytes)| files.get(*name) != Some(bytes));
+        for (name, bytes) in overridden.chain(&files) {
             let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
             let Some(language) = table else { continue };
             let text = match text::decode(bytes.clone()) {
