@@ -268,6 +268,23 @@ fn a_folder_of_templates_that_comes_later_is_followed() {
 }
 
 #[test]
+fn a_logo_that_is_configured_later_is_watched_even_in_a_new_folder() {
+    let book = book();
+    let mut served = Served::start(book.path());
+    fs::write(book.path().join("site.toml"), "logo = \"art/logo.svg\"\n").unwrap();
+    served.wait_for("the file does not exist");
+    fs::create_dir(book.path().join("art")).unwrap();
+    fs::write(book.path().join("art/logo.svg"), "<svg/>").unwrap();
+    served.wait_for("rebuilt");
+    let first = served.get("/index.html").body;
+    assert!(first.contains("site-logo"), "{first}");
+    fs::write(book.path().join("art/logo.svg"), "<svg></svg>").unwrap();
+    while served.get("/index.html").body == first {
+        served.wait_for("rebuilt");
+    }
+}
+
+#[test]
 fn a_mistake_keeps_the_last_good_site_and_is_told_with_its_place_until_it_is_mended() {
     let book = book();
     let mut served = Served::start(book.path());

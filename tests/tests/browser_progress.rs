@@ -222,9 +222,9 @@ fn progress_saved_to_a_file_comes_back_after_it_was_cleared() {
 
         let answer = "document.querySelector('#_progress .answer').textContent";
         choose_file(&browser, "holiday.json", "{\"format\":\"photo\"}").await;
-        browser.until(&format!("{answer}.includes('holds no progress')")).await;
+        browser.until(&format!("{answer}.includes('is not a progress file')")).await;
         choose_file(&browser, "broken.json", "{").await;
-        browser.until(&format!("{answer}.includes('“broken.json” holds no progress')")).await;
+        browser.until(&format!("{answer}.includes('“broken.json” is not a progress file')")).await;
         choose_file(&browser, "other.json", &saved.replace("Distributed Systems", "Another Book")).await;
         browser.until(&format!("{answer}.includes('another book')")).await;
         browser.until("!document.querySelector('.module-card.done')").await;

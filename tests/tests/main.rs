@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
 mod book;
+mod browser_branding;
 mod browser_clocks;
 mod browser_demo;
 mod browser_engines;

@@ -5,7 +5,7 @@ use site_gen::{BuildOptions, Error, copy_template, template_names};
 const PURPOSES: [(&str, &str); 12] = [
     ("404.html", "The \"not found\" page"),
     ("base.html", "The shared layout, including the header, navigation and footer"),
-    ("brand.html", "The logo, favicon and links from site.toml"),
+    ("brand-components.html", "The logo, favicon and links from site.toml"),
     ("demo.html", "The standalone page of an embedded demo"),
     ("head.html", "Extra elements for <head>; empty by default"),
     ("index.html", "The index page of a track or folder"),
@@ -24,7 +24,7 @@ pub(crate) fn run(name: Option<&str>, options: &BuildOptions) -> Result<String, 
     }
     let lines = template_names().into_iter().map(|name| {
         let purpose = PURPOSES.iter().find(|(known, _)| *known == name).map_or("", |(_, purpose)| purpose);
-        format!("{name:<22}{purpose}\n")
+        format!("{name:<23}{purpose}\n")
     });
     Ok(lines.collect::<String>()
         + "\nRun `site-gen template NAME` to copy a template into your site for editing.\n")

@@ -408,7 +408,7 @@ fn a_film_can_be_started_or_gone_to_and_takes_no_text_with_it() {
             &format!("<p>\n{film}\n</p>\n\nafter\n"),
             &["href=\"https://a.org/a.mp4\"", "after"],
             &["<video"],
-            &[],
+            &["blocked-resource"],
         );
     }
     check("<video src=\"a.png\" autoplay></video>", &[" controls"], &[], &["raw-html"]);

@@ -318,11 +318,11 @@ fn a_numbered_address_is_one_that_no_page_has() {
 
 #[test]
 fn an_address_in_html_is_escaped_once() {
-    for tag in [
-        "<iframe src=\"https://a.org/?b=1&amp;c=2\"></iframe>",
-        "<a href=\"https://a.org/?b=1&amp;c=2\">a</a>",
+    for (tag, told) in [
+        ("<iframe src=\"https://a.org/?b=1&amp;c=2\"></iframe>", &["`allow.frames`"][..]),
+        ("<a href=\"https://a.org/?b=1&amp;c=2\">a</a>", &[]),
     ] {
-        check_in(MKDOCS, tag, &["href=\"https://a.org/?b=1&amp;c=2\""], &["&amp;amp;"], &[]);
+        check_in(MKDOCS, tag, &["href=\"https://a.org/?b=1&amp;c=2\""], &["&amp;amp;"], told);
     }
 }
 

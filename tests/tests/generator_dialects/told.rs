@@ -164,20 +164,21 @@ fn a_component_of_any_length_is_told_and_leaves_no_debris() {
         &format!("{mdx}<iframe\n src=\"https://a.org\"\n style={{{{ a: 0 }}}}\n></iframe>\n"),
         &["href=\"https://a.org"],
         &["iframe", "blockquote"],
-        &[],
+        &["blocked-resource"],
     );
     check(&format!("{mdx}**<X />** <b style={{RED}}>b</b>"), &["<strong>…</strong>"], &[], &["unsupported"]);
 }
 
 #[test]
-fn nothing_is_told_of_a_badge_or_of_a_page_that_is_left_out_and_no_hint_is_a_wild_guess() {
+fn a_badge_is_a_note_an_omitted_page_is_not_checked_and_no_hint_is_a_wild_guess() {
     let site = project(&[
         ("index.md", "![CI](https://img.shields.io/x) [a](reference/cli.md)"),
         ("README.md", "<oops>"),
         ("reference/api.md", ""),
     ]);
-    assert_eq!(rules(&site), ["same-url", "dead-link"]);
-    assert!(!told(&site)[1].hint.as_ref().unwrap().contains("api"));
+    assert_eq!(rules(&site), ["same-url", "blocked-resource", "dead-link"]);
+    assert_eq!(told(&site)[1].severity, site_gen::Severity::Note);
+    assert!(!told(&site)[2].hint.as_ref().unwrap().contains("api"));
 }
 
 #[test]

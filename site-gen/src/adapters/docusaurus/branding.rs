@@ -14,6 +14,7 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     let statics = [home.join("static")];
     let mut found = Collector::of_scripts(scripts);
     found.logo(text(scripts, "navbar.logo.src"), text(scripts, "navbar.logo.srcDark"), &statics);
+    found.report_computed_logo(scripts, "navbar.logo");
     found.favicon(text(scripts, "favicon"), &[], &statics);
     found.links_in(Menu::Header, list("navbar.items"), "label", &["href", "to"]);
     found.links_in(Menu::Footer, list("footer.links"), "label", &["href", "to"]);

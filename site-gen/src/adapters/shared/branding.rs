@@ -73,6 +73,13 @@ impl<'a> Collector<'a> {
         });
     }
 
+    /// Reports a logo that the scripts set at `path`, but not as a literal.
+    pub(in crate::adapters) fn report_computed_logo(&mut self, scripts: &Scripts, path: &str) {
+        if self.branding.logo.is_none() && value(scripts, path).is_some() {
+            self.skip("logo", "logo", "the logo is omitted because its path is computed");
+        }
+    }
+
     /// Uses the configured favicon, or else the first of the tool's `defaults` that exists.
     pub(in crate::adapters) fn favicon(
         &mut self,

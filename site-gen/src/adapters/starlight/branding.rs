@@ -12,6 +12,7 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     let mut found = Collector::of_scripts(scripts);
     let logo = text(scripts, "logo.src").or(text(scripts, "logo.light"));
     found.logo(logo, text(scripts, "logo.dark"), &home);
+    found.report_computed_logo(scripts, "logo");
     found.favicon(text(scripts, "favicon"), &["favicon.svg"], &[site.folder.join("public")]);
 
     found.links_in(Menu::Header, list("social"), "label", &["href"]);

@@ -19,6 +19,7 @@ pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Brandin
     let paths = ["themeConfig.logo", "themeConfig.logo.src", "themeConfig.logo.light"];
     let logo = paths.into_iter().find_map(|path| text(scripts, path));
     found.logo(logo, text(scripts, "themeConfig.logo.dark"), &public);
+    found.report_computed_logo(scripts, "themeConfig.logo");
 
     let head = head_tags(list("head"));
     let is_icon = |attributes| {

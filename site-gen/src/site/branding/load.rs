@@ -98,7 +98,7 @@ fn generated_sheet(
     let Branding { accent, repo_url, links, footer_links, last_updated, .. } = &config.branding;
     let mut sheet = String::new();
     if let Some(accent) = accent {
-        let style = String::from_utf8_lossy(theme.statics.get("style.css").map_or(&[], Vec::as_slice));
+        let style = String::from_utf8_lossy(theme.statics.get("style.css").map_or(&[][..], Vec::as_slice));
         let [light, dark] = accent::resolve(accent, &style, problems);
         sheet = format!(":root {{ --accent: light-dark({light}, {dark}); }}\n");
     }
@@ -114,7 +114,7 @@ fn generated_sheet(
 
 /// A warning if the site's own `base.html` ignores the branding in `site.toml`.
 fn unsupported_by_theme(config: &Config, theme: &Theme) -> Option<Diagnostic> {
-    let (key, source) = config.branding_keys.iter().find(|(key, _)| *key != "footer")?;
+    let (key, source) = config.branding_keys.iter().find(|(key, _)| **key != "footer")?;
     let mut own = theme.templates.iter().filter(|(name, _)| theme.has_own_template(name));
     let has_own_base = own.clone().any(|(name, _)| name == "base.html");
     let is_used =

@@ -59,7 +59,7 @@ impl Theme {
         };
         // A site's translation file adds to the built-in one instead of replacing it.
         let built_in = overlay(&BUILT_IN_TEMPLATES, [])?;
-        let overridden = built_in.iter().filter(|(name, bytes)| files.get(*name) != Some(bytes));
+        let overridden = built_in.iter().filter(|(name, bytes)| files.get(*name) != Some(*bytes));
         for (name, bytes) in overridden.chain(&files) {
             let table = name.strip_prefix("words/").and_then(|name| name.strip_suffix(".toml"));
             let Some(language) = table else { continue };

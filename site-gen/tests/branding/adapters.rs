@@ -1,0 +1,222 @@
+//! Branding from other tools' configuration.
+
+use crate::{Built, Project, SVG, assert_contains, assert_lacks, line};
+
+const MKDOCS: &str = "site_name: Ferries
+theme:
+  name: material
+  logo: logo.svg
+  favicon: logo.svg
+  palette:
+    - primary: teal
+repo_url: https://example.org/me/ferries
+copyright: Copyright &copy; <a href=\"https://example.org/me\">Me</a>
+extra_css: [own.css]
+extra_javascript: [own.js]
+";
+
+fn mkdocs(config: &str, files: &[(&str, &str)]) -> Built {
+    let own = [
+        ("docs/index.md", "# Home\n"),
+        ("docs/logo.svg", SVG),
+        ("docs/own.css", "h1{color:red}"),
+        ("docs/own.js", "run()"),
+    ];
+    Project::of(&[&[("mkdocs.yml", config)], &own[..], files].concat()).generate().passing_strict()
+}
+
+#[test]
+fn mkdocs_branding_is_used_and_its_script_is_reported() {
+    let site = mkdocs(MKDOCS, &[]);
+    let logo = site.url("assets/_brand/logo-");
+    assert_contains(
+        site.text("index.html"),
+        &[
+            &format!("class=\"site-logo\" src=\"{logo}\""),
+            &format!("rel=\"icon\" href=\"{logo}\""),
+            site.url("assets/_brand/own-"),
+            "href=\"https://example.org/me/ferries\"",
+            "<p>Copyright © Me</p>",
+            "href=\"https://example.org/me\">Me</a>",
+        ],
+    );
+    assert_contains(site.asset("assets/_brand-"), &["light-dark(#00695c,"]);
+    assert_eq!((site.problems().len(), line(site.problem("`own.js` is not loaded"))), (1, 11));
+}
+
+#[test]
+fn site_toml_wins_even_with_an_empty_value() {
+    let config = "logo = \"\"\nfooter = \"\"\nextra_css = []\nextra_js = [\"docs/own.js\"]\nrepo_url = \"https://gitlab.com/a/b\"";
+    let site = mkdocs(MKDOCS, &[("site.toml", config)]);
+    assert_eq!(site.problems(), []);
+    assert!(site.url("assets/_brand/own-").ends_with(".js"));
+    assert_lacks(site.text("index.html"), &["site-logo", "Copyright", "me/ferries"]);
+    assert_contains(site.text("index.html"), &["GitLab", "rel=\"icon\" href=\"assets/_brand/logo-"]);
+}
+
+#[test]
+fn an_overridden_mark_wins_over_another_tools_logo() {
+    let site = mkdocs(MKDOCS, &[("site.toml", ""), ("templates/mark.html", "<b>Own mark</b>")]);
+    assert_contains(site.text("index.html"), &["Own mark"]);
+}
+
+#[test]
+fn unusable_settings_are_notes_even_in_a_track() {
+    let config = "site_name: F\ntheme:\n  logo: gone.png\n  favicon: ../.private.png\nrepo_url: git@example.org:a\n\
+        extra_css: [own.css, page.css, a.scss, 'https://cdn.example/a.css']\n";
+    let css = "@import 'https://fonts.example/a';\n:root { --md-primary-fg-color: #777 }\na { background: url(gone.svg) }";
+    let files = [
+        ("docs/index.md", "# Home\n\n[One](module-1-a.md)\n"),
+        ("docs/module-1-a.md", "# Module 1: A\n"),
+        ("docs/own.css", css),
+        ("docs/page.css", "body { color: #333 }"),
+        (".private.png", "x"),
+    ];
+    let site = mkdocs(config, &files);
+    for part in [
+        "gone.png",
+        "hidden file",
+        "git@",
+        "whole page",
+        "a.scss",
+        "cdn.example",
+        "fonts.example",
+        "gone.svg",
+        "hard to read",
+    ] {
+        site.problem(part);
+    }
+    assert!(!site.has_file("private") && !site.has_file("_brand/page"));
+    assert_lacks(site.asset("assets/_brand/own-"), &["https:", "gone"]);
+    assert_lacks(site.asset("assets/_brand-"), &["#777777"]);
+}
+
+#[test]
+fn mdbook_branding_is_used() {
+    let config = "[book]\ntitle = 'F'\n[output.html]\ngit-repository-url = 'https://github.com/me/f'\n\
+        additional-css = ['own.css']\nadditional-js = ['own.js']\n";
+    let files = [
+        ("book.toml", config),
+        ("src/SUMMARY.md", "[Home](README.md)\n"),
+        ("src/README.md", "# Home\n"),
+        ("own.css", "h1{color:red}"),
+        ("theme/favicon.svg", SVG),
+    ];
+    let site = Project::of(&files).generate().passing_strict();
+    assert_contains(site.text("index.html"), &["github.com/me/f", "_brand/own-", "_brand/favicon-"]);
+    assert_eq!(line(site.problem("`own.js`")), 6);
+}
+
+#[test]
+fn docusaurus_branding_is_used() {
+    let config = r"const config = {
+  title: 'F', favicon: 'img/logo.svg',
+  presets: [['classic', { theme: { customCss: require.resolve('./src/custom.css') } }]],
+  themeConfig: {
+    navbar: { logo: { src: 'img/logo.svg', srcDark: 'img/dark.svg' }, items: [
+      { type: 'docSidebar', sidebarId: 'a', label: 'Docs' }, { to: '/docs/fares', label: 'Prices' },
+      { to: '/blog', label: 'Blog' }, { href: 'https://github.com/me/f', label: 'Source' } ] },
+    footer: { links: [{ title: 'Community', items: [{ label: 'Forum', href: 'https://forum.example' }] }],
+      copyright: `Copyright © ${new Date().getFullYear()} Ferries` },
+  },
+};
+export default config;";
+    let css = ":root { --ifm-color-primary: #1b6e3c } [data-theme='dark'] { --ifm-color-primary: #25c2a0 }";
+    let files = [
+        ("docusaurus.config.js", config),
+        ("docs/index.md", "# Home\n"),
+        ("docs/fares.md", "# Fares\n"),
+        ("src/custom.css", css),
+        ("static/img/logo.svg", SVG),
+        ("static/img/dark.svg", SVG),
+    ];
+    let site = Project::of(&files).generate().passing_strict();
+    assert_contains(
+        site.text("index.html"),
+        &[
+            "_brand/dark-",
+            "_brand/custom-",
+            "href=\"fares/index.html\">Prices",
+            "repo-link\" href=\"https://github.com/me/f",
+            ">Forum<",
+            "Copyright © Ferries",
+        ],
+    );
+    assert_contains(site.asset("assets/_brand-"), &["light-dark(#1b6e3c,#25c2a0)"]);
+    assert_eq!((site.problems().len(), line(site.problem("`/blog`"))), (1, 7));
+}
+
+#[test]
+fn vitepress_branding_is_used() {
+    let config = r"export default defineConfig({
+  base: '/f/', head: [['link', { rel: 'icon', href: '/f/icon.svg' }], ['script', { src: 'https://stats.example/a.js' }]],
+  themeConfig: { logo: '/logo.svg', nav: nav(), footer: { message: 'Open source.', copyright: '© Ferries' },
+    socialLinks: [{ icon: 'github', link: 'https://github.com/me/f' }, { icon: 'x', link: 'https://social.example/f' }] },
+})
+function nav() { return [{ text: 'More', items: [{ text: 'Prices', link: '/fares' }] }] }";
+    let files = [
+        ("docs/.vitepress/config.js", config),
+        ("docs/.vitepress/theme/custom.css", ":root { --vp-c-brand-1: #1b6e3c }"),
+        ("docs/index.md", "# Home\n"),
+        ("docs/fares.md", "# Fares\n"),
+        ("docs/public/logo.svg", SVG),
+        ("docs/public/icon.svg", SVG),
+    ];
+    let site = Project::of(&files).generate().passing_strict();
+    assert_contains(
+        site.text("index.html"),
+        &[
+            "_brand/logo-",
+            "_brand/icon-",
+            "href=\"fares/index.html\">Prices",
+            "GitHub",
+            ">social.example<",
+            "Open source. © Ferries",
+        ],
+    );
+    assert_contains(site.asset("assets/_brand-"), &["light-dark(#1b6e3c,"]);
+    site.problem("`allow.scripts`");
+}
+
+#[test]
+fn starlight_branding_is_used() {
+    for social in [
+        "[{ icon: 'github', label: 'Code', href: 'https://github.com/me/f' }]",
+        "{ github: 'https://github.com/me/f' }",
+    ] {
+        let config = format!(
+            "export default defineConfig({{ integrations: [starlight({{ title: 'F', social: {social}, \
+             logo: {{ src: './src/logo.svg' }}, customCss: ['./src/own.css', '@fontsource/inter'] }})] }})"
+        );
+        let files = [
+            ("astro.config.mjs", &*config),
+            ("src/content/docs/index.md", "# Home\n"),
+            ("src/logo.svg", SVG),
+            ("src/own.css", "h1{color:red}"),
+            ("public/favicon.svg", SVG),
+        ];
+        let site = Project::of(&files).generate().passing_strict();
+        assert_contains(
+            site.text("index.html"),
+            &["_brand/logo-", "_brand/own-", "_brand/favicon-", "GitHub"],
+        );
+        site.problem("@fontsource/inter");
+    }
+}
+
+#[test]
+fn hugo_branding_is_used() {
+    let config = "baseURL = 'https://example.org/'\ncopyright = '© Ferries'\n[[menus.main]]\nname = 'Shop'\nurl = 'https://shop.example/'\n\
+        [[menus.footer]]\nname = 'Prices'\npageRef = '/fares'\n";
+    let files = [
+        ("hugo.toml", config),
+        ("content/_index.md", "# Home\n"),
+        ("content/fares.md", "# Fares\n"),
+        ("static/favicon.svg", SVG),
+    ];
+    let site = Project::of(&files).generate().passing_strict();
+    assert_contains(
+        site.text("index.html"),
+        &["© Ferries", ">Shop<", "href=\"fares/index.html\">Prices", "_brand/favicon-"],
+    );
+}

@@ -1,0 +1,234 @@
+//! The branding keys of `site.toml`, and `markdown_copies`.
+
+use site_gen::Severity;
+
+use crate::{Project, SVG, assert_contains, assert_lacks, line};
+
+const ALL_KEYS: &str = r##"logo = { light = "art/my logo.svg", dark = ".github/dark.svg" }
+favicon = "art/my logo.svg"
+accent = "#00796b"
+repo_url = "https://github.com/me/docs"
+links = [{ label = "A <b>", url = "guide.md#setup" }, { label = "Blog", url = "https://example.org/?a&b" }]
+footer = "<b>Plain</b>"
+footer_links = [{ label = "Mail", url = "mailto:me@example.org" }, { label = "Start", url = "content/README.md" }]
+extra_css = ["css/site.css"]
+extra_js = ["site.js"]
+"##;
+
+fn branded() -> Project {
+    let css =
+        "@import 'more/site.css'; /* url(gone.png) */ h1 { background: url(../art/my%20logo.svg?v=1#a) }";
+    let files = [
+        ("art/my logo.svg", SVG),
+        (".github/dark.svg", "<svg/>"),
+        ("css/site.css", css),
+        ("css/more/site.css", "h2 { color: red }"),
+        ("site.js", "console.log(1)"),
+    ];
+    Project::with(ALL_KEYS, &files)
+}
+
+#[test]
+fn every_key_reaches_a_nested_page_with_relative_urls_and_escaped_text() {
+    let site = branded().generate();
+    assert_eq!(site.problems(), []);
+    let logo = site.url("assets/_brand/my_logo-");
+    assert_contains(
+        site.text("guide/index.html"),
+        &[
+            &format!("only-light\" src=\"../{logo}\""),
+            &format!("only-dark\" src=\"../{}\"", site.url("assets/_brand/dark-")),
+            &format!("<link rel=\"icon\" href=\"../{logo}\">"),
+            &format!("<link rel=\"stylesheet\" href=\"../{}\">", site.url("assets/_brand-")),
+            "class=\"repo-link\" href=\"https://github.com/me/docs\"",
+            "GitHub</a>",
+            "href=\"index.html#setup\">A &lt;b&gt;</a>",
+            "href=\"https://example.org/?a&amp;b\">Blog</a>",
+            "href=\"mailto:me@example.org\">Mail</a>",
+            "href=\"../index.html\">Start</a>",
+            "&lt;b&gt;Plain",
+            "<script src=\"../assets/_brand/site-",
+        ],
+    );
+}
+
+#[test]
+fn a_style_sheet_is_published_with_its_imports_and_images() {
+    let site = branded().generate();
+    let names = site
+        .0
+        .output
+        .files
+        .keys()
+        .filter(|name| name.starts_with("assets/_brand/") && name.ends_with(".css"));
+    let (outer, inner): (Vec<_>, Vec<_>) = names.partition(|name| site.text(name).contains("@import"));
+    let name = |url: &str| url.rsplit('/').next().unwrap().to_owned();
+    let logo = name(site.url("assets/_brand/my_logo-"));
+    assert_contains(
+        site.text(outer[0]),
+        &[&format!("@import url(\"{}\")", name(inner[0])), &format!("{logo}#a")],
+    );
+}
+
+#[test]
+fn the_404_page_imports_the_branding() {
+    let site = branded().generate();
+    assert_contains(site.text("404.html"), &[&format!("data-style=\"{}\"", site.url("assets/_404-"))]);
+    assert_contains(
+        site.asset("assets/_404-"),
+        &["@import \"style-", "@import \"_brand-", "@import \"_brand/site-"],
+    );
+}
+
+#[test]
+fn a_site_without_branding_has_no_trace_of_it() {
+    let site = Project::with("", &[]).generate();
+    assert!(!site.has_file("assets/_"));
+    assert_lacks(site.text("index.html"), &["brand", "-links", "repo-", "updated"]);
+}
+
+#[test]
+fn links_that_do_not_fit_into_the_header_move_into_a_menu() {
+    let links: Vec<_> =
+        (1..=12).map(|n| format!("{{ label = \"Link {n}\", url = \"https://example.org/{n}\" }}")).collect();
+    let site = Project::with(&format!("links = [{}]", links.join(", ")), &[]).generate();
+    let header = site
+        .text("index.html")
+        .split("class=\"header-links\"")
+        .nth(1)
+        .unwrap()
+        .split("</nav>")
+        .next()
+        .unwrap();
+    let (shown, more) = header.split_once("class=\"more-links\"").unwrap();
+    assert_eq!((shown.matches("<a ").count(), more.matches("<a ").count()), (5, 7));
+}
+
+#[test]
+fn a_link_leads_to_the_page_in_the_readers_language() {
+    let files = [
+        ("content/uk/README.md", "---\nlang: uk\n---\n# Головна\n\n[Посібник](guide.md)\n"),
+        ("content/uk/guide.md", "# Посібник\n"),
+        ("templates/words/uk.toml", "\"Manual\" = \"Довідник\"\n"),
+    ];
+    let site = Project::with("links = [{ label = \"Manual\", url = \"guide.md\" }]", &files).generate();
+    assert_contains(site.text("uk/index.html"), &["<a href=\"guide/index.html\">Довідник</a>"]);
+}
+
+#[test]
+fn a_cached_build_notices_a_changed_file_and_a_moved_link_target() {
+    let project = branded();
+    let first = project.build_cached("index.html");
+    project.write("css/more/site.css", "h2 { color: blue }");
+    let second = project.build_cached("index.html");
+    assert_ne!(first, second);
+    project.write("content/other.md", "# Other\n\n[Home](README.md)\n");
+    project.write("content/zz.md", "# Last\n\n[Other](other.md) [Last](zz.md)\n");
+    project.write("content/README.md", "# Home\n\n[Guide](guide.md) [Last](zz.md)\n");
+    project.build_cached("zz/index.html");
+    project.write("content/guide.md", "---\nslug: manual\n---\n# Guide\n\n## Setup\n");
+    assert_eq!(project.build_cached("zz/index.html"), project.generate().text("zz/index.html"));
+}
+
+/// The light and the dark accent of a site.
+fn accents(value: &str) -> String {
+    let site = Project::with(&format!("accent = {value}"), &[]).generate().passing_strict();
+    site.asset("assets/_brand-").split("light-dark(").nth(1).unwrap().split(')').next().unwrap().to_owned()
+}
+
+#[test]
+fn one_accent_is_kept_where_it_is_readable_and_adapted_to_the_other_scheme() {
+    for (color, is_for_light) in
+        [("#00796b", true), ("#000000", true), ("#0000ff", true), ("#ffcc00", false), ("#ffffff", false)]
+    {
+        let both = accents(&format!("\"{color}\""));
+        let (light, dark) = both.split_once(',').unwrap();
+        assert_eq!(if is_for_light { light } else { dark }, color);
+        // A pair is never adapted, so it only builds if both colors are readable.
+        assert_eq!(accents(&format!("{{ light = \"{light}\", dark = \"{dark}\" }}")), both);
+    }
+}
+
+#[test]
+fn an_unreadable_accent_is_an_error_that_suggests_a_readable_one() {
+    let site = Project::with("title = \"T\"\naccent = \"#777\"\n", &[]).generate();
+    let problem = site.problem("`#777777` is hard to read");
+    assert_eq!((problem.severity, line(problem)), (Severity::Error, 2));
+    assert_contains(&problem.message, &["4.0:1 in the light scheme", "3.6:1 in the dark scheme", "4.5:1"]);
+    let suggested = problem.hint.as_ref().unwrap().split('`').nth(1).unwrap();
+    assert!(accents(&format!("\"{suggested}\"")).starts_with(suggested));
+
+    let site = Project::with("[accent]\nlight = \"#00796b\"\ndark = \"#00796b\"\n", &[]).generate();
+    assert_eq!((site.problems().len(), line(site.problem("in the dark scheme"))), (1, 3));
+}
+
+#[test]
+fn a_bad_value_is_an_error_at_its_line() {
+    for (setting, message) in [
+        ("logo = \"logo.svg\"", "does not exist"),
+        ("logo = \"content/guide.md\"", "must end in `.svg`"),
+        ("logo = \"content/active.svg\"", "could run scripts"),
+        ("logo = 7", "nonempty string"),
+        ("logo = { light = \"content/logo.svg\" }", "both `light` and `dark`"),
+        ("logo = \"https://example.org/logo.svg\"", "`allow.images`"),
+        ("favicon = \"none.png\"", "does not exist"),
+        ("accent = \"teal\"", "#rrggbb"),
+        ("accent = \"#00796b; color: red\"", "#rrggbb"),
+        ("repo_url = \"git@github.com:me/docs.git\"", "`https://`"),
+        ("links = [\"guide.md\"]", "needs a `label` and a `url`"),
+        ("links = [{ title = \"A\", url = \"guide.md\" }]", "unknown key `title`"),
+        ("links = [{ label = \"A\", url = \"gone.md\" }]", "does not lead to a page"),
+        ("links = [{ label = \"A\", url = \"guide.md#gone\" }]", "heading that does not exist"),
+        ("footer_links = [{ label = \"A\", url = \"javascript:void(0)\" }]", "unsupported scheme"),
+        ("extra_css = [\"none.css\"]", "does not exist"),
+        ("extra_js = [\"https://example.org/a.js\"]", "`allow.scripts`"),
+        ("last_updated = \"yes\"", "`true` or `false`"),
+    ] {
+        let files = [("content/logo.svg", SVG), ("content/active.svg", "<svg onload=\"run()\"/>")];
+        let site = Project::with(&format!("title = \"T\"\n{setting}\n"), &files).generate();
+        let problem = site.problems().iter().find(|problem| problem.severity == Severity::Error).unwrap();
+        assert_contains(&problem.message, &[message]);
+        assert!(problem.file.ends_with("site.toml") && line(problem) == 2, "{problem:?}");
+    }
+}
+
+#[test]
+fn a_file_that_is_in_the_content_folder_instead_is_suggested() {
+    let site = Project::with("logo = \"logo.svg\"", &[("content/logo.svg", SVG)]).generate();
+    assert_contains(site.problem("does not exist").hint.as_ref().unwrap(), &["`content/logo.svg`"]);
+}
+
+#[test]
+fn a_style_sheet_cannot_publish_a_hidden_file_or_one_outside_the_project() {
+    let css = "a { background: url(../.private) }\nb { background: url(../../outside.png) }";
+    let files = [("content/a.css", css), (".private", "x"), ("../outside.png", "x")];
+    let site = Project::with("extra_css = \"content/a.css\"", &files).generate();
+    assert_eq!([line(site.problem(".private")), line(site.problem("outside.png"))], [1, 2]);
+    assert!(!site.has_file("private") && !site.has_file("outside"));
+}
+
+#[test]
+fn a_layout_that_ignores_the_branding_is_reported() {
+    let base = "<html><title>{% block title %}{% endblock %}</title>{% block head %}{% endblock %}\
+        {% block progress %}{% endblock %}{% block main %}{% endblock %}</html>";
+    let page = "{% extends \"base.html\" %}";
+    let files =
+        [("templates/base.html", base), ("templates/page.html", page), ("templates/index.html", page)];
+    let site = Project::with("accent = \"#00796b\"", &files).generate();
+    assert_eq!(site.problem("`accent` has no effect").severity, Severity::Warning);
+}
+
+#[test]
+fn markdown_copies_can_be_turned_off_without_leaving_links_to_them() {
+    let project = Project::with("", &[]);
+    assert_contains(&project.build_cached("llms.txt"), &["(guide/index.md)"]);
+    project.write("site.toml", "markdown_copies = false");
+    assert_contains(&project.build_cached("llms.txt"), &["(guide/index.html)"]);
+    assert!(!project.path("dist/llms-full.txt").exists() && !project.path("dist/guide/index.md").exists());
+    assert_lacks(&project.build_cached("guide/index.html"), &["index.md", "as-markdown"]);
+
+    project.write("content/guide.md", "# Guide\n\n[All](/llms-full.txt) [List](/llms.txt)\n");
+    let site = project.generate();
+    assert_eq!((site.problems().len(), site.problem("llms-full.txt").rule), (1, "dead-link"));
+    assert_lacks(site.text("guide/index.html"), &["href=\"../llms-full.txt"]);
+}

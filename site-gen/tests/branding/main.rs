@@ -1,0 +1,122 @@
+//! Branding, allowed hosts, and the other settings that make a site its owner's.
+
+#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
+
+mod adapters;
+mod allow;
+mod keys;
+mod last_updated;
+mod template_command;
+mod words;
+
+use std::fs;
+use std::path::PathBuf;
+
+use site_gen::{BuildOptions, DemoMode, Diagnostic, Generated, Silent, generate};
+use tempfile::TempDir;
+
+const SVG: &str = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 8 8\"><circle r=\"4\"/></svg>";
+
+/// A project in a temporary folder.
+struct Project(TempDir);
+
+impl Project {
+    fn of(files: &[(&str, &str)]) -> Self {
+        let project = Self(tempfile::tempdir().unwrap());
+        files.iter().for_each(|(name, text)| project.write(name, text));
+        project
+    }
+
+    /// A site with a home page and `guide.md`. `files` add to it or replace its files.
+    fn with(config: &str, files: &[(&str, &str)]) -> Self {
+        let pages = [
+            ("content/README.md", "# Home\n\n[Guide](guide.md)\n"),
+            ("content/guide.md", "# Guide\n\n## Setup\n"),
+        ];
+        Self::of(&[&[("site.toml", config)], &pages[..], files].concat())
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join("project").join(name)
+    }
+
+    fn write(&self, name: &str, text: &str) {
+        fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
+        fs::write(self.path(name), text).unwrap();
+    }
+
+    fn options(&self) -> BuildOptions {
+        BuildOptions {
+            demos: DemoMode::None,
+            config_required: false,
+            ..BuildOptions::new(self.path("site.toml"))
+        }
+    }
+
+    fn generate(&self) -> Built {
+        Built(generate(&self.options(), &Silent).unwrap())
+    }
+
+    /// Builds to disk with a cache, and returns the text of one output file.
+    fn build_cached(&self, name: &str) -> String {
+        let options = BuildOptions { cache: Some(self.0.path().join("cache")), ..self.options() };
+        let report = site_gen::build(&options, &Silent).unwrap();
+        assert!(!report.failed(true), "{report:#?}");
+        fs::read_to_string(self.path("dist").join(name)).unwrap()
+    }
+}
+
+struct Built(Generated);
+
+impl Built {
+    #[track_caller]
+    fn passing_strict(self) -> Self {
+        assert!(!self.0.report.failed(true), "{:#?}", self.0.report.diagnostics);
+        self
+    }
+
+    fn text(&self, name: &str) -> &str {
+        std::str::from_utf8(&self.0.output.files[name]).unwrap()
+    }
+
+    /// The URL of the only output file whose name starts with `prefix`.
+    #[track_caller]
+    fn url(&self, prefix: &str) -> &str {
+        let found: Vec<_> = self.0.output.files.keys().filter(|name| name.starts_with(prefix)).collect();
+        assert_eq!(found.len(), 1, "{prefix}: {found:?}");
+        found[0]
+    }
+
+    fn asset(&self, prefix: &str) -> &str {
+        self.text(self.url(prefix))
+    }
+
+    fn has_file(&self, part: &str) -> bool {
+        self.0.output.files.keys().any(|name| name.contains(part))
+    }
+
+    fn problems(&self) -> &[Diagnostic] {
+        &self.0.report.diagnostics
+    }
+
+    /// The diagnostic whose message contains `part`.
+    #[track_caller]
+    fn problem(&self, part: &str) -> &Diagnostic {
+        let found = self.problems().iter().find(|problem| problem.message.contains(part));
+        found.unwrap_or_else(|| panic!("no `{part}` in {:#?}", self.problems()))
+    }
+}
+
+fn line(problem: &Diagnostic) -> usize {
+    problem.place.as_ref().unwrap().line
+}
+
+#[track_caller]
+fn assert_contains(text: &str, parts: &[&str]) {
+    parts.iter().for_each(|part| assert!(text.contains(part), "no `{part}` in:\n{text}"));
+}
+
+#[track_caller]
+fn assert_lacks(text: &str, parts: &[&str]) {
+    parts.iter().for_each(|part| assert!(!text.contains(part), "`{part}` in:\n{text}"));
+}
