@@ -111,7 +111,7 @@ pub(crate) mod families {
     macro_rules! families {
         ($($family:ident: $($demo:ty),*;)*) => {$(
             #[doc = concat!("The demos of the former family `", stringify!($family), "`.")]
-            #[deprecated = "use the families `coordination`, `faults` and `replicas`"]
+            #[deprecated = "use the families `consensus`, `faults` and `replicas`"]
             pub mod $family {
                 use crate::demos::*;
                 use crate::figure::{Entry, Figure};
@@ -122,6 +122,9 @@ pub(crate) mod families {
     }
 
     families! {
+        raft: raft::figures::RaftElection, raft::figures::RaftLog, raft::figures::RaftMembership;
+        coordination: paxos::Paxos, leader_election::LeaderElection, lock::Lock, etcd::Etcd, zookeeper::ZooKeeper,
+            zookeeper_reads::ZooKeeperReads;
         protocols: paxos::Paxos, leader_election::LeaderElection, lock::Lock;
         services: etcd::Etcd, zookeeper::ZooKeeper;
         watches: zookeeper_reads::ZooKeeperReads, kubernetes::Kubernetes;

@@ -9,7 +9,7 @@
 #![cfg_attr(feature = "former", allow(deprecated, reason = "the feature asks for a deprecated family"))]
 
 #[cfg(not(any(feature = "runs", feature = "sheets")))]
-compile_error!("name the family that the page shall hold, such as `--features raft`");
+compile_error!("name the family that the page shall hold, such as `--features consensus`");
 
 mod live;
 mod page;
@@ -21,6 +21,8 @@ use demos::shell::open_run as open;
 
 #[cfg(feature = "calls")]
 use demos::demos::members::calls as family;
+#[cfg(feature = "consensus")]
+use demos::demos::members::consensus as family;
 #[cfg(feature = "coordination")]
 use demos::demos::members::coordination as family;
 #[cfg(feature = "copies")]

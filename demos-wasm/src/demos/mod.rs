@@ -30,7 +30,7 @@ pub mod zookeeper_reads;
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Entry, Figure};
 
-/// Demos that are compiled into one WASM module. Every module contains the engine, so the demos of a chapter share at most two.
+/// Demos that are compiled into one WASM module. Every module contains the engine, so a chapter loads at most two, packs included.
 #[derive(Clone, Copy)]
 pub struct Family {
     /// Names the module, the feature of `demos-page` it is compiled with, and the figures that need it.
@@ -44,13 +44,12 @@ macro_rules! registry {
     (runs { $($family:ident: [$($run:expr),* $(,)?])* } sheets { $($drawn:ident: [$($sheet:expr),* $(,)?])* }) => {
         /// What each family has, by itself.
         pub mod members {
-            use super::*;
             #[allow(deprecated, reason = "the families of earlier releases")]
             pub use crate::deprecated::families::*;
             $(
                 #[doc = concat!("The demos of the family `", stringify!($family), "`.")]
                 pub mod $family {
-                    use super::*;
+                    use crate::demos::*;
                     /// What is played.
                     pub static DEMOS: &[&dyn Figure] = &[$(&$run,)*];
                 }
@@ -58,7 +57,7 @@ macro_rules! registry {
             $(
                 #[doc = concat!("The demos of the family `", stringify!($drawn), "`.")]
                 pub mod $drawn {
-                    use super::*;
+                    use crate::demos::*;
                     /// What is drawn.
                     pub static DEMOS: &[&dyn Editor] = &[$(&$sheet,)*];
                 }
@@ -76,12 +75,10 @@ macro_rules! registry {
 
 registry! {
     runs {
-        raft: [
+        consensus: [
             Entry::<crate::demos::raft::figures::RaftElection>::NEW,
             Entry::<crate::demos::raft::figures::RaftLog>::NEW,
             Entry::<crate::demos::raft::figures::RaftMembership>::NEW,
-        ]
-        coordination: [
             Entry::<crate::demos::paxos::Paxos>::NEW,
             Entry::<crate::demos::leader_election::LeaderElection>::NEW,
             Entry::<crate::demos::lock::Lock>::NEW,
