@@ -1,5 +1,6 @@
 //! Shared pieces of the whole-site tests.
 
+pub mod author;
 pub mod browser;
 pub mod counts;
 pub mod links;

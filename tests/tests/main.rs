@@ -3,6 +3,7 @@
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
+mod authoring;
 mod book;
 mod browser_branding;
 mod browser_clocks;
@@ -34,6 +35,7 @@ mod generator_site;
 mod markdown_features;
 mod search;
 mod site;
+mod tutorial;
 
 #[test]
 fn no_file_of_tests_is_forgotten() {

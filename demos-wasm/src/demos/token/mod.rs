@@ -1,4 +1,4 @@
-//! The tutorial demo: servers pass a token around, and only its holder may write.
+//! A small demo for tests: servers pass a token around, and only its holder may write.
 
 pub mod node;
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Checks that `README.md` shows this demo, and uses it to test display names, fields in narration and commands in links.
+//! Uses this demo to test display names, fields in narration and commands in links.
 
 use super::*;
 use crate::editor::DemoEntry;
@@ -6,20 +6,6 @@ use crate::figure::{Entry, Figure, Settings};
 use crate::shell::{REGIONS, Shell, still};
 
 const TOKEN: &Entry<Token> = &Entry::NEW;
-
-#[test]
-fn the_readme_shows_this_demo() {
-    let readme = include_str!("../../../README.md");
-    let files = [include_str!("node.rs"), include_str!("mod.rs")];
-    let blocks = readme.split("```rust\n").skip(1).map(|rest| rest.split("```").next().unwrap());
-    let shown: usize = blocks
-        .map(|block| {
-            assert!(files.iter().any(|file| file.contains(block)), "not as in src/demos/token:\n{block}");
-            block.lines().count()
-        })
-        .sum();
-    assert!(shown > 150, "{shown} lines are not all of it");
-}
 
 /// What people read in a piece of HTML, and what they hear of it.
 fn read(html: &str) -> String {

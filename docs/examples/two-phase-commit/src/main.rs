@@ -1,0 +1,5 @@
+//! Runs the demo without a browser. See `cargo run -- --help`.
+
+fn main() -> std::process::ExitCode {
+    demos_engine::cli::main(two_phase_commit::DEMOS)
+}

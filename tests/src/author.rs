@@ -1,0 +1,117 @@
+//! Runs `site-gen` and `cargo` as an author does, in a temporary folder outside the repository.
+
+use std::fs;
+use std::io::{BufRead as _, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Output, Stdio};
+use std::sync::mpsc::{self, Receiver};
+use std::time::Duration;
+
+use tempfile::TempDir;
+
+/// How long the server may stay silent. It may be compiling the demos on a busy machine.
+const PATIENCE: Duration = Duration::from_secs(900);
+
+/// A site made by `site-gen init`. Its methods panic when a command or a file operation fails.
+pub struct Starter {
+    folder: TempDir,
+}
+
+impl Starter {
+    /// Runs `site-gen init`.
+    #[must_use]
+    pub fn init() -> Self {
+        let site = Self { folder: TempDir::new().expect("a temporary folder") };
+        site.site_gen(&["init"]);
+        site
+    }
+
+    /// A path in the site.
+    #[must_use]
+    pub fn path(&self, relative: &str) -> PathBuf {
+        self.folder.path().join(relative)
+    }
+
+    /// Replaces text that a file must contain.
+    pub fn edit(&self, relative: &str, old: &str, new: &str) {
+        let text = fs::read_to_string(self.path(relative)).expect("a readable file");
+        assert!(text.contains(old), "{relative} does not contain `{old}`");
+        fs::write(self.path(relative), text.replace(old, new)).expect("a writable file");
+    }
+
+    /// Runs `site-gen`, which must succeed, and returns its standard output.
+    pub fn site_gen(&self, arguments: &[&str]) -> String {
+        expect_code(self.command(&program(), "").args(arguments), 0)
+    }
+
+    /// Runs `cargo` in a folder of the site, checks its exit code, and returns its standard output.
+    pub fn cargo(&self, folder: &str, arguments: &[&str], code: i32) -> String {
+        let mut cargo = self.command(Path::new(env!("CARGO")), folder);
+        expect_code(cargo.env("CARGO_NET_OFFLINE", "true").args(arguments), code)
+    }
+
+    /// Starts `site-gen serve` on a free port.
+    #[must_use]
+    pub fn serve(&self) -> Serving {
+        let mut command = self.command(&program(), "");
+        command.args(["serve", "--port", "0"]).stdout(Stdio::null()).stderr(Stdio::piped());
+        let mut server = command.spawn().expect("a running server");
+        let stderr = BufReader::new(server.stderr.take().expect("a pipe"));
+        let (sender, lines) = mpsc::channel();
+        std::thread::spawn(move || {
+            stderr.lines().map_while(Result::ok).try_for_each(|line| sender.send(line))
+        });
+        Serving { server, lines }
+    }
+
+    fn command(&self, program: &Path, folder: &str) -> Command {
+        let mut command = Command::new(program);
+        command.current_dir(self.path(folder)).stdin(Stdio::null());
+        command.env("SITE_GEN_CACHE", "").env_remove("CARGO_TARGET_DIR").env_remove("DEMOS");
+        command
+    }
+}
+
+/// A running `site-gen serve`, which is stopped on drop.
+pub struct Serving {
+    server: Child,
+    lines: Receiver<String>,
+}
+
+impl Serving {
+    /// Waits for the next message that contains `text`, and returns what follows it on that line.
+    pub fn wait_for(&self, text: &str) -> String {
+        loop {
+            let line =
+                self.lines.recv_timeout(PATIENCE).unwrap_or_else(|_| panic!("no message has `{text}`"));
+            println!("serve: {line}");
+            if let Some((_, rest)) = line.split_once(text) {
+                return rest.to_owned();
+            }
+        }
+    }
+}
+
+impl Drop for Serving {
+    fn drop(&mut self) {
+        // The server may already have exited.
+        let _ = self.server.kill();
+        let _ = self.server.wait();
+    }
+}
+
+/// The program that `cargo test --workspace` has compiled. Cargo gives its path only to the tests of its own package.
+fn program() -> PathBuf {
+    let test = std::env::current_exe().expect("the path of this test");
+    let profile = test.ancestors().nth(2).expect("a test in `target/PROFILE/deps`");
+    let program = profile.join(format!("site-gen{}", std::env::consts::EXE_SUFFIX));
+    assert!(program.is_file(), "{} is missing; run this test with `--workspace`", program.display());
+    program
+}
+
+fn expect_code(command: &mut Command, code: i32) -> String {
+    let Output { status, stdout, stderr } = command.output().expect("a command that starts");
+    let [stdout, stderr] = [stdout, stderr].map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+    assert_eq!(status.code(), Some(code), "{command:?}\n{stdout}\n{stderr}");
+    stdout
+}

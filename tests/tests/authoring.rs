@@ -1,0 +1,60 @@
+//! The scaffold of `site-gen new demo`, used as an author uses it.
+
+use whole_site_tests::author::Starter;
+use whole_site_tests::browser::in_browser;
+
+const CRATE: &str = "demos/token-ring";
+const SCENE: &str = "demos/token-ring/src/scene.rs";
+const FIGURE: &str = "document.querySelector('figure[data-demo=token-ring]')";
+const PROBLEMS: &str = "document.getElementById('site-gen-problems')";
+
+fn scaffold() -> Starter {
+    let site = Starter::init();
+    site.site_gen(&["new", "demo", "token-ring"]);
+    site
+}
+
+#[test]
+fn the_scaffold_passes_its_tests_offline_and_its_search_finds_the_need_for_its_rule() {
+    let site = scaffold();
+    site.cargo(CRATE, &["fmt", "--check"], 0);
+    let tests = site.cargo(CRATE, &["test"], 0);
+    assert!(tests.contains("test mission_solutions_complete_their_missions ... ok"), "{tests}");
+    site.cargo(CRATE, &["run", "--", "hunt", "--seeds", "100"], 0);
+    let found = site.cargo(CRATE, &["run", "--", "hunt", "--off", "deduplicate"], 1);
+    assert!(found.contains("both hold a token"), "{found}");
+}
+
+#[test]
+fn the_scaffold_plays_in_the_browser_and_follows_edits() {
+    in_browser(|browser| async move {
+        let site = scaffold();
+        let server = site.serve();
+        let url = server.wait_for("serving on ");
+        browser.open(url.split(' ').next().unwrap()).await;
+        browser.click("main a[href*='token-ring']").await;
+        let shows = |text: &str| {
+            format!("{FIGURE}?.dataset.live === 'true' && {FIGURE}.textContent.includes('{text}')")
+        };
+        browser.until(&shows("Only S1 may write.")).await;
+        assert_eq!(browser.script("return !!document.querySelector('nav a[aria-current]')").await, true);
+        browser.click("figure [data-do='choose:1']").await;
+        browser.until(&shows("S2 holds token 2, so only S2 may write.")).await;
+        browser.expect_no_complaint("while playing").await;
+
+        site.edit(SCENE, "\"no token\"", "\"waiting\"");
+        server.wait_for("rebuilt");
+        browser.until(&shows("waiting")).await;
+        let preview = browser.script_async("return await (await fetch(location.href)).text()").await;
+        assert!(preview.as_str().unwrap().contains(">waiting<"), "the static preview is stale");
+
+        site.edit(SCENE, "\"waiting\"", "no_such_label");
+        server.wait_for("no_such_label");
+        browser.until(&format!("{PROBLEMS}?.shadowRoot.textContent.includes('no_such_label')")).await;
+        browser.until(&shows("waiting")).await;
+
+        site.edit(SCENE, "no_such_label", "\"idle\"");
+        server.wait_for("rebuilt");
+        browser.until(&format!("!{PROBLEMS} && {}", shows("idle"))).await;
+    });
+}
