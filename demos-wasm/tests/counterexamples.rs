@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use demos::conformance::depth;
 use demos::demos::find_run;
 use demos::explore::{Bounds, CounterexampleSearch, Phase};
 use demos::figure::{Figure, Settings, Value};
@@ -135,7 +136,7 @@ fn hunt(
 fn random_schedules_find_what_each_rule_of_a_demo_prevents(id: &str) {
     let figure = find_run(id).unwrap();
     for (_, rule) in rules().filter(|(figure, _)| figure.info().id == id) {
-        for seed in SEEDS {
+        for seed in SEEDS.into_iter().take(depth(1, SEEDS.len())) {
             let quest = hunt(figure, rule, false, seed, SCHEDULES_MAX);
             assert!(quest.found().is_some(), "{id} without {rule}, from seed {seed}");
             let played = quest.progress().schedules + 1;

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
+use demos::conformance::depth;
 use demos::figure::{Figure, OptionSpec, Settings, find_run};
 use demos::run::DemoRun;
 use demos::shell::{Shell, parse_settings};
@@ -87,7 +88,7 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
     for mut pair in Pair::all() {
         let mut here = pair.figure.open(&pair.settings).unwrap();
         let mut there = pair.other();
-        for _ in 0..10 {
+        for _ in 0..depth(3, 10) {
             let (position, cursor) = (pair.shell.position(), pair.shell.cursor());
             here.seek(position);
             there.seek(position);

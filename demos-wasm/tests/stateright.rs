@@ -9,6 +9,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::marker::PhantomData;
 use std::rc::Rc;
 
+use demos::conformance::depth;
 use demos::demo_cluster::DemoCluster;
 use demos::demos::raft::figures::RaftElection;
 use demos::explore::{Bounds, Exhaustive, UsedBounds};
@@ -231,8 +232,11 @@ fn losses_duplicates_and_power_failures_are_counted_alike() {
 
 #[test]
 fn a_million_states_with_two_crashes_are_counted_alike() {
-    let bounds = Bounds { crashes: 2, in_flight: 3, ..RaftElection::MODEL.bounds };
-    assert_eq!(both_visit_as_many::<RaftElection>(bounds), 1_116_126);
+    let full = Bounds { crashes: 2, in_flight: 3, ..RaftElection::MODEL.bounds };
+    let small = Bounds { timeouts: [1, 1, 0, 0], in_flight: 2, ..full };
+    let (bounds, expected) = depth((small, 1_000..=1_116_125), (full, 1_116_126..=1_116_126));
+    let states = both_visit_as_many::<RaftElection>(bounds);
+    assert!(expected.contains(&states), "{states} states, not {expected:?}");
 }
 
 #[test]

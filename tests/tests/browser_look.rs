@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::fs;
 
+use demos::conformance::depth;
 use serde_json::Value;
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
@@ -14,9 +15,15 @@ use whole_site_tests::{book, repository, served};
 const LOOK: &str = include_str!("../src/look.js");
 /// Widths of windows in CSS pixels, from the narrowest phone to a wide desk.
 const WIDTHS: [u32; 6] = [320, 390, 768, 1_024, 1_440, 1_600];
-/// At so many points of a guided run it is looked at.
+/// The widths at the default depth: the narrowest phone and a laptop.
+const DEFAULT_WIDTHS: [u32; 2] = [320, 1_440];
+/// The number of points at which a guided run is checked at full depth.
 const POINTS: u32 = 20;
 const FIGURE: &str = "#raft-election";
+
+fn widths() -> &'static [u32] {
+    depth::<&[u32]>(&DEFAULT_WIDTHS, &WIDTHS)
+}
 
 fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
@@ -76,6 +83,7 @@ async fn play_through(browser: &Browser, scenario: &str) -> (u64, u64) {
 /// Looks at a run at a width, with the lab closed and open; complaints with where they were first met.
 async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String> {
     let (first, last) = ends;
+    let (lab_points, points) = depth((2, POINTS / 4), (5, POINTS));
     let script = format!(
         "document.querySelector('iframe').style.width = '{width}px';
          // The demo hears of its width with the next frame.
@@ -86,7 +94,7 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
          const found = new Map();
          for (const tab of lab ? ['false', 'true'] : ['']) {{
            if (lab && lab.ariaExpanded !== tab) lab.click();
-           const points = tab === 'true' ? 5 : {POINTS};
+           const points = tab === 'true' ? {lab_points} : {points};
            for (let point = 0; point <= points; point++) {{
              const at = Math.round({first} + ({last} - {first}) * point / points);
              const slider = figure.querySelector('[data-do=seek]');
@@ -145,7 +153,7 @@ fn look_at_half(first: usize) {
                     .script("return Boolean(frames[0].document.querySelector('[data-do=next]'))")
                     .await;
                 let ends = if has_time == true { play_through(&browser, scenario).await } else { (0, 0) };
-                for width in WIDTHS {
+                for &width in widths() {
                     for complaint in look_at(&browser, width, ends).await {
                         let _ = writeln!(complaints, "{id} {scenario}: {complaint}");
                     }
@@ -159,7 +167,7 @@ fn look_at_half(first: usize) {
                 )
                 .await;
             let now = now.as_u64().unwrap();
-            for width in WIDTHS {
+            for &width in widths() {
                 for complaint in look_at(&browser, width, (now, now)).await {
                     let _ = writeln!(complaints, "{id} in trouble: {complaint}");
                 }

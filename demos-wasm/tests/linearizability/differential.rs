@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use demos::check::just_in_time::{Verdict, verdict};
 use demos::check::linearizability::{History, Kind, Operation, Outcome, Value, check};
+use demos::conformance::depth;
 use demos::sim::Generator;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
@@ -61,8 +62,11 @@ fn agrees_with_brute_force(seeds: std::ops::Range<u64>, operations_max: u64) -> 
 
 #[test]
 fn verdict_and_smallest_prefix_are_those_of_brute_force_on_100_000_histories() {
-    let [linearizable, not] = agrees_with_brute_force(0..100_000, 6);
-    assert!(linearizable > 20_000 && not > 20_000, "{linearizable} are linearizable, {not} are not");
+    let [linearizable, not] = agrees_with_brute_force(0..depth(10_000, 100_000), 6);
+    assert!(
+        linearizable > depth(1_000, 20_000) && not > depth(1_000, 20_000),
+        "{linearizable} are linearizable, {not} are not"
+    );
 }
 
 #[test]
@@ -166,12 +170,15 @@ fn agreed(histories: impl Iterator<Item = History>) -> [[usize; 2]; 2] {
 
 #[test]
 fn going_forward_alone_gives_the_same_verdict_on_100_000_short_histories() {
-    let [[linearizable, not], undecided] = agreed((0..100_000).map(|seed| {
+    let [[linearizable, not], undecided] = agreed((0..depth(10_000, 100_000)).map(|seed| {
         let mut generator = Generator::new(seed);
         let shape = random::small(&mut generator, 9);
         random::history(&mut generator, shape)
     }));
-    assert!(linearizable > 15_000 && not > 15_000, "{linearizable} are linearizable, {not} are not");
+    assert!(
+        linearizable > depth(750, 15_000) && not > depth(750, 15_000),
+        "{linearizable} are linearizable, {not} are not"
+    );
     assert_eq!(undecided, [0, 0]);
 }
 
@@ -179,12 +186,15 @@ fn going_forward_alone_gives_the_same_verdict_on_100_000_short_histories() {
 fn going_forward_alone_gives_the_same_verdict_on_histories_as_long_as_a_readers() {
     let base = Shape { clients: 4, operations: 80, keys: 2, values: 3, unknown: 25, made_up: 0 };
     for values in [1, 3, 1_000_000] {
-        let [[linearizable, not], undecided] = agreed((0..600).map(|seed| {
+        let [[linearizable, not], undecided] = agreed((0..depth(150, 600)).map(|seed| {
             let made_up = u8::try_from(seed % 3).unwrap();
             random::history(&mut Generator::new(seed), Shape { values, made_up, ..base })
         }));
         println!("{values} values: {linearizable} are linearizable, {not} are not, {undecided:?} undecided");
-        assert!(linearizable >= 200 && not > 25, "{linearizable} are linearizable, {not} are not");
+        assert!(
+            linearizable >= depth(50, 200) && not > depth(0, 25),
+            "{linearizable} are linearizable, {not} are not"
+        );
         assert!(undecided.iter().sum::<usize>() < 10, "{undecided:?} undecided");
     }
 }

@@ -25,16 +25,17 @@ use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 
+use demos::conformance::depth;
 use mutate::Random;
 
 /// So many faults are looked for, and made small, before a test gives up.
 const FAULTS_MAX: usize = 8;
 
-/// The numbers of the cases to try: usually so many.
+/// The numbers of the cases to try: `usual` at full depth and a fifth of that by default, unless `FUZZ` is set.
 fn cases(usual: u64) -> Range<u64> {
     let asked = std::env::var("FUZZ").unwrap_or_default();
     let (from, to) = asked.split_once("..").unwrap_or(("0", &asked));
-    from.parse().unwrap_or(0)..to.parse().unwrap_or(usual)
+    from.parse().unwrap_or(0)..to.parse().unwrap_or(depth(usual.div_ceil(5), usual))
 }
 
 /// The texts of a folder, and of all that lie in it.

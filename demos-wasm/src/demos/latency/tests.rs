@@ -3,6 +3,7 @@
 use super::examples::EXAMPLES;
 use super::page::{Loaded, PAGES, Page, percentile, slow};
 use super::sheet::{Drawing, Latency};
+use crate::conformance::depth;
 use crate::editor::{DemoEntry, Document as _, Editor as _, prepare};
 use crate::figure::Settings;
 use crate::lesson::{Choice, Solution, Standing};
@@ -86,7 +87,7 @@ fn pages_that_are_slow_together_are_as_few_as_slow_calls() {
 
 #[test]
 fn light_is_never_beaten() {
-    for seed in 0..60 {
+    for seed in 0..depth(10, 60) {
         let page = any_page(seed);
         let first = page.load(seed, 200).into_iter().map(|page| page.time).min().unwrap();
         // Nor is there an answer without work: 5 ms at least.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::INVARIANTS;
 use super::node::{Address, Entry, Message, Node, Rules};
 use super::seen::Seen;
+use crate::conformance::depth;
 use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
 use crate::lesson::Choice;
@@ -29,7 +30,7 @@ fn changed(mut node: Node, random: &mut Generator) -> Node {
 
 #[test]
 fn checksums_find_exactly_what_differs_and_then_nothing_differs() {
-    for seed in 0..10_000 {
+    for seed in 0..depth(1_000, 10_000) {
         let mut random = Generator::new(seed);
         // Both have some changes in common, of which each may have a newer one.
         let common = changed(Node::new(RULES, false), &mut random);

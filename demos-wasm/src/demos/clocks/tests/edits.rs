@@ -1,6 +1,7 @@
 //! Editing: what always holds still holds, refusals change nothing, undo goes back, and links keep everything.
 
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 use super::super::diagram::{DRAWN_PROCESSES_MAX, EVENTS_MAX, TIME_MAX};
 use super::super::examples::EXAMPLES;
@@ -10,6 +11,7 @@ use super::super::{
     Cut, Diagram, Document, Edit, End, EventId, LocalClock, Message, ProcessId, Refusal, words,
 };
 use super::{diagram, event, reachability, small};
+use crate::conformance::depth;
 use crate::sim::Generator;
 
 /// What the module `diagram` says always holds; the first thing that doesn't.
@@ -77,7 +79,12 @@ fn an_edit() -> impl Strategy<Value = Edit> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: depth(300, 2_000),
+        rng_seed: RngSeed::Fixed(1),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn whatever_is_edited_the_diagram_stays_one(edits in prop::collection::vec(an_edit(), 0..60)) {
@@ -141,7 +148,7 @@ proptest! {
 
 #[test]
 fn random_diagrams_are_diagrams_and_survive_a_link() {
-    for seed in 0..5_000 {
+    for seed in 0..depth(1_000, 5_000) {
         let drawn = small(seed);
         assert_eq!(flaw(&drawn, true), None, "seed {seed}");
         assert_eq!(parse(&text(&drawn).unwrap()), Ok(drawn), "seed {seed}");

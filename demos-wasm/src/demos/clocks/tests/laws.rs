@@ -10,6 +10,7 @@ use super::super::random::{Shape, random};
 use super::super::stamps::{Hybrid, skew_max};
 use super::super::{Diagram, EventId, Message, ProcessId, Relation, Stamps, words};
 use super::{by_reachability, diagram, event, reachability, small};
+use crate::conformance::depth;
 use crate::sim::Generator;
 
 /// What the pairs of one diagram came to, so that a test can say that it met enough of each.
@@ -71,14 +72,15 @@ fn check_hybrid(diagram: &Diagram, met: &mut Met) {
 #[test]
 fn vector_order_is_reachability_and_lamport_and_hybrid_follow_it_on_100_000_random_diagrams() {
     let mut met = Met::default();
-    for seed in 0..100_000 {
+    for seed in 0..depth(10_000, 100_000) {
         let diagram = small(seed);
         check_pairs(&diagram, &mut met);
         check_hybrid(&diagram, &mut met);
     }
     let Met { before, concurrent, ordered_for_nothing, effect_before_cause, ahead } = met;
     let all = [before, concurrent, ordered_for_nothing, effect_before_cause, ahead];
-    let least = [1_000_000, 3_000_000, 1_000_000, 40_000, 25_000];
+    let least =
+        depth([50_000, 150_000, 50_000, 2_000, 1_250], [1_000_000, 3_000_000, 1_000_000, 40_000, 25_000]);
     assert!(all.iter().zip(least).all(|(met, least)| *met > least), "{all:?}");
 }
 
@@ -100,7 +102,7 @@ fn by_crdts(diagram: &Diagram) -> Vec<VClock<u8>> {
 
 #[test]
 fn vectors_and_their_order_are_those_of_the_crdts_crate_on_20_000_random_diagrams() {
-    for seed in 0..20_000 {
+    for seed in 0..depth(2_000, 20_000) {
         let diagram = small(!seed);
         let (stamps, theirs) = (Stamps::of(&diagram), by_crdts(&diagram));
         for a in diagram.events() {
@@ -151,7 +153,7 @@ fn reached_by(
 #[test]
 fn bridges_over_hidden_lines_keep_the_order_of_what_is_shown_and_none_is_too_much() {
     let (mut bridges_met, mut needless) = (0, 0);
-    for seed in 0..20_000 {
+    for seed in 0..depth(2_000, 20_000) {
         let processes = u8::try_from(3 + seed % 4).unwrap();
         let shape = Shape { processes, events: 30, sending_percent: 95, skew_ms: 0, drift_percent: 0 };
         let diagram = random(&mut Generator::new(seed), shape);
@@ -178,7 +180,7 @@ fn bridges_over_hidden_lines_keep_the_order_of_what_is_shown_and_none_is_too_muc
         }
         bridges_met += found.len();
     }
-    assert!(bridges_met > 4_000, "{bridges_met}");
+    assert!(bridges_met > depth(200, 4_000), "{bridges_met}");
     assert_eq!(needless, 0);
 }
 
@@ -207,7 +209,7 @@ fn fewest_messages(diagram: &Diagram, from: EventId) -> Vec<Option<u32>> {
 
 #[test]
 fn the_path_given_as_the_reason_is_there_and_has_the_fewest_messages() {
-    for seed in 0..3_000 {
+    for seed in 0..depth(500, 3_000) {
         let diagram = small(seed);
         let stamps = Stamps::of(&diagram);
         for a in diagram.events() {

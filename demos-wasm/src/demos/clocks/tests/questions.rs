@@ -4,11 +4,12 @@ use super::super::quiz::{Answer, Kind, Question, answer, question};
 use super::super::random::{Shape, random};
 use super::super::{Relation, Stamps, words};
 use super::{by_reachability, diagram, reachability, small};
+use crate::conformance::depth;
 use crate::sim::Generator;
 
 #[test]
 fn every_answer_is_what_reachability_says() {
-    for seed in 0..5_000 {
+    for seed in 0..depth(700, 5_000) {
         let diagram = small(seed);
         let (stamps, reached) = (Stamps::of(&diagram), reachability(&diagram));
         for kind in Kind::ALL {

@@ -6,6 +6,7 @@ use super::super::history::{CLIENTS_MAX, History, ITEMS_MAX, OPERATIONS_MAX, Ope
 use super::super::model::{Model, contradiction, contradiction_in, explain, places};
 use super::super::search::Search;
 use super::{by_brute_force, is_legal};
+use crate::conformance::depth;
 use crate::sim::Generator;
 
 /// No call yet, and as many clients and items as there can be.
@@ -59,7 +60,7 @@ fn contents(count: usize) -> Vec<History> {
 #[test]
 fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
     let mut judged = 0;
-    for count in 1..=5 {
+    for count in 1..=depth(4, 5) {
         let owners = lists(count, |so_far| so_far.last().map_or(vec![0], |&last| vec![last, last + 1]));
         for mut history in contents(count) {
             for clients in &owners {
@@ -75,14 +76,14 @@ fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
             }
         }
     }
-    assert_eq!(judged, 83_922);
+    assert!(depth(judged > 1_000, judged == 83_922), "{judged} histories");
 }
 
 /// Only what was over before what counts for it, and not who called. So calls begin in order, and each ends after any later beginning.
 #[test]
 fn linearizable_equals_brute_force_on_all_histories_of_up_to_five_calls() {
     let (model, mut judged) = (Model::Linearizable, 0);
-    for count in 1..=5 {
+    for count in 1..=depth(4, 5) {
         let overlaps = lists(count, |so_far| (so_far.len()..count).collect());
         for mut history in contents(count) {
             for ends in &overlaps {
@@ -94,7 +95,7 @@ fn linearizable_equals_brute_force_on_all_histories_of_up_to_five_calls() {
             }
         }
     }
-    assert_eq!(judged, 608_224);
+    assert!(depth(judged > 1_000, judged == 608_224), "{judged} histories");
 }
 
 fn draw(generator: &mut Generator, below: usize) -> usize {
@@ -150,7 +151,7 @@ fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
 #[test]
 fn random_histories_of_seven_calls_equal_brute_force_too() {
     let mut generator = Generator::new(2);
-    for _ in 0..1_000 {
+    for _ in 0..depth(150, 1_000) {
         let history = random(&mut generator, 7, 2);
         for model in Model::ALL {
             assert_eq!(holds(&history, model), by_brute_force(&history, model), "{model:?}: {history}");

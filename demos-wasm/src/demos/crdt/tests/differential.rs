@@ -7,6 +7,7 @@ use crdts::lwwreg::LWWReg;
 use crdts::{CmRDT, CvRDT, GCounter, GSet, MVReg, Orswot, PNCounter};
 
 use super::{Company, Element, Kind, Update};
+use crate::conformance::depth;
 use crate::demos::crdt::{Request, Value};
 use crate::sim::Generator;
 
@@ -95,7 +96,7 @@ impl Theirs {
 fn values_are_those_of_the_crate_crdts_after_every_step_of_twenty_thousand_histories_a_type() {
     for kind in Kind::ALL {
         let Some(blank) = Theirs::of(kind) else { continue };
-        for seed in 0..20_000 {
+        for seed in 0..depth(2_000, 20_000) {
             let mut fate = Generator::new(seed);
             let mut pick = |below: u64| usize::try_from(fate.within(&(0..=below - 1))).unwrap();
             let mut ours = Company::of(kind);

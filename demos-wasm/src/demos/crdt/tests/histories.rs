@@ -1,6 +1,7 @@
 //! Random histories under every fault: loss, duplication, reordering, partitions, crashes, wrong clocks.
 
 use super::{Element, Kind, Rules};
+use crate::conformance::depth;
 use crate::demos::crdt::safety::{GhostState, LAWS};
 use crate::demos::crdt::{Breach, Config, Replica, Replication};
 use crate::sim::{Action, Change, CommandId, Generator, MessageId, NodeId, StepContext, TimerId, World};
@@ -145,13 +146,13 @@ fn sound(kind: Kind, seeds: std::ops::Range<u64>, steps: usize) -> usize {
     updates
 }
 
-/// 100,000 for each type, a third of them for each way to replicate.
+/// 100,000 for each type at full depth, a third of them for each way to replicate.
 macro_rules! a_hundred_thousand_histories {
     ($($name:ident: $kind:ident),*) => {$(
         #[test]
         fn $name() {
-            let updates = sound(Kind::$kind, 0..100_000, 24);
-            assert!(updates > 250_000, "{updates} updates are too few to mean anything");
+            let updates = sound(Kind::$kind, 0..depth(10_000, 100_000), 24);
+            assert!(updates > depth(12_500, 250_000), "{updates} updates are too few to mean anything");
         }
     )*};
 }

@@ -1,8 +1,10 @@
 //! The laws of merging, on payloads that can exist side by side.
 
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 use super::{Company, REPLICAS};
+use crate::conformance::depth;
 use crate::demos::crdt::meaning::meaning;
 use crate::demos::crdt::{Kind, Payload};
 
@@ -21,7 +23,11 @@ fn company() -> impl Strategy<Value = Company> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(4_000))]
+    #![proptest_config(ProptestConfig {
+        cases: depth(500, 4_000),
+        rng_seed: RngSeed::Fixed(1),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn merging_is_commutative_associative_and_idempotent(company in company()) {

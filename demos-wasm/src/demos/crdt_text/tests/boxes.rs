@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 use crate::demos::crdt_text::document::Algorithm;
 use crate::demos::crdt_text::edit::{ask, stroke, typed};
@@ -30,6 +31,8 @@ fn keys(from: &str, to: &str, caret: usize) -> Vec<Stroke> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
     #[test]
     fn whatever_becomes_of_the_box_becomes_of_the_replica(
         from in "[ab\n é😀]{0,12}", to in "[ab\n é😀]{0,12}", caret in 0_usize..14, once_more in "[ab]{0,9}",
@@ -141,6 +144,8 @@ fn gesture(replica: &mut Replica, key: Key) -> bool {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
     #[test]
     fn all_that_was_done_can_be_taken_back_and_done_again(
         texts in proptest::collection::vec("[ab ]{0,6}", 1..7), carets in proptest::collection::vec(0_usize..8, 7),

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::oracle::text;
 use super::{Edit, Operation};
+use crate::conformance::depth;
 use crate::demos::crdt::{Context, Dot};
 use crate::demos::crdt_text::document::Algorithm;
 use crate::demos::crdt_text::edit::ask;
@@ -168,7 +169,7 @@ fn play(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn twenty_thousand_histories_with_every_fault_break_no_law_that_the_algorithm_promises() {
-    play(0..20_000);
+    play(0..depth(2_000, 20_000));
 }
 
 #[test]

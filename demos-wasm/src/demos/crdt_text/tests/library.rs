@@ -9,6 +9,7 @@ use diamond_types::list::OpLog;
 
 use super::oracle::typed;
 use super::{Company, Context, Dot, below};
+use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Side};
 use crate::sim::Generator;
 
@@ -89,7 +90,7 @@ impl Twice {
 #[test]
 fn the_text_is_that_of_a_library_in_use() {
     let (mut compared, mut concurrent) = (0, 0);
-    for seed in 0..6_000 {
+    for seed in 0..depth(900, 6_000) {
         let steps = 10 + below(&mut Generator::new(seed), 30);
         let mut twice = Twice::at_random(seed, 2 + usize::try_from(seed % 3).unwrap(), steps);
         if !twice.is_comparable() {
@@ -105,5 +106,8 @@ fn the_text_is_that_of_a_library_in_use() {
         twice.company.meet();
         assert_eq!(twice.company.text(0), twice.library(0), "seed {seed}, at the end");
     }
-    assert!(compared > 2_000 && concurrent > 1_500, "{compared} histories, {concurrent} with concurrency");
+    assert!(
+        compared > depth(150, 2_000) && concurrent > depth(110, 1_500),
+        "{compared} histories, {concurrent} with concurrency"
+    );
 }

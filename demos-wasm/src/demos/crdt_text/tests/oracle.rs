@@ -2,6 +2,7 @@
 //! what is undone or deleted by asking of each operation who knew of which.
 
 use super::{BOTH, Company, Context, Dot, Operation};
+use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Insertion, Side};
 
 /// A character as its operation says.
@@ -73,7 +74,7 @@ fn rga(all: &[Typed], node: Option<Dot>, order: &mut Vec<Dot>) {
 #[test]
 fn both_orders_are_those_of_the_trees_in_the_papers_whoever_undoes_what() {
     for algorithm in BOTH {
-        for seed in 0..20_000 {
+        for seed in 0..depth(2_000, 20_000) {
             let mut company = Company::at_random(seed, 3, algorithm, 30);
             company.meet();
             let all = typed(&company.operations);
@@ -96,7 +97,7 @@ fn both_orders_are_those_of_the_trees_in_the_papers_whoever_undoes_what() {
 #[test]
 fn what_is_typed_stands_where_it_was_typed() {
     for algorithm in BOTH {
-        for seed in 0..2_000 {
+        for seed in 0..depth(400, 2_000) {
             let mut company = Company::at_random(seed, 3, algorithm, 20);
             for (who, at) in [(0, 0), (1, usize::MAX), (2, 3)] {
                 let before = company.text(who);

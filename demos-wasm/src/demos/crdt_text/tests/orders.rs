@@ -1,6 +1,7 @@
 //! Every order in which a network can deliver up to six operations.
 
 use super::{BOTH, Company};
+use crate::conformance::depth;
 use crate::demos::crdt::broadcast::{Broadcast, Log, Operation, Promises};
 use crate::demos::crdt_text::document::{Document, Edit};
 
@@ -32,7 +33,7 @@ fn received(arriving: &[Operation<Edit>]) -> Document {
 fn all_orders_of_six_operations_end_in_the_same_document() {
     let mut tried = 0;
     for algorithm in BOTH {
-        for seed in 0..150 {
+        for seed in 0..depth(30, 150) {
             let mut company = Company::at_random(seed, 3, algorithm, 9);
             company.operations.truncate(6);
             let expected = received(&company.operations);
@@ -44,5 +45,5 @@ fn all_orders_of_six_operations_end_in_the_same_document() {
             });
         }
     }
-    assert!(tried > 100_000, "{tried}");
+    assert!(tried > depth(8_000, 100_000), "{tried}");
 }

@@ -1,6 +1,7 @@
 //! Runs typed in one go by several replicas at once: which algorithm keeps them whole.
 
 use super::{BOTH, Company, below};
+use crate::conformance::depth;
 use crate::demos::crdt_text::document::Algorithm;
 use crate::sim::Generator;
 
@@ -39,7 +40,7 @@ fn pieces(text: &str) -> usize {
 
 #[test]
 fn fugue_keeps_every_run_whole_in_either_direction() {
-    for seed in 0..20_000 {
+    for seed in 0..depth(2_000, 20_000) {
         let mut fate = Generator::new(seed);
         let count = below(&mut fate, 3) + 2;
         let direction = |fate: &mut Generator| [Direction::Forwards, Direction::Backwards][below(fate, 2)];
@@ -52,7 +53,7 @@ fn fugue_keeps_every_run_whole_in_either_direction() {
 
 #[test]
 fn rga_keeps_runs_whole_that_are_typed_forwards() {
-    for seed in 0..20_000 {
+    for seed in 0..depth(2_000, 20_000) {
         let mut fate = Generator::new(seed);
         let count = below(&mut fate, 3) + 2;
         let runs: Vec<_> = (0..count).map(|_| (Direction::Forwards, below(&mut fate, 5) + 1)).collect();

@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 use super::oracle::text;
 use super::{BOTH, Edit, Operation};
+use crate::conformance::depth;
 use crate::demos::crdt_text::document::Algorithm;
 use crate::demos::crdt_text::edit::ask;
 use crate::demos::crdt_text::replica::{Config, Key, Message, Replica, Stroke};
@@ -235,10 +236,11 @@ fn try_all(editors: &Editors, algorithm: Algorithm, left: usize, seen: &mut Hash
 
 #[test]
 fn whatever_two_do_in_five_operations_both_show_what_is_specified() {
+    let (operations, states) = depth((4, 1_000..=202_556), (5, 202_557..=202_557));
     for algorithm in BOTH {
         let mut seen = HashSet::new();
-        try_all(&Editors::on("ab", algorithm), algorithm, 5, &mut seen);
-        assert_eq!(seen.len(), 202_557, "{algorithm:?}: all states");
+        try_all(&Editors::on("ab", algorithm), algorithm, operations, &mut seen);
+        assert!(states.contains(&seen.len()), "{algorithm:?}: {} states, not {states:?}", seen.len());
     }
 }
 

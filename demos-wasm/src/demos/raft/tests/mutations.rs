@@ -3,6 +3,7 @@
 
 use super::adversary::{Epochs, adversary};
 use super::walk::{Weights, walk};
+use crate::conformance::depth;
 use crate::demos::raft::config::{Config, Reads, Rules};
 use crate::demos::raft::configuration::{Configuration, Servers};
 use crate::demos::raft::safety::{Breach, Property};
@@ -46,7 +47,7 @@ fn assert_caught(search: &Search, rules: Rules, property: Property, seeds: u64) 
     let first = (0..seeds).find(caught);
     assert!(first.is_some(), "{property:?} is not broken within {seeds} seeds");
     println!("{property:?} is broken by seed {first:?}");
-    for seed in 0..seeds {
+    for seed in 0..depth(seeds.div_ceil(10), seeds) {
         assert_eq!(search.run(Rules::ALL, seed), None, "all rules in force, seed {seed}");
     }
 }

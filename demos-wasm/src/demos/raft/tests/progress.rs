@@ -4,6 +4,7 @@
 //! Each run is one of a demo with its own options and network. After some seconds of faults a majority is up and connected both ways;
 //! what is wrong with the links of the others stays wrong.
 
+use crate::conformance::depth;
 use crate::demo_cluster::DemoCluster;
 use crate::demos::raft::config::Config;
 use crate::demos::raft::configuration::Servers;
@@ -184,9 +185,9 @@ fn somebody_leads<S: Subject>(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn once_faults_stop_somebody_leads_within_ten_election_timeouts() {
-    somebody_leads::<Election>(0..700);
-    somebody_leads::<Replication>(700..1_400);
-    somebody_leads::<Membership>(1_400..2_000);
+    somebody_leads::<Election>(0..depth(100, 700));
+    somebody_leads::<Replication>(700..depth(800, 1_400));
+    somebody_leads::<Membership>(1_400..depth(1_500, 2_000));
 }
 
 /// Requests of all clients, and of the leader for a client beside it, while somebody leads.
@@ -229,13 +230,13 @@ fn leads_on_and_answers<S: Subject>(seed: u64) {
 
 #[test]
 fn with_pre_vote_and_check_quorum_the_leader_stays_and_every_request_ends() {
-    for seed in 0..700 {
+    for seed in 0..depth(100, 700) {
         leads_on_and_answers::<Election>(seed);
     }
-    for seed in 700..1_400 {
+    for seed in 700..depth(800, 1_400) {
         leads_on_and_answers::<Replication>(seed);
     }
-    for seed in 1_400..2_000 {
+    for seed in 1_400..depth(1_500, 2_000) {
         leads_on_and_answers::<Membership>(seed);
     }
 }

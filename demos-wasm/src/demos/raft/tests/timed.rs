@@ -1,5 +1,6 @@
 //! Leases hold as long as clocks keep to the bound: runs with a virtual clock for every node, fast and slow ones.
 
+use crate::conformance::depth;
 use crate::demos::raft::config::{Additions, Config, Reads, Rules};
 use crate::demos::raft::member::{Command, Member};
 use crate::demos::raft::safety::{Breach, Property};
@@ -171,14 +172,14 @@ fn run_late(rules: Rules, seed: u64) -> Option<Breach> {
 
 #[test]
 fn leases_hold_however_late_messages_are() {
-    for seed in 0..300 {
+    for seed in 0..depth(40, 300) {
         assert_eq!(run_late(Rules::ALL, seed), None, "seed {seed}");
     }
 }
 
 #[test]
 fn leases_hold_while_clocks_keep_to_the_bound() {
-    for seed in 0..1_000 {
+    for seed in 0..depth(120, 1_000) {
         assert_eq!(run(Rules::ALL, seed), None, "seed {seed}");
     }
 }

@@ -2,6 +2,7 @@
 
 use super::adversary::{Epochs, adversary};
 use super::walk::{Tally, Walk, Weights, walk};
+use crate::conformance::depth;
 use crate::demos::raft::config::{Additions, Config, Reads, Transition};
 use crate::demos::raft::configuration::{Configuration, Servers};
 use crate::demos::raft::log::Payload;
@@ -22,7 +23,7 @@ fn config(voters: u8, transition: Transition, seed: u64) -> Config {
 const STEPS: usize = 1_500;
 
 fn torment(voters: u8, transition: Transition) {
-    for seed in 0..1_000 {
+    for seed in 0..depth(96, 1_000) {
         let found = walk(config(voters, transition, seed), 2, &Weights::ALL, seed, STEPS);
         assert_eq!(found, None, "{voters} voters, seed {seed}");
     }
@@ -80,7 +81,7 @@ fn nothing_breaks_when_an_adversary_decides_who_hears_whom() {
         lose_all: 0,
         deliveries: 10,
     };
-    for seed in 0..2_000 {
+    for seed in 0..depth(512, 2_000) {
         let voters = [3, 4, 5, 7][usize::try_from(seed % 4).unwrap()];
         let transition =
             if seed / 4 % 2 == 0 { Transition::SingleServer } else { Transition::JointConsensus };

@@ -5,12 +5,14 @@ mod guided;
 mod random;
 
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 
 use super::ghost::{GhostState, Mark};
 use super::mechanism::{Item, Mechanism, Siblings};
 use super::node::{Command, Deed, Message, Node, State};
 use super::vector::{Dot, Order, VersionVector};
 use super::{VersionVectors, commands};
+use crate::conformance::depth;
 use crate::figure::Demo;
 use crate::sim::{Action, CommandId, Effect, Event, NodeId, Process, StepContext, TimerId, World};
 
@@ -38,7 +40,12 @@ fn vector(counters: &[u32]) -> VersionVector {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 5_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: depth(1_000, 5_000),
+        rng_seed: RngSeed::Fixed(1),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn vectors_compare_and_merge_as_those_of_the_crdts_crate(

@@ -7,6 +7,7 @@ use super::super::mechanism::{Cart, Item, Mechanism, Put, Siblings, WriteId};
 use super::super::node::{Command, Deed, Node};
 use super::super::vector::Order;
 use super::{siblings, world};
+use crate::conformance::depth;
 use crate::sim::{Action, Change, CommandId, Generator, NodeId, StepContext, TimerId, World};
 
 /// What may happen beside reads, writes and messages lost, doubled, late and out of order.
@@ -208,12 +209,12 @@ const HISTORIES: u64 = 20_000;
 
 #[test]
 fn dots_keep_every_law_whatever_clients_and_network_do() {
-    keeps_all(Mechanism::Dotted, FORGETTING, 0..HISTORIES);
+    keeps_all(Mechanism::Dotted, FORGETTING, 0..depth(HISTORIES / 5, HISTORIES));
 }
 
 #[test]
 fn entries_per_client_keep_every_law_while_clients_remember() {
-    keeps_all(Mechanism::PER_CLIENT, NETWORK_AND_CRASHES, 0..HISTORIES);
+    keeps_all(Mechanism::PER_CLIENT, NETWORK_AND_CRASHES, 0..depth(HISTORIES / 5, HISTORIES));
 }
 
 #[test]
@@ -268,7 +269,7 @@ fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
     use crdts::{CmRDT, CvRDT, MVReg};
     const MECHANISMS: [Mechanism; 3] = [Mechanism::PerServer, Mechanism::PER_CLIENT, Mechanism::Dotted];
     let mut conflicts = 0;
-    for seed in 0..20_000 {
+    for seed in 0..depth(2_000, 20_000) {
         let mut generator = Generator::new(seed);
         let mut pick = |most: u64| usize::try_from(generator.within(&(0..=most))).unwrap();
         let mut theirs: Vec<MVReg<WriteId, u8>> = vec![MVReg::new(); 3];
@@ -303,7 +304,7 @@ fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
             }
         }
     }
-    assert!(conflicts > 20_000, "{conflicts}");
+    assert!(conflicts > depth(1_000, 20_000), "{conflicts}");
 }
 
 /// Two servers that both believe to know all there is, and don't have the same.
