@@ -4,6 +4,7 @@ mod browser;
 mod equations;
 mod images;
 mod limits;
+mod mermaid;
 mod no_silent_loss;
 mod tables;
 mod text;

@@ -42,6 +42,7 @@ pub(super) fn read(source: &str) -> Result<FlowDiagram, Fault> {
         open: Vec::new(),
         groups: Vec::new(),
         applied: Vec::new(),
+        edge_ids: HashSet::default(),
     };
     reader.header()?;
     while reader.next_statement() {
@@ -73,6 +74,8 @@ struct Reader<'a> {
     open: Vec<Group>,
     /// Groups that have, in the order of their ends.
     groups: Vec<Group>,
+    /// The IDs of edges, as in `A e1@--> B`. They serve only to style or animate an edge.
+    edge_ids: HashSet<String>,
     /// Classes that `class` gives to nodes, which may come later.
     applied: Vec<(String, String)>,
 }
@@ -216,6 +219,11 @@ impl<'a> Reader<'a> {
         } else if self.keyword("click") {
             // What a click would do isn't drawn.
             self.line();
+        } else if let Some((id, rest)) = self.rest().split_once("@{")
+            && self.edge_ids.contains(id)
+            && let Some(end) = rest.find('}')
+        {
+            self.at += id.len() + "@{".len() + end + 1;
         } else {
             self.edges()?;
         }
@@ -281,6 +289,11 @@ impl<'a> Reader<'a> {
             let next = self.rest().trim_start();
             if ["--", "==", "-."].iter().any(|line| next.trim_start_matches('<').starts_with(line)) {
                 self.at = self.source.len() - next.len();
+            }
+            let id = name(self.rest());
+            if !id.is_empty() && self.rest()[id.len()..].starts_with('@') {
+                self.edge_ids.insert(id.to_owned());
+                self.at += id.len() + 1;
             }
             let Some(link) = self.link()? else { return Ok(()) };
             // The next node may stand on the next line.

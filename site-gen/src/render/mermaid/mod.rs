@@ -6,16 +6,22 @@
 //!
 //! | File | One sentence |
 //! |---|---|
+//! | `charts/` | Gantt charts, pie charts, mind maps, timelines and Git graphs |
+//! | `hues.rs` | the theme's categorical colors, which those use |
+//! | `styling.rs` | styling statements that the library would reject or misread |
 //! | `flow.rs` | the source of a flowchart → what is laid out, or the first place that isn't understood |
 //! | `lost.rs` | what the library would leave out of the other kinds, or never end with |
 //! | `names.rs` | names that the library can't read, as names that it can |
 //! | `participants.rs` | names of several words in a sequence diagram, as one word each |
 //! | `words.rs` | labels as they are read, and what stands in a source for others than readers |
 
+mod charts;
 mod flow;
+mod hues;
 mod lost;
 mod names;
 mod participants;
+mod styling;
 mod words;
 
 use std::fmt::Write as _;
@@ -29,12 +35,13 @@ use rusty_mermaid_diagrams::{DiagramKind, flowchart};
 
 use super::text::{escaped, escaped_text};
 use crate::base::guard::tried;
+use charts::Chart;
 use names::Names;
 
 /// The label of a fence that is one.
 pub(super) const LABEL: &str = "mermaid";
 
-/// What is drawn; every other kind stays its source, because it has colours of its own that mean something.
+/// The kinds that are drawn, besides [`charts::KINDS`]. Any other kind is shown as source.
 const DRAWN: [DiagramKind; 5] =
     [DiagramKind::Flowchart, DiagramKind::State, DiagramKind::Sequence, DiagramKind::Class, DiagramKind::Er];
 
@@ -77,8 +84,9 @@ impl Fault {
 /// Where it can't be drawn, or not all of it.
 pub(super) fn figure(source: &str) -> Result<String, Fault> {
     let (text, title) = words::prepared(source);
-    let kind =
-        rusty_mermaid_diagrams::detect(&text).filter(|kind| DRAWN.contains(kind)).ok_or_else(|| {
+    let kind = rusty_mermaid_diagrams::detect(&text)
+        .filter(|kind| DRAWN.contains(kind) || charts::KINDS.contains(kind))
+        .ok_or_else(|| {
             let word = text.split_whitespace().next().unwrap_or_default();
             let start = text.find(word).unwrap_or_default();
             let message = match word {
@@ -87,28 +95,48 @@ pub(super) fn figure(source: &str) -> Result<String, Fault> {
             };
             Fault { at: start..start + word.len(), message }
         })?;
-    let text = if kind == DiagramKind::Sequence { participants::joined(&text) } else { text };
-    let names = if kind == DiagramKind::Flowchart { Names::default() } else { Names::of(&text) };
-    let scene = scene(kind, &text, &names)?;
-    let mut pen = Pen { kind: Some(kind), names, svg: String::new(), words: Vec::new() };
-    for element in scene.elements() {
-        pen.primitive(&element.primitive);
-    }
-    // Edges are drawn first; what is read out goes from above to below.
-    pen.words.sort_by(|left, right| left.0.total_cmp(&right.0).then(left.1.total_cmp(&right.1)));
-    let words: Vec<&str> = pen.words.iter().map(|(.., words)| words.as_str()).collect();
+    let (chart, svg) = if DRAWN.contains(&kind) { graph(kind, &text)? } else { chart(kind, &text, source)? };
+    let Chart { title: own_title, scene, description: words } = chart;
+    let title = own_title.filter(|title| !title.is_empty()).or(title);
     let titled = title.as_ref().map_or_else(String::new, |title| format!(" “{title}”"));
     let label = format!("{}{titled}: {}", name(kind), words.join("; "));
     let caption =
         title.map_or_else(String::new, |title| format!("<figcaption>{}</figcaption>", escaped_text(&title)));
     Ok(format!(
         "<figure class=\"diagram mermaid\">{caption}<div class=\"diagram-scroll\">{}</div><details class=\"diagram-text\"><summary>As text</summary><pre tabindex=\"0\">{}</pre></details></figure>\n",
-        drawing(&scene, &pen.svg, &label),
+        drawing(&scene, &svg, &label),
         escaped_text(source.trim_end()),
     ))
 }
 
-fn scene(kind: DiagramKind, text: &str, names: &Names<'_>) -> Result<Scene, Fault> {
+/// A diagram of one of the [`DRAWN`] kinds, and its SVG elements.
+fn graph(kind: DiagramKind, written: &str) -> Result<(Chart, String), Fault> {
+    let mut text = styling::removed(kind, written);
+    let mut titled = text.clone();
+    if kind == DiagramKind::Sequence {
+        text = participants::joined(&text);
+        titled = styling::with_box_titles(written, &text);
+    }
+    let names = if kind == DiagramKind::Flowchart { Names::default() } else { Names::of(&titled) };
+    let scene = scene(kind, &text, &titled, &names)?;
+    let mut pen = Pen::draw(kind, names, &scene);
+    // Edges are drawn first; what is read out goes from above to below.
+    pen.words.sort_by(|left, right| left.0.total_cmp(&right.0).then(left.1.total_cmp(&right.1)));
+    let description = pen.words.into_iter().map(|(.., words)| words).collect();
+    Ok((Chart { title: None, scene, description }, pen.svg))
+}
+
+/// A diagram of one of the [`charts::KINDS`], and its SVG elements.
+fn chart(kind: DiagramKind, text: &str, source: &str) -> Result<(Chart, String), Fault> {
+    let chart = tried(|| charts::chart(kind, text, source)).transpose()?;
+    let chart = chart.filter(|chart| chart.scene.width.is_finite() && chart.scene.height.is_finite());
+    let chart = chart.ok_or_else(|| Fault::whole("cannot lay out this diagram"))?;
+    let svg = Pen::draw(kind, Names::default(), &chart.scene).svg;
+    Ok((chart, svg))
+}
+
+/// Checks `text`, whose positions are those of the source, and lays out `titled`, which adds the titles of boxes to it.
+fn scene(kind: DiagramKind, text: &str, titled: &str, names: &Names<'_>) -> Result<Scene, Fault> {
     // A library that gives up on somebody's diagram must not end the build; the source is shown instead.
     let scene = tried(|| match kind {
         DiagramKind::Flowchart => {
@@ -121,7 +149,7 @@ fn scene(kind: DiagramKind, text: &str, names: &Names<'_>) -> Result<Scene, Faul
         }
         kind => {
             lost::check(kind, text, names)?;
-            Ok(rusty_mermaid_diagrams::render_to_scene(&names.stand_ins(text), &theme()).ok())
+            Ok(rusty_mermaid_diagrams::render_to_scene(&names.stand_ins(titled), &theme()).ok())
         }
     });
     let scene = scene.transpose()?.flatten();
@@ -135,6 +163,11 @@ fn name(kind: DiagramKind) -> &'static str {
         DiagramKind::State => "State diagram",
         DiagramKind::Class => "Class diagram",
         DiagramKind::Er => "Entities and relations",
+        DiagramKind::Gantt => "Gantt chart",
+        DiagramKind::Pie => "Pie chart",
+        DiagramKind::Mindmap => "Mind map",
+        DiagramKind::Timeline => "Timeline",
+        DiagramKind::GitGraph => "Git graph",
         _ => "Flowchart",
     }
 }
@@ -194,6 +227,8 @@ fn theme() -> Theme {
 enum Paint {
     /// One of [`ROLES`].
     Role(&'static str),
+    /// A categorical color: its class, and the class that fills a shape with it.
+    Hue(&'static str, &'static str),
     /// The author's.
     Own(Color),
 }
@@ -202,6 +237,9 @@ fn paint(color: Color) -> Paint {
     // What the library itself keeps white lies under the end of an edge.
     if color == Color::WHITE {
         return Paint::Role("surface");
+    }
+    if let Some((hue, fill)) = hues::classes(color) {
+        return Paint::Hue(hue, fill);
     }
     let is_role = (color.r, color.g) == SENTINEL;
     match ROLES.get(usize::from(color.b)).filter(|_| is_role) {
@@ -234,7 +272,13 @@ struct Pen<'a> {
     words: Vec<(f64, f64, String)>,
 }
 
-impl Pen<'_> {
+impl<'a> Pen<'a> {
+    fn draw(kind: DiagramKind, names: Names<'a>, scene: &Scene) -> Self {
+        let mut pen = Self { kind: Some(kind), names, svg: String::new(), words: Vec::new() };
+        scene.elements().iter().for_each(|element| pen.primitive(&element.primitive));
+        pen
+    }
+
     /// Writes one element; writing to a `String` cannot fail.
     fn element(&mut self, shape: &str, style: &Style) {
         let _ = write!(self.svg, "<{shape}{}/>", looks(style));
@@ -285,7 +329,7 @@ impl Pen<'_> {
                 children.iter().for_each(|child| self.primitive(child));
                 self.svg.push_str("</g>");
             }
-            // Slices of pies, which aren't drawn.
+            // No supported kind has these; the slices of a pie are paths.
             Primitive::Arc { .. } => {}
         }
     }
@@ -335,7 +379,14 @@ impl Pen<'_> {
         let class = match style.fill.map(paint) {
             Some(Paint::Role("soft")) => "soft",
             // Words on a mark, such as `alt`; elsewhere white is for what an author made dark, and we lighten that.
-            Some(Paint::Role("surface")) if self.kind == Some(DiagramKind::Sequence) => "inverse",
+            Some(Paint::Role("surface"))
+                if matches!(
+                    self.kind,
+                    Some(DiagramKind::Sequence | DiagramKind::Pie | DiagramKind::GitGraph)
+                ) =>
+            {
+                "inverse"
+            }
             _ => "ink",
         };
         let bold = if style.font_weight == FontWeight::Bold { " font-weight=\"700\"" } else { "" };
@@ -344,7 +395,7 @@ impl Pen<'_> {
         let lines: Vec<String> = content
             .split('\n')
             .map(|line| match self.kind {
-                Some(DiagramKind::Flowchart) => line.into(),
+                Some(kind) if kind == DiagramKind::Flowchart || charts::KINDS.contains(&kind) => line.into(),
                 // The library leaves the quotes around some labels.
                 _ => words::with_characters(
                     line.strip_prefix('"').and_then(|line| line.strip_suffix('"')).unwrap_or(line),
@@ -407,6 +458,7 @@ fn looks(style: &Style) -> String {
     match style.fill.map(paint) {
         None => attributes.push_str(" fill=\"none\""),
         Some(Paint::Role(role)) => classes.push(format!("f-{role}")),
+        Some(Paint::Hue(hue, fill)) => classes.extend([hue, fill].map(str::to_owned)),
         Some(Paint::Own(Color { a: 0, .. })) => attributes.push_str(" fill=\"none\""),
         Some(Paint::Own(Color { r, g, b, .. })) => {
             classes.push("tint".to_owned());
@@ -417,6 +469,10 @@ fn looks(style: &Style) -> String {
         None if style.fill.is_some() => {}
         None => classes.push("s-edge".to_owned()),
         Some(Paint::Role(role)) => classes.push(format!("s-{role}")),
+        Some(Paint::Hue(hue, _)) => {
+            classes.retain(|class| class != hue);
+            classes.extend([hue, "s-hue"].map(str::to_owned));
+        }
         Some(Paint::Own(Color { r, g, b, .. })) => {
             let _ = write!(attributes, " stroke=\"#{r:02x}{g:02x}{b:02x}\"");
         }
@@ -482,7 +538,7 @@ mod tests {
         for (source, why) in [
             ("", "the diagram is empty"),
             ("grph TD\n A-->B", "unsupported diagram type `grph`"),
-            ("pie title x\n \"a\" : 1\n", "unsupported diagram type `pie`"),
+            ("journey\n title x\n", "unsupported diagram type `journey`"),
             ("flowchart TD\n  A -->\n  (((", "unexpected `(((` in a flowchart"),
             ("graph TD\nsubgraph q\nA --> q\nend\n", "the `subgraph` `q` cannot contain itself"),
         ] {
