@@ -36,6 +36,7 @@ mod markdown_features;
 mod search;
 mod site;
 mod tutorial;
+mod widgets;
 
 #[test]
 fn no_file_of_tests_is_forgotten() {

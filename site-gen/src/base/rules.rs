@@ -58,4 +58,5 @@ rules! {
     UnlistedModule = "unlisted-module",
     Unreadable = "unreadable",
     Unsupported = "unsupported",
+    Widget = "widget",
 }

@@ -4,6 +4,7 @@ mod demo;
 mod name;
 mod plan;
 mod site;
+mod widget;
 
 use std::path::PathBuf;
 
@@ -17,6 +18,8 @@ use site::Site;
 pub(super) enum New {
     /// Create a Rust crate with a working protocol demo in `demos/NAME`, and a page that embeds it
     Demo(NewArguments),
+    /// Create a Rust crate with a working canvas widget in `widgets/NAME`, and a page that embeds it
+    Widget(NewArguments),
 }
 
 #[derive(Debug, Args)]
@@ -32,6 +35,7 @@ impl New {
     /// Writes the files and returns the text to print. If it fails, the site is unchanged.
     pub(super) fn run(&self) -> Result<String, Error> {
         match self {
+            Self::Widget(new) => widget::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
             Self::Demo(new) => demo::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
         }
     }

@@ -11,6 +11,7 @@ pub(crate) mod packs;
 mod published;
 pub(crate) mod sources;
 mod toolchain;
+pub(crate) mod widget;
 mod workspace;
 
 use std::collections::BTreeMap;

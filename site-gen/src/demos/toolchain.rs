@@ -54,7 +54,7 @@ pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'
     command.env("CARGO_ENCODED_RUSTFLAGS", flags).env_remove("RUSTFLAGS")
 }
 
-fn cargo_home() -> Option<PathBuf> {
+pub(super) fn cargo_home() -> Option<PathBuf> {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo")))
 }

@@ -4,6 +4,7 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::hash::key;
+use crate::markdown::WIDGET;
 use crate::render::{highlight, tokens};
 use crate::site::Site;
 use crate::site::cache::Cache;
@@ -31,6 +32,7 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 /// The advice for a label; none for one that is known.
 fn hint(label: &str) -> Option<String> {
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
+        _ if label == WIDGET => "to show a widget, enable it with `[widgets.NAME]` in `site.toml`".to_owned(),
         Some(nearest) => format!("did you mean `{nearest}`? the block is shown as plain text"),
         None => "the block is shown as plain text; label it `text` to silence this warning".to_owned(),
     })

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::demo_fence::{self, DemoFence};
 use super::mapped_text::Stretched;
 use super::marked_lines::{self, Marks};
+use super::widget_fence::WidgetFence;
 use crate::Diagnostic;
 use crate::base::catalog::{Catalog, Demo};
 use crate::base::diagnostic::Place;
@@ -34,6 +35,11 @@ pub struct Fence {
     /// The catalog's entry for `demo`.
     #[serde(skip)]
     provided: Option<Demo>,
+    /// The widget, once the site has accepted this block as one.
+    #[serde(skip)]
+    pub(crate) widget: Option<WidgetFence>,
+    /// The folder of the included file that the block comes from; `None` for the page's own.
+    pub(super) included_from: Option<String>,
 }
 
 impl Fence {
@@ -48,7 +54,19 @@ impl Fence {
         // In Markdown such a comment is an example of one.
         let is_example = matches!(label.as_str(), "md" | "mdx" | "markdown");
         let text = if is_example { text } else { marked_lines::by_comment(text, &mut marks) };
-        Self { label, title: String::new(), marks, span, label_span, demo, demo_faults, provided, text }
+        Self {
+            label,
+            title: String::new(),
+            marks,
+            span,
+            label_span,
+            demo,
+            demo_faults,
+            provided,
+            text,
+            widget: None,
+            included_from: None,
+        }
     }
 
     /// Checks a demo fence against the site's demos.

@@ -36,6 +36,7 @@ mod slug;
 mod structure;
 mod syntax;
 mod values;
+mod widget_fence;
 
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -59,6 +60,7 @@ pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 pub use syntax::Syntax;
 pub(crate) use values::Wanted;
+pub(crate) use widget_fence::{WIDGET, WidgetFence};
 
 use self::packed::Packed;
 use crate::base::catalog::Catalog;

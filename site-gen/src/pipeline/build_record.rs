@@ -65,6 +65,7 @@ impl Record {
         if inputs.tree.pages.values().any(|text| text.contains("demo")) {
             parts.add(demos::state(options, inputs.context.folders.statics.as_deref())?);
         }
+        parts.add(demos::widget::state(&inputs.context.config, options)?);
         Some(parts.key())
     }
 

@@ -184,6 +184,8 @@ pub(super) fn check(
     ];
     problems.content.extend(found.into_iter().flatten().chain(lints::unused_not_found::check(&site, theme)));
 
+    problems.elsewhere.extend(crate::demos::widget::add(&mut site, theme, config, options, progress)?);
+
     let published = demos.published(&site, config.emit_demos);
     problems.elsewhere.extend(demos.check_defaults(&published));
     let mut live = None;

@@ -7,11 +7,11 @@ use pulldown_cmark::{Alignment, Event, Tag, TagEnd, TextMergeStream, html};
 
 use super::text::escaped;
 use super::tokens::{self, Tokens};
-use super::{demo, diagram, highlight, mermaid, modules};
+use super::{demo, diagram, highlight, mermaid, modules, widget};
 use crate::Diagnostic;
 use crate::base::typography::Typography;
 use crate::base::words::{Words, say};
-use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, Value};
+use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, Value, WidgetFence};
 use crate::site::cache::Cache;
 use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 
@@ -57,6 +57,7 @@ impl<'a> Sheet<'a> {
             is_header: false,
             question_item: None,
             is_answer: false,
+            has_widget: false,
             demo_ids: self.document.headings.iter().map(|heading| heading.id.clone()).collect(),
         };
         let mut index = 0;
@@ -96,6 +97,8 @@ struct Writer<'a> {
     question_item: Option<usize>,
     /// Whether the next `<details>` is a question's answer.
     is_answer: bool,
+    /// Whether a widget has been written, and with it the files that widgets share.
+    has_widget: bool,
     /// Ids taken on this page.
     demo_ids: HashSet<String>,
 }
@@ -399,6 +402,9 @@ impl<'a> Writer<'a> {
             };
             return self.block(style + &figure);
         }
+        if let Some(widget) = &fence.widget {
+            return self.widget(widget);
+        }
         if fence.label == tokens::LABEL {
             return self.block(self.sheet.tokens.list(fence.code()));
         }
@@ -408,6 +414,20 @@ impl<'a> Writer<'a> {
             html = html.replace("<summary>As text<", &format!("<summary>{}<", escaped(word)));
         }
         self.block(html);
+    }
+
+    fn widget(&mut self, fence: &WidgetFence) {
+        let Sheet { site, page, .. } = self.sheet;
+        if !std::mem::replace(&mut self.has_widget, true) {
+            self.block(widget::assets(&site.widgets, &page.url));
+        }
+        let id = self.demo_id(&format!("widget-{}", fence.id));
+        self.block(widget::start(fence, &id, &site.widgets));
+        match fence.fallback {
+            Some(link) => self.image(link, &fence.description, ""),
+            None => self.inline(format!("<p>{}</p>", escaped(&fence.description))),
+        }
+        self.block(widget::end(fence));
     }
 
     /// A drawing whose frames lead to the modules they name, where those lie beside this page.

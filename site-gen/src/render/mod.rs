@@ -19,6 +19,7 @@ mod site_files;
 mod templates;
 mod text;
 pub(crate) mod tokens;
+mod widget;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -256,6 +257,7 @@ fn surroundings(
     let bundle = bundle.map(|bundle| (&bundle.loader, &bundle.families));
     parts.add(format!("{config:?}{assets:?}{bundle:?}{:?}{:?}", site.homes, theme.words));
     parts.add(page::menu_destinations(site));
+    parts.add(format!("{:?}", site.widgets));
     for (name, text) in &theme.templates {
         parts.add(name).add(text);
     }

@@ -14,6 +14,7 @@ use super::Event;
 use crate::base::images;
 use crate::base::path::{SourcePath, linked_path};
 use crate::demos::packs::CrateSources;
+use crate::demos::widget;
 use crate::markdown::includes;
 use crate::pipeline::discover::discover_leniently;
 use crate::site::branding;
@@ -40,7 +41,7 @@ impl Watcher {
         self.watched.join(", ")
     }
 
-    /// Whether the site has a pack that is compiled from a crate.
+    /// Whether the site has a pack or widget that is compiled from a crate.
     pub(super) fn has_crates(&self) -> bool {
         self.sources.pack_files.iter().any(|file| file.ends_with("Cargo.toml"))
     }
@@ -185,6 +186,11 @@ impl Sources {
             } else {
                 pack_files.push(path);
             }
+        }
+        pack_outputs.extend(widget::outputs(&found.config, options));
+        for path in widget::sources(&found.config, options).into_iter().map(absolute) {
+            pack_files.extend(Some(path.join("Cargo.toml")).filter(|manifest| manifest.is_file()));
+            if path.is_dir() { folders.push(path) } else { pack_files.push(path) }
         }
         let Project { layout, includes, .. } = found.config.project;
         let mounts = layout.translations.into_iter().chain(layout.mounts).map(|mount| mount.source);

@@ -34,6 +34,8 @@ impl Site {
         };
         let mut problems = Vec::new();
         let (mut documents, bundles) = unpublished::published(documents, config, &mut problems);
+        let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
+        documents = documents.into_iter().map(|page| page.with_widgets(&widgets, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
         let contents = take_contents(&mut documents, config);
 

@@ -74,6 +74,8 @@ pub struct Config {
     pub has_language: bool,
     /// The syntax that another tool's configuration switches on: no key either.
     pub dialect: Dialect,
+    /// The enabled widgets, by name.
+    pub(crate) widgets: BTreeMap<String, super::widgets::Widget>,
     /// Rules whose severity the author has set.
     pub rules: BTreeMap<String, Level>,
 }
@@ -118,6 +120,7 @@ impl Default for Config {
             wants_advice: true,
             has_language: false,
             dialect: Dialect::default(),
+            widgets: BTreeMap::new(),
             rules: BTreeMap::new(),
         }
     }
@@ -150,6 +153,7 @@ const KEYS: &[&str] = &[
     "typography",
     "allow",
     "external",
+    "widgets",
     "rules",
 ];
 
@@ -251,6 +255,9 @@ impl Reader<'_> {
             "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),
             "allow" => self.allow(config, value),
             "external" => self.external(config, value),
+            "widgets" => {
+                config.widgets = super::widgets::read(self.file, self.text, value, &mut self.problems)
+            }
             "rules" => self.rules(config, value),
             _ if self.branding(config, key, value) => {}
             unknown => {

@@ -26,6 +26,7 @@ mod time;
 mod titles;
 mod unpublished;
 mod url_conflicts;
+pub(crate) mod widgets;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -73,6 +74,8 @@ pub struct Site {
     pub(crate) menus: branding::Menus,
     /// The date of each page's last commit; empty unless `last_updated` is on.
     pub(crate) dates: last_updated::Dates,
+    /// The files of the widgets that pages show.
+    pub(crate) widgets: widgets::Published,
     /// The navigation that the author wrote, by the folder that each language begins at.
     listed: BTreeMap<String, Vec<Listed>>,
     /// The folder that the site's own language begins at.

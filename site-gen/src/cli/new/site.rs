@@ -117,7 +117,7 @@ impl Site {
     }
 }
 
-fn require_absent(path: &Path) -> Result<(), Error> {
+pub(super) fn require_absent(path: &Path) -> Result<(), Error> {
     if path.symlink_metadata().is_ok() {
         return Err(Error::Environment(format!(
             "`{}` already exists; choose another name, or remove it",

@@ -50,6 +50,7 @@ impl Walker<'_> {
             self.anchor(id);
         }
         let mut fence = Fence::new(info, span.clone(), self.source, text);
+        fence.included_from = self.included_from(span);
         let is_tab = self.is_code_tab() || attributes::value(info, "tab").is_some();
         attributes::title(info).filter(|_| !is_tab).unwrap_or_default().clone_into(&mut fence.title);
         self.body.fences.push(fence);

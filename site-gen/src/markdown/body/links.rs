@@ -26,12 +26,16 @@ impl Walker<'_> {
         if destination.contains("{{") && !self.is_raw(whole.start) {
             self.body.problems.push(foreign::unfilled("{{ … }}", span.clone()));
         }
-        let folder =
-            self.parts.get(&whole.start).filter(|_| whole.is_empty()).map(|folder| (*folder).to_owned());
+        let folder = self.included_from(whole);
         let link =
             Link { destination: destination.to_owned(), title: title.to_owned(), is_image, span, folder };
         self.body.links.push(link);
         self.body.links.len() - 1
+    }
+
+    /// The folder of the included file that the source range stands for; `None` for the page's own text.
+    pub(super) fn included_from(&self, range: &Range<usize>) -> Option<String> {
+        self.parts.get(&range.start).filter(|_| range.is_empty()).map(|folder| (*folder).to_owned())
     }
 
     /// Reports a reference link without a definition, and adds its text.

@@ -176,6 +176,10 @@ impl Collector<'_> {
         if let Some((fence, demo)) = fence.shown_demo() {
             return self.demo(fence, demo);
         }
+        if let Some(widget) = &fence.widget {
+            self.line(&widget.description);
+            return self.line(widget.caption.as_deref().unwrap_or_default());
+        }
         for line in fence.code().lines() {
             let text = tidy(line);
             if text.contains(is_letter) {

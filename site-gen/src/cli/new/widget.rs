@@ -1,0 +1,43 @@
+//! `site-gen new widget`: a crate that draws on a canvas, for the author to turn into something else.
+
+use site_gen::Error;
+use site_gen::demos::WASM_BINDGEN;
+
+use super::name::Name;
+use super::plan::Plan;
+use super::site::Site;
+
+/// The files of the crate. `cargo package` would skip the templates if one of them were named `Cargo.toml`.
+const FILES: [(&str, &str); 3] = [
+    (".gitignore", "/target\n"),
+    ("Cargo.toml", include_str!("../../../scaffolds/widget/Cargo.toml.in")),
+    ("src/lib.rs", include_str!("../../../scaffolds/widget/src/lib.rs.in")),
+];
+
+const PAGE: &str = include_str!("../../../scaffolds/widget/page.md.in");
+const FALLBACK: &str = include_str!("../../../scaffolds/widget/fallback.svg");
+
+/// Writes the crate, the entry in `site.toml`, the page and its fallback image. Returns the text to print.
+pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
+    let mut plan = Plan::default();
+    site.add_crate(&mut plan, "widgets", "widgets", name, &FILES)?;
+    let page = site.add_page(&mut plan, name, PAGE)?;
+    let image = page.with_extension("svg");
+    super::site::require_absent(&image)?;
+    plan.create(image, FALLBACK.to_owned());
+    let changes = plan.apply()?;
+
+    Ok(format!(
+        "{changes}\nNext steps:\n  \
+         1. Install the tools, unless you have them:\n       \
+              rustup target add wasm32-unknown-unknown\n       \
+              cargo install wasm-pack --locked\n       \
+              cargo install wasm-bindgen-cli --version {WASM_BINDGEN} --locked\n  \
+         2. Run `{}`, and go to the page \"{}\" ({}).\n  \
+         3. Edit {}. The page reloads whenever you save.\n",
+        site.serve_command(),
+        name.title(),
+        page.display(),
+        site.path(&format!("widgets/{name}/src/lib.rs")).display(),
+    ))
+}

@@ -1,0 +1,77 @@
+//! Converts the output of cargo and wasm-pack to diagnostics.
+//!
+//! wasm-pack consumes cargo's JSON messages itself, so only the text for people is available.
+
+use std::fs;
+use std::path::Path;
+
+use super::Failure;
+use crate::Diagnostic;
+use crate::markdown::WIDGET;
+
+/// Lines that report progress and say nothing about a failure.
+const PROGRESS: [&str; 8] = [
+    "[INFO]",
+    "Blocking ",
+    "Compiling ",
+    "Downloaded ",
+    "Downloading ",
+    "Finished ",
+    "Locking ",
+    "Updating ",
+];
+
+/// The errors in `output`, for the crate in `folder`. The compiler's paths are relative to `workspace`.
+pub(super) fn failure(output: &str, folder: &Path, workspace: &Path) -> Failure {
+    let lines: Vec<&str> = output.lines().collect();
+    let starts_message = |line: &str| line.starts_with("error") || line.starts_with("warning");
+    let messages = lines.chunk_by(|_, next| !starts_message(next));
+    let errors: Vec<_> = messages.filter_map(|message| located(message, workspace)).collect();
+    if !errors.is_empty() {
+        return Failure::Compiler(errors);
+    }
+    let needs_modules =
+        ["isn't supported with `--target no-modules`", "not supported with `--target no-modules`"];
+    if needs_modules.iter().any(|message| output.contains(message)) {
+        return Failure::invalid(
+            "it imports JavaScript, which `--target no-modules` does not support",
+            "add `target = \"web\"` below `path`; the widget then needs a web server and cannot load from disk",
+        );
+    }
+    let first = lines.iter().position(|line| line.to_lowercase().starts_with("error")).unwrap_or(0);
+    let details = lines[first..].iter().map(|line| line.trim());
+    let details =
+        details.filter(|line| !line.is_empty() && !PROGRESS.iter().any(|start| line.starts_with(start)));
+    Failure::invalid(
+        format!("`{}` does not compile", folder.display()),
+        details.collect::<Vec<_>>().join(" "),
+    )
+}
+
+/// The diagnostic for one message of the compiler, if it is an error with a position.
+fn located(message: &[&str], workspace: &Path) -> Option<Diagnostic> {
+    let (_code, title) = message.first()?.strip_prefix("error")?.split_once(": ")?;
+    let mut position = message.get(1)?.trim_start().strip_prefix("--> ")?.rsplitn(3, ':');
+    let (column, line): (usize, usize) = (position.next()?.parse().ok()?, position.next()?.parse().ok()?);
+    let file = workspace.join(position.next()?);
+    let text = fs::read_to_string(&file).ok()?;
+
+    // The primary span is underlined with carets, which its label follows.
+    let mut annotations = message.iter().filter_map(|line| line.trim_start().strip_prefix('|'));
+    let underline = annotations.find_map(|line| Some(&line[line.find('^')?..])).unwrap_or_default();
+    let label = underline.trim_start_matches('^');
+    let line_start: usize = text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
+    let offset = |characters: usize| {
+        line_start + text[line_start..].chars().take(characters).map(char::len_utf8).sum::<usize>()
+    };
+    let before = column.saturating_sub(1);
+    let span = offset(before)..offset(before + underline.len() - label.len());
+
+    let advice = message.iter().map(|line| line.trim_start_matches([' ', '=']));
+    let advice =
+        advice.filter_map(|line| line.strip_prefix("help: ").or_else(|| line.strip_prefix("note: ")));
+    let label = label.trim_start_matches([' ', '-']).trim_start_matches("help: ");
+    let hints: Vec<&str> = [label].into_iter().chain(advice).filter(|hint| !hint.is_empty()).collect();
+    let error = Diagnostic::error(WIDGET, file.display().to_string(), title).at(&text, span);
+    Some(if hints.is_empty() { error } else { error.hint(hints.join("; ")) })
+}

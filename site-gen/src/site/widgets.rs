@@ -1,0 +1,119 @@
+//! The widgets of a site: the `[widgets.NAME]` tables of `site.toml`, and the published files that pages refer to.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use toml::Spanned;
+use toml::de::DeValue;
+
+use super::Site;
+use crate::Diagnostic;
+use crate::base::diagnostic::Place;
+
+/// A widget that `site.toml` enables.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Widget {
+    /// A crate folder or a wasm-pack output folder, relative to `site.toml`.
+    pub(crate) path: String,
+    /// What a crate is compiled for.
+    pub(crate) target: Target,
+    /// Where `path` is written.
+    pub(crate) place: Place,
+}
+
+/// The wasm-pack targets that run in a browser without a bundler.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Target {
+    /// A classic script, which also loads from disk.
+    #[default]
+    NoModules,
+    /// An ES module, which can import JavaScript snippets.
+    Web,
+}
+
+impl Target {
+    /// The value of wasm-pack's `--target` flag.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::NoModules => "no-modules",
+            Self::Web => "web",
+        }
+    }
+}
+
+/// The published files of the widgets that pages show. Empty if no page shows one.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Published {
+    /// The style sheet's URL, from the site's root.
+    pub(crate) style: String,
+    /// The loader's URL, from the site's root.
+    pub(crate) loader: String,
+    /// The widgets that can run, by name. The others show their fallback.
+    pub(crate) modules: BTreeMap<String, Module>,
+}
+
+/// The files of one widget. Their URLs are relative to the loader, so they are the same on every page.
+#[derive(Debug, Clone)]
+pub(crate) struct Module {
+    pub(crate) target: Target,
+    /// The JavaScript bindings.
+    pub(crate) script: String,
+    /// The WebAssembly module. For `no-modules`, this URL followed by `.js` is the module as a script.
+    pub(crate) wasm: String,
+}
+
+impl Site {
+    /// The names of the widgets that pages show.
+    pub(crate) fn used_widgets(&self) -> BTreeSet<String> {
+        let documents = self.pages.iter().chain(&self.not_found).filter_map(|page| page.document.as_ref());
+        let fences = documents.flat_map(|document| &document.fences);
+        fences.filter_map(|fence| Some(fence.widget.as_ref()?.id.clone())).collect()
+    }
+}
+
+/// Reads the `widgets` table of the configuration `file`, whose contents are `text`. Invalid entries are reported and left out.
+pub(super) fn read(
+    file: &str,
+    text: &str,
+    value: &Spanned<DeValue<'_>>,
+    problems: &mut Vec<Diagnostic>,
+) -> BTreeMap<String, Widget> {
+    let mut report = |span: Range<usize>, message: String| {
+        let hint = "a widget is a table such as `[widgets.clock]`, with `path = \"widgets/clock\"` and optionally `target`";
+        problems.push(Diagnostic::error("config", file, message).at(text, span).hint(hint));
+    };
+    let mut widgets = BTreeMap::new();
+    let Some(table) = value.get_ref().as_table() else {
+        report(value.span(), "`widgets` must be a table".to_owned());
+        return widgets;
+    };
+    for (key, entry) in table {
+        let name: &str = key.get_ref();
+        if name.is_empty() || !name.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c)) {
+            report(
+                key.span(),
+                "a widget's name must consist of ASCII letters, digits, `-` and `_`".to_owned(),
+            );
+            continue;
+        }
+        let (mut path, mut target) = (None, Target::default());
+        for (key, value) in entry.get_ref().as_table().into_iter().flatten() {
+            match (&**key.get_ref(), value.get_ref().as_str()) {
+                ("path", written) => path = written.filter(|path| !path.is_empty()).zip(Some(value.span())),
+                ("target", Some("no-modules")) => target = Target::NoModules,
+                ("target", Some("web")) => target = Target::Web,
+                ("target", _) => {
+                    report(value.span(), "`target` must be `\"no-modules\"` or `\"web\"`".to_owned())
+                }
+                (unknown, _) => report(key.span(), format!("unknown key `{unknown}`")),
+            }
+        }
+        let Some((path, span)) = path else {
+            report(key.span(), format!("the widget `{name}` needs a `path` that names its folder"));
+            continue;
+        };
+        widgets
+            .insert(name.to_owned(), Widget { path: path.to_owned(), target, place: Place::of(text, span) });
+    }
+    widgets
+}
