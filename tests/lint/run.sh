@@ -14,6 +14,6 @@ python3 -m venv "$1/venv"
 "$1/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$lint/requirements.txt"
 
 files '*.js' '*.mjs' | xargs -r "$lint/node_modules/.bin/eslint" --config "$lint/eslint.config.mjs" --max-warnings 0
-files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023
+files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023 --module es2022
 files '*.py' | xargs -r "$1/venv/bin/ruff" check --no-cache
 files '*.py' | xargs -r "$1/venv/bin/mypy" --cache-dir "$1/mypy"

@@ -62,7 +62,7 @@ fn draw(entries: &[Entry]) -> Canvas {
     let width = events.map(|event| canvas::width(event)).fold(0.0, f64::max) + 2.0 * PADDING;
     let has_sections = entries.iter().any(|entry| matches!(entry, Entry::Section(_)));
     let mut canvas = Canvas::default();
-    let (mut y, mut color) = (0.0, 0);
+    let (mut y, mut color) = (0.0_f64, 0);
     for (index, entry) in entries.iter().enumerate() {
         let top = y;
         color += usize::from(index > 0 && (!has_sections || matches!(entry, Entry::Section(_))));
