@@ -105,7 +105,7 @@ impl Shell {
     /// Starts the clock after a command that has added to the run. Typing and loading a run control the clock themselves.
     pub(super) fn start_clock_after(&mut self, command: &str) {
         let verb = command.split(':').next().unwrap_or_default();
-        let is_action = super::DEEDS.iter().any(|(known, _)| *known == verb)
+        let is_action = super::actions::DEEDS.iter().any(|(known, _)| *known == verb)
             || [
                 "tool",
                 "select",
