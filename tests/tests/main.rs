@@ -14,6 +14,7 @@ mod browser_layout;
 mod browser_loading;
 mod browser_look;
 mod browser_patch;
+mod browser_player;
 mod browser_progress;
 mod browser_replicas;
 mod browser_search;

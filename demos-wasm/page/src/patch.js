@@ -325,13 +325,16 @@ async function demoCopy(fragment, call) {
     await null;
     call(link);
   }
+  if (demoUsed) demoToast(demoUsed);
 }
 
 // Selects the link at the end of what a demo says of itself; true where the old way to copy it is open.
 function demoPick(root) {
-  const text = root.querySelector(".notice, [data-region=said] p").firstChild;
+  const text = demoNotice(root).firstChild;
   getSelection().setBaseAndExtent(text, text.data.lastIndexOf(" ") + 1, text, text.length);
-  return document.execCommand("copy");
+  const isCopied = document.execCommand("copy");
+  if (!isCopied) text.parentElement.scrollIntoView({ block: "center", behavior: "instant" });
+  return isCopied;
 }
 
 // Gives the reader a text as a file.
@@ -354,6 +357,8 @@ function demoFacts({ id, dataset: { demo, settings, ask, solved, predict } }) {
 function demoReveal(figure) {
   for (let parent = figure.parentElement; parent; parent = parent.parentElement) if (parent.matches("details")) parent.open = true;
   figure.scrollIntoView({ behavior: "instant" });
+  const root = figure.querySelector(".demo-shell");
+  demoFit(root, root.firstElementChild, "instant");
 }
 
 // Lets a demo fill the screen. Where the Fullscreen API is missing or refused, as on an iPhone, it fills the window.
@@ -389,34 +394,116 @@ let demoWatched;
 
 function demoLeave(event) {
   // A key that the demo took is none of the page's.
-  if (!event.defaultPrevented) demoWatched = null;
+  if (event.defaultPrevented) return;
+  demoWatched = null;
+  // A press inside a demo must not bring the header back under the finger.
+  if (event.type !== "pointerdown" || !event.target.closest?.(".demo-stage")) demoHideHeader(false);
 }
 
-// On a phone the words stand below the picture, and the playback bar stays at the bottom of the window. When the reader acts, the page
-// scrolls so that the top of the picture is in the window and, as far as that allows, the words are above the bar.
-function demoWatch(root) {
-  const [picture, strip] = [":is(.picture, .layers)", ".strip"].map((part) => root.querySelector(":scope > " + part));
+function demoHideHeader(isHidden) {
+  document.documentElement.classList.toggle("demo-tall", isHidden);
+}
+
+// The height of the window that the site's header covers while it is shown.
+function demoHeaderHeight(root) {
+  return root.closest(".full") ? 0 : (document.querySelector(".site-header")?.offsetHeight ?? 0);
+}
+
+function demoScroll(root, top, behavior) {
+  if (Math.abs(top) >= 1) (root.closest(".full") ?? window).scrollBy({ top, behavior });
+}
+
+// On a phone the words and the controls are below the picture, and the playback bar stays at the bottom of the window. This scrolls
+// so that everything from `first` down is between the header and the bar, and hides the header if that takes its room. If it still
+// doesn't fit, answers, tools and missions come before the top of the picture, which comes before the end of the narration.
+function demoFit(root, first, behavior) {
+  if (getComputedStyle(root).display !== "flex") return;
+  const strip = root.querySelector(":scope > .strip");
   const bar = strip.querySelector(":scope > .bar");
-  const follow = () => {
-    if (demoWatched !== root || getComputedStyle(bar).position !== "sticky" || root.closest(".full")) return;
-    const parts = [picture, ...strip.children].filter((part) => part !== bar);
-    const bottom = Math.max(...parts.map((part) => part.getBoundingClientRect().bottom));
-    const header = document.querySelector(".site-header")?.getBoundingClientRect().bottom ?? 0;
-    const covered = Math.max(0, bottom - bar.getBoundingClientRect().top);
-    const far = Math.min(covered, picture.getBoundingClientRect().top - Math.max(0, header));
-    if (Math.abs(far) >= 1) scrollBy({ top: far, behavior: demoIsCalm() ? "instant" : "smooth" });
-  };
-  const sizes = new ResizeObserver(follow);
+  const box = (part) => part.getBoundingClientRect();
+  const parts = [first, ...strip.children].filter((part) => part !== bar);
+  const [top, bottom] = [box(first).top, Math.max(...parts.map((part) => box(part).bottom))];
+  // Until the reader has chosen an answer, the bar below the answers isn't needed.
+  const isAsking = strip.querySelector(".answers") && !strip.querySelector(".answers [aria-pressed=true], .verdict");
+  const foot = innerHeight - (isAsking ? 0 : bar.offsetHeight);
+  // Once hidden, the header stays so; otherwise it would flicker as the narration changes.
+  const isTall = document.documentElement.matches(".demo-tall") || bottom - top > foot - demoHeaderHeight(root);
+  demoHideHeader(isTall);
+  const spare = top - (isTall ? 0 : demoHeaderHeight(root));
+  const far = Math.min(Math.max(0, bottom - foot), spare);
+  const controls = [...strip.querySelectorAll(".answers, .offers, .tools:not(:empty)")].map(box);
+  const needed = Math.max(...controls.filter(({ height }) => height).map(({ bottom }) => bottom - foot));
+  demoScroll(root, Math.max(far, Math.min(needed, box(strip.firstElementChild).top)), behavior);
+}
+
+// Scrolls the scene, the timeline and the state of a Lab that was just opened into the window.
+function demoFitLab(root, behavior) {
+  const parts = [...root.querySelectorAll(".lab > :is(.timeline, .state)")];
+  const bottom = Math.max(0, ...parts.map((part) => part.getBoundingClientRect().bottom));
+  const spare = root.getBoundingClientRect().top - demoHeaderHeight(root);
+  if (bottom && getComputedStyle(root).display === "grid") demoScroll(root, Math.min(Math.max(0, bottom + 48 - innerHeight), spare), behavior);
+}
+
+// Keeps what the reader needs next in the window, from their last action until they turn to the page.
+function demoWatch(root) {
+  const [ask, picture, strip] = [".ask", ":is(.picture, .layers)", ".strip"].map((part) => root.querySelector(":scope > " + part));
+  const behavior = () => (demoIsCalm() ? "instant" : "smooth");
+  let first = picture;
+  const follow = () => demoWatched === root && demoFit(root, first, behavior());
+  const sizes = new ResizeObserver(() => requestAnimationFrame(follow));
   [picture, ...strip.children].forEach((part) => sizes.observe(part));
   // Before the demo hears of it, and what was pressed may be gone.
   root.addEventListener("click", ({ target }) => {
-    // A mission starts with its task in view.
-    const isMission = target.closest("[data-do^='mission:']");
-    demoWatched = (picture.contains(target) || strip.contains(target)) && !isMission ? root : null;
+    const command = target.closest("[data-do]")?.dataset.do ?? "";
+    // A new run starts with its question or task in view.
+    first = /^(mission:|again|reset)/.test(command) ? ask : picture;
+    demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
     requestAnimationFrame(follow);
+    if (command === "lab") requestAnimationFrame(() => root.dataset.lab && demoFitLab(root, behavior()));
   }, true);
-  // The same listener twice is one.
-  for (const kind of ["pointerdown", "wheel", "keydown"]) addEventListener(kind, demoLeave, { passive: true });
+  // The same listener twice is one. A touch that turns into scrolling is canceled.
+  for (const kind of ["pointerdown", "pointercancel", "wheel", "keydown"]) addEventListener(kind, demoLeave, { passive: true });
+}
+
+// The demo whose control was used last.
+let demoUsed;
+
+function demoNotice(root) {
+  return root.querySelector(".notice, [data-region=said] p");
+}
+
+// Repeats a demo's notice at the bottom of the window if the notice itself is out of view, as it is from far down in the Lab.
+function demoToast(root) {
+  const notice = demoNotice(root);
+  if (!notice?.textContent) return;
+  const { left, top, width, height } = notice.getBoundingClientRect();
+  if (notice.contains(document.elementFromPoint(left + width / 2, top + height / 2))) return;
+  document.querySelector(".demo-toast")?.remove();
+  const toast = Object.assign(document.createElement("p"), { className: "demo-toast", textContent: notice.textContent });
+  // Screen readers have heard the notice itself.
+  toast.setAttribute("aria-hidden", true);
+  (document.fullscreenElement ?? document.body).append(toast);
+  setTimeout(() => toast.remove(), 2000 + 50 * toast.textContent.length);
+}
+
+// Shows the notices that the Lab's fields and the Share buttons cause.
+function demoAnnounce(root) {
+  for (const kind of ["click", "change"])
+    root.addEventListener(kind, ({ target }) => {
+      demoUsed = root;
+      // A diagram editor narrates every edit, and only its sharing controls need a confirmation.
+      if (!target.closest(root.matches(".sheet") ? ".share, [data-do=share]" : ".lab [data-do]")) return;
+      const before = demoNotice(root)?.textContent;
+      requestAnimationFrame(() => demoNotice(root)?.textContent !== before && demoToast(root));
+    }, true);
+}
+
+// Marks the run that is shown in the playground's list. Without a scenario, a demo shows its first one.
+function demoMarkRun(settings) {
+  const links = [...document.querySelectorAll(".playground-demo > nav a[href^='#demo:']")];
+  const scenarioOf = (text) => /[:;]scenario=([^;]*)/.exec(text)?.[1];
+  const current = links.find((link) => scenarioOf(link.hash) === scenarioOf(settings)) ?? links[0];
+  for (const link of links) demoSet(link, "aria-current", link === current ? "true" : undefined);
 }
 
 function demoListen(root, call) {
@@ -428,6 +515,8 @@ function demoListen(root, call) {
   root.addEventListener("scroll", call, true);
   addEventListener("hashchange", call);
   demoWatch(root);
+  demoAnnounce(root);
+  demoMarkRun("");
   demoFullScreen(root);
 }
 
@@ -439,6 +528,7 @@ let demoNoting;
 // say, an address says nothing of any demo.
 function demoNote(fragment) {
   clearTimeout(demoNoting);
+  if (fragment) demoMarkRun(fragment);
   const hash = fragment && "#" + fragment;
   if (location.hash === hash || !(hash || location.hash.startsWith("#demo:"))) return;
   const wait = demoNoted + 400 - performance.now();

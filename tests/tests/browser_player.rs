@@ -1,0 +1,138 @@
+//! After each action, the player shows what the reader needs next: on a phone, in the Lab, and in the playground.
+
+use serde_json::json;
+use site_gen::serve::{Mount, Server};
+use whole_site_tests::browser::{Browser, in_browser};
+use whole_site_tests::{book, served};
+
+/// Helpers for a script that has a `figure`. `expectSeen` adds to `problems` the parts that are off screen or covered.
+const HELPERS: &str = r"
+  const frames = async (count) => { while (count--) await new Promise(requestAnimationFrame); };
+  const find = (selector) => figure.querySelector(selector);
+  const press = async (selector) => {
+    find(selector)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    await frames(3);
+  };
+  const problems = [];
+  const expectSeen = (when, selector) => {
+    for (const part of figure.querySelectorAll(selector)) {
+      const { left, right, top, bottom } = part.getBoundingClientRect();
+      const isSeen = (y) => part.contains(document.elementFromPoint((left + Math.min(right, innerWidth)) / 2, y));
+      if (bottom > top && !(isSeen(top + 3) && isSeen(bottom - 3)))
+        problems.push(`${figure.id}, ${when}: ${part.getAttribute('class') ?? part.textContent}`);
+    }
+  };
+  const skipToEnd = async () => {
+    find('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
+    const slider = find('[data-do=seek]');
+    slider.value = slider.max;
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    await frames(4);
+  };
+  figure.scrollIntoView({ behavior: 'instant' });
+  while (figure.dataset.live !== 'true') await frames(1);";
+
+/// The ids of the first simulation of each kind on a page.
+const SIMULATIONS: &str = "document.querySelectorAll('details:has(figure)').forEach((section) => (section.open = true));
+  const figures = [...document.querySelectorAll('figure.demo:not(:has(.sheet, .other))')];
+  return figures.filter((figure) => figures.find((other) => other.dataset.demo === figure.dataset.demo) === figure).map(({ id }) => id)";
+
+fn serve() -> Server {
+    served(book(), Mount::untouched(""))
+}
+
+/// Runs `script` with each simulation of the chapters as `figure`, and fails if it finds problems.
+async fn check_simulations(browser: &Browser, script: &str) {
+    let server = serve();
+    browser.prefer("prefers-reduced-motion", "reduce").await;
+    let (mut problems, mut checked) = (Vec::new(), 0);
+    for page in book().files.keys().filter(|name| name.starts_with("module-") && name.ends_with("index.html"))
+    {
+        browser.open(&format!("{}{page}", server.url())).await;
+        browser.until("document.fonts.status === 'loaded'").await;
+        for id in serde_json::from_value::<Vec<String>>(browser.script(SIMULATIONS).await).unwrap() {
+            let script =
+                format!("const figure = document.getElementById('{id}');{HELPERS}{script};return problems");
+            let found = browser.script_async(&script).await;
+            problems.extend(found.as_array().unwrap_or_else(|| panic!("{id}: {found}")).clone());
+            checked += 1;
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+    assert!(checked >= 15, "only {checked} demos were checked");
+}
+
+#[test]
+fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
+    in_browser(|browser| async move {
+        browser.become_phone(390, 844).await;
+        let script = "
+          await press('.answers button, .choosing .node:not(.client)');
+          expectSeen('answered', '.answers button, .bar .main');
+          await skipToEnd();
+          expectSeen('verdict', '.verdict, .offers button:first-child, .bar button');
+          await press('[data-do=again]');
+          expectSeen('replay', '.ask .question, .answers button');
+          await skipToEnd();
+          await press('.offers button');
+          expectSeen('mission', '.ask .hint, .tools button, .bar button');
+          await press('[data-do=\"tool:drop\"], [data-do=\"tool:crash\"]');
+          await press('[data-do=step]');
+          expectSeen('tool', '.tools :is(button, .hint), .bar button');
+          await press('[data-do=legend]');
+          expectSeen('key', '.symbols li');
+          if (find('.strip > .bar').offsetHeight > 70) problems.push(`${figure.id}: the bar wraps`)";
+        check_simulations(&browser, script).await;
+    });
+}
+
+#[test]
+fn opening_the_lab_brings_scene_timeline_and_state_into_the_window() {
+    in_browser(|browser| async move {
+        browser.resize(1_440, 900).await;
+        let script = "
+          find('.strip > .bar').scrollIntoView({ block: 'end', behavior: 'instant' });
+          await press('[data-do=lab]');
+          expectSeen('Lab', '.picture, .lab > :is(.timeline, .state), .bar [data-do=share]');
+          if (!find('.bar [data-do=share]')) problems.push(`${figure.id}: no Share button`)";
+        check_simulations(&browser, script).await;
+    });
+}
+
+#[test]
+fn a_notice_that_is_out_of_view_is_repeated_in_the_window() {
+    in_browser(|browser| async move {
+        let server = serve();
+        browser.become_phone(390, 844).await;
+        browser.open(&format!("{}embed/raft-election/index.html", server.url())).await;
+        browser.until("document.querySelector('figure[data-live]')").await;
+        browser.open_lab().await;
+        // The toast removes itself, so each one is recorded as it appears.
+        let record = "navigator.clipboard.writeText = async () => {};
+            new MutationObserver(() => (window.toast = document.querySelector('.demo-toast')?.textContent ?? window.toast))
+              .observe(document.body, { childList: true })";
+        browser.script(record).await;
+        browser.click(".share [data-do=share]").await;
+        browser.until("window.toast === 'Link copied.'").await;
+        let paste = "const field = document.querySelector('[data-do=import]');
+            field.value = 'nonsense';
+            field.dispatchEvent(new Event('change', { bubbles: true }))";
+        browser.script(paste).await;
+        browser.until("window.toast.includes('isn’t a link or trace')").await;
+    });
+}
+
+#[test]
+fn the_playground_marks_the_current_run() {
+    in_browser(|browser| async move {
+        let server = serve();
+        browser.resize(1_440, 900).await;
+        browser.open(&format!("{}playground/raft-election/index.html", server.url())).await;
+        browser.until("document.querySelector('figure[data-live]')").await;
+        let marked = "return [...document.querySelectorAll('#_runs [aria-current]')].map((link) => link.hash.split('=')[1])";
+        assert_eq!(browser.script(marked).await, json!(["leader-crash"]));
+        browser.click("#_runs [href$='=two-leaders']").await;
+        browser.until("document.querySelector('.kicker').textContent === 'Mission'").await;
+        assert_eq!(browser.script(marked).await, json!(["two-leaders"]));
+    });
+}
