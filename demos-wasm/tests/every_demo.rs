@@ -99,11 +99,7 @@ fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_on
             deeds(usize::MAX, 2),
         ] {
             assert!(!shell.restore(&format!("demo:f:seed=1;v={};{state}", figure.version())), "{state}");
-            assert!(
-                notice(&shell).contains("further into a run than a page can follow"),
-                "{}",
-                notice(&shell)
-            );
+            assert!(notice(&shell).contains("too long to replay in a browser"), "{}", notice(&shell));
             assert_eq!(shell.fragment(), here);
         }
         shell.handle("deselect", "");
@@ -116,7 +112,7 @@ fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_on
         }
         assert_eq!(shell.fragment(), "");
         shell.handle("share", "");
-        assert_eq!(notice(&shell), "This is too large for a link.");
+        assert!(notice(&shell).starts_with("There is too much data to fit in a link."));
         assert!(!shell.export().contains("#demo") && !shell.region("share").as_str().contains("#demo"));
     }
 }
@@ -135,7 +131,7 @@ fn a_link_that_cannot_be_used_says_why() {
     let (figure, settings) = runs().next().unwrap();
     let mut shell = in_lab(Shell::new(figure, "here", settings, None).unwrap());
     for (state, why) in [
-        ("seed=7;nodes=999", "nodes = 999 is out of range; use an integer from 3 to 7"),
+        ("seed=7;nodes=999", "nodes = 999 is out of range. Use an integer from 3 to 7"),
         ("scenario=none", "has no scenario none"),
         ("mechanism=dotted", "there is no option mechanism"),
     ] {
@@ -175,7 +171,7 @@ fn a_choice_is_for_the_question_that_it_answers() {
     let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
     let said = |shell: &Shell| shell.region("ask").as_str().contains("Your prediction: S4.");
     shell.handle("select:4", "");
-    assert!(said(&shell) && shell.region("picture").as_str().contains("your pick"));
+    assert!(said(&shell) && shell.region("picture").as_str().contains("your choice"));
     shell.handle("new-seed", "");
     assert!(said(&shell), "the question is the same");
     let other = figure.scenarios()[1].id;
@@ -456,7 +452,7 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
         assert!(frames < 5_000, "no end of it");
     }
     assert!(shell.region("story").as_str().contains("Invariant violated"));
-    assert!(shell.region("ask").as_str().contains("Without the rule “one-vote”"));
+    assert!(shell.region("ask").as_str().contains("Without the rule “One vote per term”"));
     assert!(shell.fragment().contains("one-vote=false"), "{}", shell.fragment());
     let mut other = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
     assert!(other.restore(&shell.fragment()), "what was found can be shared");
@@ -619,6 +615,6 @@ fn a_counterexample_is_one_of_what_the_reader_looks_at_where_the_rule_matters_to
             shell.advance(16_000);
         }
         assert!(shell.fragment().contains(found), "{kind} without {rule}: {}", shell.fragment());
-        assert!(shell.region("story").as_str().contains("Invariant violated"), "{kind} without {rule}");
+        assert!(shell.region("story").as_str().contains(" violated:"), "{kind} without {rule}");
     }
 }

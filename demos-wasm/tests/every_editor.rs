@@ -184,7 +184,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
         for (state, why) in [
             ("scenario=none;d=LL", "has no scenario `none`"),
             ("nodes=9;d=LL", "there is no option `nodes`"),
-            ("d=<", "holds no drawing"),
+            ("d=<", "is damaged"),
         ] {
             piece.handle("help", "");
             assert!(!piece.restore(&format!("demo:here:{state}")));

@@ -156,7 +156,8 @@ fn who_has_tried_for_a_while_what_nobody_can_do_is_told_why() {
     for (figure, mission) in missions().filter(|(_, mission)| matches!(mission.solution, Solution::Nobody(_)))
     {
         let mut shell = open(figure, mission);
-        let is_told = |shell: &Shell| shell.region("story").as_str().contains("This is impossible.</strong>");
+        let is_told =
+            |shell: &Shell| shell.region("story").as_str().contains("This mission is impossible.</strong>");
         assert!(!is_told(&shell), "{}", mission.id);
         for _ in 0..6 {
             shell.handle("toggle:1", "");

@@ -1,6 +1,6 @@
 //! The player shows progress, keeps its words in step with the picture, and offers the tools that a mission needs.
 
-use demos::figure::{Figure, Settings, find_run};
+use demos::figure::{Figure, OptionKind, Settings, find_run};
 use demos::lesson::Solution;
 use demos::shell::Shell;
 
@@ -123,4 +123,155 @@ fn the_lab_has_one_play_button_and_one_slider() {
     for command in ["play", "seek", "next", "speed"] {
         assert_eq!(page.matches(&format!("data-do=\"{command}\"")).count(), 1, "{command}");
     }
+}
+
+fn run_commands(shell: &mut Shell, commands: &[&str]) {
+    for command in commands {
+        shell.handle(command, "");
+    }
+}
+
+/// The commands of the messages that a region offers.
+fn messages(shell: &Shell, region: &str) -> Vec<String> {
+    let html = text(shell, region);
+    let ids = html.split("data-do=\"message:").skip(1).map(|rest| rest.split('"').next().unwrap());
+    ids.map(|id| format!("message:{id}")).collect()
+}
+
+fn double_charge() -> Shell {
+    let figure = find_run("uncertain-call").unwrap();
+    open(figure, figure.missions()[0].id)
+}
+
+#[test]
+fn playback_pauses_at_each_message_while_a_message_tool_is_selected() {
+    let by_playing: fn(&mut Shell) = play_to_next_pause;
+    for advance in [by_playing, |shell| run_commands(shell, &["pass"])] {
+        let mut shell = double_charge();
+        shell.handle("tool:drop", "");
+        advance(&mut shell);
+        let listed = messages(&shell, "tools");
+        assert!(!shell.is_playing() && listed.len() == 1, "{}", text(&shell, "tools"));
+        shell.handle(&listed[0], "");
+        play_to_next_pause(&mut shell);
+        assert!(text(&shell, "story").contains("Mission complete"), "{}", text(&shell, "story"));
+    }
+}
+
+#[test]
+fn every_mission_can_be_stepped_and_lists_only_the_messages_that_are_drawn() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        for mission in figure.missions() {
+            let mut shell = open(figure, mission.id);
+            assert!(text(&shell, "bar").contains("data-do=\"step\""), "{}", mission.id);
+            shell.handle("tool:drop", "");
+            for _ in 0..12 {
+                let (before, can_step) = (shell.position(), text(&shell, "bar").contains("\"step\">"));
+                shell.handle("step", "");
+                assert!(!can_step || shell.position() == before + 1, "{}", mission.id);
+                let drawn = messages(&shell, "picture");
+                for listed in messages(&shell, "tools") {
+                    assert!(drawn.contains(&listed), "{}: {listed} is not drawn", mission.id);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_refused_action_says_why() {
+    let cases: [(&[&str], &str); 5] = [
+        (&["crash:1", "pause:1"], "S1 has crashed. Restart it first."),
+        (&["restart:1"], "S1 is already running."),
+        (&["wipe:1"], "Crash S1 before you wipe its disk."),
+        (&["drop:9999"], "That message is no longer in flight."),
+        (&["isolate:1"], "The partition also cuts S1 off from C1 and C2."),
+    ];
+    for (commands, reason) in cases {
+        let mut shell = Shell::new(find_run("raft-log").unwrap(), "f", Settings::default(), None).unwrap();
+        run_commands(&mut shell, commands);
+        assert!(text(&shell, "story").contains(reason), "{commands:?}: {}", text(&shell, "story"));
+    }
+}
+
+#[test]
+fn a_request_for_the_wrong_node_names_the_right_ones() {
+    let mut shell = Shell::new(find_run("cap").unwrap(), "f", Settings::default(), None).unwrap();
+    shell.handle("lab", "");
+    let tools = text(&shell, "tools");
+    let request = tools.split_once("\"tool:ask:").unwrap().1.split('"').next().unwrap();
+    run_commands(&mut shell, &[&format!("tool:ask:{request}"), "select:1"]);
+    let story = text(&shell, "story");
+    assert!(story.contains("Server 1 isn’t a client. Select Ann or Ben."), "{story}");
+}
+
+#[test]
+fn a_request_that_a_partition_blocks_is_explained_until_the_network_heals() {
+    let mut shell = Shell::new(find_run("cap").unwrap(), "f", Settings::default(), None).unwrap();
+    run_commands(&mut shell, &["lab", "isolate:1", "write:65"]);
+    let reason = "Ann can’t reach Server 1 because a partition separates them.";
+    assert!(text(&shell, "story").contains(reason), "{}", text(&shell, "story"));
+    shell.handle("heal", "");
+    assert!(!text(&shell, "story").contains(reason));
+}
+
+#[test]
+fn several_violations_are_one_statement() {
+    let mut seen = 0;
+    for figure in selected().filter_map(|entry| entry.run()) {
+        for scenario in figure.scenarios() {
+            let mut shell = open(figure, scenario.id);
+            run_commands(&mut shell, &["next"]);
+            shell.handle("seek", &slider(&shell, "max").to_string());
+            let story = text(&shell, "story");
+            assert!(story.matches(" violated:").count() <= 1, "{}: {story}", scenario.id);
+            seen += usize::from(story.contains("Invariants violated: "));
+        }
+    }
+    assert!(seen > 0 || selected().count() < demos::figure::REGISTRY.len(), "no run violates two invariants");
+}
+
+#[test]
+fn every_option_and_choice_has_a_label_and_the_lab_shows_it() {
+    for figure in selected().filter_map(|entry| entry.run()).filter(|figure| figure.info().id != "token") {
+        let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
+        shell.handle("lab", "");
+        let lab = ["settings", "rules", "head"].map(|region| text(&shell, region)).concat();
+        for spec in figure.options() {
+            let what = format!("{}: {}", figure.info().id, spec.name);
+            let label = figure.labels().iter().find(|label| label.option == spec.name).expect(&what);
+            assert_eq!(label.choices.is_empty(), !matches!(spec.kind, OptionKind::Choice { .. }), "{what}");
+            for shown in label.choices.iter().chain([&label.text]) {
+                assert!(lab.contains(&format!(">{shown}<")), "{what}: {shown}");
+            }
+            assert!(!lab.contains(&format!(">{}<", spec.name)), "{what}");
+        }
+    }
+}
+
+#[test]
+fn the_key_opens_on_request_and_is_not_in_the_static_preview() {
+    let mut shell = election();
+    assert!(text(&shell, "bar").contains("data-do=\"legend\"") && !text(&shell, "tools").contains("symbols"));
+    shell.handle("legend", "");
+    for meaning in ["Node that acted last", "Lost message", "Rejection"] {
+        assert!(text(&shell, "tools").contains(meaning), "{meaning}");
+    }
+    let entry = demos::figure::find("raft-election").unwrap();
+    let preview = demos::shell::still(entry, &Settings::default(), None, None, None).unwrap();
+    assert!(!preview.stage.contains(">Key<"));
+}
+
+#[test]
+fn the_arcs_of_a_crowded_tier_fade_while_idle_and_none_crosses_a_wall() {
+    let last_frame = |id| {
+        let mut shell = Shell::new(find_run(id).unwrap(), "f", Settings::default(), None).unwrap();
+        shell.handle("next", "");
+        shell.handle("seek", &slider(&shell, "max").to_string());
+        text(&shell, "picture")
+    };
+    assert!(last_frame("raft-membership").contains("wire faint"));
+    let cap = last_frame("cap");
+    assert!(cap.contains("class=\"wall") && !cap.contains("wire cut"));
+    assert_eq!(cap.matches(">lost: ").count(), 1);
 }

@@ -183,7 +183,7 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
             let mut sentence = Html::new();
             match first.filter(|first| first.at.0 <= at.0 + NEAR) {
                 Some(first) => demos::put!(sentence, "<span>{}", first.sentence),
-                None => demos::put!(sentence, "<span>No such event occurs."),
+                None => demos::put!(sentence, "<span>Nothing comparable happens."),
             }
             let sentence = sentence.named(pair.figure.names()).into_string();
             assert!(differs.contains(&sentence), "{}: {sentence} {differs}", pair.name());
@@ -250,8 +250,8 @@ fn what_is_beside_a_run_stays_beside_the_next_one() {
 fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing() {
     let version = find_run("raft-election").unwrap().version();
     for (link, why) in [
-        ("beside=", "names no value"),
-        ("beside=nodes", "names no value"),
+        ("beside=", "is missing a value"),
+        ("beside=nodes", "is missing a value"),
         ("beside=:", "there is no option"),
         ("beside=seed:8", "there is no option"),
         ("beside=<b>:1", "there is no option"),
@@ -261,7 +261,7 @@ fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing(
         ("beside=nodes:-1", "out of range"),
         ("beside=commit-rule:2", "must be true or false"),
         ("beside=nodes:3;scenario=figure-8", "can't be played with"),
-        ("beside=nodes:3;at=99999999999;v=3", "further into a run"),
+        ("beside=nodes:3;at=99999999999;v=3", "too long to replay"),
     ] {
         let mut shell = raft(Settings { seed: 7, ..Settings::default() });
         shell.handle("beside", "nodes");

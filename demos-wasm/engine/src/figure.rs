@@ -22,7 +22,7 @@ use crate::lesson::{Mission, MissionInfo, Question};
 pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
-pub use crate::settings::{OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
+pub use crate::settings::{OptionKind, OptionLabel, OptionSpec, Settings, SettingsError, Value, Values};
 
 /// A guided run of the demo `D`.
 pub type ScenarioOf<D> = Scenario<<D as Demo>::Process, <D as Demo>::GhostState>;
@@ -125,7 +125,7 @@ impl<D: Demo> Frame<'_, D> {
         if !self.world.is_up(node) {
             Some(if node.is_client() { ("client crashed", "crashed") } else { ("crashed", "crashed") })
         } else if self.looking.scheduler.is_paused(node) {
-            Some(("paused", "frozen"))
+            Some(("paused", "paused"))
         } else {
             None
         }
@@ -165,6 +165,8 @@ pub trait Demo: Sized + Clone + 'static {
     const VERSION: u32;
     /// What can be set.
     const OPTIONS: &'static [OptionSpec];
+    /// What readers see in place of the options' names. An option without an entry shows its name, capitalized.
+    const LABELS: &'static [OptionLabel] = &[];
     /// Options that the invariants hold with, whatever happens, where other values are there to see them break: names, and
     /// values as a link writes them. Flags that are on when nobody says need not be listed.
     const SOUND: &'static [(&'static str, &'static str)] = &[];
@@ -336,6 +338,10 @@ pub trait Figure: Sync {
     fn version(&self) -> u32;
     /// What can be set.
     fn options(&self) -> &'static [OptionSpec];
+    /// The labels of the options; see [`Demo::LABELS`].
+    fn labels(&self) -> &'static [OptionLabel] {
+        &[]
+    }
     /// Whether messages under way are laid out as cards.
     fn cards(&self) -> bool;
     /// What nodes are called.
@@ -412,6 +418,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn options(&self) -> &'static [OptionSpec] {
         D::OPTIONS
+    }
+
+    fn labels(&self) -> &'static [OptionLabel] {
+        D::LABELS
     }
 
     fn cards(&self) -> bool {

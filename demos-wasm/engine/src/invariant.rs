@@ -37,14 +37,20 @@ impl<P: Process, W> Invariant<P, W> {
 /// Tells readers that an invariant was broken, and how where that is known: “Invariant violated: one payment for one lamp. Ann has paid
 /// twice.” A name with capitals, such as “Election Safety”, keeps them.
 pub fn broken_promise(name: &str, how: Option<&str>) -> String {
+    let name = in_sentence(name);
+    let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
+    format!("Invariant violated: {name}.{how}")
+}
+
+/// An invariant's name for the middle of a sentence. A name with several capitals keeps them.
+pub(crate) fn in_sentence(name: &str) -> String {
     let mut name = name.to_owned();
     if !name.bytes().skip(1).any(|letter| letter.is_ascii_uppercase())
         && let Some(first) = name.get_mut(..1)
     {
         first.make_ascii_lowercase();
     }
-    let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
-    format!("Invariant violated: {name}.{how}")
+    name
 }
 
 /// Looks for a breach in a state; `None` while the invariant holds.

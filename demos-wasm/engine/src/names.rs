@@ -67,6 +67,16 @@ pub fn capital(mut text: String) -> String {
     text
 }
 
+/// Joins items as in a sentence: “a”, “a or b”, “a, b, or c”.
+pub(crate) fn listed(mut items: Vec<String>, conjunction: &str) -> String {
+    let last = items.pop().unwrap_or_default();
+    match items.as_slice() {
+        [] => last,
+        [first] => format!("{first} {conjunction} {last}"),
+        _ => format!("{}, {conjunction} {last}", items.join(", ")),
+    }
+}
+
 /// Whether a sentence begins after `before`. What neither ends like a sentence nor comes after one is a label.
 fn begins_sentence(before: &str, text: &str) -> bool {
     let is_end = |text: &str| text.trim_end_matches([' ', '”', ')']).ends_with(['.', '?', '!']);

@@ -18,7 +18,7 @@ pub fn sentence<P: Process>(action: Action, change: &Change<P>, tell: fn(&P::Mes
         }
         Action::Restart(id) => explained(id, format!("{id} restarts and recovers its state from disk.")),
         Action::Flush(id) => format!("{id} syncs its writes to disk."),
-        Action::Wipe(id) => format!("{id} gets an empty disk."),
+        Action::Wipe(id) => format!("The disk of {id} is wiped."),
         Action::Lose(_) => change.envelope.as_ref().map_or_else(String::new, |lost| {
             format!("A message from {} to {} is lost: {}", lost.from, lost.to, gist(&tell(&lost.message)))
         }),

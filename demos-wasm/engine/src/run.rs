@@ -237,6 +237,11 @@ impl DemoRun {
         layout.map(|layout| layout.problems()).unwrap_or_default()
     }
 
+    /// The messages in flight that the scene draws at time `cursor`, in microseconds; `None` if the demo has no scene.
+    pub(crate) fn drawn_messages(&self, cursor: u64) -> Option<Vec<MessageId>> {
+        self.layout(self.context(cursor, None, false, &Overlay::NONE)).map(|layout| layout.messages)
+    }
+
     /// Finds what a line across the picture separates. Its ends are in the picture's own units.
     pub(crate) fn cut(&self, cursor: u64, ends: [Point; 2]) -> Cut {
         match self.layout(self.context(cursor, None, false, &Overlay::NONE)) {

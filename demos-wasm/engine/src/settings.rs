@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::names::capital;
+
 /// What values an option takes, and which one it has when nobody says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OptionKind {
@@ -62,6 +64,52 @@ impl OptionSpec {
     /// Whether it is a rule of the protocol that can be switched off: a flag that is on when nobody says.
     pub fn is_rule(&self) -> bool {
         matches!(self.kind, OptionKind::Flag { default: true })
+    }
+}
+
+/// What readers see in place of an option's name, and of the names of its choices. See [`OptionSpec::label`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OptionLabel {
+    /// The name of the option.
+    pub option: &'static str,
+    /// The label of the option.
+    pub text: &'static str,
+    /// The labels of its choices, in order; empty for other kinds of options.
+    pub choices: &'static [&'static str],
+}
+
+impl OptionLabel {
+    /// The label of an option. The default is its name, capitalized and with spaces for hyphens.
+    pub(crate) fn of_option(labels: &[Self], option: &str) -> String {
+        match labels.iter().find(|label| label.option == option) {
+            Some(label) => label.text.to_owned(),
+            None => capital(option.chars().map(|letter| if letter == '-' { ' ' } else { letter }).collect()),
+        }
+    }
+
+    /// The label of the choice at `index`, if it has one.
+    pub(crate) fn of_choice(labels: &[Self], option: &str, index: usize) -> Option<&'static str> {
+        labels.iter().find(|label| label.option == option)?.choices.get(index).copied()
+    }
+}
+
+impl OptionSpec {
+    /// An entry for [`Demo::LABELS`](crate::figure::Demo::LABELS).
+    pub const fn label(self, text: &'static str) -> OptionLabel {
+        OptionLabel { option: self.name, text, choices: &[] }
+    }
+
+    /// An entry for [`Demo::LABELS`](crate::figure::Demo::LABELS) that also labels each choice.
+    ///
+    /// # Panics
+    /// Unless there is one label per choice. In a constant, that is a compile error.
+    pub const fn label_choices(self, text: &'static str, choices: &'static [&'static str]) -> OptionLabel {
+        assert!(
+            matches!(self.kind, OptionKind::Choice { values } if values.len() == choices.len()),
+            "the option needs one label per choice"
+        );
+        OptionLabel { option: self.name, text, choices }
     }
 }
 
@@ -127,6 +175,16 @@ impl SettingsError {
             message: format!("`{demo}` has no scenario `{id}`"),
             hint: Some(format!("the scenarios are {known}")),
         }
+    }
+}
+
+impl SettingsError {
+    /// The message and the hint as sentences for readers of a page, where backticks would be shown as they are.
+    pub(crate) fn notice(&self) -> String {
+        let hint = self.hint.as_ref().map_or_else(String::new, |hint| format!(" {}.", capital(hint.clone())));
+        let mut notice = format!("Invalid setting: {}.{hint}", self.message);
+        notice.retain(|letter| letter != '`');
+        notice
     }
 }
 

@@ -140,7 +140,7 @@ pub fn exported_traces_can_be_imported(demos: &[DemoEntry]) -> Outcome {
         reproduced(link_fields(&exported), link_fields(&imported), "an imported trace is a different run")?;
         let before = seen(&other);
         other.handle("import", "no trace at all");
-        ensure!(seen(&other).contains("no link or trace"), "invalid text is imported without a notice");
+        ensure!(seen(&other).contains("isn’t a link or trace"), "invalid text is imported without a notice");
         other.handle("deselect", "");
         reproduced(&before, &seen(&other), "a rejected import changes the demo")
     })

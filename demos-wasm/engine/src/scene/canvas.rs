@@ -126,6 +126,8 @@ pub(super) struct Canvas<'a> {
     anchors: Vec<(NodeId, Point)>,
     /// The nodes that have a card. Other panels don't offer a second control for them.
     carded: Vec<NodeId>,
+    /// The messages in flight that have been drawn.
+    messages: Vec<MessageId>,
 }
 
 impl<'a> Canvas<'a> {
@@ -140,6 +142,7 @@ impl<'a> Canvas<'a> {
             labels: Vec::new(),
             anchors: Vec::new(),
             carded,
+            messages: Vec::new(),
         }
     }
 
@@ -324,6 +327,7 @@ impl<'a> Canvas<'a> {
 
     /// Draws a short label in a rounded box. With `message`, readers can select that message by it.
     pub(super) fn tag(&mut self, class: &str, text: &Text, rect: Rect, message: Option<MessageId>) {
+        self.messages.extend(message);
         put!(self.front, "<g class=\"{}{}\"", class, text.tone.class());
         if let Some(id) = message.filter(|_| self.stage.view.live) {
             put!(self.front, " data-key=\"{}\" data-do=\"message:{}\"", id.0, id.0);
@@ -342,6 +346,7 @@ impl<'a> Canvas<'a> {
 
     /// Draws a message without a label.
     pub(super) fn dot(&mut self, tone: Tone, at: Point, message: MessageId) {
+        self.messages.push(message);
         put!(self.back, "<g class=\"message{}\" data-key=\"{}\"", tone.class(), message.0);
         if self.stage.view.live {
             put!(self.back, " data-do=\"message:{}\"", message.0);
@@ -418,6 +423,6 @@ impl<'a> Canvas<'a> {
         put!(svg, "</g><g aria-hidden=\"true\">");
         svg.add(&self.front);
         put!(svg, "</g><line class=\"slash\"/></svg>");
-        Layout { svg, height, anchors: self.anchors, canvas_labels: self.labels }
+        Layout { svg, height, anchors: self.anchors, messages: self.messages, canvas_labels: self.labels }
     }
 }

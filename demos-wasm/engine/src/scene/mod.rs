@@ -50,7 +50,7 @@ pub use text::{Align, Text, Tone};
 pub use timeline::{Timeline, Track};
 
 use crate::put;
-use crate::sim::NodeId;
+use crate::sim::{MessageId, NodeId};
 use crate::view::Html;
 use crate::view::geometry::Point;
 use canvas::Canvas;
@@ -108,6 +108,8 @@ pub(crate) struct Layout {
     pub(crate) height: i64,
     /// The center of each node that is drawn.
     pub(crate) anchors: Vec<(NodeId, Point)>,
+    /// The messages in flight that are drawn.
+    pub(crate) messages: Vec<MessageId>,
     canvas_labels: Vec<(canvas::Rect, String)>,
 }
 

@@ -43,6 +43,7 @@ impl Shell {
                 if let Some(id) = node(first) {
                     let Groups(groups) = Groups::alone(self.run.roster().position(id));
                     self.do_deed("partition", &format!("{groups}"), "");
+                    self.warn_of_isolation(id);
                 }
             }
             "cut-both" | "mend-both" => {
@@ -59,7 +60,7 @@ impl Shell {
         let dash = if second.is_empty() { "" } else { "-" };
         let Ok(what) = format!("{letter}{first}{dash}{second}").parse() else { return };
         if !self.act(what) {
-            self.say("That action isn’t possible right now.");
+            self.say(&self.refusal(what));
         }
     }
 

@@ -98,7 +98,7 @@ impl Shell {
     pub(super) fn dare(&self) -> Option<String> {
         let rival = self.rival?;
         Some(match rival.total() {
-            0 => "“I did it. Can you?”".to_owned(),
+            0 => "“I completed this mission. Can you?”".to_owned(),
             1 => format!("“I needed {rival}. Can you match that?”"),
             _ => format!("“I needed {rival}. Can you do it with fewer?”"),
         })
@@ -109,9 +109,9 @@ impl Shell {
         let rival = self.rival.map_or(0, Tally::total);
         match self.tally().total().cmp(&rival) {
             _ if rival == 0 => "",
-            Ordering::Less => " You needed fewer actions than the sender of the link.",
-            Ordering::Equal => " You tied with the sender of the link.",
-            Ordering::Greater => " The sender of the link needed fewer actions.",
+            Ordering::Less => " You needed fewer actions than your challenger.",
+            Ordering::Equal => " You tied with your challenger.",
+            Ordering::Greater => " Your challenger needed fewer actions.",
         }
     }
 }

@@ -44,7 +44,7 @@ impl Shell {
         let second = words.next().unwrap_or_default();
         let third = words.next().unwrap_or_default();
         // Whoever only opens something may go on reading.
-        if !["lab", "more", "tab", "help"].contains(&verb) {
+        if !["lab", "more", "tab", "help", "legend"].contains(&verb) {
             self.notice.clear();
         }
         let box_of = if verb == "type" { node(first) } else { None };
@@ -53,7 +53,8 @@ impl Shell {
             "play" | "continue" => {
                 self.playing = !self.playing && self.run.next_at().is_some();
                 self.until_quiet = false;
-                self.tool = None;
+                // A message tool stays selected, so that playback stops at the next message.
+                self.tool = self.tool.filter(|tool| tool.targets_messages());
                 if self.phase() == Phase::Asking {
                     self.selection = Selection::None;
                 }
@@ -73,6 +74,8 @@ impl Shell {
             "tool" => self.take_up(first, second),
             "request" => self.request(node(first), second),
             "pass" => self.pass(),
+            "step" => self.step_in_mission(),
+            "legend" => self.legend = !self.legend,
             "more" => self.more = !self.more,
             "lab" => self.lab = !self.lab,
             "undo" if first.is_empty() => self.take_back(),

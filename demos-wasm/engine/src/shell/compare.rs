@@ -1,11 +1,11 @@
 //! Two runs side by side: the same seed and the same deeds, with another value of one option.
 
 use super::front::Phase;
-use super::panels::field;
 use super::share::parse_value;
 use super::transport::choice;
+use super::words::violations;
 use super::{PageRequest, Selection, Shell};
-use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
+use crate::figure::{Figure, OptionKind, OptionLabel, OptionSpec, Settings, SettingsError, Value, Values};
 use crate::invariant::broken_promise;
 use crate::put;
 use crate::run::DemoRun;
@@ -134,7 +134,7 @@ impl Compare {
         let Some((name, value)) = text.split_once(':') else {
             return Err(SettingsError {
                 key: "beside".to_owned(),
-                message: format!("`beside={text}` names no value"),
+                message: format!("the comparison `beside={text}` is missing a value"),
                 hint: Some("specify an option and its value, such as `beside=nodes:3`".to_owned()),
             });
         };
@@ -221,7 +221,7 @@ fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option
 fn told(run: &DemoRun, event: Option<&Record>, at: Tick) -> String {
     // What it does only later isn't the difference yet.
     let Some(event) = event.filter(|event| event.at.0 <= at.0 + LEEWAY) else {
-        return "No such event occurs.".to_owned();
+        return "Nothing comparable happens.".to_owned();
     };
     match &event.violation {
         Some(broken) => {
@@ -311,7 +311,7 @@ impl Shell {
         for value in values {
             match self.put_beside(option, value) {
                 Ok(()) => break,
-                Err(problem) => self.refuse(problem),
+                Err(problem) => self.refuse(&problem),
             }
         }
         // Who has chosen an option goes on to its value.
@@ -326,7 +326,7 @@ impl Shell {
         let value = option.kind.value(if is_taken { was.get(option.name) } else { there });
         match Compare::open(self.figure, &self.settings, option, value) {
             Ok(compare) => self.compare = Some(compare),
-            Err(problem) => self.refuse(problem),
+            Err(problem) => self.refuse(&problem),
         }
     }
 
@@ -376,19 +376,20 @@ impl Shell {
     /// Says which of two runs the picture shows.
     pub(super) fn which(&self, html: &mut Html) {
         if let Some(Compare { option, .. }) = &self.compare {
-            let value = said(option, self.run.values().get(option.name));
-            put!(html, "<p class=\"which\">With <strong>{} {}</strong></p>", option.name, value);
+            let value = self.value_label(option, self.run.values().get(option.name));
+            put!(html, "<p class=\"which\">{}: <strong>{}</strong></p>", self.label(option.name), value);
         }
     }
 
     /// The picture of the other run, and what is to be said of it.
     pub(super) fn comparison(&self, html: &mut Html) {
         let Some(compare) = &self.compare else { return };
-        let (name, value) = (compare.option.name, said(compare.option, compare.value()));
+        let (name, value) =
+            (self.label(compare.option.name), self.value_label(compare.option, compare.value()));
         put!(
             html,
-            "<section class=\"other\" role=\"group\" aria-label=\"The same run with {} {}\">\
-             <p class=\"which\">With <strong>{} {}</strong></p>",
+            "<section class=\"other\" role=\"group\" aria-label=\"Second run. {}: {}\">\
+             <p class=\"which\">{}: <strong>{}</strong></p>",
             name,
             value,
             name,
@@ -401,11 +402,7 @@ impl Shell {
         if let Some(last) = other.position().checked_sub(1).and_then(|step| other.records().get(step)) {
             put!(html, "<p class=\"demo-now\">{}</p>", last.sentence);
         }
-        for verdict in other.verdicts() {
-            if let Some(broken) = &verdict.broken {
-                put!(html, "<p class=\"violation\">{}</p>", broken_promise(verdict.name, Some(broken)));
-            }
-        }
+        violations(other, true, html);
         // Before the reader has answered, this would give the outcome away.
         if self.phase() == Phase::Asking && !self.lab && compare.came_from.is_none() {
             return put!(html, "</section>");
@@ -426,9 +423,9 @@ impl Shell {
         }
         put!(html, "</p>");
         if let Some(found) = compare.difference.as_ref().filter(|it| it.position != self.run.position()) {
-            self.button(html, &format!("goto:{}", found.position), &"Jump there");
+            self.button(html, &format!("goto:{}", found.position), &"Go to the divergence");
         }
-        self.button(html, &"beside", &"Close");
+        self.button(html, &"beside", &"Close comparison");
         put!(html, "</section>");
     }
 
@@ -437,28 +434,37 @@ impl Shell {
         let chosen = self.compare.as_ref();
         put!(
             html,
-            "<label class=\"pick\"><span>Compare with</span><select data-do=\"beside\"{}>",
+            "<label class=\"pick\"><span>Option to compare</span><select data-do=\"beside\"{}>",
             self.inert()
         );
-        choice(html, &"", chosen.is_none(), "nothing");
+        choice(html, &"", chosen.is_none(), "None");
         for spec in self.figure.options() {
-            choice(html, &spec.name, chosen.is_some_and(|it| it.option.name == spec.name), spec.name);
+            choice(
+                html,
+                &spec.name,
+                chosen.is_some_and(|it| it.option.name == spec.name),
+                &self.label(spec.name),
+            );
         }
         put!(html, "</select></label>");
         // A flag has only one other value.
         if let Some(compare) = chosen.filter(|it| !matches!(it.option.kind, OptionKind::Flag { .. })) {
-            put!(html, "<label class=\"pick seed\"><span>Other {}</span>", compare.option.name);
-            field(html, self.live, compare.option, compare.value(), "beside");
+            put!(html, "<label class=\"pick seed\"><span>Second value</span>");
+            self.field(html, compare.option, compare.value(), "beside");
             put!(html, "</label>");
         }
     }
-}
 
-/// A value in words: `on`, `300 ms`.
-fn said(option: &OptionSpec, value: i64) -> String {
-    match option.kind.value(value) {
-        Value::Flag(on) => if on { "on" } else { "off" }.to_owned(),
-        Value::Integer(number) if !option.unit.is_empty() => format!("{number} {}", option.unit),
-        value => format!("{value}"),
+    /// A value in words: `on`, `300 ms`.
+    fn value_label(&self, option: &OptionSpec, value: i64) -> String {
+        let place = usize::try_from(value).unwrap_or(usize::MAX);
+        if let Some(label) = OptionLabel::of_choice(self.figure.labels(), option.name, place) {
+            return label.to_owned();
+        }
+        match option.kind.value(value) {
+            Value::Flag(on) => if on { "on" } else { "off" }.to_owned(),
+            Value::Integer(number) if !option.unit.is_empty() => format!("{number} {}", option.unit),
+            value => format!("{value}"),
+        }
     }
 }

@@ -67,6 +67,9 @@ impl Shell {
                 beat.lasts = self.director.spent;
             }
             self.reach(beat.position);
+            if !self.playing {
+                break;
+            }
             let spent = (self.director.spent + left).min(beat.lasts);
             left -= spent - self.director.spent;
             self.director.spent = spent;
@@ -81,8 +84,11 @@ impl Shell {
                 let end = next.map_or(usize::MAX, |next| next.position);
                 while self.run.position() < end
                     && self.run.next_at().is_some_and(|next| next.0 * 1_000 <= self.cursor)
-                    && self.run.forward()
+                    && self.forward_unless_intercepted()
                 {}
+                if !self.playing {
+                    break;
+                }
             }
             let is_over = spent == beat.lasts;
             if is_over {
@@ -109,7 +115,7 @@ impl Shell {
     }
 
     fn reach(&mut self, position: usize) {
-        while self.run.position() < position && self.run.forward() {}
+        while self.run.position() < position && self.forward_unless_intercepted() {}
     }
 
     /// Whether the last step is one that playing stops at.

@@ -123,7 +123,7 @@ impl EditorShell {
                 let paper = self.sheet.open(place, settings.seed, &values);
                 self.lay(paper, (place, opening), settings);
             }
-            Err(problem) => self.said = problem.message,
+            Err(problem) => self.said = problem.notice(),
         }
     }
 
@@ -142,8 +142,8 @@ impl EditorShell {
         let mut word = || words.next().unwrap_or_default();
         let (verb, first, second) = (word(), word(), word());
         match verb {
-            "undo" => self.said = self.paper.undo().unwrap_or_else(|| "Nothing to undo.".to_owned()),
-            "redo" => self.said = self.paper.redo().unwrap_or_else(|| "Nothing to redo.".to_owned()),
+            "undo" => self.said = self.paper.undo().unwrap_or_else(|| "There is nothing to undo.".to_owned()),
+            "redo" => self.said = self.paper.redo().unwrap_or_else(|| "There is nothing to redo.".to_owned()),
             "scenario" => self.reopen(Settings { scenario: Some(value.to_owned()), ..Settings::default() }),
             "mission" => {
                 self.reopen(Settings { scenario: Some(first.to_owned()), ..Settings::default() });
@@ -169,7 +169,7 @@ impl EditorShell {
             "import" => {
                 self.said.clear();
                 if !linked_states(value, &mut |state| self.take_over(state)) && self.said.is_empty() {
-                    "This is not a link to this demo. A demo link contains “#demo:”."
+                    "The pasted text isn’t a link to this demo. It must contain “#demo:”."
                         .clone_into(&mut self.said);
                 }
             }
@@ -263,13 +263,13 @@ impl EditorShell {
         let (place, opening, values) = match prepare(self.sheet, &settings) {
             Ok(prepared) => prepared,
             Err(problem) => {
-                self.said = problem.message;
+                self.said = problem.notice();
                 return false;
             }
         };
         let mut paper = self.sheet.open(place, settings.seed, &values);
         if has_drawing && !paper.restore(&field) {
-            "This link holds no drawing that can be read.".clone_into(&mut self.said);
+            "The diagram in this link is damaged and can’t be opened.".clone_into(&mut self.said);
             return false;
         }
         self.lay(paper, (place, opening), settings);
@@ -296,7 +296,7 @@ impl EditorShell {
         }
         put!(html, "<p class=\"kicker\">");
         match self.choice.and_then(|(place, _)| self.answer(place)) {
-            Some(answer) => put!(html, "Your answer: {}", answer),
+            Some(answer) => put!(html, "Your prediction: {}", answer),
             None => put!(html, "Predict"),
         }
         let text = self.authors().or(opening.info.questions.first().map(|question| question.text));
@@ -375,7 +375,7 @@ impl EditorShell {
         let Some((place, was_right)) = self.choice else {
             if self.is_skipped || is_marks {
                 put!(html, "<p class=\"answer\">{}</p>", self.opening().answer);
-                put!(html, "<p class=\"try\"><strong>Try this.</strong> {}</p>", now_try);
+                put!(html, "<p class=\"try\"><strong>Try it:</strong> {}</p>", now_try);
             }
             return self.is_skipped || is_marks;
         };
@@ -383,16 +383,16 @@ impl EditorShell {
         let is_right = judgement.right == Some(Choice::Answer(place));
         if judgement.right.is_none() || (is_right != was_right && !is_marks) {
             let lead = match judgement.right {
-                None => "No answer is correct after your edit.",
-                Some(_) if is_right => "After your edit, this answer is correct.",
-                Some(_) => "After your edit, this answer is no longer correct.",
+                None => "After your edit, none of the answers is correct.",
+                Some(_) if is_right => "After your edit, your answer is correct.",
+                Some(_) => "After your edit, your answer is no longer correct.",
             };
             put!(html, "<p class=\"verdict\"><strong>{}</strong> {}</p>", lead, judgement.because);
             return true;
         }
         put!(
             html,
-            "<p class=\"verdict {}\"><strong>{}</strong> {}</p><p class=\"try\"><strong>Try this.</strong> {}</p>",
+            "<p class=\"verdict {}\"><strong>{}</strong> {}</p><p class=\"try\"><strong>Try it:</strong> {}</p>",
             if is_right { "is-right" } else { "is-wrong" },
             if is_right { "Correct." } else { "Not quite." },
             judgement.because,
@@ -432,7 +432,7 @@ impl EditorShell {
         put!(html, "</select></label>");
         button(html, self.live && self.paper.past().1, &"redo", &"Redo");
         button(html, self.live, &"reset", &"Reset");
-        button(html, self.live, &"share", &"Copy link");
+        button(html, self.live, &"share", &"Share");
         put!(html, "</div>");
     }
 

@@ -15,7 +15,7 @@ const RATES: [u16; 5] = [50, 90, 100, 110, 200];
 
 /// Milliseconds by which a clock can be put forward or back.
 const SKEWS: [(&str, &str); 4] =
-    [("-300", "Clock −300 ms"), ("-30", "−30"), ("30", "+30"), ("300", "+300 ms")];
+    [("-300", "Clock −300 ms"), ("-30", "−30 ms"), ("30", "+30 ms"), ("300", "+300 ms")];
 
 /// How a split can begin: what it is called, and the group of the server at a position of so many.
 type Preset = (&'static str, fn(usize, usize) -> usize);
@@ -23,7 +23,7 @@ type Preset = (&'static str, fn(usize, usize) -> usize);
 /// All of them.
 const PRESETS: [Preset; 4] = [
     ("Majority and minority", |position, servers| usize::from(position > servers / 2)),
-    ("Alternating", |position, _| position % 2),
+    ("Odd and even", |position, _| position % 2),
     ("Three groups", |position, servers| position * 3 / servers.max(1)),
     ("One group", |_, _| 0),
 ];
@@ -61,7 +61,7 @@ impl Shell {
         for percent in RATES {
             put!(
                 html,
-                "<option value=\"{}\"{}>{} %</option>",
+                "<option value=\"{}\"{}>{}%</option>",
                 percent,
                 Flag("selected", percent == rate),
                 percent
@@ -237,7 +237,7 @@ impl Shell {
         }
         let link = self.run.links().get(from, to);
         let (verb, class, label, words) = if link.up && link.is_troubled() {
-            ("cut", "switch troubled", "bad", "unreliable; select to cut")
+            ("cut", "switch troubled", "flaky", "unreliable; select to cut")
         } else if link.up {
             ("cut", "switch", "up", "up; select to cut")
         } else {

@@ -1,5 +1,6 @@
 //! What a demo shows at rest: a question, the picture, its story, and one main button.
 
+use super::words::violations;
 use super::{Selection, Shell, Tally};
 use crate::lesson::{Choice, Choices, QuestionInfo, Solution, Standing};
 use crate::put;
@@ -121,7 +122,7 @@ impl Shell {
                 Some(_) if right == self.choice => "right",
                 Some(_) => "wrong",
             };
-            overlay.pennants.push(Pennant { node, class, text: "your pick" });
+            overlay.pennants.push(Pennant { node, class, text: "your choice" });
         }
         if let Some(Choice::Server(node)) = right.filter(|_| right != self.choice && !self.is_lost()) {
             overlay.pennants.push(Pennant { node, class: "right", text: flag });
@@ -174,7 +175,7 @@ impl Shell {
                 mission.title,
                 mission.task,
                 if matches!(mission.solution, Solution::Nobody(_)) {
-                    " This may be impossible: try it, and find out why."
+                    " This mission may be impossible. If it is, find out why."
                 } else {
                     ""
                 }
@@ -183,14 +184,14 @@ impl Shell {
         if phase == Phase::Own {
             return put!(
                 html,
-                "<p class=\"kicker\">Your run</p><p class=\"question\">The guided run has ended. What happens next is up to you.</p>"
+                "<p class=\"kicker\">Your run</p><p class=\"question\">You have taken control. What happens next is up to you.</p>"
             );
         }
         if let Some(rule) = self.without() {
             return put!(
                 html,
                 "<p class=\"kicker\">Counterexample</p><p class=\"question\">Without the rule “{}”</p>",
-                rule
+                self.label(rule)
             );
         }
         let text =
@@ -217,14 +218,17 @@ impl Shell {
         if !self.notice.is_empty() {
             put!(html, "<p class=\"notice\" role=\"status\">{}</p>", self.notice);
         }
+        if let Some(reason) = self.blocked_request().filter(|_| self.is_in_hand() && !self.is_done()) {
+            put!(html, "<p class=\"blocked\">{}</p>", reason);
+        }
         if self.is_searching() || self.without().is_none() {
             self.search_report(html);
         }
         let phase = self.phase();
         // Where a scenario tells what went wrong, the names of what was broken will do; the lab has the rest.
         let is_told = matches!(phase, Phase::Guided | Phase::Answered);
-        if let Some(violation) = self.violation(!is_told).filter(|_| !self.is_done()) {
-            put!(html, "<p class=\"violation\" role=\"alert\">{}</p>", violation);
+        if !self.is_done() {
+            violations(&self.run, !is_told, html);
         }
         if phase == Phase::Guided {
             self.step_counter(html);
@@ -338,7 +342,7 @@ impl Shell {
         if let (true, Some(Solution::Nobody(why))) =
             (self.is_shown || has_failed, self.run.mission().map(|mission| mission.solution))
         {
-            put!(html, "<p class=\"answer\"><strong>This is impossible.</strong> {}</p>", why);
+            put!(html, "<p class=\"answer\"><strong>This mission is impossible.</strong> {}</p>", why);
         }
     }
 

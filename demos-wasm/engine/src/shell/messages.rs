@@ -22,8 +22,8 @@ impl Shell {
             html,
             "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div \
              class=\"post\"><button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver \
-             manually</button><p class=\"hint\">Select a message to act on it. Drag it onto another message \
-             to reorder the two, or onto its receiver to deliver it.</p>",
+             manually</button><p class=\"hint\">Select a message to act on it. Drag a message onto another \
+             to swap their order, or onto its receiver to deliver it.</p>",
             if by_hand { "release" } else { "hold" },
             by_hand,
             self.inert()
@@ -70,7 +70,7 @@ impl Shell {
             self.inert(),
             from,
             to,
-            if is_held { ", held" } else { "" },
+            if is_held { ", delayed" } else { "" },
             words
         );
     }
@@ -83,7 +83,7 @@ impl Shell {
         let Some((_, to)) = self.run.cluster().flight(message) else { return };
         let row = self.run.scheduler().arrivals(to);
         let Some(place) = row.iter().position(|&id| id == message) else { return };
-        for (label, neighbour) in [("Earlier", place.checked_sub(1)), ("Later", Some(place + 1))] {
+        for (label, neighbour) in [("Move earlier", place.checked_sub(1)), ("Move later", Some(place + 1))] {
             let neighbour = neighbour.and_then(|place| row.get(place));
             put!(
                 html,

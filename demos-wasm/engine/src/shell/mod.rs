@@ -12,10 +12,13 @@ mod director;
 mod editor;
 mod faults;
 mod front;
+mod intercept;
+mod legend;
 mod messages;
 mod outline;
 pub mod pace;
 mod panels;
+mod refusals;
 mod regions;
 mod rules;
 mod runs;
@@ -126,6 +129,10 @@ pub struct Shell {
     is_shown: bool,
     notice: String,
     help: bool,
+    /// Whether the key to the symbols is shown.
+    legend: bool,
+    /// The position that the Step button last led to. The narration then describes that step, however routine it is.
+    stepped_to: Option<usize>,
     live: bool,
     /// The groups that the reader is about to separate.
     groups: Groups,
@@ -181,6 +188,8 @@ impl Shell {
             is_shown: false,
             notice: String::new(),
             help: false,
+            legend: false,
+            stepped_to: None,
             live: true,
             groups: Groups::default(),
             compare,

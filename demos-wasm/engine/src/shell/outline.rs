@@ -50,7 +50,10 @@ impl Shell {
     /// Writes the scenario's note, or the latest event once something has happened since the note. The words therefore never describe
     /// an earlier picture.
     pub(super) fn narration(&self, html: &mut Html) {
-        let Some(record) = self.latest_event() else { return };
+        let position = self.run.position();
+        let stepped = self.stepped_to.filter(|to| *to == position).and_then(|to| to.checked_sub(1));
+        let stepped = stepped.and_then(|step| self.run.records().get(step));
+        let Some(record) = stepped.or_else(|| self.latest_event()) else { return };
         let is_guided = matches!(self.phase(), Phase::Guided | Phase::Answered);
         match &record.note {
             // The verdict replaces the last note.

@@ -2,7 +2,8 @@
 
 use super::Shell;
 use super::transport::choice;
-use crate::figure::{OptionKind, OptionSpec};
+use crate::figure::{OptionKind, OptionLabel, OptionSpec};
+use crate::names::capital;
 use crate::put;
 use crate::sim::{MessageId, NodeId};
 use crate::view::{Flag, Html};
@@ -38,12 +39,12 @@ impl Shell {
         put!(html, "<ul class=\"lamps\" aria-label=\"Safety properties, checked after every event\">");
         for verdict in self.run.verdicts() {
             let (class, sign, state) = match (&verdict.broken, &verdict.undecided) {
-                (Some(_), _) => ("lamp broken", "✗", "violated"),
+                (Some(_), _) => ("lamp broken", "✗", "is violated"),
                 (None, Some(_)) => ("lamp undecided", "?", "is undecided"),
                 (None, None) => ("lamp", "✓", "holds"),
             };
             let why = verdict.undecided.filter(|_| verdict.broken.is_none());
-            let why = why.map(|why| format!(": undecided, {why}")).unwrap_or_default();
+            let why = why.map(|why| format!(": undecided ({why})")).unwrap_or_default();
             put!(
                 html,
                 "<li class=\"{}\" title=\"{} ({})\"><span class=\"verdict\" aria-hidden=\"true\">{}</span>\
@@ -86,7 +87,7 @@ impl Shell {
     pub(super) fn settings_panel(&self, html: &mut Html) {
         put!(
             html,
-            "<details class=\"settings\"><summary>Settings (a change restarts the run)</summary>\
+            "<details class=\"settings\"><summary>Settings (changing one restarts the run)</summary>\
              <div class=\"fields\">"
         );
         for spec in self.figure.options() {
@@ -101,44 +102,54 @@ impl Shell {
 
     /// An option with its field; another value starts the run anew.
     pub(super) fn setting(&self, html: &mut Html, spec: &OptionSpec) {
-        put!(html, "<label class=\"setting\"><span class=\"name\">{}", spec.name);
+        put!(html, "<label class=\"setting\"><span class=\"name\">{}", self.label(spec.name));
         if !spec.unit.is_empty() {
             put!(html, " ({})", spec.unit);
         }
         put!(html, "</span>");
-        field(html, self.live, spec, self.run.values().get(spec.name), "option");
-        put!(html, "<span class=\"meaning\">{}</span></label>", spec.summary);
+        self.field(html, spec, self.run.values().get(spec.name), "option");
+        put!(html, "<span class=\"meaning\">{}</span></label>", capital(spec.summary.to_owned()));
     }
-}
 
-/// A field for the value of an option, which goes with the command `verb`.
-pub(super) fn field(html: &mut Html, live: bool, spec: &OptionSpec, value: i64, verb: &str) {
-    let inert = Flag("disabled", !live);
-    match spec.kind {
-        OptionKind::Integer { min, max, .. } => put!(
-            html,
-            "<input type=\"number\" min=\"{}\" max=\"{}\" value=\"{}\" data-do=\"{}:{}\"{}>",
-            min,
-            max,
-            value,
-            verb,
-            spec.name,
-            inert
-        ),
-        OptionKind::Flag { .. } => put!(
-            html,
-            "<input type=\"checkbox\" data-do=\"{}:{}\"{}{}>",
-            verb,
-            spec.name,
-            Flag("checked", value != 0),
-            inert
-        ),
-        OptionKind::Choice { values } => {
-            put!(html, "<select data-do=\"{}:{}\"{}>", verb, spec.name, inert);
-            for (place, name) in values.iter().enumerate() {
-                choice(html, name, usize::try_from(value) == Ok(place), name);
+    /// What readers see in place of an option's name.
+    pub(super) fn label(&self, option: &str) -> String {
+        OptionLabel::of_option(self.figure.labels(), option)
+    }
+
+    /// A field for the value of an option, which goes with the command `verb`.
+    pub(super) fn field(&self, html: &mut Html, spec: &OptionSpec, value: i64, verb: &str) {
+        let inert = self.inert();
+        match spec.kind {
+            OptionKind::Integer { min, max, .. } => put!(
+                html,
+                "<input type=\"number\" min=\"{}\" max=\"{}\" value=\"{}\" data-do=\"{}:{}\"{}>",
+                min,
+                max,
+                value,
+                verb,
+                spec.name,
+                inert
+            ),
+            OptionKind::Flag { .. } => put!(
+                html,
+                "<input type=\"checkbox\" data-do=\"{}:{}\"{}{}>",
+                verb,
+                spec.name,
+                Flag("checked", value != 0),
+                inert
+            ),
+            OptionKind::Choice { values } => {
+                put!(html, "<select data-do=\"{}:{}\"{}>", verb, spec.name, inert);
+                for (place, name) in values.iter().enumerate() {
+                    choice(
+                        html,
+                        name,
+                        usize::try_from(value) == Ok(place),
+                        OptionLabel::of_choice(self.figure.labels(), spec.name, place).unwrap_or(name),
+                    );
+                }
+                put!(html, "</select>");
             }
-            put!(html, "</select>");
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::Shell;
 use crate::explore::{Counterexample, CounterexampleSearch, Hint, Phase};
 use crate::figure::{OptionKind, Settings, Value};
+use crate::names::capital;
 use crate::put;
 use crate::view::{Flag, Html};
 
@@ -42,8 +43,8 @@ impl Shell {
                 spec.name,
                 Flag("checked", self.run.values().is_on(spec.name)),
                 self.inert(),
-                spec.name,
-                spec.summary
+                self.label(spec.name),
+                capital(spec.summary.to_owned())
             );
             self.button(html, &format!("beside:{}", spec.name), &"Side by side");
             if matches!(spec.kind, OptionKind::Flag { default: true }) {
@@ -57,17 +58,17 @@ impl Shell {
     pub(super) fn search_report(&self, html: &mut Html) {
         let Some((rule, quest)) = &self.quest else { return };
         let progress = quest.progress();
-        put!(html, "<p class=\"quest\" role=\"status\">Without {}: ", rule);
+        put!(html, "<p class=\"quest\" role=\"status\">Without the rule “{}”: ", self.label(rule));
         let states = counted(progress.states, "state");
         let schedules = counted(progress.schedules, "schedule");
         match progress.phase {
             Phase::Searching => {
-                put!(html, "checked {} in {}…", states, schedules)
+                put!(html, "checked {} in {} so far…", states, schedules)
             }
             Phase::Shrinking => put!(html, "found a counterexample; minimizing it…"),
-            Phase::Found => put!(html, "found a counterexample after {}.", states),
-            Phase::Nothing => put!(html, "no violation in {}.", schedules),
-            Phase::Stopped => put!(html, "stopped after {} without a violation.", states),
+            Phase::Found => put!(html, "found a counterexample after checking {}.", states),
+            Phase::Nothing => put!(html, "found no violation in {}.", schedules),
+            Phase::Stopped => put!(html, "stopped after checking {}, with no violation found.", states),
         }
         if !quest.is_over() {
             self.button(html, &"stop", &"Stop");

@@ -22,7 +22,7 @@ impl Shell {
                 self.begin(Left { run, settings, given: false });
                 self.cursor = self.opening_cursor();
             }
-            Err(problem) => self.refuse(problem),
+            Err(problem) => self.refuse(&problem),
         }
     }
 
@@ -37,6 +37,7 @@ impl Shell {
         }
         self.judged = None;
         self.tool = None;
+        self.stepped_to = None;
         self.is_shown = false;
         self.marks.clear();
         self.director.leave();
@@ -78,14 +79,8 @@ impl Shell {
     }
 
     /// Says why settings can't be played.
-    pub(super) fn refuse(&mut self, problem: SettingsError) {
-        self.notice = problem.message;
-        if let Some(hint) = problem.hint {
-            self.notice.push_str("; ");
-            self.notice.push_str(&hint);
-        }
-        // On the command line they mark what is to be written; here they would be letters.
-        self.notice.retain(|letter| letter != '`');
+    pub(super) fn refuse(&mut self, problem: &SettingsError) {
+        self.notice = problem.notice();
     }
 
     /// A new run from settings of which one may change.

@@ -27,7 +27,8 @@ const LINKED_MAX: usize = 20_000;
 const DEED: usize = 20;
 
 /// Said where a run or a drawing has no link.
-pub(super) const TOO_LARGE: &str = "This is too large for a link.";
+pub(super) const TOO_LARGE: &str =
+    "There is too much data to fit in a link. Use “Download as text” in the Lab instead.";
 
 /// Reads `seed=7;nodes=5;scenario=split-vote`: what an element's `data-settings` and a shared link hold. Parts that don't
 /// read are left to [`Figure::validate`] or skipped.
@@ -161,7 +162,7 @@ impl Shell {
     /// Goes to the run of a link or a trace that a reader has pasted, from whatever page it is.
     pub(super) fn import(&mut self, text: &str) {
         if !linked_states(text, &mut |state| self.take_over(state)) && self.notice.is_empty() {
-            self.say("The text contains no link or trace from this demo. Links and traces include “#demo:”.");
+            self.say("The pasted text isn’t a link or trace from this demo. It must contain “#demo:”.");
         }
     }
 
@@ -199,8 +200,8 @@ impl Shell {
             Ok(opened) => opened,
             Err(refusal) => {
                 match refusal {
-                    Refusal::Settings(problem) => self.refuse(problem),
-                    Refusal::TooLong => self.say("This link goes further into a run than a page can follow."),
+                    Refusal::Settings(problem) => self.refuse(&problem),
+                    Refusal::TooLong => self.say("The run in this link is too long to replay in a browser."),
                 }
                 return None;
             }
@@ -265,7 +266,7 @@ pub(super) fn linked_states(text: &str, take: &mut dyn FnMut(&str) -> bool) -> b
 
 /// Links, a frame for another page, and a place to paste; `state` is what a link holds, none where it holds too little.
 pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, state: Option<&str>) {
-    put!(html, "<details class=\"share\"><summary>Share this</summary>");
+    put!(html, "<details class=\"share\"><summary>Share, embed, or import</summary>");
     for (command, label) in [("share", "Copy link"), ("download", "Download as text")] {
         button(html, live, &command, &label);
     }
@@ -276,8 +277,8 @@ pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, s
     let inert = Flag("disabled", !live);
     put!(
         html,
-        "<label>Embed in your page<textarea readonly rows=\"4\"{}>{}</textarea></label><label>Paste a link \
-         or trace<textarea rows=\"4\" data-do=\"import\"{}></textarea></label></details>",
+        "<label>HTML to embed this demo in your page<textarea readonly rows=\"4\"{}>{}</textarea></label><label>Paste a link \
+         or trace to open it<textarea rows=\"4\" data-do=\"import\"{}></textarea></label></details>",
         inert,
         frame,
         inert

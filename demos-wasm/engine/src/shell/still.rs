@@ -140,7 +140,7 @@ fn stage(demo: &dyn Widget, kind: &str) -> Html {
             match place {
                 Place::Front => {}
                 Place::Drawing => {
-                    put!(html, "<div class=\"layers\" role=\"group\" aria-label=\"Drawing\" tabindex=\"0\">");
+                    put!(html, "<div class=\"layers\" role=\"group\" aria-label=\"Diagram\" tabindex=\"0\">");
                 }
                 Place::Strip => put!(html, "<div class=\"strip\">"),
                 Place::Lab => put!(html, "<div class=\"lab\">"),

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use super::front::Phase;
 use super::{Selection, Shell, share};
 use crate::lesson::Solution;
+use crate::names::listed;
 use crate::order::in_order;
 use crate::put;
 use crate::sim::{CommandId, Intervention, MessageId, NodeId};
@@ -14,7 +15,7 @@ use crate::view::{Flag, Html};
 const WAIT: u64 = 1_000_000;
 /// Requests that have a button of their own.
 const ASKS_MAX: usize = 2;
-/// Messages in flight that get a button, oldest first.
+/// How many messages in flight get a button.
 const MESSAGES_LISTED: usize = 8;
 
 /// A tool that waits for the reader to select its target.
@@ -43,12 +44,17 @@ pub(super) enum Tool {
 /// The tools that inject faults: the name in commands, the button's label, and the prompt.
 const FAULTS: [(Tool, &str, &str, &str); 8] = [
     (Tool::Crash, "crash", "Crash", "Select a node to crash or restart."),
-    (Tool::Cut, "cut", "Partition", "Select a node to isolate, or draw a line across links to cut them."),
+    (Tool::Cut, "cut", "Partition", "Select a node to isolate, or drag across links to cut them."),
     (Tool::Pause, "pause", "Pause node", "Select a node to pause or resume."),
-    (Tool::Power, "power", "Power failure", "Select the node that loses power."),
-    (Tool::Hurry, "hurry", "Force timeout", "Select the node whose timer fires now."),
-    (Tool::Drop, "drop", "Drop message", "Select the message to drop."),
-    (Tool::Duplicate, "duplicate", "Duplicate message", "Select the message to duplicate."),
+    (Tool::Power, "power", "Power failure", "Select the node that should lose power."),
+    (Tool::Hurry, "hurry", "Force timeout", "Select a node to make its timer expire now."),
+    (Tool::Drop, "drop", "Drop message", "Select a message to drop, or Play for the next one."),
+    (
+        Tool::Duplicate,
+        "duplicate",
+        "Duplicate message",
+        "Select a message to duplicate, or Play for the next one.",
+    ),
     (Tool::Hold, "hold", "Delay message", "Select a message to delay or release."),
 ];
 
@@ -84,7 +90,7 @@ impl Tool {
         }
     }
 
-    fn targets_messages(self) -> bool {
+    pub(super) fn targets_messages(self) -> bool {
         matches!(self, Self::Drop | Self::Duplicate | Self::Hold)
     }
 }
@@ -137,10 +143,11 @@ impl Shell {
         match tool {
             Tool::Ask(ask) => {
                 let nodes: Vec<String> = self.who_does(ask).iter().map(NodeId::to_string).collect();
-                format!("Select {}.", nodes.join(" or "))
+                format!("Select {}.", listed(nodes, "or"))
             }
-            _ if tool.targets_messages() && self.run.cluster().flights().is_empty() => {
-                "No message is in flight. Play until one is sent, then select it.".to_owned()
+            _ if tool.targets_messages() && self.playing => "Waiting for the next message…".to_owned(),
+            _ if tool.targets_messages() && self.selectable_messages().is_empty() => {
+                "Select Play. The run pauses at the next message.".to_owned()
             }
             _ => FAULTS.iter().find(|fault| fault.0 == tool).map_or("", |fault| fault.3).to_owned(),
         }
@@ -193,7 +200,7 @@ impl Shell {
             // The tool stays at hand, and says who can.
             Tool::Ask(ask) => {
                 self.tool = Some(tool).filter(|_| !self.who_does(ask).is_empty());
-                self.say(&format!("{id} doesn’t accept that request."));
+                self.say(&self.wrong_node(id, ask));
             }
         }
     }
@@ -213,7 +220,7 @@ impl Shell {
     }
 
     /// Who can be asked for something.
-    fn who_does(&self, ask: CommandId) -> Vec<NodeId> {
+    pub(super) fn who_does(&self, ask: CommandId) -> Vec<NodeId> {
         let does = |id: &NodeId| self.run.asks(*id).iter().any(|(known, _)| *known == ask);
         self.everybody().filter(does).collect()
     }
@@ -244,7 +251,10 @@ impl Shell {
     pub(super) fn pass(&mut self) {
         self.playing = false;
         let end = self.cursor + WAIT;
-        while self.run.next_at().is_some_and(|next| next.0 * 1_000 <= end) && self.run.forward() {
+        while self.run.next_at().is_some_and(|next| next.0 * 1_000 <= end) {
+            if !self.forward_unless_intercepted() {
+                return;
+            }
             self.cursor = self.cursor.max(self.run.now().0 * 1_000);
             let record = &self.run.records()[self.run.position() - 1];
             if record.solves || record.violation.is_some() || record.note.is_some() {
@@ -289,9 +299,13 @@ impl Shell {
     }
 
     pub(super) fn tools(&self, html: &mut Html) {
-        if !self.has_tools() {
-            return;
+        if self.has_tools() {
+            self.toolbar(html);
         }
+        self.legend(html);
+    }
+
+    fn toolbar(&self, html: &mut Html) {
         if let Some(mission) = self.run.mission() {
             for spec in self.figure.options().iter().filter(|spec| mission.solution.sets(spec.name)) {
                 self.setting(html, spec);
@@ -304,7 +318,7 @@ impl Shell {
         }
         put!(
             html,
-            "<button type=\"button\" data-do=\"pass\" title=\"Skip one second of simulated time\"{}>Wait 1 s</button>\
+            "<button type=\"button\" data-do=\"pass\" title=\"Advance simulated time by one second\"{}>Wait 1 s</button>\
              <button type=\"button\" data-do=\"undo\"{}>Undo</button>\
              <button type=\"button\" data-do=\"more\" aria-expanded=\"{}\"{}>More</button></div>",
             Flag("disabled", !self.live || self.run.next_at().is_none()),
@@ -315,10 +329,7 @@ impl Shell {
         match self.tool {
             Some(tool) => put!(html, "<p class=\"hint\" role=\"status\">{}</p>", self.hint(tool)),
             None if self.run.mission().is_some() && !self.playing && !self.is_done() => {
-                put!(
-                    html,
-                    "<p class=\"hint\">Time is stopped. Make your changes, then select Play or Wait 1 s.</p>"
-                );
+                put!(html, "<p class=\"hint\">Paused. Use a tool, then select Play or Step.</p>");
             }
             None => {}
         }
@@ -381,8 +392,13 @@ impl Shell {
         put!(html, "</div>");
     }
 
+    fn newest_selectable_messages(&self) -> Vec<(MessageId, NodeId, NodeId)> {
+        let mut messages = self.selectable_messages();
+        messages.split_off(messages.len().saturating_sub(MESSAGES_LISTED))
+    }
+
     fn message_buttons(&self, html: &mut Html) {
-        for (id, from, to) in self.run.cluster().flights().into_iter().take(MESSAGES_LISTED) {
+        for (id, from, to) in self.newest_selectable_messages() {
             let label = self.run.flights().get(id.index()).map_or("", |flight| &flight.mark.label);
             let colon = if label.is_empty() { "" } else { ": " };
             self.button(html, &format!("message:{}", id.0), &format!("{from} → {to}{colon}{label}"));
@@ -397,7 +413,7 @@ impl Shell {
             Selection::Link(a, b) => self.link_actions(html, a, b),
             Selection::Message(message) => self.message_actions(html, message),
             Selection::None => {
-                put!(html, "<p class=\"hint\">Select a node, a link or a message to act on it.</p>");
+                put!(html, "<p class=\"hint\">Select a node, a link, or a message to act on it.</p>");
                 for id in self.everybody() {
                     self.button(html, &format!("select:{}", id.code()), &id);
                 }

@@ -22,6 +22,9 @@ impl Shell {
         let (phase, is_done) = (self.phase(), self.is_done());
         self.main_button(html);
         if phase == Phase::Mission && !is_done {
+            if self.live && !self.lab {
+                button(html, self.run.next_at().is_some(), &"step", &"Step");
+            }
             self.button(html, &"show", &"Show solution");
         } else if phase == Phase::Mission && !self.playing && !self.lab {
             self.button(html, &"play", &"Keep playing");
@@ -37,12 +40,16 @@ impl Shell {
             put!(html, "<span class=\"clock\" title=\"Simulated time\">{}</span>", time);
         }
         self.slider(html);
+        if self.lab {
+            self.speed_menu(html);
+        }
         match phase {
-            _ if self.lab => self.speed_menu(html),
+            _ if self.lab => self.button(html, &"share", &"Share"),
             Phase::Mission if is_done => self.button(html, &"challenge", &"Share"),
-            Phase::Answered => self.button(html, &"share", &"Share"),
+            Phase::Answered | Phase::Own => self.button(html, &"share", &"Share"),
             _ => {}
         }
+        self.legend_button(html);
         put!(
             html,
             "<button type=\"button\" data-do=\"lab\" aria-expanded=\"{}\"{}>Lab</button>",
@@ -123,7 +130,7 @@ impl Shell {
     pub(super) fn head(&self, html: &mut Html) {
         put!(
             html,
-            "<details class=\"scenario\"><summary>Scenario, seed and comparison</summary><div class=\"head\">\
+            "<details class=\"scenario\"><summary>Scenario, seed, and comparison</summary><div class=\"head\">\
              <label class=\"pick\"><span>Scenario</span><select data-do=\"scenario\"{}>",
             self.inert()
         );
@@ -138,7 +145,7 @@ impl Shell {
             self.inert()
         );
         self.beside(html);
-        for (command, label) in [("new-seed", "New seed"), ("reset", "Reset"), ("share", "Copy link")] {
+        for (command, label) in [("new-seed", "New seed"), ("reset", "Reset")] {
             self.button(html, &command, &label);
         }
         put!(html, "</div></details>");

@@ -11,7 +11,7 @@ impl Shell {
         let (asks, notice) = self.run.typed(id, typing);
         for ask in asks {
             if !self.act(Intervention::Request(id, ask)) {
-                return self.say("That action isn’t possible right now.");
+                return self.say(&self.refusal(Intervention::Request(id, ask)));
             }
         }
         self.say(notice);

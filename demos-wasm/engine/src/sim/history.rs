@@ -729,10 +729,10 @@ fn network_sentence(what: Intervention, lost: usize) -> String {
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),
         Intervention::Mend(from, to) => format!("The link {from} → {to} is restored"),
         Intervention::Trouble(from, to, trouble) => match trouble {
-            Trouble::Slow => format!("The link {from} → {to} changes its latency"),
-            Trouble::Lossy => format!("The link {from} → {to} changes its loss rate"),
-            Trouble::Duplicating => format!("The link {from} → {to} changes its duplication rate"),
-            Trouble::Reordering => format!("The link {from} → {to} changes its message ordering"),
+            Trouble::Slow => format!("The latency of the link {from} → {to} changes"),
+            Trouble::Lossy => format!("The loss rate of the link {from} → {to} changes"),
+            Trouble::Duplicating => format!("The duplication rate of the link {from} → {to} changes"),
+            Trouble::Reordering => format!("Message ordering on the link {from} → {to} changes"),
         },
         Intervention::Heal => "The network heals".to_owned(),
         Intervention::Partition(_) => "A network partition separates the nodes".to_owned(),
@@ -749,7 +749,7 @@ fn network_sentence(what: Intervention, lost: usize) -> String {
             let way = if by < 0 { "back" } else { "forward" };
             format!("The clock of {node} jumps {way} by {} ms", by.unsigned_abs())
         }
-        Intervention::Wipe(node) => format!("{node} gets an empty disk"),
+        Intervention::Wipe(node) => format!("The disk of {node} is wiped"),
         Intervention::Flush(node) => format!("{node} syncs its writes to disk"),
         Intervention::TakeOver => "You take control of the run".to_owned(),
         Intervention::Crash(_)

@@ -1,4 +1,4 @@
-//! The space-time diagram: a line a node, time to the right, messages across (Lamport 1978, figure 1).
+//! The space-time diagram: each node has a horizontal line, time runs from left to right, and messages cross between the lines (Lamport 1978, figure 1).
 
 use std::ops::Range;
 
@@ -140,7 +140,7 @@ impl Diagram<'_> {
         put!(
             html,
             "<svg class=\"demo-timeline\" width=\"{}\" height=\"{}\" viewBox=\"{} 0 {} {}\" role=\"{}\" \
-             aria-label=\"Space-time diagram: a line a node, time to the right, messages across\"><g class=\"axis\">",
+             aria-label=\"Space-time diagram: each node has a horizontal line, time runs from left to right, and messages cross between the lines\"><g class=\"axis\">",
             Tenths(width),
             self.height(),
             Tenths(left),

@@ -13,7 +13,7 @@ mod scene;
 mod tests;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
@@ -89,6 +89,11 @@ impl Demo for Cap {
     };
     const VERSION: u32 = 2;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::servers.label_choices("Servers", &["Three", "Five", "One"]),
+        Options::alone.label_choices("Without a majority", &["Wait", "Return an error", "Respond anyway"]),
+        Options::majority.label("Consult a majority"),
+    ];
     // By the theorem, no replicated configuration keeps all invariants.
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::servers.written("one")];
     const NAMES: &'static [(NodeId, &'static str)] = &[

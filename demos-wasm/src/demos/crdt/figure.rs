@@ -12,7 +12,9 @@ use super::replica::{Config, Replica};
 use super::safety::{GhostState, LAWS, value_is_meant};
 use super::{Update, missions, proof, scenarios, scene, words};
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{
+    Demo, Frame, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
+};
 use crate::lesson::Mission;
 use crate::scene::Scene;
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, World};
@@ -61,6 +63,35 @@ impl Demo for Crdt {
     };
     const VERSION: u32 = 4;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::kind.label_choices(
+            "Data type",
+            &[
+                "G-Counter",
+                "PN-Counter",
+                "G-Set",
+                "2P-Set",
+                "LWW-Set",
+                "OR-Set",
+                "LWW-Register",
+                "MV-Register",
+            ],
+        ),
+        Options::replication.label_choices("Replication", &["State-based", "Delta-based", "Operation-based"]),
+        Options::replicas.label("Replicas"),
+        Options::gossip.label("Gossip interval"),
+        Options::loss.label("Message loss"),
+        Options::duplication.label("Message duplication"),
+        Options::max.label("Merge by maximum"),
+        Options::own_entries.label("One entry per replica"),
+        Options::tombstones.label("Tombstones"),
+        Options::tags.label("Unique tags"),
+        Options::context.label("Causal context"),
+        Options::tie_break.label("Break ties by replica"),
+        Options::causal_stamps.label("Causal timestamps"),
+        Options::once.label("Deduplicate operations"),
+        Options::causal_order.label("Causal delivery"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] = words::NAMES.0;
     const CARDS: bool = true;
     const HOLDINGS: &'static str = "The value and the internal state of each replica";

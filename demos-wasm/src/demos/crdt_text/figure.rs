@@ -8,7 +8,9 @@ use super::safety::{GhostState, LAWS};
 use super::{edit, scenarios, scene, tree, words};
 use crate::demos::crdt::words::context;
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Frame, Info, Invariant, Liveness, Moment, OptionSpec, ScenarioOf, Typing, Values};
+use crate::figure::{
+    Demo, Frame, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, ScenarioOf, Typing, Values,
+};
 use crate::lesson::Mission;
 use crate::scene::Scene;
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Roster, World};
@@ -52,6 +54,13 @@ impl Demo for CrdtText {
     };
     const VERSION: u32 = 2;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::replicas.label("Editors"),
+        Options::latency.label("Latency"),
+        Options::jitter.label("Jitter"),
+        Options::loss.label("Message loss"),
+        Options::non_interleaving.label("Prevent interleaving"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] = words::NAMES.0;
     const CARDS: bool = true;
     const MODEL: Model = Model {

@@ -19,7 +19,7 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
 use crate::parts::store::{Store, Version};
@@ -101,6 +101,12 @@ impl Demo for Etcd {
     };
     const VERSION: u32 = 2;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::resume.label("Resume watches"),
+        Options::told.label("Report compaction"),
+        Options::compare.label("Compare-and-swap"),
+        Options::attach.label("Attach keys to leases"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(STORE, "etcd"), (SHOP, "shop"), (DESKS[0], "client 1"), (DESKS[1], "client 2")];
     const MODEL: Model = Model {

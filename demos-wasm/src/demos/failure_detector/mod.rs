@@ -15,7 +15,9 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionKind, OptionSpec, Scenario, Values};
+use crate::figure::{
+    Demo, Info, Invariant, Liveness, Moment, OptionKind, OptionLabel, OptionSpec, Scenario, Values,
+};
 use crate::lesson::Mission;
 use crate::options;
 use crate::scene::{Fact, Scene};
@@ -87,6 +89,14 @@ impl Demo for FailureDetector {
     };
     const VERSION: u32 = 2;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::detector.label_choices("Detector", &["Fixed timeout", "Phi accrual", "Indirect probe"]),
+        Options::timeout.label("Timeout"),
+        Options::slow.label("Slow messages"),
+        Options::forgive.label("Clear suspicions"),
+        Options::from_start.label("Start timers at boot"),
+        Options::curtain.label("Hide Payment’s state"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(SHOP, "Shop"), (PAYMENT, "Payment"), (STOCK, "Inventory")];
     const MODEL: Model = Model {

@@ -24,7 +24,7 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
@@ -113,6 +113,13 @@ impl Demo for Kubernetes {
     };
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::kind.label_choices("Workload", &["Deployment", "StatefulSet"]),
+        Options::toleration.label("Eviction delay"),
+        Options::proof.label("Confirm pod termination"),
+        Options::version.label("Version check"),
+        Options::compare.label("Periodic reconciliation"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(CONTROLLER, "controller"), (MACHINES[0], "node 1"), (API, "API server"), (MACHINES[1], "node 2")];
     const MODEL: Model = Model {

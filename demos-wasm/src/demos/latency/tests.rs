@@ -169,7 +169,7 @@ fn the_answer_comes_when_all_pages_are_down() {
     assert!(part(&*demo, "slow").contains("<strong>12%</strong>"));
     assert!(part(&*demo, "bar").contains("data-do=\"choose:12\""));
     act(&mut *demo, "choose:12");
-    assert!(part(&*demo, "ask").contains("Your answer: 12%"));
+    assert!(part(&*demo, "ask").contains("Your prediction: 12%"));
     assert!(demo.is_busy() && !part(&*demo, "story").contains("verdict"));
     let moving: Vec<&str> =
         (0..).map_while(|place| demo.part(place)).filter(|part| part.moves).map(|part| part.name).collect();
@@ -204,15 +204,15 @@ fn who_has_moved_no_mark_has_said_nothing() {
     assert!(bar.contains("data-do=\"play\">Skip question") && !bar.contains("choose:"), "{bar}");
     assert!(part(&*demo, "slow").contains("<strong>?</strong>"));
     act(&mut *demo, "play");
-    assert!(demo.is_busy() && !part(&*demo, "story").contains("Try this"));
+    assert!(demo.is_busy() && !part(&*demo, "story").contains("Try it:"));
     demo.stride(16_667);
     let told = part(&*demo, "story");
     assert!(
-        told.contains("0.99¹⁰⁰ = 37%") && told.contains("Try this") && !told.contains("verdict"),
+        told.contains("0.99¹⁰⁰ = 37%") && told.contains("Try it:") && !told.contains("verdict"),
         "{told}"
     );
     assert!(
-        !part(&*demo, "ask").contains("Your answer") && !part(&*demo, "slow").contains("your estimate: ")
+        !part(&*demo, "ask").contains("Your prediction") && !part(&*demo, "slow").contains("your estimate: ")
     );
 }
 

@@ -13,7 +13,9 @@ mod scene;
 mod tests;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Info, Invariant, InvariantInfo, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{
+    Demo, Info, Invariant, InvariantInfo, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
+};
 use crate::lesson::Mission;
 use crate::options;
 use crate::scene::{Fact, Scene};
@@ -144,6 +146,10 @@ impl Demo for LeaderElection {
     };
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::algorithm.label_choices("Algorithm", &["Bully", "Ring", "Lease"]),
+        Options::nodes.label("Servers"),
+    ];
     // The others assume things of the network and of clocks that readers can take away.
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
     const MODEL: Model = Model {

@@ -16,7 +16,7 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::parts::store::{Revision, Store};
 use crate::scene::{Fact, Scene};
@@ -98,6 +98,12 @@ impl Demo for Lock {
     };
     const VERSION: u32 = 1;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::fencing.label("Fencing tokens"),
+        Options::reads.label("Fence on reads"),
+        Options::durable.label("Durable tokens"),
+        Options::clock.label_choices("Lease check", &["Before each write", "None"]),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(LOCK, "Lock service"), (FILE, "Storage"), (NodeId(2), "Client 1"), (NodeId(3), "Client 2")];
     // Its first guided run is without fencing.

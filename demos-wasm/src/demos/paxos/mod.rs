@@ -13,7 +13,7 @@ mod tests;
 pub mod votes;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
@@ -104,6 +104,13 @@ impl Demo for Paxos {
     };
     const VERSION: u32 = 5;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::nodes.label("Servers"),
+        Options::adopt.label("Adopt accepted values"),
+        Options::promise.label("Keep promises"),
+        Options::durable.label("Durable acceptors"),
+        Options::retry.label_choices("Retry delay", &["Random", "Fixed"]),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (NodeId(0), "Server 1"),
         (NodeId(1), "Server 2"),

@@ -18,7 +18,7 @@ mod tests;
 mod trees;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
@@ -134,6 +134,13 @@ impl Demo for Quorum {
     };
     const VERSION: u32 = 2;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::read_quorum.label("Read quorum"),
+        Options::write_quorum.label("Write quorum"),
+        Options::repair.label_choices("Read repair", &["In the background", "Before returning"]),
+        Options::strict.label("Strict quorum"),
+        Options::trees.label_choices("Show Merkle trees", &["Never", "Permanently", "While comparing"]),
+    ];
     const SOUND: &'static [(&'static str, &'static str)] = &[
         Options::read_quorum.written("2"),
         Options::write_quorum.written("2"),

@@ -14,7 +14,7 @@ use super::server::Server;
 use super::{asks, invariants, liveness, scenarios, scene, view};
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{
-    Demo, Info, Invariant, Liveness, MissionOf, Moment, OptionSpec, Scenario, ScenarioOf, Values,
+    Demo, Info, Invariant, Liveness, MissionOf, Moment, OptionLabel, OptionSpec, Scenario, ScenarioOf, Values,
 };
 use crate::lesson::Mission;
 use crate::narration;
@@ -310,6 +310,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
     // One for all three: they play the same servers and clients.
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = S::OPTIONS;
+    const LABELS: &'static [OptionLabel] = options::LABELS;
     /// Of elections, heartbeats and retries.
     const TIMERS_SHOWN: u8 = 3;
     const STATE: &'static str = "The state of each server. Log entries are shown as term·command, and filled entries are known to \

@@ -3,7 +3,7 @@
 use super::config::{Additions, Config, Reads, Rules, Transition};
 use super::configuration::{Configuration, Servers};
 use crate::choices;
-use crate::figure::{OptionKind, OptionSpec, Values};
+use crate::figure::{OptionKind, OptionLabel, OptionSpec, Values};
 use crate::options::OptionValue;
 use crate::sim::Link;
 
@@ -94,7 +94,8 @@ pub(super) const LOG_NODES: OptionSpec = OptionSpec::integer(NODES.name, (3, 7, 
 pub(super) const MEMBERSHIP_NODES: OptionSpec =
     OptionSpec { summary: "number of servers, including non-members", ..NODES };
 pub(super) const CLIENTS: OptionSpec = OptionSpec::integer("clients", (1, 3, 2), "number of clients");
-pub(super) const START: OptionSpec = OptionSpec::choice("start", Start::NAMES, "initial logs");
+pub(super) const START: OptionSpec =
+    OptionSpec::choice("start", Start::NAMES, "the logs that the servers start with");
 pub(super) const READS: OptionSpec = OptionSpec::choice(
     "reads",
     Reads::NAMES,
@@ -116,6 +117,38 @@ pub(super) const SNAPSHOT: OptionSpec = measure(
     "entries",
     "number of applied entries that triggers a snapshot; 0 disables snapshots",
 );
+
+/// The labels of the options of all three demos.
+pub(super) const LABELS: &[OptionLabel] = &[
+    TIMEOUT.label("Election timeout"),
+    SPREAD.label("Timeout randomization"),
+    HEARTBEAT.label("Heartbeat interval"),
+    LATENCY.label("Latency"),
+    JITTER.label("Jitter"),
+    LOSS.label("Message loss"),
+    PRE_VOTE.label("PreVote"),
+    CHECK_QUORUM.label("CheckQuorum"),
+    NO_OP.label("No-op entry"),
+    ONE_VOTE.label("One vote per term"),
+    VOTE_DURABLE.label("Durable votes"),
+    UP_TO_DATE.label("Election restriction"),
+    CONSISTENCY.label("Consistency check"),
+    COMMIT_RULE.label("Commit rule"),
+    CONFIRMATION.label("Read confirmation"),
+    DEDUPLICATION.label("Deduplicate retries"),
+    LEASE_BOUND.label("Clock drift margin"),
+    STAY_WITH_LEADER.label("Leader stickiness"),
+    MEMBERSHIP_RULE.label("Commit before reconfiguring"),
+    NODES.label("Servers"),
+    CLIENTS.label("Clients"),
+    START.label_choices("Initial logs", &["Empty", "Figure 7"]),
+    READS.label_choices("Read method", &["Through the log", "ReadIndex", "Leader lease"]),
+    RETRY.label("Client timeout"),
+    TRIES.label("Attempts"),
+    MEMBERS.label("Initial members"),
+    CHANGE.label_choices("Membership changes", &["Single-server", "Joint consensus"]),
+    SNAPSHOT.label("Snapshot threshold"),
+];
 
 /// The value of an option, or its default in a demo that does not offer it.
 pub(super) fn read<T: OptionValue>(values: &Values, spec: OptionSpec) -> T {

@@ -13,7 +13,7 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
 use crate::scene::{Fact, Scene};
@@ -156,6 +156,13 @@ impl Demo for Replication {
     };
     const VERSION: u32 = 2;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::way.label_choices(
+            "Replication mode",
+            &["Asynchronous", "Semi-synchronous", "Synchronous", "Multi-leader", "Leaderless"],
+        ),
+        Options::latest.label("Catch up on failover"),
+    ];
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::way.written("synchronous")];
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (ANN, "Ann"),

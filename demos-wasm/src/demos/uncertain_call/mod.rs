@@ -14,7 +14,7 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
@@ -88,6 +88,14 @@ impl Demo for UncertainCall {
     };
     const VERSION: u32 = 1;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::ids.label("Idempotency keys"),
+        Options::same_id.label("Reuse the key on retry"),
+        Options::durable.label("Durable charges"),
+        Options::memory.label_choices("Key retention", &["Forever", "One second"]),
+        Options::retry.label_choices("Retry policy", &["Backoff", "Fixed timeout", "No retries"]),
+        Options::buyers.label("Customers"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(SHOP, "Shop"), (PAYMENT, "Payment"), (BUYER, "Customer")];
     // An id that is forgotten protects nobody any more.

@@ -30,7 +30,7 @@ mod tests;
 mod trace;
 pub mod vector;
 
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::order::in_order;
 use crate::scene::Scene;
@@ -142,6 +142,20 @@ impl Demo for VersionVectors {
     };
     const VERSION: u32 = 5;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::mechanism.label_choices(
+            "Versioning scheme",
+            &[
+                "Dotted version vectors",
+                "One entry per server",
+                "One entry per client",
+                "One vector per object",
+            ],
+        ),
+        Options::servers.label("Servers"),
+        Options::clients.label("Devices"),
+        Options::entries.label("Vector size limit"),
+    ];
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::mechanism.written("dotted")];
     const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
     const CARDS: bool = true;

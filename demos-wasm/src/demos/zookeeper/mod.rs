@@ -21,7 +21,7 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
 use crate::scene::Scene;
@@ -110,6 +110,12 @@ impl Demo for ZooKeeper {
     };
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::tills.label("Clients"),
+        Options::predecessor.label("Watch the predecessor"),
+        Options::once.label("Deduplicate retries"),
+        Options::ephemeral.label("Ephemeral znodes"),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (SERVER, "ZooKeeper"),
         (NodeId(1), "client 1"),

@@ -18,7 +18,7 @@ mod tests;
 pub mod truth;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
-use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionSpec, Scenario, Values};
+use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
@@ -101,6 +101,11 @@ impl Demo for ZooKeeperReads {
     };
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const LABELS: &'static [OptionLabel] = &[
+        Options::order.label("Apply in order"),
+        Options::sync.label("Sync waits for the leader"),
+        Options::watch.label_choices("Watch type", &["One-shot", "Persistent"]),
+    ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(LEADER, "leader"), (FOLLOWER, "follower"), (OFFICE, "admin"), (SHOP, "shop")];
     const MODEL: Model = Model {

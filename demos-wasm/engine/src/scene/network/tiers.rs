@@ -11,8 +11,17 @@ const HEADROOM: i64 = 9;
 const ARC_DEPTH: (i64, i64) = (26, 16);
 
 /// The depth of an arc between two cards of one tier that are `distance` slots apart.
-pub(super) fn arc_depth(distance: usize) -> i64 {
+fn arc_depth(distance: usize) -> i64 {
     ARC_DEPTH.0 + ARC_DEPTH.1 * (units(distance.min(3)) - 1)
+}
+
+/// The depth at which an arc is drawn in a tier of so many cards. Every distance gets a depth of its own.
+pub(super) fn nested_depth(distance: usize, cards: usize) -> i64 {
+    if cards <= 4 {
+        return arc_depth(distance);
+    }
+    let (least, most) = (ARC_DEPTH.1, arc_depth(cards));
+    least + (most - least) * (units(distance) - 1) / (units(cards) - 2)
 }
 
 impl Network {

@@ -5,10 +5,13 @@ use super::{Network, Placed, RECENT_MESSAGES, ring, tiers};
 use crate::put;
 use crate::scene::canvas::{Canvas, Layer, Rect};
 use crate::scene::log::Fate;
-use crate::scene::{Text, Tone, join};
+use crate::scene::{Text, Tone, join, units};
 use crate::sim::history::MessageRecord;
 use crate::sim::{Intervention, MessageId, NodeId, Trouble};
 use crate::view::geometry::Point;
+
+/// With more arcs than this, the idle ones fade.
+const ARCS_MAX: usize = 3;
 
 pub(super) struct Traffic<'a> {
     pub(super) network: &'a Network,
@@ -29,14 +32,17 @@ impl Traffic<'_> {
         if from.tier == to.tier && !is_disc(from) {
             let slots = [from, to].map(|end| self.network.slot(end.tier, end.node).unwrap_or(0));
             let distance = slots[0].abs_diff(slots[1]);
-            let depth = 2 * tiers::arc_depth(distance);
+            let cards = self.network.tiers[from.tier].len();
+            let depth = 2 * tiers::nested_depth(distance, cards);
             let (y, bend) = if self.network.arcs_upward(from.tier) {
                 (from.rect.y, -depth)
             } else {
                 (from.rect.bottom(), depth)
             };
             let port = |own: Rect, other: Rect| {
-                let inward = if distance == 1 { own.width / 6 } else { -own.width / 6 };
+                // Longer arcs start farther out, so that the arcs of one card nest instead of crossing.
+                let inward =
+                    own.width / 4 - own.width * (units(distance) - 1) / (2 * (units(cards) - 2).max(1));
                 Point { x: own.center().x + (other.x - own.x).signum() * inward, y }
             };
             let (from, to) = (port(from.rect, to.rect), port(to.rect, from.rect));
@@ -56,6 +62,21 @@ impl Traffic<'_> {
         Some(Route::straight(port(from, to), port(to, from)))
     }
 
+    /// Whether a link joins two cards of one tier.
+    fn is_arc(&self, (a, b): (NodeId, NodeId)) -> bool {
+        let tiers = self.place(a).zip(self.place(b));
+        self.network.ring_radius.is_none() && tiers.is_some_and(|(a, b)| a.tier == b.tier)
+    }
+
+    /// Whether a link is an unused arc among many. It is drawn faintly, so that the arcs in use stand out.
+    fn is_idle_arc(&self, canvas: &Canvas<'_>, (a, b): (NodeId, NodeId)) -> bool {
+        let is_on_link =
+            |&(_, from, to): &(MessageId, NodeId, NodeId)| (from.min(to), from.max(to)) == (a, b);
+        self.is_arc((a, b))
+            && self.pairs.iter().filter(|pair| self.is_arc(**pair)).count() > ARCS_MAX
+            && !canvas.stage.cluster.flights().iter().any(is_on_link)
+    }
+
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>) {
         let stage = canvas.stage;
         let is_cut = |&(a, b): &(NodeId, NodeId)| !stage.hides(a, b) && !stage.log.is_connected(a, b);
@@ -65,8 +86,8 @@ impl Traffic<'_> {
         for &(a, b) in self.pairs {
             let Some(route) = self.route(a, b) else { continue };
             let is_cut = cut.contains(&(a, b));
-            // Across a wall, the many links of a ring would only be noise.
-            if self.network.ring_radius.is_none() || !walled.contains(&(a, b)) {
+            // Across a wall, arcs and the many links of a ring would only be noise.
+            if !walled.contains(&(a, b)) || self.network.ring_radius.is_none() && !self.is_arc((a, b)) {
                 self.draw_link(canvas, (a, b), route, is_cut);
             }
             if is_cut && !walled.contains(&(a, b)) {
@@ -99,6 +120,7 @@ impl Traffic<'_> {
         let class = match (is_cut, troubles.is_empty()) {
             (true, _) => "wire cut",
             (false, false) => "wire troubled",
+            (false, true) if self.is_idle_arc(canvas, (a, b)) => "wire faint",
             (false, true) => "wire",
         };
         canvas.path(Layer::Back, class, &route.data());
@@ -145,6 +167,7 @@ impl Traffic<'_> {
         let repaired =
             stage.log.interventions.iter().rfind(|event| is_repair(event.what)).map(|event| event.step);
         let (mut ended, mut labeled, mut has_loss) = (Vec::new(), 0, false);
+        let mut last_loss = None;
         for (_, flight, fate) in stage.log.messages().take(RECENT_MESSAGES) {
             let (from, to) = (flight.from, flight.to);
             let Some(route) = self.route(from, to).filter(|_| from != to) else { continue };
@@ -158,7 +181,12 @@ impl Traffic<'_> {
                 // Beyond the recent messages, one label explains a fault; more would bury the picture.
                 let is_current = !ended.contains(&(from, to)) && flight.ended_by > repaired;
                 let is_first = is_current && has_label && !std::mem::replace(&mut has_loss, true);
-                if is_recent || is_first {
+                // The copies of a broadcast share one label.
+                let is_copy = last_loss == Some((flight.sent_by, &flight.mark.label));
+                if is_recent && is_copy {
+                    self.draw_lost(canvas, route.lane(), None);
+                } else if is_recent || is_first {
+                    last_loss = Some((flight.sent_by, &flight.mark.label));
                     self.draw_lost(canvas, route.lane(), Some(&flight.mark.label));
                 } else if is_current && stage.log.is_connected(from, to) && stage.outage(to).is_empty() {
                     self.draw_lost(canvas, route.lane(), None);
@@ -187,7 +215,7 @@ impl Traffic<'_> {
         let (route, tone) = (route.lane(), Tone::of_message(flight.mark.class));
         if !flight.mark.label.is_empty() {
             self.draw_arrow(canvas, route, tone);
-            let held = if canvas.stage.log.scheduler.is_held(id) { " (held)" } else { "" };
+            let held = if canvas.stage.log.scheduler.is_held(id) { " (delayed)" } else { "" };
             let text = Text::new(format!("{}{held}", flight.mark.label)).tone(tone).bold();
             // The label stops short of the arrowhead.
             if self.label(

@@ -26,7 +26,7 @@ impl Replay {
         match self {
             Self::Same => "",
             Self::Changed if !is_old => {
-                "This run may differ from the one that was shared: the link was edited or cut off, or the protocol has changed."
+                "This run may differ from the one that was shared. Either the link was edited or truncated, or the protocol has changed."
             }
             Self::Changed => {
                 "The protocol has changed since this run was saved. The same actions are replayed on the current version, so \
@@ -35,7 +35,7 @@ impl Replay {
             Self::Guided => {
                 "This run is from another version of the demo, and its actions no longer apply. The guided run is shown instead."
             }
-            Self::Incomplete => "This link is incomplete or damaged, so only part of its run is shown.",
+            Self::Incomplete => "This link is incomplete or damaged, so only part of the run is shown.",
         }
     }
 }

@@ -224,7 +224,7 @@ fn a_judgement_is_about_the_drawing_as_it_is_now() {
     says(
         &*sheet,
         "story",
-        "<strong>No answer is correct after your edit.</strong> A path leads from event c to event h: by message to i, along the line to h.",
+        "<strong>After your edit, none of the answers is correct.</strong> A path leads from event c to event h: by message to i, along the line to h.",
     );
     act(&mut *sheet, &["let-go", "pick:7", "delete"]);
     says(&*sheet, "story", "Event h was deleted.");
@@ -556,10 +556,10 @@ fn a_drawing_too_large_for_a_link_is_offered_as_none() {
     draw(&mut *sheet, &rounds(2_000));
     assert_eq!(sheet.fragment(), "");
     assert!(!part(&*sheet, "share").contains("#demo:clocks"), "a frame would show the example");
-    says(&*sheet, "share", "This is too large for a link.");
+    says(&*sheet, "share", "There is too much data to fit in a link.");
     assert!(!sheet.export().contains('#'), "{}", sheet.export().get(..200).unwrap_or_default());
     act(&mut *sheet, &["share"]);
-    says(&*sheet, "said", "This is too large for a link.");
+    says(&*sheet, "said", "There is too much data to fit in a link.");
     act(&mut *sheet, &["undo"]);
     says(&*sheet, "share", "#demo:clocks:seed=0;scenario=order;d=");
 }

@@ -249,7 +249,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
     assert!(
         part(&*sheet, "story")
-            .contains("<strong>After your edit, this answer is no longer correct.</strong>")
+            .contains("<strong>After your edit, your answer is no longer correct.</strong>")
     );
     sheet.handle("drop:e1", "");
     assert!(part(&*sheet, "models").contains("✗ Linearizable"), "it was let go nowhere");

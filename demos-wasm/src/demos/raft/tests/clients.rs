@@ -216,7 +216,7 @@ fn a_lamp_says_that_clients_answers_are_not_decided_where_too_much_was_open_at_o
     assert!(!lamps.contains("decided"), "{lamps}");
     let lamps = lamps_after(70);
     assert!(lamps.contains("<li class=\"lamp undecided\""), "{lamps}");
-    let words = "Linearizability: undecided, too many concurrent operations on x";
+    let words = "Linearizability: undecided (too many concurrent operations on x)";
     assert!(lamps.contains(words), "{lamps}");
     assert_eq!(lamps.matches("lamp undecided").count(), 1, "the others are: {lamps}");
 }
