@@ -105,11 +105,6 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
             let mut picture = Html::new();
             there.picture(cursor.max(there.now().0 * 1_000), None, false, &mut picture);
             let picture = picture.named(pair.figure.names()).into_string();
-            if !pair.told().contains(&picture) {
-                std::fs::write("/tmp/a.html", &picture).unwrap();
-                std::fs::write("/tmp/b.html", pair.told()).unwrap();
-                eprintln!("{position} {cursor} {is_same} there {} now {}", there.position(), there.now());
-            }
             assert!(pair.told().contains(&picture), "{}", pair.name());
             pair.shell.handle("next", "");
         }

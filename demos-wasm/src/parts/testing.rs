@@ -75,13 +75,8 @@ pub(crate) fn follow_hints(demo: &str, mission: &str, steps: &[(&str, &[&str])])
             if story(&shell).contains(hint) {
                 break;
             }
-            if !story(&shell).contains("“Next event”") {
-                press(&mut shell, "pass");
-            } else if shell.region("bar").as_str().contains("data-do=\"next\"") {
-                press(&mut shell, "next");
-            } else {
-                press(&mut shell, "lab");
-            }
+            let is_stepping = story(&shell).contains("elect Step");
+            press(&mut shell, if is_stepping { "step" } else { "pass" });
         }
         assert!(story(&shell).contains(hint), "{mission} never says “{hint}”: {}", story(&shell));
         for command in *commands {

@@ -365,7 +365,8 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
             opening: has_opened,
             ..Scenario::new("same-name", "Two pods with one identity")
         },
-        task: "This StatefulSet must never run payment-0 twice. Use force deletion to make that pod run on both nodes at once.",
+        task: "A StatefulSet is meant to run at most one pod named payment-0 at a time. Use force deletion to break this \
+               guarantee, so that payment-0 runs on both nodes at once.",
         standing: |now, _, _| match doubled(now.world) {
             Some(name) => Standing::Done {
                 because: format!(

@@ -104,8 +104,8 @@ const ENDLESS_DUEL: MissionOf<Paxos> = Mission {
         cues: &[Cue { when: all_started, act: |_| vec![propose(S1, "a")], say: |_| String::new() }],
         ..Scenario::new("nothing-chosen", "Cause a livelock")
     },
-    task: "S1 proposes Ann. Using only competing proposals, with no crashes or partitions, keep any value \
-           from being chosen for 120 ms.",
+    task: "S1 proposes Ann. Using only competing proposals, with no crashes or partitions, make 120 ms \
+           pass without any value being chosen.",
     standing: |now, _, past| {
         let is_fault = |record: &Record| {
             matches!(record.happening, EventKind::Crash | EventKind::Loss(_) | EventKind::Network)

@@ -112,7 +112,9 @@ fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
         }
         Mechanism::PerServer => "The vector in brackets counts writes per server.",
         Mechanism::PerClient { .. } => "The vector in brackets counts writes per device.",
-        Mechanism::PerObject => "Each server keeps one vector for all of its siblings.",
+        Mechanism::PerObject => {
+            "Each server keeps a single vector for all the sibling versions that it stores."
+        }
     }
 }
 

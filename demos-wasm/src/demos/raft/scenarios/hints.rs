@@ -9,10 +9,7 @@ use crate::sim::{Links, NodeId};
 pub(super) const START_A_WRITE: &str = "No client is waiting for a response. Select “Write x” on a client.";
 
 pub(super) fn await_the_commit(client: NodeId) -> String {
-    format!(
-        "{client} is waiting for a response. Open the Lab and step with “Next event” until the request \
-             is committed."
-    )
+    format!("{client} is waiting for a response. Select Step until the request is committed.")
 }
 
 pub(super) fn block_the_response(client: NodeId) -> String {
@@ -65,7 +62,7 @@ pub(super) fn retried_write(now: &NowOf<'_, Raft>, links: &Links) -> String {
 pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     let Some(&old) = leading(now).first() else { return "There is no leader at the moment.".to_owned() };
     let has_lease_reads = server(now, old).config.reads == Reads::Lease;
-    let advance = if has_lease_reads { "Step with “Next event” in the Lab" } else { "Wait" };
+    let advance = if has_lease_reads { "Select Step" } else { "Wait" };
     if now.ghost.leaders().iter().all(|elected| elected.term <= server(now, old).term()) {
         return if reach(now, links, old).len() >= majority(now) {
             format!("{old} is the only leader, so it has the latest value. Use Partition to isolate it.")
@@ -81,8 +78,7 @@ pub(super) fn stale_read(now: &NowOf<'_, Raft>, links: &Links) -> String {
     }
     if has_lease_reads && !server(now, old).holds_lease() {
         return format!(
-            "Too late: {old}’s lease has expired. Select Undo, and advance one event at a time \
-                        in the Lab."
+            "Too late: {old}’s lease has expired. Select Undo, and use Step to advance one event at a time."
         );
     }
     if let Some(id) = clients(now).into_iter().find(|&id| waits(now, id)) {

@@ -302,13 +302,13 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
         ),
         Role::Candidate { .. } if server(now, S2).term() < server(now, S3).term() => open(
             "S2 has not seen term 2 yet, but a reply from S3 would reveal it. Use “Delay message” to \
-             release the request from S2 to S3, and then step with “Next event” in the Lab until the reply \
+             release the request from S2 to S3, and then select Step until the reply \
              arrives."
                 .to_owned(),
         ),
         Role::Candidate { .. } => open(
             "S2 has seen the later term and can now vote for S3. Release the request from S3 to S2, and \
-             then step with “Next event” in the Lab until S3 is elected."
+             then select Step until S3 is elected."
                 .to_owned(),
         ),
         _ => (OLD_VALUE.standing)(now, links, past),
