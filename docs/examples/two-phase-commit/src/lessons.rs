@@ -76,7 +76,7 @@ const CRASH: Scenario<Node, ()> = Scenario {
         },
     ],
     answer: "A participant that has voted yes must wait for the coordinator, because a guess can break atomicity.",
-    now_try: "Turn off the rule “wait-for-decision”, so that the participants commit on a timeout.",
+    now_try: "Turn off the rule “Wait for decision”, so that the participants commit on a timeout.",
     id: "coordinator-crashes",
     title: "The coordinator crashes",
     ..COMMIT

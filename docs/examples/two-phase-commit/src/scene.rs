@@ -21,11 +21,11 @@ fn coordinator(world: &World<Node>) -> Card {
         if world.is_up(CHECKOUT) && node.yes_votes.contains(&id) {
             Item::new(format!("{id}: yes")).tone(Tone::Good)
         } else {
-            Item::new(format!("{id}: –")).tone(Tone::Muted).dashed()
+            Item::new(format!("{id}: ?")).tone(Tone::Muted).dashed()
         }
     });
-    let card = Card::node(CHECKOUT).badge("coordinator").max_width(230);
-    card.chips(votes).chips(log(node)).button(ORDER, "Order a €30 lamp for Ann")
+    let card = Card::node(CHECKOUT).badge("coordinator").max_width(250);
+    card.chips(labeled("votes", votes)).chips(log(node)).button(ORDER, "Order a €30 lamp for Ann")
 }
 
 fn participant(moment: &Moment<'_, TwoPhaseCommitDemo>, id: NodeId) -> Card {
@@ -48,7 +48,11 @@ fn log(node: &Node) -> Vec<Item> {
         State::Committed => Item::new("commit").tone(Tone::Good).filled(),
         State::Aborted => Item::new("abort").tone(Tone::Bad).filled(),
     });
-    std::iter::once(Item::new("log:").tone(Tone::Muted).dashed()).chain(records).collect()
+    labeled("log", records)
+}
+
+fn labeled(label: &str, items: impl IntoIterator<Item = Item>) -> Vec<Item> {
+    std::iter::once(Item::new(label).tone(Tone::Muted)).chain(items).collect()
 }
 
 fn conclusion(moment: &Moment<'_, TwoPhaseCommitDemo>) -> Text {
