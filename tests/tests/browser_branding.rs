@@ -38,7 +38,7 @@ fn branded() -> Output {
     build(&[
         ("site.toml", &config),
         ("logo.svg", SVG),
-        ("own.css", "h1 { background: url(logo.svg); letter-spacing: 3px }"),
+        ("own.css", "h1 { background: url(logo.svg); word-spacing: 3px }"),
         ("own.js", "document.body.dataset.own = 'ran'"),
         ("content/README.md", "# Home\n\n[Guide](guide.md)\n"),
         ("content/guide.md", "# Guide\n\n[Home](README.md)\n\n## One\n\n## Two\n\n## Three\n"),
@@ -52,7 +52,7 @@ fn the_branding_applies_at_a_sub_path_from_disk_and_on_the_404_page() {
         site.write(&folder.path().join("site")).unwrap();
         let server = served(&site, Mount::untouched("docs/v1"));
         let link = "getComputedStyle(document.querySelector('main p a')).color === 'rgb(0, 105, 92)'";
-        let heading = "getComputedStyle(document.querySelector('h1')).letterSpacing === '3px'";
+        let heading = "getComputedStyle(document.querySelector('h1')).wordSpacing === '3px'";
         browser.prefer("prefers-color-scheme", "light").await;
         for root in [server.url(), url::Url::from_directory_path(folder.path().join("site")).unwrap().into()]
         {
