@@ -103,7 +103,8 @@ pub(super) fn compile(
         .filter_map(|message| compiler_error(&message["message"], pack, folder, shown))
         .collect();
     if errors.is_empty() {
-        let reason = String::from_utf8_lossy(&output.stderr);
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        let reason = if stderr.trim().is_empty() { output.status.to_string().into() } else { stderr };
         let message = format!("Cargo could not compile the pack `{}`:\n{}", pack.name, reason.trim());
         errors.push(pack.error(&message, Some(&format!("run `cargo build` in `{}` for details", pack.path))));
     }
