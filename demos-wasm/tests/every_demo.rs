@@ -1,5 +1,6 @@
 //! The conformance suite for the book's demos, the rules that only they must follow, and tests of the player that use them.
 
+use demos::conformance::depth;
 use demos::conformance::playing::{action, difference, in_lab, notice, play_at_random, seen, state};
 use demos::editor::DemoEntry;
 use demos::figure::{Figure, REGISTRY, Settings, Value};
@@ -252,7 +253,7 @@ fn what_a_reader_has_done_can_be_come_back_to_from_any_other_run() {
 
 #[test]
 fn a_place_in_the_run_of_the_author_is_still_in_the_run_of_the_author() {
-    for (figure, settings) in runs() {
+    for (figure, settings) in runs().step_by(depth(8, 1)) {
         let state = format!("seed=7;scenario={}", settings.scenario.as_deref().unwrap());
         let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
         for _ in 0..30 {

@@ -3,8 +3,8 @@
 //! [`sim::Node`](crate::sim::Node) is left out, because most protocols have a type of that name.
 
 pub use crate::figure::{
-    CueOf, Demo, Info, Invariant, Liveness, MissionOf, Moment, NowOf, OptionSpec, QuestionOf, ScenarioOf,
-    Values,
+    CueOf, Demo, Info, Invariant, Liveness, MissionOf, Moment, NowOf, OptionLabel, OptionSpec, QuestionOf,
+    ScenarioOf, Values,
 };
 pub use crate::hint::{Fault, Hint};
 pub use crate::lesson::{

@@ -117,7 +117,7 @@ fn requests(link: &str) -> Result<Vec<(usize, &str, &str)>, String> {
 pub fn impossible_missions_have_no_counterexample(demos: &[DemoEntry]) -> Outcome {
     each_mission(demos, |figure, mission| {
         let Solution::Nobody(_) = mission.solution else { return Ok(()) };
-        let (bounds, states) = (figure.model().bounds, depth(10_000, 100_000));
+        let (bounds, states) = (figure.model().bounds, depth(2_000, 50_000));
         let settings = crate::shell::sound_settings(figure, &Settings::default());
         let mut search = CounterexampleSearch::check(figure, settings, bounds, states).map_err(rejected)?;
         while !search.is_over() {

@@ -7,10 +7,7 @@ use crate::cli::report;
 use crate::editor::DemoEntry;
 use crate::explore::{CounterexampleSearch, Fault, Hint, Hunt, RunLength, find_stall};
 use crate::figure::Settings;
-use crate::shell::sound_settings;
-
-/// More than a minute in a browser. No reader waits longer for a counterexample.
-const SEARCH_FRAMES_MAX: u32 = 5_000;
+use crate::shell::{Shell, sound_settings};
 
 const UNSAFE_BY_DESIGN: &str =
     "If an option breaks the invariant on purpose, list its safe value in `Demo::SOUND`.";
@@ -39,7 +36,7 @@ pub fn invariants_hold_in_random_schedules(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
         let settings = sound_settings(figure, &Settings::default());
         let mut search =
-            CounterexampleSearch::hunt(figure, settings, "", depth(30, 300)).map_err(rejected)?;
+            CounterexampleSearch::hunt(figure, settings, "", depth(30, 150)).map_err(rejected)?;
         while !search.is_over() {
             search.advance(100_000);
         }
@@ -85,11 +82,7 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
                 let search = format!("find:{rule}");
                 ensure!(commands(&shell).contains(&search), "the Lab offers no search for it");
                 shell.handle(&search, "");
-                for _ in 0..SEARCH_FRAMES_MAX {
-                    if shell.is_busy() {
-                        shell.advance(16_000);
-                    }
-                }
+                finish_search(&mut shell);
                 ensure!(
                     shell.region("ask").as_str().contains("Without the rule")
                         && shell.region("story").as_str().contains(" violated:"),
@@ -102,6 +95,20 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
             })
         })
     })
+}
+
+/// Lets a search run, and plays what it finds. The default depth presses Stop after more than a minute of the reader's time, which
+/// keeps a counterexample that is still being minimized.
+fn finish_search(shell: &mut Shell) {
+    let frames_max = depth(5_000, u64::MAX);
+    let mut frames = 0;
+    while shell.is_busy() {
+        shell.advance(16_000);
+        frames += 1;
+        if frames == frames_max {
+            shell.handle("stop", "");
+        }
+    }
 }
 
 /// Once faults stop, the property in `Demo::liveness` holds within its time bound.

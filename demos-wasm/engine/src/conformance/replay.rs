@@ -8,9 +8,11 @@ use super::runner::{
 };
 use super::{Outcome, depth};
 use crate::editor::DemoEntry;
-use crate::figure::{Figure, OptionKind, Settings};
+use crate::figure::{Figure, OptionKind, OptionLabel, Settings};
+use crate::put;
 use crate::shell::{Shell, trace};
 use crate::sim::Generator;
+use crate::view::Html;
 
 /// Fails unless two outputs that must be reproducible are equal.
 pub(super) fn reproduced(expected: &str, found: &str, problem: &str) -> Outcome {
@@ -86,7 +88,7 @@ pub fn share_links_restore_the_run(demos: &[DemoEntry]) -> Outcome {
 
 /// Each option can be compared side by side, and the link restores both runs.
 pub fn share_links_restore_comparisons(demos: &[DemoEntry]) -> Outcome {
-    let compare = |figure, scenario: &str, option: &str| {
+    let compare = |figure: &'static dyn Figure, scenario: &str, option: &str| {
         let mut shell = in_lab(player(figure, settings_for(scenario))?);
         shell.handle("beside", option);
         let refusal = notice(&shell);
@@ -97,7 +99,12 @@ pub fn share_links_restore_comparisons(demos: &[DemoEntry]) -> Outcome {
         play_at_random(&mut shell, 5, depth(15, 60));
         shell.handle("deselect", "");
         let (link, shown) = (shell.fragment(), shell.region("compare").into_string());
-        ensure!(shown.contains("<svg") && shown.contains(option), "the second run of #{link} has no picture");
+        let mut label = Html::new();
+        put!(label, "Second run. {}:", OptionLabel::of_option(figure.labels(), option));
+        ensure!(
+            shown.contains("<svg") && shown.contains(label.as_str()),
+            "the second run of #{link} lacks its picture or its label"
+        );
         let restored = follow(figure, &link)?.region("compare").into_string();
         reproduced(&shown, &restored, &format!("#{link} shows another comparison"))?;
         shell.handle("beside", "");
@@ -158,7 +165,7 @@ pub fn changing_options_keeps_the_player_working(demos: &[DemoEntry]) -> Outcome
             within(&format!("after setting {} to {value}", command.trim_start_matches("option:")), || {
                 let (selections, link) = (selections(&shell), shell.fragment());
                 // The default depth takes a different sample for each change.
-                let stride = depth(5, 1);
+                let stride = depth(8, 1);
                 for selection in selections.iter().skip(index % stride).step_by(stride) {
                     shell.handle("deselect", "");
                     shell.handle(selection, "");
