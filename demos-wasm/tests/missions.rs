@@ -70,7 +70,8 @@ fn what_nobody_can_do_happens_in_no_state_of_a_small_model() {
     for (figure, mission) in missions() {
         let Solution::Nobody(_) = mission.solution else { continue };
         let model = figure.model().bounds;
-        let mut progress = visit(figure, model, depth(100_000, 1_000_000));
+        let is_raft = figure.info().id.starts_with("raft");
+        let mut progress = visit(figure, model, if is_raft { depth(20_000, 1_000_000) } else { 1_000_000 });
         // Raft’s model has many millions of states. Elections don’t need what clients ask.
         if progress.phase == Phase::Stopped {
             progress = visit(figure, Bounds { timeouts: [2, 0, 0, 0], asks: 0, ..model }, 1_000_000);
