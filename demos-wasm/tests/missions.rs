@@ -1,7 +1,5 @@
 //! The book's missions and the player's support for them, beyond the conformance suite that `every_demo.rs` runs.
 
-#![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
-
 use demos::conformance::depth;
 use demos::conformance::playing::wait;
 use demos::explore::{Bounds, CounterexampleSearch, Phase, Progress};
