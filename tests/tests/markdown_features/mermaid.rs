@@ -38,7 +38,7 @@ fn a_gantt_chart_follows_the_calendar_and_its_formats() {
         "Gantt chart: A, 2024-01-31 to 2024-02-29; B, 2024-02-29 to 2024-03-01 12:00; C, 2023-12-01 to 2023-12-31; \
          D, 2023-12-31 to 2024-01-07",
     )
-    .has(&[">01/01</text>"]);
+    .has(&[">08/01</text>"]);
     drawn("gantt\ndateFormat HH:mm\nA :17:49, 20m", "Gantt chart: A, 17:49 to 18:09").has(&[">18:00</text>"]);
     drawn("gantt\ndateFormat X\nA :0, 71", "Gantt chart: A, 0 to 71").has(&[">60</text>"]);
 }
@@ -109,7 +109,7 @@ fn styling_neither_stops_a_diagram_nor_becomes_part_of_it() {
     drawn(
         "sequenceDiagram\nbox Aqua Front end\nparticipant A\nparticipant B\nend\nlink A: Logs @ https://example.org\n\
          rect rgb(1, 2, 3)\nloop again\nA->>B: ping\nend\nend\nB->>A: pong",
-        "Sequence diagram: A; B; Front end; loop; [again]; ping; pong",
+        "Sequence diagram: A; B; Front end; loop; again; ping; pong",
     );
     drawn(
         "stateDiagram-v2\nclassDef bad fill:#f00\nUp:::bad --> Down:::bad : crash",

@@ -71,6 +71,7 @@ fn a_widget_loads_lazily_in_its_reserved_space_and_takes_focus_only_for_the_read
         browser.script("document.querySelector('.widget-mount').dispatchEvent(new Event('grab'))").await;
         assert_eq!(browser.script(measure).await, before);
 
+        browser.script("scrollBy({ top: 400, behavior: 'instant' })").await;
         browser.click(".widget-mount p").await;
         assert_eq!(browser.script("return document.activeElement.tagName").await, "INPUT");
 

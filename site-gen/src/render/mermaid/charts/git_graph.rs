@@ -11,7 +11,7 @@ use super::{Chart, Line, empty, plain};
 use crate::render::mermaid::hues::{Strength, themed};
 use crate::render::mermaid::{Fault, role, theme};
 
-/// A commit ID wider than this many pixels would touch the next one, so it is slanted.
+/// A commit ID wider than this many pixels would touch the next one, so it is slanted, away from the branch names.
 const ID_WIDTH_MAX: f64 = 48.0;
 
 pub(super) fn chart(body: &[Line<'_>], source: &str) -> Result<Chart, Fault> {
@@ -48,10 +48,10 @@ fn draw(mut shape: Primitive, canvas: &mut Canvas) {
             if style.fill == Some(role("soft")) && canvas::width(content) > ID_WIDTH_MAX =>
         {
             let reach = canvas::width(content) * FRAC_1_SQRT_2;
-            *anchor = TextAnchor::End;
+            *anchor = TextAnchor::Start;
             position.y -= 7.0;
-            canvas.include(Point::new(position.x - reach / 2.0, position.y + reach / 2.0), reach, reach);
-            let transform = Transform::Rotate { degrees: -45.0, cx: position.x, cy: position.y };
+            canvas.include(Point::new(position.x + reach / 2.0, position.y + reach / 2.0), reach, reach);
+            let transform = Transform::Rotate { degrees: 45.0, cx: position.x, cy: position.y };
             return canvas.push(Primitive::Group { transform, children: vec![shape] });
         }
         Primitive::Rect { style, .. } | Primitive::Circle { style, .. } | Primitive::Path { style, .. } => {
