@@ -39,6 +39,7 @@ fn the_scaffold_plays_in_the_browser_and_follows_edits() {
         browser.until(&shows("Only S1 may write.")).await;
         assert_eq!(browser.script("return !!document.querySelector('nav a[aria-current]')").await, true);
         browser.click("figure [data-do='choose:1']").await;
+        browser.click("figure [data-do='play']").await;
         browser.until(&shows("S2 holds token 2, so only S2 may write.")).await;
         browser.expect_no_complaint("while playing").await;
 

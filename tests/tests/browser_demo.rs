@@ -275,14 +275,14 @@ fn the_module_is_fetched_only_when_a_demo_comes_near() {
         let server = serve();
         browser.open(&format!("{}{MODULE}", server.url())).await;
         browser.until("document.querySelector('figure[data-demo]').dataset.live === 'true'").await;
-        // The page opens with a demo of one family, and shows one of another far below.
+        // The page opens with a built-in demo, and has a pack in a collapsed section far below.
         let fetched = "[...new Set(performance.getEntriesByType('resource').map(({ name }) => /([a-z]+)-\\w+\\.wasm$/.exec(name)?.[1]))]
             .filter(Boolean).sort().join()";
-        assert_eq!(browser.script(&format!("return {fetched}")).await, "coordination");
+        assert_eq!(browser.script(&format!("return {fetched}")).await, "consensus");
         browser
-            .script("document.getElementById('raft-election').scrollIntoView({ behavior: 'instant' })")
+            .script("const pack = document.getElementById('two-phase-commit'); pack.closest('details').open = true; pack.scrollIntoView({ behavior: 'instant' })")
             .await;
-        browser.until(&format!("{fetched} === 'coordination,raft'")).await;
+        browser.until(&format!("{fetched} === 'commit,consensus'")).await;
     });
 }
 

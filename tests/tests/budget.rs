@@ -16,6 +16,8 @@ const LAYOUT_GZIP_BYTES_MAX: usize = 80_000;
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
 /// Elements of a page that holds one module.
 const ELEMENTS_MAX: usize = 5_900;
+/// All WebAssembly modules of one chapter with their scripts, including packs.
+const CHAPTER_BYTES_MAX: usize = 504_000;
 
 /// How a style sheet is linked.
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
@@ -152,7 +154,8 @@ fn each_style_sheet_comes_in_one_round_trip() {
 
 #[test]
 fn nothing_of_the_demos_bundle_is_asked_for_at_once() {
-    let families = demos::demos::FAMILIES.iter().map(|family| family.name).collect::<Vec<_>>();
+    let built_in = demos::demos::FAMILIES.iter().map(|family| family.name);
+    let families: BTreeSet<&str> = built_in.chain(pages().flat_map(families_of)).collect();
     let is_of_a_family = |name: &String| {
         let file = name.trim_start_matches("assets/");
         families.iter().any(|family| file.starts_with(family) && !file.ends_with(".css"))
@@ -164,13 +167,41 @@ fn nothing_of_the_demos_bundle_is_asked_for_at_once() {
     // And there is a bundle to be asked for: a script, a module, and that as a script.
     let page = "module-5.2-consensus-and-coordination/index.html";
     for family in &families {
-        let files = quoted(text(page), &format!(" data-{family}=\""))[0];
-        let files: Vec<String> =
-            files.split(' ').map(|url| url.trim_start_matches("../").to_owned()).collect();
+        let files = files_of(page, family);
         assert_eq!(files.len(), 3, "{files:?}");
         assert!(
             files.iter().all(|name| is_of_a_family(name) && book().files.contains_key(name)),
             "{files:?}"
         );
     }
+}
+
+/// The modules that a page's demos need, whether they are built in or packs.
+fn families_of(page: &str) -> BTreeSet<&'static str> {
+    quoted(text(page), " data-family=\"").into_iter().collect()
+}
+
+/// The script and the module of a family, and the module as a script, which only a page on disk loads.
+fn files_of(page: &str, family: &str) -> Vec<String> {
+    let files = quoted(text(page), &format!(" data-{family}=\""))[0];
+    files.split(' ').map(|url| url.trim_start_matches("../").to_owned()).collect()
+}
+
+#[test]
+fn a_chapter_loads_at_most_two_modules_within_its_budget() {
+    let chapters: Vec<&str> = pages().filter(|page| page.starts_with("module-")).collect();
+    assert_eq!(chapters.len(), 3);
+    let mut sizes = BTreeMap::new();
+    for page in chapters {
+        let bytes = |family| files_of(page, family)[..2].iter().map(|name| sent(name)).sum::<usize>();
+        let size = |family| (family, *sizes.entry(family).or_insert_with(|| bytes(family)));
+        let loaded: BTreeMap<&str, usize> = families_of(page).into_iter().map(size).collect();
+        let total: usize = loaded.values().sum();
+        println!("{page}: {total} bytes in Brotli: {loaded:?}");
+        assert!(
+            (1..=2).contains(&loaded.len()) && total <= CHAPTER_BYTES_MAX,
+            "{page}: {total} in {loaded:?}"
+        );
+    }
+    assert!(sizes.contains_key("pack_two_phase_commit"), "the book's pack was not counted: {sizes:?}");
 }

@@ -5,7 +5,7 @@ use std::sync::Mutex;
 
 use site_gen::demos::{Bundle, bundle, compile_anew};
 use site_gen::{BuildOptions, DemoMode, Progress, Silent};
-use whole_site_tests::{book, brotli, repository, required_in_ci, workspace_copy};
+use whole_site_tests::{book, repository, required_in_ci, workspace_copy};
 
 fn made(root: &Path, demos: DemoMode) -> Bundle {
     let options = BuildOptions { demos, ..BuildOptions::new(root.join("site.toml")) };
@@ -47,9 +47,6 @@ fn the_module_names_no_folder_of_this_machine() {
     }
 }
 
-/// The bytes of all modules of one chapter, in Brotli.
-const CHAPTER_BUDGET: usize = 504_000;
-
 #[test]
 fn every_demo_has_a_family_with_a_module_and_its_page_asks_for_that() {
     let bundle = made(&repository(), DemoMode::BuiltIn);
@@ -82,27 +79,8 @@ fn a_module_holds_no_demo_of_another_family() {
 }
 
 #[test]
-fn a_chapter_loads_at_most_two_modules_within_its_budget() {
+fn the_loader_is_small() {
     let bundle = made(&repository(), DemoMode::BuiltIn);
-    let of = |name: &str| brotli(&bundle.files[name]);
-    let sizes: Vec<(&str, usize)> =
-        bundle.families.iter().map(|(name, module)| (&**name, of(&module.wasm) + of(&module.glue))).collect();
-    println!("bytes in Brotli: loader {}, modules {sizes:?}", of(&bundle.loader));
-
-    let chapters: Vec<_> =
-        book().files.iter().filter(|(url, _)| url.starts_with("module-") && url.ends_with(".html")).collect();
-    assert_eq!(chapters.len(), 3);
-    for (url, page) in chapters {
-        let page = String::from_utf8_lossy(page);
-        let loaded: Vec<_> =
-            sizes.iter().filter(|(name, _)| page.contains(&format!("data-family=\"{name}\""))).collect();
-        let bytes: usize = loaded.iter().map(|(_, size)| size).sum();
-        println!("{url}: {bytes} bytes in {loaded:?}");
-        assert!(
-            (1..=2).contains(&loaded.len()) && bytes <= CHAPTER_BUDGET,
-            "{url}: {bytes} bytes in {loaded:?}"
-        );
-    }
     assert!(
         bundle.files[&bundle.loader].len() <= 4_096,
         "the loader is on every page with a demo: at most 4,096 bytes"
