@@ -89,7 +89,11 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
 #[test]
 fn opening_the_lab_brings_scene_timeline_and_state_into_the_window() {
     in_browser(|browser| async move {
+        // The size of a window includes the browser's own toolbars.
         browser.resize(1_440, 900).await;
+        let height: u32 = serde_json::from_value(browser.script("return innerHeight").await).unwrap();
+        browser.resize(1_440, 900 + (900 - height)).await;
+        browser.until("innerHeight === 900").await;
         let script = "
           find('.strip > .bar').scrollIntoView({ block: 'end', behavior: 'instant' });
           await press('[data-do=lab]');
@@ -130,7 +134,7 @@ fn the_playground_marks_the_current_run() {
         browser.open(&format!("{}playground/raft-election/index.html", server.url())).await;
         browser.until("document.querySelector('figure[data-live]')").await;
         let marked = "return [...document.querySelectorAll('#_runs [aria-current]')].map((link) => link.hash.split('=')[1])";
-        assert_eq!(browser.script(marked).await, json!(["leader-crash"]));
+        assert_eq!(browser.script(marked).await, json!(["election"]));
         browser.click("#_runs [href$='=two-leaders']").await;
         browser.until("document.querySelector('.kicker').textContent === 'Mission'").await;
         assert_eq!(browser.script(marked).await, json!(["two-leaders"]));
