@@ -85,7 +85,10 @@ pub(super) fn compile(
         }
     }
     command.current_dir(folder).stdin(Stdio::null());
-    let common = folder.ancestors().find(|ancestor| root.starts_with(ancestor)).unwrap_or(&root);
+    // Paths in this folder are remapped, so it must also contain the crate's path dependencies.
+    let sources: Vec<PathBuf> = super::CrateSources::find(folder).folders().chain([root.clone()]).collect();
+    let contains_all = |ancestor: &&Path| sources.iter().all(|source| source.starts_with(ancestor));
+    let common = folder.ancestors().find(contains_all).unwrap_or(&root);
     let output = reproducible(&mut command, common)
         .output()
         .map_err(|error| Error::Environment(format!("cannot run `cargo`: {error}")))?;
