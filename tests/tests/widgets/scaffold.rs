@@ -42,6 +42,22 @@ async fn until_shown(browser: &Browser, text: &str) {
         .await;
 }
 
+/// Opens the widget's page below `base`, and moves its slider with the keyboard.
+async fn play(browser: &Browser, base: &str) {
+    browser.open(&format!("{base}sun-flower/index.html")).await;
+    until_shown(browser, "137.50°").await;
+    let picture = "return document.querySelector('.widget-mount canvas').toDataURL()";
+    let before = browser.script(picture).await;
+    let focus = "const slider = document.querySelector('.widget-mount input');
+                 slider.dispatchEvent(new Event('pointerdown'));
+                 slider.focus();";
+    browser.script(focus).await;
+    browser.press(RIGHT).await;
+    until_shown(browser, "137.51°").await;
+    assert!(browser.script(picture).await != before, "the canvas did not change");
+    browser.expect_no_complaint(base).await;
+}
+
 #[test]
 fn the_scaffold_passes_a_strict_check_and_pins_the_versions_of_this_workspace() {
     let site = scaffold();
@@ -65,24 +81,12 @@ fn the_scaffold_compiles_plays_in_the_browser_and_follows_edits() {
     in_browser(|browser| async move {
         let site = scaffold();
         site.site_gen(&["build", "--strict"]);
+        // Before `serve`, whose first build replaces `dist/` with pages that have only the fallback.
+        play(&browser, &format!("file://{}/", site.path("dist").display())).await;
         let server = site.serve();
-        let served = server.wait_for("serving on ").split(' ').next().unwrap().to_owned();
-        for base in [format!("file://{}/", site.path("dist").display()), served] {
-            browser.open(&format!("{base}sun-flower/index.html")).await;
-            until_shown(&browser, "137.50°").await;
-            let picture = "return document.querySelector('.widget-mount canvas').toDataURL()";
-            let before = browser.script(picture).await;
-            browser
-                .script(
-                    "document.querySelector('.widget-mount input').dispatchEvent(new Event('pointerdown'));
-                            document.querySelector('.widget-mount input').focus()",
-                )
-                .await;
-            browser.press(RIGHT).await;
-            until_shown(&browser, "137.51°").await;
-            assert!(browser.script(picture).await != before, "the canvas did not change");
-            browser.expect_no_complaint(&base).await;
-        }
+        let url = server.wait_for("serving on ");
+        server.wait_for("built ");
+        play(&browser, url.split(' ').next().unwrap()).await;
 
         site.edit(SOURCE, "\"Angle\"", "no_such_label");
         server.wait_for("widgets/sun-flower/src/lib.rs:");
