@@ -242,12 +242,12 @@ fn what_a_reader_has_done_can_be_come_back_to_from_any_other_run() {
     while shell.is_busy() {
         shell.advance(16_000);
     }
-    assert!(shell.region("story").as_str().contains("Invariant violated"));
+    assert!(shell.region("story").as_str().contains("” is violated"));
     shell.handle("return:0", "");
     assert_eq!(shell.fragment(), mine, "a counterexample takes nothing away");
     let found = action(&shell, "return:").unwrap();
     shell.handle(&found, "");
-    assert!(shell.region("story").as_str().contains("Invariant violated"), "and is kept, too");
+    assert!(shell.region("story").as_str().contains("” is violated"), "and is kept, too");
     shell.handle("return:99", "");
 }
 
@@ -452,12 +452,12 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
         frames += 1;
         assert!(frames < 5_000, "no end of it");
     }
-    assert!(shell.region("story").as_str().contains("Invariant violated"));
+    assert!(shell.region("story").as_str().contains("” is violated"));
     assert!(shell.region("ask").as_str().contains("Without the rule “One vote per term”"));
     assert!(shell.fragment().contains("one-vote=false"), "{}", shell.fragment());
     let mut other = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
     assert!(other.restore(&shell.fragment()), "what was found can be shared");
-    assert!(other.region("story").as_str().contains("Invariant violated"));
+    assert!(other.region("story").as_str().contains("” is violated"));
 
     shell.handle("find:commit-rule", "");
     shell.advance(16_000);
@@ -616,6 +616,6 @@ fn a_counterexample_is_one_of_what_the_reader_looks_at_where_the_rule_matters_to
             shell.advance(16_000);
         }
         assert!(shell.fragment().contains(found), "{kind} without {rule}: {}", shell.fragment());
-        assert!(shell.region("story").as_str().contains(" violated:"), "{kind} without {rule}");
+        assert!(shell.region("story").as_str().contains("<p class=\"violation\""), "{kind} without {rule}");
     }
 }

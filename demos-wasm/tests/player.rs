@@ -224,8 +224,12 @@ fn several_violations_are_one_statement() {
             run_commands(&mut shell, &["next"]);
             shell.handle("seek", &slider(&shell, "max").to_string());
             let story = text(&shell, "story");
-            assert!(story.matches(" violated:").count() <= 1, "{}: {story}", scenario.id);
-            seen += usize::from(story.contains("Invariants violated: "));
+            assert!(
+                story.matches("The invariant").count() + story.matches(" violated:").count() <= 1,
+                "{}: {story}",
+                scenario.id
+            );
+            seen += usize::from(story.contains("” are violated."));
         }
     }
     assert!(seen > 0 || selected().count() < demos::figure::REGISTRY.len(), "no run violates two invariants");

@@ -341,7 +341,9 @@ fn a_run_in_a_page_opens_with_its_question_and_plays_to_what_it_breaks() {
         browser.until(&format!("document.querySelector('{violation}')")).await;
         let told = browser.text(&violation).await;
         assert!(
-            told.contains("Invariant violated: Election Safety. S3 and S1 were both elected in term 1."),
+            told.contains(
+                "The invariant “Election Safety” is violated. S3 and S1 were both elected in term 1."
+            ),
             "{told}"
         );
         assert_eq!(demo.position().await, 9);

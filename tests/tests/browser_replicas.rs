@@ -61,7 +61,8 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
         }
         let card = region(&browser, "story").await;
         assert!(card.contains("Try it:"), "{card}");
-        assert!(card.contains("Invariants violated: no lost updates and vectors match causality."), "{card}");
+        let expected = "The invariants “no lost updates” and “vectors match causality” are violated.";
+        assert!(card.contains(expected), "{card}");
         assert_eq!(region(&browser, "lamps").await.matches('✗').count(), 2);
         assert_eq!(versions(&browser).await, ["bread [A:2]"]);
         assert!(region(&browser, "picture").await.contains("lost update"));
@@ -150,8 +151,8 @@ fn a_merge_that_adds_up_breaks_a_lamp_and_the_smallest_history_is_shown() {
         for _ in 0..10 {
             browser.click("[data-do=next]").await;
         }
-        let story = region(&browser, "story").await.to_lowercase();
-        assert!(story.contains("invariants violated: idempotent merge"), "{story}");
+        let story = region(&browser, "story").await;
+        assert!(story.contains("The invariants “idempotent merge”"), "{story}");
         assert_eq!(browser.script("return document.querySelectorAll('.lamp.broken').length").await, 2);
         // The search in the page finds a run of the protocol too.
         browser.click("[data-do=\"find:max\"]").await;

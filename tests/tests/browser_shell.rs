@@ -104,7 +104,7 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
         browser.script("const speed = document.querySelector('[data-do=speed]'); speed.value = 5; speed.dispatchEvent(new Event('change', { bubbles: true }))").await;
         // From note to note.
         for _ in 0..14 {
-            if region(&browser, "compare").await.contains("Invariant violated") {
+            if region(&browser, "compare").await.contains("” is violated") {
                 break;
             }
             click(&browser, "play").await;
@@ -112,8 +112,8 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
         }
         let told = region(&browser, "compare").await;
         assert!(told.contains("The runs diverge at "), "{told}");
-        assert!(told.contains("Invariant violated: Leader Completeness"), "there: {told}");
-        assert!(!region(&browser, "story").await.contains("Invariant violated"), "and not here");
+        assert!(told.contains("The invariant “Leader Completeness” is violated"), "there: {told}");
+        assert!(!region(&browser, "story").await.contains("” is violated"), "and not here");
         press(&browser, ".other [data-do=beside]").await;
         browser.until("!document.querySelector('.other')").await;
         let has_focus = "return document.querySelector('.demo-shell').contains(document.activeElement)";

@@ -34,12 +34,12 @@ impl<P: Process, W> Invariant<P, W> {
     }
 }
 
-/// Tells readers that an invariant was broken, and how where that is known: “Invariant violated: one payment for one lamp. Ann has paid
-/// twice.” A name with capitals, such as “Election Safety”, keeps them.
+/// Tells readers that an invariant was broken, and how where that is known: `The invariant “one payment for one lamp” is
+/// violated. Ann has paid twice.` A name with capitals, such as “Election Safety”, keeps them.
 pub fn broken_promise(name: &str, how: Option<&str>) -> String {
     let name = in_sentence(name);
     let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
-    format!("Invariant violated: {name}.{how}")
+    format!("The invariant “{name}” is violated.{how}")
 }
 
 /// An invariant's name for the middle of a sentence. A name with several capitals keeps them.
@@ -65,9 +65,9 @@ mod tests {
         let told = |name| broken_promise(name, Some("payment was asked twice"));
         assert_eq!(
             told("One payment for one lamp"),
-            "Invariant violated: one payment for one lamp. Payment was asked twice."
+            "The invariant “one payment for one lamp” is violated. Payment was asked twice."
         );
-        assert_eq!(broken_promise("Election Safety", None), "Invariant violated: Election Safety.");
-        assert_eq!(broken_promise("CAP theorem", None), "Invariant violated: CAP theorem.");
+        assert_eq!(broken_promise("Election Safety", None), "The invariant “Election Safety” is violated.");
+        assert_eq!(broken_promise("CAP theorem", None), "The invariant “CAP theorem” is violated.");
     }
 }

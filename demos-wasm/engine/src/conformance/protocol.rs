@@ -85,7 +85,7 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
                 finish_search(&mut shell);
                 ensure!(
                     shell.region("ask").as_str().contains("Without the rule")
-                        && shell.region("story").as_str().contains(" violated:"),
+                        && shell.region("story").as_str().contains("<p class=\"violation\""),
                     "the search finds no violation with the rule disabled\nhelp: try `cargo run -- hunt {} --off {rule}`. If the \
                      violation is rare, steer the search with `Demo::HINTS`. If no invariant depends on this option, make it a \
                      choice or a flag that is off by default, because every flag that is on by default counts as a rule.",

@@ -25,8 +25,9 @@ pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
             put!(html, " <span><b>{}:</b> {}.</span>", name(violation), capital(violation.evidence.clone()));
         }
     } else {
-        let names = violations.iter().map(|violation| in_sentence(name(violation))).collect();
-        put!(html, "Invariants violated: {}.", listed(names, "and"));
+        let names =
+            violations.iter().map(|violation| format!("“{}”", in_sentence(name(violation)))).collect();
+        put!(html, "The invariants {} are violated.", listed(names, "and"));
     }
     put!(html, "</p>");
 }

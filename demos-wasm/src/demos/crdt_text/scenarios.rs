@@ -107,7 +107,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
         title: "Two words typed backward",
         questions: &[Question {
             id: "mixed-letters",
-            text: "S1 and S2 go offline. After the colon, S1 types “tea” and S2 types “jam”. Both type backward, starting with the last letter. What do they see after they reconnect?",
+            text: "S1 and S2 edit offline with Fugue, the default. After the colon, S1 types “tea” and S2 types “jam”, both last letter first. What do they see after they reconnect?",
             choices: Choices::Answers(&["Two whole words", "The letters of both, interleaved"]),
             judge: |now, _, _| {
                 let text = replica(now, S1).text();

@@ -203,7 +203,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
             &["No, the file is locked", "Yes"],
         )],
         answer: "The lock service can’t wait forever for a client that may have crashed, so the lease expires \
-            and another client gets the lock. The lock service has no way to stop the first client from \
+            and another client gets the lock. The lock service has no way to stop the paused client from \
             writing.",
         now_try: "Set “clock” to “looks”, so that clients check their lease before they write, then replay.",
         options: &[Options::fencing.off(), Options::clock.named("ignores")],

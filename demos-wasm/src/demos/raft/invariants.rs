@@ -103,7 +103,7 @@ pub(super) fn breach(ghost: &GhostState, property: Property) -> Option<String> {
             let answer = operations.get(number).map_or_else(String::new, |it| {
                 format!("{}: {}", Operation { key: it.key, kind: it.kind }, told(it.outcome))
             });
-            format!("no single copy of the data could have given this response ({answer})")
+            format!("this response is not linearizable ({answer})")
         }
     })
 }

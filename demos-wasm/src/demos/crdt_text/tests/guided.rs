@@ -88,7 +88,7 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
         shell.handle("next", "");
     }
     let card = shell.region("story").into_string();
-    assert!(card.contains("Invariant violated: backward non-interleaving"), "{card}");
+    assert!(card.contains("The invariant “backward non-interleaving” is violated"), "{card}");
 }
 
 #[test]

@@ -29,12 +29,7 @@ pub(super) fn leadership(cluster: Cluster<'_>) -> Text {
     }
     let won = format!("{} was elected in term {}", latest.node, latest.number(0));
     Text::new(match elections.next() {
-        None => {
-            let votes = cluster.events.facts_of(facts::VOTED);
-            let votes =
-                votes.filter(|it| it.number(0) == latest.number(0) && facts::node_in(it, 1) == latest.node);
-            format!("{won} with {} of {} votes.", votes.count(), cluster.servers().count())
-        }
+        None => format!("{won} with a majority."),
         Some(previous) => match end_of_term(cluster, previous) {
             Some(end) if restarted_after(cluster, previous.node, latest) => {
                 format!("{end}. {won}. Then {} restarted.", previous.node)

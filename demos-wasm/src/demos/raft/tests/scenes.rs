@@ -48,7 +48,7 @@ fn elections_show_why_the_leader_changed_and_what_became_of_the_write() {
             ),
             ("rejoin", &["After a partition", "deposed"]),
             ("one-way", &["when a partition healed"]),
-            ("rejoin;pre-vote=true", &["elected in term 1 with"]),
+            ("rejoin;pre-vote=true", &["elected in term 1 with a majority."]),
             ("figure-8", &["x=2 overwritten", "x=2 reached 3 of 5 servers but was never committed"]),
             ("figure-8;commit-rule=false", &["S5 was elected without the committed entry at index 2"]),
         ],
