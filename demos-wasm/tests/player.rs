@@ -258,7 +258,7 @@ fn the_key_opens_on_request_and_is_not_in_the_static_preview() {
     let mut shell = election();
     assert!(text(&shell, "bar").contains("data-do=\"legend\"") && !text(&shell, "tools").contains("symbols"));
     shell.handle("legend", "");
-    for meaning in ["Node that acted last", "Lost message", "Rejection"] {
+    for meaning in ["Symbols shared by all demos", "Node that acted last", "Lost message", "Rejection"] {
         assert!(text(&shell, "tools").contains(meaning), "{meaning}");
     }
     let entry = demos::figure::find("raft-election").unwrap();
@@ -278,4 +278,15 @@ fn the_arcs_of_a_crowded_tier_fade_while_idle_and_none_crosses_a_wall() {
     let cap = last_frame("cap");
     assert!(cap.contains("class=\"wall") && !cap.contains("wire cut"));
     assert_eq!(cap.matches(">lost: ").count(), 1);
+}
+
+#[test]
+fn heal_appears_after_wait_and_does_not_take_its_place() {
+    let figure = find_run("raft-election").unwrap();
+    let mut shell = election();
+    shell.handle(&format!("mission:{}", figure.missions()[0].id), "");
+    shell.key("1");
+    shell.key("i");
+    let tools = text(&shell, "tools");
+    assert!(tools.find(">Wait 1 s<").unwrap() < tools.find(">Heal<").unwrap(), "{tools}");
 }

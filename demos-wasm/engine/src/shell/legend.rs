@@ -74,6 +74,7 @@ impl Shell {
         if !self.legend {
             return;
         }
+        put!(html, "<p class=\"hint\">Symbols shared by all demos:</p>");
         put!(html, "<ul class=\"symbols\" aria-label=\"Key to the symbols\">");
         for (sample, meaning) in ENTRIES {
             put!(html, "<li><svg class=\"demo-scene\" viewBox=\"0 0 36 24\" aria-hidden=\"true\">");

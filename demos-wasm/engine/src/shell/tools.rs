@@ -313,16 +313,20 @@ impl Shell {
         }
         put!(html, "<div class=\"row\" role=\"group\" aria-label=\"Faults and requests\">");
         self.tool_buttons(html);
+        put!(
+            html,
+            "<button type=\"button\" data-do=\"pass\" title=\"Advance simulated time by one second\"{}>Wait 1 s</button>\
+             <button type=\"button\" data-do=\"undo\"{}>Undo</button>",
+            Flag("disabled", !self.live || self.run.next_at().is_none()),
+            Flag("disabled", self.run.deeds().is_empty() && !self.has_put_beside())
+        );
+        // Heal comes and goes, so it follows Wait and never takes its place.
         if self.run.links().any_broken() {
             self.button(html, &"heal", &"Heal");
         }
         put!(
             html,
-            "<button type=\"button\" data-do=\"pass\" title=\"Advance simulated time by one second\"{}>Wait 1 s</button>\
-             <button type=\"button\" data-do=\"undo\"{}>Undo</button>\
-             <button type=\"button\" data-do=\"more\" aria-expanded=\"{}\"{}>More</button></div>",
-            Flag("disabled", !self.live || self.run.next_at().is_none()),
-            Flag("disabled", self.run.deeds().is_empty() && !self.has_put_beside()),
+            "<button type=\"button\" data-do=\"more\" aria-expanded=\"{}\"{}>More</button></div>",
             self.more,
             self.inert()
         );
