@@ -140,3 +140,21 @@ fn the_playground_marks_the_current_run() {
         assert_eq!(browser.script(marked).await, json!(["two-leaders"]));
     });
 }
+
+#[test]
+fn page_down_continues_a_guided_run_only_in_full_screen() {
+    in_browser(|browser| async move {
+        let script = "
+          const isTaken = () =>
+            !document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true, cancelable: true }));
+          if (isTaken()) problems.push(`${figure.id}: an embedded demo took Page Down`);
+          if (find('[data-do=back]') && find('.main[data-do=play]')) {
+            let clicks = 0;
+            find('.main[data-do=play]').addEventListener('click', () => clicks++);
+            find('.demo-stage').classList.add('full');
+            if (!isTaken() || clicks !== 1) problems.push(`${figure.id}: Page Down did not press the main button`);
+            find('.demo-stage').classList.remove('full');
+          }";
+        check_simulations(&browser, script).await;
+    });
+}

@@ -506,6 +506,21 @@ function demoMarkRun(settings) {
   for (const link of links) demoSet(link, "aria-current", link === current ? "true" : undefined);
 }
 
+// A presentation clicker sends Page Down and Page Up. In full screen and in the playground they press the main button and Back,
+// wherever the focus is. Missions and the Lab have no Back button, and there the keys scroll as usual.
+function demoClicker(root) {
+  addEventListener("keydown", (event) => {
+    const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event;
+    if (!/^Page(Up|Down)$/.test(key) || ctrlKey || metaKey || altKey || shiftKey) return;
+    if (!root.closest(".full, .playground-demo") || target.matches?.("input:not([type=range]), select, textarea")) return;
+    const back = root.querySelector(".strip > .bar [data-do=back]");
+    const button = key === "PageUp" ? back : root.querySelector(".strip > .bar .main[data-do=play]");
+    if (!back || !button || button.disabled) return;
+    event.preventDefault();
+    if (!event.repeat) button.click();
+  }, true);
+}
+
 function demoListen(root, call) {
   const kinds =
     "click input beforeinput change keydown pointerdown pointermove pointerup pointercancel compositionstart compositionend";
@@ -518,6 +533,7 @@ function demoListen(root, call) {
   demoAnnounce(root);
   demoMarkRun("");
   demoFullScreen(root);
+  demoClicker(root);
 }
 
 // When the address was changed last, and what will change it.

@@ -98,6 +98,7 @@ impl Shell {
                  <div><dt><kbd>Space</kbd></dt><dd>play or pause</dd></div>\
                  <div><dt><kbd>← →</kbd></dt><dd>go to the previous or next event</dd></div>\
                  <div><dt><kbd>Home End</kbd></dt><dd>go to the first or latest event</dd></div>\
+                 <div><dt><kbd>PgDn PgUp</kbd></dt><dd>continue or go back, in full screen or the playground with the Lab closed</dd></div>\
                  <div><dt><kbd>1 … 9</kbd></dt><dd>select a server</dd></div>\
                  <div><dt><kbd>C</kbd></dt><dd>crash or restart the selected server</dd></div>\
                  <div><dt><kbd>W</kbd></dt><dd>send the default request to the selected server</dd></div>\
