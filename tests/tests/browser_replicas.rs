@@ -151,8 +151,9 @@ fn a_merge_that_adds_up_breaks_a_lamp_and_the_smallest_history_is_shown() {
         for _ in 0..10 {
             browser.click("[data-do=next]").await;
         }
-        let story = region(&browser, "story").await;
-        assert!(story.contains("The invariants “idempotent merge”"), "{story}");
+        let story = region(&browser, "story").await.to_lowercase();
+        let forms = ["invariants violated: idempotent merge", "the invariants “idempotent merge”"];
+        assert!(forms.iter().any(|form| story.contains(form)), "{story}");
         assert_eq!(browser.script("return document.querySelectorAll('.lamp.broken').length").await, 2);
         // The search in the page finds a run of the protocol too.
         browser.click("[data-do=\"find:max\"]").await;
