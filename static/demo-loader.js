@@ -1,11 +1,10 @@
-// Makes demos live: fetches their module when the first figure comes near the viewport, then mounts each figure as it
-// does. The addresses are in data attributes of this script's own tag. A classic script, because from disk
-// (`file:`) browsers refuse modules and `fetch`; there the module comes as base64 in one more classic script.
+// Mounts each demo as it nears the viewport. The addresses are in this script's data attributes.
+// From disk, browsers refuse modules and `fetch`, so scripts are classic and WASM comes as base64.
 (() => {
   "use strict";
   const addresses = document.currentScript.dataset;
   const figures = document.querySelectorAll("figure[data-demo]");
-  // Each family of demos has a module of its own; the promises of those that are ready, or will be.
+  // The promise of each family's module.
   const runtimes = {};
 
   const script = (address) =>
@@ -19,7 +18,7 @@
 
   const bytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
 
-  // A family's own tag attribute holds its script, its module and its module as a script.
+  // Each family has one attribute.
   const load = async (family) => {
     const disk = location.protocol === "file:";
     const [glue, wasm, base64] = addresses[family].split(" ");
@@ -30,7 +29,7 @@
     return bindgen;
   };
 
-  // Records clicks on a preview until `stop` is called. Its buttons are enabled, so that the keyboard reaches them too.
+  // Records clicks on a preview until `stop`. Its buttons are enabled for keyboard use.
   const record = (figure) => {
     const shell = figure.querySelector(".demo-shell");
     const buttons = shell.querySelectorAll("button:disabled");
@@ -81,13 +80,20 @@
     { rootMargin: "50% 0px" },
   );
 
-  // A figure in a collapsed section never comes near the viewport, so the one that a link names is mounted at once.
+  // A linked figure may be in a collapsed section, so it is mounted at once.
   const waiting = new Set(figures);
   const start = (figure) => {
     observer.unobserve(figure);
     if (waiting.delete(figure)) mount(figure);
   };
-  const startNamed = () => figures.forEach((figure) => location.hash.startsWith(`#demo:${figure.id}:`) && start(figure));
+  const startNamed = () => {
+    const [, name, run] = /^#demo:([^:]+)(:.*)/.exec(location.hash) ?? [];
+    const all = [...figures];
+    const figure = all.find(({ id }) => id === name) ?? all.find(({ dataset }) => dataset.demo === name);
+    if (!figure) return;
+    if (figure.id !== name) history.replaceState(history.state, "", `#demo:${figure.id}${run}`);
+    start(figure);
+  };
   figures.forEach((figure) => observer.observe(figure));
   startNamed();
   addEventListener("hashchange", startNamed);

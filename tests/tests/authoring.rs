@@ -57,5 +57,10 @@ fn the_scaffold_plays_in_the_browser_and_follows_edits() {
         site.edit(SCENE, "no_such_label", "\"idle\"");
         server.wait_for("rebuilt");
         browser.until(&format!("!{PROBLEMS} && {}", shows("idle"))).await;
+
+        // `hunt` prints links with the demo's ID, which on this page belongs to the heading.
+        assert_eq!(browser.script(&format!("return {FIGURE}.id")).await, "token-ring-2");
+        browser.script("location.hash = 'demo:token-ring:seed=4321'").await;
+        browser.until("location.hash.startsWith('#demo:token-ring-2:seed=4321')").await;
     });
 }
