@@ -148,6 +148,13 @@ fn check_counts_all_states_of_a_model_or_says_how_far_it_got() {
 }
 
 #[test]
+fn check_suggests_larger_bounds_if_it_finds_nothing_with_a_rule_off() {
+    let output = demo(&["check", "raft-election", "--off", "commit-rule", "--states", "100"]);
+    assert_eq!(output.status.code(), Some(0), "{}", said(&output));
+    assert!(complained(&output).contains("raise the bounds in `Demo::MODEL`"), "{}", complained(&output));
+}
+
+#[test]
 fn check_without_a_rule_prints_the_shortest_way_to_break_an_invariant() {
     let output = demo(&["check", "raft-election", "--off", "one-vote"]);
     assert_eq!(output.status.code(), Some(1), "{}", said(&output));
