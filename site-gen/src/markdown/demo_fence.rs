@@ -204,7 +204,7 @@ impl Reader {
         Some(ask)
     }
 
-    /// The link to a saved run, as "Copy link" makes it. It includes all settings.
+    /// The link to a saved run, as the Share button copies it. It includes all settings.
     fn link(&mut self, table: &DeTable<'_>, manifest: &Manifest) -> Option<String> {
         let link = self.text(table, "run")?;
         for (key, _) in table {
@@ -228,7 +228,7 @@ impl Reader {
     fn saved_run(&mut self, table: &DeTable<'_>, id: &str, saved: Option<SavedRun>) -> Option<String> {
         let place = value_place(table, "run");
         let Some(saved) = saved else {
-            let hint = "recreate the run in the demo, click \"Copy link\", and paste the link here";
+            let hint = "recreate the run in the demo, click \"Share\", and paste the link here";
             self.fault(place, format!("this is not a valid saved run of `{id}`"), Some(hint.to_owned()));
             return None;
         };
