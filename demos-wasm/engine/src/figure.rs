@@ -150,53 +150,51 @@ pub fn progress(cursor: u64, (start, end): (Tick, Tick)) -> u64 {
     (passed * 1_000).checked_div(end - start).unwrap_or(1_000)
 }
 
-/// A demo: a protocol, what to watch in it, and how to show it. The shell gives it everything else.
+/// A protocol, its properties, and its presentation. The engine provides everything else.
 pub trait Demo: Sized + Clone + 'static {
     /// The protocol.
     type Process: Process + 'static;
-    /// What the invariants must remember of the past.
+    /// History that the invariants need. Nodes cannot read it.
     type GhostState: Clone + Default + Hash + 'static;
 
-    /// Name, title, summary, source.
+    /// The ID, title, summary, and source.
     const INFO: Info;
-    /// The version of its behaviour, which links to runs carry. Raise it whenever the same seed, settings and interventions play
-    /// differently than before: a link with another version isn't played as if it were the same run.
-    /// `tests/versions.rs` notices when that was forgotten.
+    /// The version of the demo's behavior, which share links include. Increase it whenever the same seed, settings, and
+    /// interventions produce a different run.
     const VERSION: u32;
-    /// What can be set.
+    /// The options that pages and readers can set.
     const OPTIONS: &'static [OptionSpec];
     /// What readers see in place of the options' names. An option without an entry shows its name, capitalized.
     const LABELS: &'static [OptionLabel] = &[];
-    /// Options that the invariants hold with, whatever happens, where other values are there to see them break: names, and
-    /// values as a link writes them. Flags that are on when nobody says need not be listed.
+    /// Option values that the invariants depend on, as names and values in link syntax. Rules need not be listed.
     const SOUND: &'static [(&'static str, &'static str)] = &[];
-    /// What nodes are called, such as `(NodeId(0), "payment")`; the others are `S1`, `C1` …. Protocols and texts go on saying `S1`, or
-    /// `{id}`: readers see and hear the name. Letters, digits and blanks.
+    /// Display names, such as `(NodeId(0), "payment")`, made of letters, digits, and spaces. Keep writing `S1` or `{id}`
+    /// in text; the engine substitutes the name. Other nodes are displayed as `S1`, `C1`, and so on.
     const NAMES: &'static [(NodeId, &'static str)] = &[];
-    /// Whether messages under way are laid out as cards that the reader puts in order, holds back, delivers, doubles and loses.
+    /// Whether messages in flight are shown as cards that the reader can reorder, hold, deliver, duplicate, and drop.
     const CARDS: bool = false;
-    /// What the pieces are that its nodes hold: the title of their cards, where there are any.
+    /// The heading of the cards that show what the nodes store, if there are any.
     const HOLDINGS: &'static str = "Node contents";
-    /// Of how many timers, from the first on, the picture shows what is left.
+    /// How many timers, starting with the first, have a countdown in the picture.
     const TIMERS_SHOWN: u8 = u8::MAX;
-    /// What the table of states shows, and how to read it.
+    /// The caption of the state table.
     const STATE: &'static str = "The state of each node, on disk and in memory.";
-    /// Its small version, of which every state is visited.
+    /// The options and bounds for `check`. The default, [`Bounds::FEW`], allows only one request.
     const MODEL: Model = Model { options: &[], bounds: Bounds::FEW };
-    /// Where a random search finds what its rules prevent; for rules without a hint, everywhere.
+    /// The faults that the random search favors for each rule. Without a hint, it favors none.
     const HINTS: &'static [Hint] = &[];
 
-    /// The demo with these options.
+    /// Creates the demo with these option values.
     fn new(values: &Values) -> Self;
-    /// The cluster before its start.
+    /// The nodes before they start.
     fn world(&self) -> World<Self::Process>;
-    /// The network it starts with: everybody reaches everybody in 10 to 30 ms, unless a demo says otherwise.
+    /// The initial network. The default is a full mesh with delays of 10 to 30 ms.
     fn links(&self) -> Links {
         Links::mesh(self.world().roster(), &Link::new(10..=30))
     }
-    /// What can be asked of a node now, and what that is called on a button, the usual request first. Empty for none.
+    /// The requests that a node accepts now, each with a button label. List the most common one first.
     fn asks(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)>;
-    /// What an ask says to the node; none when it makes no sense. It is the `number`-th of the run, counted from 1.
+    /// Converts a request to a command, or returns `None` if it is invalid. `number` counts the run's requests from 1.
     fn command(
         &self,
         node: NodeId,
@@ -204,10 +202,10 @@ pub trait Demo: Sized + Clone + 'static {
         number: u32,
     ) -> Option<<Self::Process as Process>::Command>;
 
-    /// What to ask of a node when something is typed into its text box on the bench; in order, and each becomes a deed of the
-    /// run. The second part is said to the reader, empty for nothing. Such a box is a `textarea` with the command `type:1` for
-    /// `S1`, and in `data-dots` a name for each UTF-16 unit of its text, by which the page keeps the caret where it was when the
-    /// text changes.
+    /// Converts an edit in a node's text box to requests, which are recorded in order, and a notice, which may be empty.
+    ///
+    /// The box is a `textarea` in [`Demo::bench`] with the command `type:1` for `S1`. Its `data-dots` attribute identifies
+    /// each UTF-16 code unit, so that the page can preserve the caret when the text changes.
     fn typed(
         &self,
         world: &World<Self::Process>,
@@ -218,10 +216,9 @@ pub trait Demo: Sized + Clone + 'static {
         (Vec::new(), "")
     }
 
-    /// What must hold after every step.
+    /// The safety properties, which are checked after every step.
     fn invariants() -> &'static [Invariant<Self::Process, Self::GhostState>];
-    /// The place of an invariant of which it isn't known whether it holds, because finding out would take too long, and why. It
-    /// counts neither as broken nor as holding.
+    /// The index of an invariant that is too expensive to decide, and the reason. It counts as neither violated nor satisfied.
     fn undecided(_: &Self::GhostState) -> Option<(usize, String)> {
         None
     }
@@ -230,43 +227,43 @@ pub trait Demo: Sized + Clone + 'static {
     fn liveness(&self) -> Option<Liveness<Self::Process, Self::GhostState>> {
         None
     }
-    /// Remembers what the invariants need of a step; `world` is as it is after it.
+    /// Updates the ghost state. `world` is the state after the step.
     fn observe(
         ghost: &mut Self::GhostState,
         world: &World<Self::Process>,
         action: Action,
         change: &Change<Self::Process>,
     );
-    /// Its guided runs.
+    /// The guided runs. The first is the default.
     fn scenarios() -> &'static [Scenario<Self::Process, Self::GhostState>];
-    /// What readers can try to bring about.
+    /// Goals for the reader.
     fn missions() -> &'static [Mission<Self::Process, Self::GhostState>] {
         &[]
     }
 
-    /// A node behind a curtain, where readers shall bet on how it is: nothing that they see or hear of it tells.
+    /// A node whose state is hidden from readers, so that they have to guess it.
     fn hidden(&self, world: &World<Self::Process>) -> Option<NodeId> {
         let _ = world;
         None
     }
 
-    /// How a node presents itself. The picture, the cards, the table, the timeline and the spoken text are made of it.
+    /// A node's appearance in the picture, the cards, the table, the timeline, and the text for screen readers.
     fn view(node: &Node<Self::Process>) -> NodeView {
         let _ = node;
         NodeView::default()
     }
-    /// The same in the picture, for as long as the step lasts that the node has just taken: with what is gone since then, say.
+    /// A node's appearance in the picture just after its step, for example with the entries that it removed.
     fn view_after_step(ghost: &Self::GhostState, node: &Node<Self::Process>) -> NodeView {
         let _ = ghost;
         Self::view(node)
     }
-    /// How a message presents itself.
+    /// A message's label and style.
     fn message(message: &<Self::Process as Process>::Message) -> MessageView {
         let _ = message;
         MessageView::new("ask", "")
     }
 
-    /// One sentence on a step, for the list of events and for reading aloud. Said after the step.
+    /// Describes a completed step in one sentence, for the event list and screen readers.
     fn narrate(&self, _: &World<Self::Process>, action: Action, change: &Change<Self::Process>) -> String {
         narration::sentence(action, change, Self::tell)
     }
@@ -290,30 +287,28 @@ pub trait Demo: Sized + Clone + 'static {
     fn picture(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         frame.ring(html);
     }
-    /// The picture in a few words, for those who don't see it.
+    /// A short text alternative for the picture.
     fn describe(&self, world: &World<Self::Process>) -> String {
         nodes::describe(world, &shown(self, world))
     }
-    /// How a node's line in the space-time diagram looks from now on.
+    /// The style of a node's line in the space-time diagram from this step on.
     fn lane(node: &Node<Self::Process>) -> Lane {
         if node.up { Self::view(node).lane() } else { Lane { class: "crashed", label: "crashed".to_owned() } }
     }
-    /// How a message looks, wherever it is drawn.
+    /// A message's style, wherever it is drawn.
     fn mark(message: &<Self::Process as Process>::Message) -> MessageMark {
         Self::message(message).mark
     }
-    /// What a message says, field by field, in words.
+    /// Describes a message's fields in words.
     fn tell(message: &<Self::Process as Process>::Message) -> String {
         Self::message(message).words
     }
-    /// Writes what the reader works on besides the picture, such as text boxes or a proof: HTML of the demo's own, between the
-    /// picture and the buttons. It changes with every step, not with every frame. Nothing, and then it takes no room, unless a
-    /// demo has a use for it. Its buttons give the shell's commands: `write:1:add-milk` asks `S1` for
-    /// `add-milk`.
+    /// Writes custom HTML between the picture and the buttons, such as text boxes or a proof. It is updated after every
+    /// step, not every frame. Its buttons send shell commands: `write:1:add-milk` sends the request `add-milk` to `S1`.
     fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         frame.cards(html);
     }
-    /// Writes the state of all nodes, one row a node; see [`table`](crate::view::table).
+    /// Writes the state of all nodes, one row per node; see [`table`](crate::view::table).
     fn state(&self, world: &World<Self::Process>, html: &mut Html) {
         nodes::table(&shown(self, world), Self::STATE, html);
     }

@@ -162,35 +162,35 @@ pub struct ScenarioInfo {
     pub questions: Vec<QuestionInfo>,
 }
 
-/// A guided run over the real protocol: conditions, faults at moments that the run itself reaches, and words.
+/// A guided run of the real protocol, with narration and faults that are triggered by its state.
 pub struct Scenario<P: Process + 'static, W: 'static> {
-    /// Name in fences and URLs.
+    /// The ID used in `demo` blocks and URLs.
     pub id: &'static str,
-    /// Title for people.
+    /// The title that readers see.
     pub title: &'static str,
-    /// What the reader can be asked before it plays; the first one, where nobody picks another.
+    /// Predictions that the reader can make before the run. The first is the default.
     pub questions: &'static [Question<P, W>],
-    /// What they should have found out, told when the last cue has passed.
+    /// The conclusion, shown after the last cue.
     pub answer: &'static str,
-    /// What to try next.
+    /// A suggested experiment.
     pub now_try: &'static str,
-    /// Options that differ from the demo's defaults; a fence still wins.
+    /// Option values that replace the demo's defaults. A page can override them.
     pub options: &'static [(&'static str, i64)],
-    /// Options that it can't be played without; of an option that is named more than once, any of the values.
+    /// Option values that the run needs. Repeat an option to allow several values.
     pub requires: &'static [(&'static str, i64)],
-    /// Whether the run has reached the picture that the page opens with.
+    /// The page opens at the first state for which this returns `true`.
     pub opening: fn(&Now<'_, P, W>) -> bool,
-    /// What happens along the way, in order.
+    /// The steps of the run, in order.
     pub cues: &'static [Cue<P, W>],
 }
 
-/// One segment of a scenario: when it comes, what is done to the cluster, and what is said while the run pauses.
+/// One step of a scenario: a condition, the interventions to apply, and the text to show during the pause.
 pub struct Cue<P: Process, W> {
-    /// Whether it is time; asked after every step, only of the next cue in line.
+    /// Whether the cue is due. Only the next cue is checked, after every step.
     pub when: fn(&Now<'_, P, W>) -> bool,
-    /// What is done: faults and client requests, never the protocol's own steps.
+    /// The faults and client requests to apply, never the protocol's own steps.
     pub act: fn(&Now<'_, P, W>) -> Vec<Intervention>,
-    /// What is said. Empty: the run goes on without a pause.
+    /// The text to show. If it is empty, the run continues without a pause.
     pub say: fn(&Now<'_, P, W>) -> String,
 }
 

@@ -1,34 +1,33 @@
-//! What a bounded model may do: so many crashes, so many timeouts, and so on.
+//! The limits on crashes, timeouts, and other events in a bounded model.
 
-/// A small version of a demo, of which every state can be visited.
+/// A small configuration of a demo, whose states `check` can visit exhaustively.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Model {
-    /// Options that differ from the demo's defaults. What somebody sets wins.
+    /// Option values that replace the demo's defaults. Values set by the user take precedence.
     pub options: &'static [(&'static str, i64)],
-    /// What may happen.
+    /// The limits on requests, timeouts, and faults.
     pub bounds: Bounds,
 }
 
-/// How often each thing may happen in all. [`Bounds::FREE`] for as often as it likes.
+/// The maximum number of events of each kind in one run. [`Bounds::FREE`] removes a limit.
 ///
-/// What has happened so far decides what can still happen, so it belongs to a state: otherwise the order in which states are
-/// visited would decide which of them are.
+/// The counts used so far are part of each state, so the result does not depend on the order of the search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Bounds {
-    /// Timeouts, by the timer's place in [`Process::TIMERS`](crate::sim::Process::TIMERS). All timers after the fourth count as
-    /// the fourth.
+    /// Timeouts, indexed like [`Process::TIMERS`](crate::sim::Process::TIMERS). The fourth and later timers share the
+    /// last limit.
     pub timeouts: [u8; 4],
-    /// Requests, whatever is asked and of whom.
+    /// Requests of any kind, to all nodes together.
     pub asks: u8,
-    /// Crashes that leave the disk as it is. Restarts are as free as there are crashed nodes.
+    /// Crashes, which preserve the disk. Restarts are not limited.
     pub crashes: u8,
-    /// Crashes that take back what wasn't durable.
+    /// Power failures, which discard unsynced writes.
     pub power_failures: u8,
-    /// Messages lost. A message may also stay under way for ever.
+    /// Lost messages. A message can also be delayed indefinitely.
     pub losses: u8,
-    /// Messages doubled.
+    /// Duplicated messages.
     pub duplications: u8,
-    /// Messages under way at once: a state with more isn't visited, unless it breaks an invariant.
+    /// Messages in flight at the same time. A state with more is skipped, unless it violates an invariant.
     pub in_flight: u8,
 }
 
@@ -36,7 +35,7 @@ impl Bounds {
     /// No limit.
     pub const FREE: u8 = u8::MAX;
 
-    /// One of everything, and two of each timeout: what a demo gets that doesn't say more.
+    /// The default: one request, one fault of each kind, two timeouts per timer, and four messages in flight.
     pub const FEW: Self = Self {
         timeouts: [2; 4],
         asks: 1,

@@ -26,7 +26,7 @@ pub(crate) fn report(
     let name = run.verdicts().get(found.invariant).map_or("an invariant", |verdict| verdict.name);
     let (events, count) = (found.events, found.deeds.len());
     let mut text = format!(
-        "{found_in}: {name} is broken after {events} events, {count} of them done to the cluster (*)\n\n"
+        "{found_in}: {name} is broken after {events} events, {count} of them forced by the search (*)\n\n"
     );
     for (event, record) in run.records().iter().enumerate().take(events) {
         let mark = if found.deeds.iter().any(|deed| deed.step == event) { '*' } else { ' ' };
