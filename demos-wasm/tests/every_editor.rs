@@ -182,8 +182,8 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
             assert!((piece.fragment(), drawn(&*piece, sheet)) == before, "{link}");
         }
         for (state, why) in [
-            ("scenario=none;d=LL", "has no scenario `none`"),
-            ("nodes=9;d=LL", "there is no option `nodes`"),
+            ("scenario=none;d=LL", "has no scenario none."),
+            ("nodes=9;d=LL", "there is no option nodes"),
             ("d=<", "is damaged"),
         ] {
             piece.handle("help", "");

@@ -231,12 +231,11 @@ fn losses_duplicates_and_power_failures_are_counted_alike() {
 }
 
 #[test]
-fn a_million_states_with_two_crashes_are_counted_alike() {
+fn states_with_two_crashes_are_counted_alike() {
     let full = Bounds { crashes: 2, in_flight: 3, ..RaftElection::MODEL.bounds };
     let small = Bounds { timeouts: [1, 1, 0, 0], in_flight: 2, ..full };
-    let (bounds, expected) = depth((small, 1_000..=1_116_125), (full, 1_116_126..=1_116_126));
-    let states = both_visit_as_many::<RaftElection>(bounds);
-    assert!(expected.contains(&states), "{states} states, not {expected:?}");
+    let (bounds, expected) = depth((small, 582), (full, 1_116_126));
+    assert_eq!(both_visit_as_many::<RaftElection>(bounds), expected);
 }
 
 #[test]

@@ -58,6 +58,9 @@ impl Shell {
 
     /// Warns that isolating a server has also separated it from the clients.
     pub(super) fn warn_of_isolation(&mut self, id: NodeId) {
+        if !self.run.roster().has(id) {
+            return;
+        }
         let is_cut_off = |other: &NodeId| other.is_client() && !self.run.links().get(*other, id).up;
         let clients: Vec<String> = self.everybody().filter(is_cut_off).map(|id| id.to_string()).collect();
         if !id.is_client() && !clients.is_empty() && self.notice.is_empty() {
