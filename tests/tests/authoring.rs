@@ -43,20 +43,21 @@ fn the_scaffold_plays_in_the_browser_and_follows_edits() {
         browser.until(&shows("S2 holds token 2, so only S2 may write.")).await;
         browser.expect_no_complaint("while playing").await;
 
-        site.edit(SCENE, "\"no token\"", "\"waiting\"");
-        server.wait_for("rebuilt");
-        browser.until(&shows("waiting")).await;
+        site.edit(SCENE, "\"no token\"", "\"first edit\"");
+        // Cargo's new lock file has caused a rebuild, too.
+        server.wait_for(&format!("{SCENE}` ("));
+        browser.until(&shows("first edit")).await;
         let preview = browser.script_async("return await (await fetch(location.href)).text()").await;
-        assert!(preview.as_str().unwrap().contains(">waiting<"), "the static preview is stale");
+        assert!(preview.as_str().unwrap().contains(">first edit<"), "the static preview is stale");
 
-        site.edit(SCENE, "\"waiting\"", "no_such_label");
+        site.edit(SCENE, "\"first edit\"", "no_such_label");
         server.wait_for("no_such_label");
         browser.until(&format!("{PROBLEMS}?.shadowRoot.textContent.includes('no_such_label')")).await;
-        browser.until(&shows("waiting")).await;
+        browser.until(&shows("first edit")).await;
 
-        site.edit(SCENE, "no_such_label", "\"idle\"");
+        site.edit(SCENE, "no_such_label", "\"last edit\"");
         server.wait_for("rebuilt");
-        browser.until(&format!("!{PROBLEMS} && {}", shows("idle"))).await;
+        browser.until(&format!("!{PROBLEMS} && {}", shows("last edit"))).await;
 
         // `hunt` prints links with the demo's ID, which on this page belongs to the heading.
         assert_eq!(browser.script(&format!("return {FIGURE}.id")).await, "token-ring-2");
