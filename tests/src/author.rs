@@ -68,6 +68,8 @@ impl Starter {
         let mut command = Command::new(program);
         command.current_dir(self.path(folder)).stdin(Stdio::null());
         command.env("SITE_GEN_CACHE", "").env_remove("CARGO_TARGET_DIR").env_remove("DEMOS");
+        // Authors run the conformance suite at its default depth.
+        command.env_remove("SITE_GEN_TEST_DEPTH");
         command
     }
 }

@@ -31,6 +31,8 @@ fn the_scaffold_plays_in_the_browser_and_follows_edits() {
         let site = scaffold();
         let server = site.serve();
         let url = server.wait_for("serving on ");
+        // The first build has only static previews.
+        server.wait_for("built ");
         browser.open(url.split(' ').next().unwrap()).await;
         browser.click("main a[href*='token-ring']").await;
         let shows = |text: &str| {
