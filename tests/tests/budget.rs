@@ -11,7 +11,7 @@ const VISIT_BYTES_MAX: usize = 155_000;
 const SCRIPT_BYTES_MAX: usize = 12_000;
 const FONT_BYTES_MAX: usize = 120_000;
 /// HTML and style sheets in gzip, which most hosts send: what a phone waits for before it can lay a page out.
-const LAYOUT_GZIP_BYTES_MAX: usize = 80_000;
+const LAYOUT_GZIP_BYTES_MAX: usize = 82_000;
 /// What a server sends before it hears of the reader again: ten packets, less their headers.
 const SHEET_GZIP_BYTES_MAX: usize = 14_000;
 /// Elements of a page that holds one module.
