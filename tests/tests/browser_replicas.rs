@@ -95,7 +95,7 @@ fn cards_change_places_arrive_double_and_are_lost_by_mouse_finger_and_keyboard()
             browser.click("[data-do=next]").await;
         }
         let row = cards(&browser, "S1").await;
-        assert!(row.len() >= 2 && region(&browser, "messages").await.contains("held"), "{row:?}");
+        assert!(row.len() >= 2 && region(&browser, "messages").await.contains("delayed"), "{row:?}");
 
         for by_finger in [false, true] {
             let before = cards(&browser, "S1").await;
