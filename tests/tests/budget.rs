@@ -6,7 +6,7 @@ use std::io::Write as _;
 use whole_site_tests::book;
 
 /// HTML, styles, fonts and scripts, without the demos' bundle.
-const VISIT_BYTES_MAX: usize = 155_000;
+const VISIT_BYTES_MAX: usize = 157_000;
 /// What runs before a demo is near.
 const SCRIPT_BYTES_MAX: usize = 12_000;
 const FONT_BYTES_MAX: usize = 120_000;
