@@ -25,7 +25,7 @@ impl Kept {
         let compiler = Command::new("rustc").arg("-vV").current_dir(workspace).output().ok()?;
         let mut hasher = blake3::Hasher::new();
         // How a tool is called stands in this program's own source.
-        let (calls, flags) = (include_bytes!("mod.rs"), include_bytes!("toolchain.rs"));
+        let (calls, flags) = (include_bytes!("bindings.rs"), include_bytes!("toolchain.rs"));
         for part in [sources.as_bytes(), made_by.as_bytes(), &compiler.stdout, calls, flags] {
             hasher.update(&(part.len() as u64).to_le_bytes());
             hasher.update(part);

@@ -1,0 +1,115 @@
+//! Compiles the families of demos that are needed and not yet cached.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+
+use demos::demos::{FAMILIES, Family};
+
+use super::Wanted;
+use super::bindings::{compile_all, made_by, wasm_pack_version};
+use super::kept::{Kept, Modules};
+use super::pack_assets::TAKE_OVER;
+use super::toolchain::ensure_target;
+use super::workspace::fingerprint;
+use crate::base::minify;
+use crate::{DemoMode, Error, Progress};
+
+/// What the demos do in plain script, beside the crate; it joins the glue, so that nothing more is fetched.
+const PAGE_SIDE: &str = "demos-wasm/page/src/patch.js";
+/// What those do besides that are drawn.
+const SHEET_SIDE: &str = "demos-wasm/page/src/sheet.js";
+
+/// Whether a wanted family has not been compiled, which an empty module stands for.
+pub(super) fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
+    FAMILIES.iter().zip(modules).any(|(family, (_, wasm))| is_wanted(family) && wasm.is_empty())
+}
+
+/// The last result for each workspace and mode, with the sources it was made of.
+type Memory = BTreeMap<(PathBuf, DemoMode), (blake3::Hash, Compiled)>;
+
+/// Compiles, unless this process has done so from the same sources.
+pub(super) fn remembered(
+    workspace: &Path,
+    mode: DemoMode,
+    is_wanted: Wanted<'_>,
+    progress: &dyn Progress,
+) -> Result<Compiled, Error> {
+    static MEMORY: Mutex<Memory> = Mutex::new(BTreeMap::new());
+
+    let sources = fingerprint(workspace)?;
+    let key = (workspace.to_path_buf(), mode);
+    // Held while compiling, so that two builds at once don't do the work twice; a panic in one leaves the memory whole.
+    let mut memory = MEMORY.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
+    if let Some((known, compiled)) = memory.get(&key)
+        && *known == sources
+        && !lacks(&compiled.modules, is_wanted)
+    {
+        return Ok(compiled.clone());
+    }
+    let compiled = compile(workspace, mode, &sources, is_wanted, progress)?;
+    memory.insert(key, (sources, compiled.clone()));
+    Ok(compiled)
+}
+
+/// What one of the two ways left behind.
+#[derive(Debug, Clone)]
+pub(super) struct Compiled {
+    /// Script and module of each of [`FAMILIES`]. The module is empty if it has not been needed yet.
+    pub(super) modules: Modules,
+    pub(super) made_by: String,
+}
+
+fn compile(
+    workspace: &Path,
+    mode: DemoMode,
+    sources: &blake3::Hash,
+    is_wanted: Wanted<'_>,
+    progress: &dyn Progress,
+) -> Result<Compiled, Error> {
+    let wasm_pack = wasm_pack_version(mode, progress)?;
+    let made_by = made_by(wasm_pack.as_deref());
+    let side = |name: &str| {
+        let path = workspace.join(name);
+        fs::read_to_string(&path).map_err(Error::io("read", &path))
+    };
+    let (page_side, sheet_side) = (side(PAGE_SIDE)?, side(SHEET_SIDE)?);
+    let place = Kept::place(workspace, sources, &made_by);
+    let kept = place.as_ref().and_then(Kept::read).filter(|modules| modules.len() == FAMILIES.len());
+    let mut made = kept.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
+    let is_incomplete = lacks(&made, is_wanted);
+    let note = if is_incomplete { "compiled" } else { "loaded from the cache, compiled" };
+    if is_incomplete {
+        ensure_target(workspace, progress)?;
+        let (families, slots): (Vec<_>, Vec<_>) = FAMILIES
+            .iter()
+            .zip(&mut made)
+            .filter(|(family, module)| is_wanted(family) && module.1.is_empty())
+            .unzip();
+        let compiled = compile_all(workspace, &families, wasm_pack.is_some(), progress)?;
+        slots.into_iter().zip(compiled).for_each(|(slot, module)| *slot = module);
+        if let Some(place) = place {
+            place.write(&made);
+        }
+    }
+    let modules = finished(made, &page_side, &sheet_side);
+    progress.note(&format!("demos {note} by {made_by}"));
+    Ok(Compiled { modules, made_by })
+}
+
+/// What a tool made, with the demos' own script.
+pub(super) fn finished(modules: Modules, page_side: &str, sheet_side: &str) -> Modules {
+    let finish = |(family, (glue, wasm)): (&Family, (Vec<u8>, Vec<u8>))| {
+        let glue = String::from_utf8_lossy(&glue);
+        let sheet_side = if family.is_drawn() { sheet_side } else { "" };
+        // Several can be on one page, so each keeps its names to itself.
+        let glue = minify::script(&format!(
+            "var {}_bindgen=(()=>{{\n{glue}\n{page_side}\n{sheet_side}\n{TAKE_OVER}\n\
+             return withTakeOver(wasm_bindgen)}})();\n",
+            family.name
+        ));
+        (glue.into_bytes(), wasm)
+    };
+    FAMILIES.iter().zip(modules).map(finish).collect()
+}
