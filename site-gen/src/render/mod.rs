@@ -111,9 +111,9 @@ pub(crate) fn render(
             PageKind::Module | PageKind::Page => "page.html",
         };
         guarded(page.file(), || {
-            let nav = navigation.html(site, page, index);
-            let key = shared.key(index, card(index), &nav, &surroundings);
+            let key = shared.key(index, card(index), &surroundings);
             if !destination.reuse(url, key) {
+                let nav = navigation.html(site, page, index);
                 let html = templates.render(
                     template,
                     &shared.page(index, card(index), &nav),

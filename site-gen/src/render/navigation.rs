@@ -14,7 +14,7 @@ use std::ops::Range;
 
 use foldhash::HashMap;
 
-use super::page::named;
+use super::page::name_key;
 use super::playground::{self, Playground};
 use super::text::escaped;
 use crate::base::hash::{Key, Parts};
@@ -32,11 +32,34 @@ const OPEN_MAX: usize = 300;
 /// The navigation of every folder, as seen from each stretch of its pages.
 #[derive(Debug, Default)]
 pub(super) struct Navigation {
-    folders: HashMap<String, Vec<Vec<Part>>>,
+    folders: HashMap<String, Vec<Stretch>>,
+    /// For each page, a hash of what other pages can show about it.
+    names: Vec<Key>,
     /// A hash of what each folder's pages are called.
     beside: HashMap<String, Key>,
     /// The URL and title of each language's playground, by the language's folder.
     playgrounds: HashMap<String, (String, String)>,
+}
+
+/// The navigation that up to [`LISTED_MAX`] pages of a folder share.
+#[derive(Debug)]
+struct Stretch {
+    parts: Vec<Part>,
+    /// A hash of the parts, with the URLs that they refer to.
+    key: Key,
+}
+
+impl Stretch {
+    fn new(site: &Site, parts: Vec<Part>) -> Self {
+        let mut all = Parts::default();
+        for part in &parts {
+            match part {
+                Part::Html(text) => all.add(text),
+                Part::Entry(index) | Part::Address(index) => all.add(&site.pages[*index].url),
+            };
+        }
+        Self { parts, key: all.key() }
+    }
 }
 
 #[derive(Debug)]
@@ -59,13 +82,16 @@ impl Navigation {
                 let home = site.home(path);
                 writer.entry(site.folders.get(home).map_or(0, |root| root.index), home);
                 writer.html("</ul>");
-                writer.parts
+                Stretch::new(site, writer.parts)
             });
             (path.clone(), stretches.collect())
         });
+        let names = parallel::map(&site.pages, name_key);
         let beside = site.folders.iter().map(|(path, folder)| {
             let mut parts = Parts::default();
-            folder.children.iter().for_each(|child| named(&mut parts, &site.pages[*child]));
+            for child in &folder.children {
+                parts.add(names[*child]);
+            }
             (path.clone(), parts.key())
         });
         let playgrounds = playgrounds.iter().map(|playground| {
@@ -75,6 +101,7 @@ impl Navigation {
         Self {
             folders: folders.into_iter().collect(),
             beside: beside.collect(),
+            names,
             playgrounds: playgrounds.collect(),
         }
     }
@@ -83,6 +110,26 @@ impl Navigation {
     #[must_use]
     pub(super) fn beside(&self, folder: &str) -> Key {
         self.beside.get(folder).copied().unwrap_or_default()
+    }
+
+    /// A hash of what other pages can show about this one.
+    pub(super) fn name(&self, page: PageIndex) -> Key {
+        self.names[page]
+    }
+
+    /// A hash that changes whenever [`Self::html`] does, and is cheaper to compute.
+    pub(super) fn key(&self, site: &Site, page: &Page, index: PageIndex) -> Key {
+        let mut parts = Parts::default();
+        parts.add(&page.url);
+        if let Some((url, title)) = self.playgrounds.get(site.home(&page.folder)) {
+            parts.add(url).add(title);
+        }
+        if site.listed(page).is_empty() {
+            parts.add(self.stretch(site, page, index).map(|stretch| stretch.key).unwrap_or_default());
+        } else {
+            parts.add(listed(site, page, index));
+        }
+        parts.key()
     }
 
     /// The navigation as seen from a page, which has or belongs to a place in the reading order.
@@ -105,11 +152,7 @@ impl Navigation {
             return listed(site, page, index);
         }
         let mut html = String::new();
-        let siblings = site.folders.get(&page.folder).map_or(&[][..], |folder| &folder.children);
-        // In reading order, as all pages are; an index stands before them.
-        let stretch = siblings.partition_point(|sibling| *sibling < index) / LISTED_MAX;
-        let stretches = self.folders.get(&page.folder);
-        for part in stretches.and_then(|stretches| stretches.get(stretch)).into_iter().flatten() {
+        for part in self.stretch(site, page, index).into_iter().flat_map(|stretch| &stretch.parts) {
             match part {
                 Part::Html(text) => html.push_str(text),
                 Part::Entry(index) => html.push_str(&address(page, &site.pages[*index])),
@@ -120,6 +163,13 @@ impl Navigation {
             }
         }
         html
+    }
+
+    fn stretch(&self, site: &Site, page: &Page, index: PageIndex) -> Option<&Stretch> {
+        let siblings = site.folders.get(&page.folder).map_or(&[][..], |folder| &folder.children);
+        // Siblings are in reading order, and an index comes before them.
+        let number = siblings.partition_point(|sibling| *sibling < index) / LISTED_MAX;
+        self.folders.get(&page.folder)?.get(number)
     }
 }
 

@@ -99,11 +99,14 @@ impl Shared<'_> {
     /// A hash of all that the HTML of a page is made from: its own text, the surroundings of every page, and what it can say
     /// of others.
     #[must_use]
-    pub(super) fn key(&self, index: PageIndex, card: Option<&str>, nav: &str, surroundings: &Key) -> Key {
+    pub(super) fn key(&self, index: PageIndex, card: Option<&str>, surroundings: &Key) -> Key {
         let site = self.site;
         let page = &site.pages[index];
         let mut parts = Parts::default();
-        parts.add(surroundings).add(nav).add(format!("{card:?}{:?}", self.whole_url(page)));
+        parts
+            .add(surroundings)
+            .add(self.navigation.key(site, page, index))
+            .add(format!("{card:?}{:?}", self.whole_url(page)));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
         parts.add(site.last_updated(page).unwrap_or_default());
@@ -113,16 +116,13 @@ impl Shared<'_> {
         let translations = site.homes.keys().map(|home| site.translation(page, home));
         let above = site.ancestors(page).into_iter().map(Some);
         for other in near.chain(translations).chain(above) {
-            match other.and_then(|other| site.pages.get(other)) {
-                Some(other) => named(&mut parts, other),
-                None => drop(parts.add("none")),
-            }
+            let other = other.filter(|other| *other < site.pages.len());
+            parts.add(other.map(|other| self.navigation.name(other)).unwrap_or_default());
         }
         for target in &page.targets {
             match target {
                 Target::Page { page, anchor } => {
-                    named(&mut parts, &site.pages[*page]);
-                    parts.add(format!("{anchor:?}"));
+                    parts.add(self.navigation.name(*page)).add(format!("{anchor:?}"));
                 }
                 other => drop(parts.add(format!("{other:?}"))),
             }
@@ -443,8 +443,8 @@ fn object(parts: Vec<(&'static str, Value)>) -> Value {
     Value::from(BTreeMap::from_iter(parts))
 }
 
-/// Adds what one page can say of another, short of what an index lists.
-pub(super) fn named(parts: &mut Parts, page: &Page) {
+/// A hash of what other pages can show about this one, apart from what an index lists.
+pub(super) fn name_key(page: &Page) -> Key {
     // In full, so that a new field has to be thought of here.
     let Page {
         url,
@@ -460,8 +460,9 @@ pub(super) fn named(parts: &mut Parts, page: &Page) {
         document: _,
         targets: _,
     } = page;
+    let mut parts = Parts::default();
     parts.add(url).add(title).add(introduction).add(language).add(folder).add(place).add(page.file());
-    parts.add(format!("{label:?}{is_borrowed}{is_outdated}{kind:?}"));
+    parts.add(format!("{label:?}{is_borrowed}{is_outdated}{kind:?}")).key()
 }
 
 /// Whether a page shows a demo.
