@@ -61,15 +61,22 @@ pub(crate) fn decode(mut bytes: Vec<u8>) -> Result<String, ReadError> {
         }
         bytes.drain(..length);
     }
-    String::from_utf8(bytes).map(with_line_feeds).map_err(|error| {
-        let (valid, rest) = error.as_bytes().split_at(error.utf8_error().valid_up_to());
-        let sample = &error.as_bytes()[valid.len().saturating_sub(SAMPLE_MAX)..];
-        let mut detector = chardetng::EncodingDetector::new();
-        detector.feed(&sample[..sample.len().min(2 * SAMPLE_MAX)], false);
-        let likely = detector.guess(None, false).name();
-        let message = format!("byte 0x{:02X} is not valid UTF-8; this file looks like {likely}", rest[0]);
-        ReadError::after(&String::from_utf8_lossy(valid), &String::from_utf8_lossy(rest), message)
-    })
+    // Several times faster than the standard library for text that is not ASCII.
+    match encoding_rs::UTF_8.decode_without_bom_handling_and_without_replacement(&bytes) {
+        Some(text) => Ok(with_line_feeds(text.into_owned())),
+        None => Err(not_utf8(&bytes)),
+    }
+}
+
+/// The error for bytes that are not UTF-8, with a guess at their encoding.
+fn not_utf8(bytes: &[u8]) -> ReadError {
+    let (valid, rest) = bytes.split_at(Encoding::utf8_valid_up_to(bytes));
+    let sample = &bytes[valid.len().saturating_sub(SAMPLE_MAX)..];
+    let mut detector = chardetng::EncodingDetector::new();
+    detector.feed(&sample[..sample.len().min(2 * SAMPLE_MAX)], false);
+    let likely = detector.guess(None, false).name();
+    let message = format!("byte 0x{:02X} is not valid UTF-8; this file looks like {likely}", rest[0]);
+    ReadError::after(&String::from_utf8_lossy(valid), &String::from_utf8_lossy(rest), message)
 }
 
 /// Changes the text of a file that [`decode`] accepts. Its encoding, byte order mark and line endings stay as they are.

@@ -132,12 +132,19 @@ pub fn is_too_long(code: &str) -> bool {
 
 /// The byte offset of the first such line.
 fn first_long_line(code: &str) -> Option<usize> {
-    let mut offset = 0;
-    for line in code.split_inclusive('\n') {
-        if line.len() > MAX_LINE && Condensed::new(line).is_none() {
-            return Some(offset);
+    let mut start = 0;
+    while code.len() - start > MAX_LINE {
+        // Skips all the lines that end within the limit.
+        let window = &code.as_bytes()[start..start + MAX_LINE];
+        if let Some(end) = memchr::memrchr(b'\n', window) {
+            start += end + 1;
+            continue;
         }
-        offset += line.len();
+        let line = code[start..].split_inclusive('\n').next()?;
+        if Condensed::new(line).is_none() {
+            return Some(start);
+        }
+        start += line.len();
     }
     None
 }
@@ -258,6 +265,16 @@ mod tests {
         let html = highlight("rust", "// one\nlet x = \"a<b\"; // two\n");
         assert!(html.starts_with("<span class=\"c\">// one</span>\n<span class=\"k\">let</span> "), "{html}");
         assert!(html.contains("<span class=\"s\">\"a&lt;b\"</span>"), "{html}");
+    }
+
+    #[test]
+    fn the_first_long_line_is_found_after_any_number_of_short_ones() {
+        let line = |length: usize| "a+".repeat(length)[..length].to_owned();
+        for count in [0, 1, 99, 100, 101, 1_000] {
+            let before = "a + b\n".repeat(count) + &line(MAX_LINE) + "\n";
+            assert_eq!(first_long_line(&before), None);
+            assert_eq!(first_long_line(&(before.clone() + &line(MAX_LINE + 1))), Some(before.len()));
+        }
     }
 
     #[test]

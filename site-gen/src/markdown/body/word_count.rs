@@ -6,6 +6,16 @@ use crate::base::language::{is_ideograph, is_letter};
 /// Japanese characters, or five Thai ones, count as a word.
 #[must_use]
 pub fn words(text: &str) -> usize {
+    if text.is_ascii() {
+        // The same count, without branches that depend on the text.
+        let (mut words, mut is_counted) = (0, false);
+        for byte in text.bytes() {
+            let is_letter = byte.is_ascii_alphanumeric();
+            words += usize::from(is_letter & !is_counted);
+            is_counted = (is_counted | is_letter) & !matches!(byte, b'\t'..=b'\r' | b' ');
+        }
+        return words;
+    }
     // `fifths` and `has_others` describe the current run.
     let (mut words, mut fifths, mut has_others) = (0, 0, false);
     for character in text.chars().chain([' ']) {
@@ -27,6 +37,15 @@ pub fn words(text: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::words;
+
+    #[test]
+    fn ascii_text_is_counted_like_any_other() {
+        for character in (0..=127).map(char::from) {
+            let text = format!("{character}a{character}b {character} c{character}{character}");
+            // The dash is not a word, and makes the text take the general path.
+            assert_eq!(words(&text), words(&format!("{text} —")), "{character:?}");
+        }
+    }
 
     #[test]
     fn text_without_blanks_takes_its_time_too() {

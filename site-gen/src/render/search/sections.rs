@@ -256,6 +256,11 @@ fn repeats(family: Family) -> bool {
 
 /// One blank between words, and nothing of a drawing's frame.
 fn tidy(line: &str) -> String {
+    // Most lines need nothing but trimming.
+    let is_printable = line.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~'));
+    if is_printable && !line.trim_ascii().contains("  ") {
+        return line.trim_ascii().to_owned();
+    }
     let is_gap = |letter: char| match letter {
         '!'..='~' => false,
         '\0'..='\x7f' | '\u{2500}'..='\u{25ff}' => true,
