@@ -22,8 +22,8 @@ use crate::site::project::Project;
 use crate::site::source::{WELL_KNOWN, include_candidates};
 use crate::{BuildOptions, Error};
 
-/// So long nothing must have been saved before a build starts: an editor writes a file in several steps.
-const QUIET: Duration = Duration::from_millis(30);
+/// How long no file must change before a build starts, because editors write a file in several steps.
+const QUIET: Duration = Duration::from_millis(15);
 /// But no longer than this after the first change, however busy the disk is.
 const PATIENCE: Duration = Duration::from_secs(1);
 
