@@ -67,6 +67,25 @@ fn the_branding_applies_at_a_sub_path_from_disk_and_on_the_404_page() {
 }
 
 #[test]
+fn module_numbers_have_the_accent_color() {
+    in_browser(|browser| async move {
+        let site = build(&[
+            ("site.toml", "title = \"Track\"\naccent = \"#00695c\"\n"),
+            (
+                "content/README.md",
+                "# Track\n\n| # | Module |\n|---|---|\n| 1.1 | [One](module-1.1-one.md) |\n",
+            ),
+            ("content/module-1.1-one.md", "# Module 1.1: One\n"),
+        ]);
+        let server = served(&site, Mount::untouched(""));
+        browser.prefer("prefers-color-scheme", "light").await;
+        browser.open(&server.url()).await;
+        let color = "return getComputedStyle(document.querySelector('.module-card .number')).borderTopColor";
+        assert_eq!(browser.script(color).await, "rgb(0, 105, 92)");
+    });
+}
+
+#[test]
 fn every_link_can_be_reached_exactly_once_and_the_header_fits_at_every_width() {
     in_browser(|browser| async move {
         let server = served(&branded(), Mount::untouched(""));
