@@ -39,8 +39,8 @@ pub(super) fn write(folder: &Path, origin: &Origin) -> Result<String, Error> {
     let flags = origin.missing_flags(&fs::read_to_string(folder.join(workflow::PATH)).unwrap_or_default());
     if !flags.is_empty() {
         report += &format!(
-            "\nThe GitHub Pages workflow needs to know where to install site-gen from. Before you publish, run\n\
-             `site-gen init {}` in the site's folder to complete it.\n",
+            "\nTo publish with GitHub Pages, complete the workflow by running `site-gen init {}`\n\
+             in the site's folder. This selects the source of site-gen itself, not your site's repository.\n",
             flags.join(" ")
         );
     }
