@@ -12,8 +12,10 @@ use std::rc::Rc;
 use std::sync::{Condvar, LazyLock, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use demos::conformance::depth;
 use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, PointerAction, TouchActions};
 use fantoccini::elements::Element;
+use fantoccini::error::{CmdError, ErrorStatus};
 use fantoccini::wd::{Capabilities, WebDriverCompatibleCommand};
 use fantoccini::{Client, ClientBuilder, Locator};
 use serde_json::{Value, json};
@@ -36,6 +38,9 @@ const FLAGS: &str = include_str!("../chromium.flags");
 
 /// How long a page may take to become what a test waits for; generous, because the machine is shared.
 const PATIENCE: Duration = Duration::from_secs(20);
+
+/// How long an element may stay covered before a click on it fails.
+const SETTLING: Duration = Duration::from_secs(5);
 
 /// What runs the pages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -110,12 +115,12 @@ pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Browser) -> F) {
     in_engine(Engine::Blink, test);
 }
 
-/// Runs a test in Chromium and then in WebKit, each of its own. Without one of them that half is skipped, or fails in CI.
+/// Runs a test in Chromium and, at full depth, again in WebKit. A missing browser is skipped, or fails in CI.
 ///
 /// # Panics
 /// When a browser is there but doesn't start.
 pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) {
-    for engine in [Engine::Blink, Engine::WebKit] {
+    for &engine in depth::<&[Engine]>(&[Engine::Blink], &[Engine::Blink, Engine::WebKit]) {
         eprintln!("in {engine:?}");
         in_engine(engine, &test);
     }
@@ -422,8 +427,16 @@ impl Browser {
         // The driver's own scrolling is overtaken by a page that scrolls smoothly.
         let scroll = "arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' })";
         let target = serde_json::to_value(&element).expect("a reference to an element");
-        self.client.execute(scroll, vec![target]).await.expect("an element to scroll to");
-        element.click().await.unwrap_or_else(|error| panic!("click `{selector}`: {error}"));
+        let deadline = Instant::now() + SETTLING;
+        loop {
+            self.client.execute(scroll, vec![target.clone()]).await.expect("an element to scroll to");
+            match element.click().await {
+                // The page moved between scrolling and clicking, as it does while it follows a link to a demo.
+                Err(CmdError::Standard(error))
+                    if error.error == ErrorStatus::ElementClickIntercepted && Instant::now() < deadline => {}
+                result => return result.unwrap_or_else(|error| panic!("click `{selector}`: {error}")),
+            }
+        }
     }
 
     /// Drags one element onto another, by mouse or by finger.

@@ -1,5 +1,6 @@
 //! `raft-election` in the page: by mouse, by keyboard, by link, and the same run as natively.
 
+use demos::conformance::depth;
 use demos::figure::{REGISTRY, Settings};
 use demos::shell::{self, Shell};
 use fantoccini::key::Key;
@@ -298,7 +299,7 @@ fn a_run_is_the_same_in_the_page_as_natively_byte_for_byte() {
             let family = demos::demos::family(id).unwrap().name;
             Demo::open(&browser, &format!("{}embed/{id}/index.html", server.url())).await;
             for scenario in figure.scenarios() {
-                for seed in SEEDS {
+                for seed in SEEDS.into_iter().step_by(depth(SEEDS.len() - 1, 1)) {
                     let settings = format!("seed={seed};scenario={}", scenario.id);
                     let native = shell::trace(figure, &shell::parse_settings(&settings), EVENTS).unwrap();
                     let trace = format!("{family}_bindgen.trace({id:?}, {settings:?}, {EVENTS})");

@@ -95,8 +95,9 @@ async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String>
          for (const tab of lab ? ['false', 'true'] : ['']) {{
            if (lab && lab.ariaExpanded !== tab) lab.click();
            const points = tab === 'true' ? {lab_points} : {points};
-           for (let point = 0; point <= points; point++) {{
-             const at = Math.round({first} + ({last} - {first}) * point / points);
+           // A short run has fewer events than points.
+           const events = Array.from({{ length: points + 1 }}, (_, point) => Math.round({first} + ({last} - {first}) * point / points));
+           for (const at of new Set(events)) {{
              const slider = figure.querySelector('[data-do=seek]');
              if (slider) {{
                slider.value = at;
@@ -131,8 +132,8 @@ const TROUBLE: &str = "const figure = frames[0].document.querySelector('figure.d
     for (const command of ['link:1:2', 'trouble:1:2:0', 'trouble:1:2:1', 'trouble:2:1:3', 'link:2:3', 'cut:2:3', 'trouble:3:2:2'])
       press(command)";
 
-/// Looks at every guided run of every second demo, at every width. In two tests, because a page keeps one core busy, and
-/// there are two.
+/// Checks every second demo: all its guided runs at full depth, and a third of them by default. There are two such tests,
+/// because a page keeps only one core busy.
 fn look_at_half(first: usize) {
     in_browser(|browser| async move {
         let server = serve();
@@ -148,7 +149,8 @@ fn look_at_half(first: usize) {
             // A demo that is drawn rather than played has one moment.
             let scenarios = scenarios.as_array().unwrap().clone();
             let names = scenarios.iter().map(|name| name.as_str().unwrap());
-            for scenario in if scenarios.is_empty() { vec![""] } else { names.collect() } {
+            for scenario in if scenarios.is_empty() { vec![""] } else { names.step_by(depth(3, 1)).collect() }
+            {
                 let has_time = browser
                     .script("return Boolean(frames[0].document.querySelector('[data-do=next]'))")
                     .await;

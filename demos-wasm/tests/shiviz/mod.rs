@@ -122,7 +122,8 @@ fn lines_that_were_not_logged_change_nothing_among_those_that_were() {
 fn a_damaged_log_is_refused_with_a_line_or_drawn_and_never_panics() {
     let log = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/shiviz/ring.log")).unwrap();
     let (mut refused, mut drawn) = (0, 0);
-    for at in 0..log.len() {
+    let step = demos::conformance::depth(5, 1);
+    for at in (0..log.len()).step_by(step) {
         for with in ["", "0", "\"", "\n", "7"] {
             let damaged = [&log[..at], with, &log[at + 1..]].concat();
             match import(capture(&damaged, None)) {
@@ -135,7 +136,7 @@ fn a_damaged_log_is_refused_with_a_line_or_drawn_and_never_panics() {
             }
         }
     }
-    assert!(refused > 1_000 && drawn > 1_000, "{refused} refused, {drawn} drawn");
+    assert!(refused > 1_000 / step && drawn > 1_000 / step, "{refused} refused, {drawn} drawn");
 }
 
 #[test]

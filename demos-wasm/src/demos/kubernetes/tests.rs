@@ -3,6 +3,7 @@
 use super::node::{API, CONTROLLER, MACHINES, Message, Node, Objects, Pod, Rules};
 use super::truth::running;
 use super::{FORCE, Kubernetes, LESS, MORE, STATEFUL_SET};
+use crate::conformance::depth;
 use crate::demo_cluster::DemoCluster;
 use crate::demos::find_run;
 use crate::explore::{CounterexampleSearch, Phase, Progress};
@@ -171,12 +172,12 @@ fn whoever_is_away_and_for_how_long_no_name_runs_twice_and_in_the_end_as_many_ru
 }
 
 /// Every state of the small model, without these rules.
-fn visit(kind: &str, off: &[&str]) -> Progress {
+fn visit(kind: &str, off: &[&str], states: usize) -> Progress {
     let figure = find_run("kubernetes").unwrap();
     let mut options = vec![("kind".to_owned(), Value::Text(kind.to_owned()))];
     options.extend(off.iter().map(|rule| ((*rule).to_owned(), Value::Flag(false))));
     let settings = Settings { options, ..Settings::default() };
-    let mut search = CounterexampleSearch::check(figure, settings, figure.model().bounds, 500_000).unwrap();
+    let mut search = CounterexampleSearch::check(figure, settings, figure.model().bounds, states).unwrap();
     while !search.is_over() {
         search.advance(100_000);
     }
@@ -186,12 +187,14 @@ fn visit(kind: &str, off: &[&str]) -> Progress {
 #[test]
 fn no_state_of_a_small_cluster_breaks_a_promise_unless_a_rule_is_off() {
     for kind in ["deployment", "statefulset"] {
-        let progress = visit(kind, &[]);
-        assert_eq!(progress.phase, Phase::Nothing, "{kind}: {progress:?}");
+        // The default depth stops early, so it shows only that the states nearest to the start are safe.
+        let progress = visit(kind, &[], depth(12_000, 500_000));
+        let is_stopped = depth(progress.phase == Phase::Stopped, false);
+        assert!(progress.phase == Phase::Nothing || is_stopped, "{kind}: {progress:?}");
         assert!(progress.states > 10_000, "{kind}: {progress:?}");
     }
     for (kind, rule) in [("statefulset", "proof"), ("deployment", "version"), ("deployment", "compare")] {
-        assert_eq!(visit(kind, &[rule]).phase, Phase::Found, "{kind} without {rule}");
+        assert_eq!(visit(kind, &[rule], 500_000).phase, Phase::Found, "{kind} without {rule}");
     }
 }
 
