@@ -46,13 +46,15 @@ fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
 
 /// A family's script and module, compressed.
 fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], Box<dyn Error>> {
-    let (target, folder) = (out.join("target"), out.join(family));
+    // `.ci/archive` shares the checkout's target folder. That is not the default, because Cargo may have it locked.
+    let shared = env::var_os("SITE_GEN_DEMOS_TARGET_DIR").map(|folder| workspace.join(folder));
+    let (target, folder) = (shared.unwrap_or_else(|| out.join("target")), out.join(family));
     let mut compile = cargo(workspace, &target)?;
     compile.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", "wasm"]);
     compile.args(["--target", TARGET, "--features", family]);
     compile.env("CARGO_ENCODED_RUSTFLAGS", flags(workspace));
     let mut bindgen = cargo(workspace, &target)?;
-    bindgen.args(["run", "--package", "demos-bindgen", "--locked", "--"]);
+    bindgen.args(["run", "--package", "demos-bindgen", "--profile", "quick", "--locked", "--"]);
     bindgen.arg(target.join(TARGET).join("wasm/demos_page.wasm")).arg(&folder);
     if !compile.status()?.success() || !bindgen.status()?.success() {
         return Err(format!("could not compile the `{family}` demos").into());
