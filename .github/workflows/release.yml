@@ -1,8 +1,10 @@
 # Builds a release archive for each platform when a version is tagged, and attaches the archives to the release.
+# A manual run only builds and checks the archives.
 name: Release
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
@@ -10,9 +12,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The program needs at least the glibc that it was built with, so Linux uses the older image.
-        os: [ubuntu-22.04, macos-latest, windows-latest]
+        include:
+          # The container keeps the required glibc version from rising with the runner's.
+          - { os: ubuntu-latest, container: "rust:bookworm" }
+          - { os: macos-latest, container: "" }
+          - { os: windows-latest, container: "" }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    env:
+      SITE_GEN_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
+      SITE_GEN_REVISION: ${{ github.sha }}
     defaults:
       run:
         shell: bash
@@ -31,6 +40,7 @@ jobs:
           path: archives
   release:
     needs: archive
+    if: github.ref_type == 'tag'
     runs-on: ubuntu-latest
     permissions:
       contents: write
