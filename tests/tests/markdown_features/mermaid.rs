@@ -131,3 +131,37 @@ fn a_styling_keyword_can_still_be_a_name() {
     drawn("sequenceDiagram\nbox ->> link: hi", "Sequence diagram: box; link; hi");
     page("classDiagram\nclass A {\nlink String\n}").reports(&[]).has(&["link", "</svg>"]);
 }
+
+#[test]
+fn styling_statements_are_ignored_in_every_chart() {
+    let styling = "style a fill:#f9f\nstyle a stroke: rgb(1, 2, 3), stroke-dasharray: 5, 5;\nclass a, b x\n\
+                   classDef x,y fill:#f9f,stroke:#333\nlinkStyle 0,1 stroke-width:2px\nlinkStyle default interpolate basis";
+    for (diagram, label) in [
+        ("gantt\nA :a, 2024-01-01, 3d", "Gantt chart: A, 2024-01-01 to 2024-01-04"),
+        ("pie\n\"a\" : 3", "Pie chart: a: 100%"),
+        ("mindmap\n  root\n    a", "Mind map: root (a)"),
+        ("timeline\n2020 : a", "Timeline: 2020: a"),
+        ("gitGraph\ncommit", "Git graph: commit on main"),
+    ] {
+        drawn(&format!("{diagram}\n{styling}"), label);
+    }
+    drawn("gitGraph\ncommit\nclass main undefined", "Git graph: commit on main");
+    page("gantt\nstyle a fill:#f9f\nA :3d").reports(&["6: the first task needs a start date"]);
+}
+
+#[test]
+fn a_chart_label_can_start_with_a_styling_keyword() {
+    drawn(
+        "gantt\nstyle review : a, 2024-01-01, 3d\nstyle header color: 1d\nstyle page width:after a, 2d\nclass a x :1d",
+        "Gantt chart: style review, 2024-01-01 to 2024-01-04; style header color, 2024-01-04 to 2024-01-05; \
+         style page width, 2024-01-04 to 2024-01-06; class a x, 2024-01-06 to 2024-01-07",
+    );
+    drawn(
+        "timeline\nclass 2020 : graduation\nstyle guide text: draft",
+        "Timeline: class 2020: graduation; style guide text: draft",
+    );
+    drawn(
+        "mindmap\n  root\n    style guide\n    class of 2020",
+        "Mind map: root (style guide; class of 2020)",
+    );
+}

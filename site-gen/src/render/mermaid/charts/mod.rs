@@ -11,6 +11,7 @@ mod git_graph;
 mod mindmap;
 mod pie;
 mod schedule;
+mod styling;
 mod timeline;
 
 use std::ops::Range;
@@ -43,12 +44,13 @@ pub(super) fn chart(kind: DiagramKind, text: &str, source: &str) -> Result<Chart
         return Err(Fault::too_large(line.place(), PARTS_MAX, "lines"));
     }
     let (header, body) = lines.split_first().ok_or_else(empty)?;
+    let body = styling::removed(kind, body);
     match kind {
-        DiagramKind::Gantt => gantt::chart(body),
-        DiagramKind::Pie => pie::chart(*header, body),
-        DiagramKind::Mindmap => mindmap::chart(body),
-        DiagramKind::Timeline => timeline::chart(body),
-        _ => git_graph::chart(body, source),
+        DiagramKind::Gantt => gantt::chart(&body),
+        DiagramKind::Pie => pie::chart(*header, &body),
+        DiagramKind::Mindmap => mindmap::chart(&body),
+        DiagramKind::Timeline => timeline::chart(&body),
+        _ => git_graph::chart(&body, source),
     }
 }
 
