@@ -165,3 +165,20 @@ fn a_chart_label_can_start_with_a_styling_keyword() {
         "Mind map: root (style guide; class of 2020)",
     );
 }
+
+#[test]
+fn angle_brackets_that_are_not_html_stay_in_labels() {
+    for (diagram, label) in [
+        ("mindmap\n  root\n    Option<String>", "Mind map: root (Option&lt;String&gt;)"),
+        ("timeline\n2020 : Vec<T> : <B>x</B><BR>y", "Timeline: 2020: Vec&lt;T&gt;, x y"),
+        ("gantt\nBox<U> :2024-01-01, 1d", "Gantt chart: Box&lt;U&gt;, 2024-01-01 to 2024-01-02"),
+        ("pie\n\"Map<a, Vec<u8>>\" : 1", "Pie chart: Map&lt;a, Vec&lt;u8&gt;&gt;: 100%"),
+        ("gitGraph\ncommit id: \"Vec<T>\"", "Git graph: commit Vec&lt;T&gt; on main"),
+        (
+            "flowchart TD\nA[\"Vec<T>\"] -->|\"Option<String>\"| B[\"<b>Box<U></b>\"]",
+            "Flowchart: Vec&lt;T&gt;; Option&lt;String&gt;; Box&lt;U&gt;",
+        ),
+    ] {
+        drawn(diagram, label).has(&["&gt;</text>"]);
+    }
+}

@@ -13,25 +13,44 @@ fn without_pair(text: &str, mark: char) -> &str {
     text.strip_prefix(mark).and_then(|text| text.strip_suffix(mark)).unwrap_or(text)
 }
 
-/// Tags are taken out, but those that break a line do.
+/// The HTML elements that are used to format labels.
+const ELEMENTS: &str = "a abbr b big blockquote br center cite code dd del div dl dt em font h1 h2 h3 h4 h5 h6 hr i img ins \
+     kbd li mark nobr ol p pre q s samp small span strike strong sub sup table tbody td tfoot th thead tr tt u ul var wbr";
+
+/// Removes HTML tags and turns `<br>` into a line break. Other text in angle brackets, as in `Vec<T>`, is kept.
 fn without_tags(text: &str) -> String {
     let mut kept = String::with_capacity(text.len());
     let mut rest = text;
-    while let Some(at) = rest.find('<') {
-        let (before, tag) = rest.split_at(at);
+    while let Some((before, after)) = rest.split_once('<') {
         kept.push_str(before);
-        let inner = tag[1..].trim_start_matches('/');
-        let end = tag.find('>').filter(|_| inner.starts_with(|c: char| c.is_ascii_alphabetic()));
-        let Some(end) = end else {
+        let tag = after.split_once('>').and_then(|(inner, tail)| Some((element(inner, text)?, tail)));
+        if let Some((name, tail)) = tag {
+            if name.eq_ignore_ascii_case("br") {
+                kept.push('\n');
+            }
+            rest = tail;
+        } else {
             kept.push('<');
-            rest = &tag[1..];
-            continue;
-        };
-        let name = inner.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
-        kept.push_str(if name.eq_ignore_ascii_case("br") { "\n" } else { "" });
-        rest = &tag[end + 1..];
+            rest = after;
+        }
     }
     kept + rest
+}
+
+/// The name of the element, if `inner`, the text between a pair of angle brackets in `label`, is an HTML tag.
+fn element<'a>(inner: &'a str, label: &str) -> Option<&'a str> {
+    let inner = inner.trim_end().trim_matches('/');
+    let (name, attributes) = inner.split_once(char::is_whitespace).unwrap_or((inner, ""));
+    let is_known = ELEMENTS.split(' ').any(|known| known.eq_ignore_ascii_case(name));
+    // The `U` in `Box<U>` is a type parameter, so a capitalized name needs attributes or an end tag.
+    let is_tag = if attributes.trim().is_empty() {
+        !name.starts_with(char::is_uppercase)
+            || name.eq_ignore_ascii_case("br")
+            || label.contains(&format!("</{name}>"))
+    } else {
+        attributes.contains('=')
+    };
+    (is_known && is_tag).then_some(name)
 }
 
 /// Mermaid's way to write a character, `#quot;` or `#35;`, and HTML's.
