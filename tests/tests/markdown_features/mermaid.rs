@@ -182,3 +182,13 @@ fn angle_brackets_that_are_not_html_stay_in_labels() {
         drawn(diagram, label).has(&["&gt;</text>"]);
     }
 }
+
+#[test]
+fn a_gantt_chart_converts_offsets_to_utc() {
+    drawn(
+        "gantt\ndateFormat YYYY-MM-DDTHH:mm:ssZ\nA :2024-02-01T10:00:00Z, 2024-02-01T11:00:00+00:00\n\
+         B :2024-02-01T16:30:00+05:30, 2024-02-01T08:00:00-0400",
+        "Gantt chart: A, 2024-02-01 10:00 to 2024-02-01 11:00; B, 2024-02-01 11:00 to 2024-02-01 12:00",
+    );
+    drawn("gantt\nA :2024-02-01T00:30:00+01, 1h", "Gantt chart: A, 2024-01-31 23:30 to 2024-02-01 00:30");
+}

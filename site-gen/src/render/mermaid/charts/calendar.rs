@@ -1,4 +1,4 @@
-//! Dates in Gantt charts: the Gregorian calendar without time zones, in the formats that Mermaid uses.
+//! Dates in Gantt charts: the Gregorian calendar in UTC, in the formats that Mermaid uses.
 
 /// Milliseconds since the start of 1970.
 pub(super) type Time = i64;
@@ -70,12 +70,29 @@ pub(super) fn parse(mut text: &str, mut format: &str) -> Option<Time> {
             "m" | "mm" => clock += number(&mut text, 2, 59)? * MINUTE,
             "s" | "ss" => clock += number(&mut text, 2, 59)? * SECOND,
             "SSS" => clock += number(&mut text, 3, 999)?,
+            "Z" | "ZZ" => clock -= utc_offset(&mut text)?,
             _ => text = text.strip_prefix(token)?,
         }
     }
     let months = year * 12 + month - 1;
     let date = month_start(months) + (day - 1) * DAY;
     (text.is_empty() && month >= 1 && month_of(date) == months).then_some(date + clock)
+}
+
+/// Takes a UTC offset from the start of `text`: `Z`, `+01`, `+0100` or `-01:00`.
+fn utc_offset(text: &mut &str) -> Option<Time> {
+    if let Some(rest) = text.strip_prefix('Z') {
+        *text = rest;
+        return Some(0);
+    }
+    let sign = if text.starts_with('-') { -1 } else { 1 };
+    *text = text.strip_prefix(['+', '-'])?;
+    let mut offset = number(text, 2, 23)? * HOUR;
+    if text.starts_with(|c: char| c == ':' || c.is_ascii_digit()) {
+        *text = text.strip_prefix(':').unwrap_or(*text);
+        offset += number(text, 2, 59)? * MINUTE;
+    }
+    Some(sign * offset)
 }
 
 /// Takes up to `digits` digits from the start of `text`.

@@ -10,8 +10,14 @@ const TAGS: [&str; 5] = ["done", "active", "crit", "milestone", "vert"];
 const STYLING: [&str; 6] = ["todayMarker", "tickInterval", "topAxis", "weekday", "displayMode", "click"];
 
 /// Mermaid accepts these whatever the `dateFormat` is.
-const ISO_FORMATS: [&str; 4] =
-    ["YYYY-MM-DD", "YYYY-MM-DD HH:mm", "YYYY-MM-DD HH:mm:ss", "YYYY-MM-DDTHH:mm:ss"];
+const ISO_FORMATS: [&str; 6] = [
+    "YYYY-MM-DD",
+    "YYYY-MM-DD HH:mm",
+    "YYYY-MM-DD HH:mm:ss",
+    "YYYY-MM-DDTHH:mm:ss",
+    "YYYY-MM-DDTHH:mm:ssZ",
+    "YYYY-MM-DDTHH:mm:ss.SSSZ",
+];
 
 /// The longest task whose excluded days are counted, in days.
 const DAYS_MAX: usize = 4_000;
