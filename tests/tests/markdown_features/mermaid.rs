@@ -192,3 +192,13 @@ fn a_gantt_chart_converts_offsets_to_utc() {
     );
     drawn("gantt\nA :2024-02-01T00:30:00+01, 1h", "Gantt chart: A, 2024-01-31 23:30 to 2024-02-01 00:30");
 }
+
+#[test]
+fn a_chart_statement_can_end_with_a_semicolon() {
+    drawn(
+        "gantt\ndateFormat DD.MM.YYYY;\nsection C#35;\nA :a, 01.01.2024, 3d;\nB :after a, 2d ;",
+        "Gantt chart: C#; A, 2024-01-01 to 2024-01-04; B, 2024-01-04 to 2024-01-06",
+    );
+    drawn("pie\n\"a\" : 3;", "Pie chart: a: 100%");
+    drawn("gitGraph\nbranch dev;\ncommit;", "Git graph: branch dev from main; commit on dev");
+}

@@ -39,7 +39,11 @@ pub(super) struct Chart {
 
 /// Lays out a diagram of one of [`KINDS`]. `text` is `source` without comments and configuration.
 pub(super) fn chart(kind: DiagramKind, text: &str, source: &str) -> Result<Chart, Fault> {
-    let lines = lines(text);
+    let mut lines = lines(text);
+    // In mind maps and timelines, a line ends with a label, which may end with a semicolon.
+    if !matches!(kind, DiagramKind::Mindmap | DiagramKind::Timeline) {
+        lines = lines.into_iter().filter_map(Line::without_semicolon).collect();
+    }
     if let Some(line) = lines.get(PARTS_MAX) {
         return Err(Fault::too_large(line.place(), PARTS_MAX, "lines"));
     }
@@ -79,6 +83,15 @@ impl<'a> Line<'a> {
 
     fn unsupported(self) -> Fault {
         self.fault(format!("`{}` is not supported in this type of diagram", self.text))
+    }
+
+    /// Removes a final semicolon, unless it ends an entity such as `#quot;`. `None` if nothing is left.
+    fn without_semicolon(self) -> Option<Self> {
+        let text = match self.text.strip_suffix(';') {
+            Some(text) if words::with_characters(self.text).ends_with(';') => text.trim_end(),
+            _ => self.text,
+        };
+        (!text.is_empty()).then_some(Self { text, ..self })
     }
 
     /// The first word, and the rest of the line.
