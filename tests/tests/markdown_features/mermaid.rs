@@ -202,3 +202,14 @@ fn a_chart_statement_can_end_with_a_semicolon() {
     drawn("pie\n\"a\" : 3;", "Pie chart: a: 100%");
     drawn("gitGraph\nbranch dev;\ncommit;", "Git graph: branch dev from main; commit on dev");
 }
+
+#[test]
+fn a_git_graph_ignores_the_legacy_options_block() {
+    for options in ["options\n{\n \"nodeSpacing\": 150\n}\nend", "options { \"nodeSpacing\": 150 } end"] {
+        drawn(
+            &format!("gitGraph:\n{options}\ncommit\nbranch n\ncommit"),
+            "Git graph: commit on main; branch n from main; commit on n",
+        );
+    }
+    page("gitGraph\noptions\n{}\ncommit").reports(&["5: this `options` block has no `end`"]).lacks("<svg");
+}

@@ -22,7 +22,15 @@ pub(super) fn chart(body: &[Line<'_>], source: &str) -> Result<Chart, Fault> {
         current: main,
         ..History::default()
     };
-    body.iter().try_for_each(|line| history.read(*line))?;
+    let mut lines = body.iter();
+    while let Some(line) = lines.next() {
+        // The legacy `options { … } end` block only configures Mermaid's own layout.
+        if line.text.split([' ', '\t', '{']).next() != Some("options") {
+            history.read(*line)?;
+        } else if !ends_options(line) && !lines.any(ends_options) {
+            return Err(line.fault("this `options` block has no `end`"));
+        }
+    }
     if history.branches.is_empty() {
         return Err(empty());
     }
@@ -33,6 +41,10 @@ pub(super) fn chart(body: &[Line<'_>], source: &str) -> Result<Chart, Fault> {
     draw_forks(&scene, &history.forks, &mut canvas);
     scene.elements().iter().for_each(|element| draw(element.primitive.clone(), &mut canvas));
     Ok(Chart { title: history.title, scene: canvas.finish(), description: history.description })
+}
+
+fn ends_options(line: &Line<'_>) -> bool {
+    line.text.rsplit('}').next().is_some_and(|last| last.trim() == "end")
 }
 
 /// The value of `mainBranchName` in the diagram's front matter or `init` directive.
