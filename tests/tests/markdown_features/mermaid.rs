@@ -179,7 +179,7 @@ fn angle_brackets_that_are_not_html_stay_in_labels() {
             "Flowchart: Vec&lt;T&gt;; Option&lt;String&gt;; Box&lt;U&gt;",
         ),
     ] {
-        drawn(diagram, label).has(&["&gt;</text>"]);
+        drawn(diagram, label).has(&["<text", "&lt;", "&gt;", "</text>", "</svg>"]);
     }
 }
 
