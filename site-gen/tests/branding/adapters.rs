@@ -220,3 +220,28 @@ fn hugo_branding_is_used() {
         &["© Ferries", ">Shop<", "href=\"fares/index.html\">Prices", "_brand/favicon-"],
     );
 }
+
+fn hugo(config: &str, files: &[(&str, &str)]) -> Built {
+    let own = [("config/_default/hugo.toml", config), ("content/_index.md", "# Home\n")];
+    Project::of(&[&own[..], files].concat()).generate().passing_strict()
+}
+
+#[test]
+fn hugo_menus_are_read_from_their_own_file() {
+    let toml = "[[main]]\nname = 'Shop'\nurl = 'https://shop.example/'\n[[footer]]\nname = 'Forum'\nurl = 'https://forum.example/'\n";
+    let yaml = "main:\n- name: Shop\n  url: https://shop.example/\nfooter:\n- name: Forum\n  url: https://forum.example/\n";
+    for (name, text) in [("menus.toml", toml), ("menus.en.toml", toml), ("menu.yaml", yaml)] {
+        let path = format!("config/_default/{name}");
+        let site = hugo("title = 'F'", &[(path.as_str(), text)]);
+        assert_contains(
+            site.text("index.html"),
+            &["href=\"https://shop.example/\">Shop<", "href=\"https://forum.example/\">Forum<"],
+        );
+    }
+}
+
+#[test]
+fn an_invalid_hugo_menu_file_is_a_note() {
+    let site = hugo("title = 'F'", &[("config/_default/menus.toml", "[[main")]);
+    assert!(site.problem("cannot be read or parsed").file.ends_with("menus.toml"));
+}

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::default_language;
+use super::{default_language, menus};
 use crate::adapters::shared::branding::{Collector, Menu};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::settings::Settings;
@@ -10,16 +10,19 @@ use crate::base::url::is_address;
 use crate::base::values::member;
 use crate::site::branding::Branding;
 
-pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
+pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Settings) -> Branding {
     let language = format!("languages.{}.", default_language(settings));
     let get = |key: &str| settings.get(&format!("{language}{key}")).or_else(|| settings.get(key));
     let mut found = Collector::of(settings);
+    found.add_sources(menu_files);
+    menus::report_unused(&site.folder, settings, menu_files, &mut found);
     found.favicon(None, &["favicon.svg", "favicon.png", "favicon.ico"], &[site.folder.join("static")]);
     found.footer(get("copyright").and_then(Value::as_str).unwrap_or_default());
     found.last_updated("enableGitInfo", get("enableGitInfo").is_some_and(|value| *value == true));
     for (name, menu) in [("main", Menu::Header), ("footer", Menu::Footer)] {
         let list = get(&format!("menus.{name}")).or_else(|| get(&format!("menu.{name}")));
         let mut entries = Vec::from_iter(list.and_then(Value::as_array).into_iter().flatten());
+        entries.extend(menu_files.items(name));
         entries.sort_by_key(|entry| member(entry, "weight").and_then(Value::as_i64).unwrap_or(i64::MAX));
         for entry in entries {
             let text = |key: &str| member(entry, key)?.as_str();

@@ -2,6 +2,7 @@
 
 mod branding;
 mod exclusions;
+mod menus;
 mod mounts;
 mod shortcodes;
 
@@ -92,13 +93,14 @@ impl Adapter for Hugo {
             language_suffixes: true,
             ..project.pages
         };
-        project.navigation.weights = menu_weights(&settings);
+        let menu_files = menus::read(&site.folder, &settings);
+        project.navigation.weights = menu_weights(&settings, &menu_files);
         project.navigation.theme_builds_menu = true;
         project.navigation.ignores_link_titles = false;
         project.links = link_policy(&settings, project.links);
         mounts::read(site, &settings, &mut project, diagnostics);
         project.layout.exclusions = exclusions::read(site, &settings, diagnostics);
-        project.branding = branding::read(site, &settings);
+        project.branding = branding::read(site, &settings, &menu_files);
         use_static_folder(site, &mut project);
         Some(project)
     }
@@ -173,10 +175,11 @@ fn has_math_brackets(settings: &Settings) -> bool {
 }
 
 /// The weights in the main menu.
-fn menu_weights(settings: &Settings) -> BTreeMap<String, i64> {
+fn menu_weights(settings: &Settings, menu_files: &Settings) -> BTreeMap<String, i64> {
     let own = default_language(settings);
     let paths = ["menu.main", "menus.main"].map(|key| [format!("languages.{own}.{key}"), key.to_owned()]);
-    let weights = paths.iter().flatten().flat_map(|path| settings.items(path)).filter_map(|entry| {
+    let inline = paths.iter().flatten().flat_map(|path| settings.items(path));
+    let weights = inline.chain(menu_files.items("main")).filter_map(|entry| {
         let text = |keys: [&str; 2]| keys.iter().find_map(|key| member(entry, key)?.as_str());
         let key = match text(["pageRef", "url"]).unwrap_or_default().trim_matches(['/', '#']) {
             "" => text(["identifier", "name"])?.to_owned(),

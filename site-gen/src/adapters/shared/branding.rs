@@ -54,6 +54,11 @@ impl<'a> Collector<'a> {
         Self { files: scripts.main().map(|script| &*script.file).collect(), branding: Branding::default() }
     }
 
+    /// Adds files in which the position of a setting is looked up.
+    pub(in crate::adapters) fn add_sources(&mut self, settings: &'a Settings) {
+        self.files.extend(settings.files.iter().map(|file| &**file));
+    }
+
     /// The first occurrence of `text` in the configuration.
     fn source(&self, text: &str) -> Source {
         let file = self.files.iter().find(|file| file.text.contains(text)).or(self.files.first());
@@ -150,6 +155,12 @@ impl<'a> Collector<'a> {
     pub(in crate::adapters) fn skip(&mut self, key: &'static str, text: &str, reason: &str) {
         let message = format!("{reason}; to replace this setting, set `{key}` in `site.toml`");
         self.branding.unused.push((key, self.source(text).ignored(message)));
+    }
+
+    /// Like [`Collector::skip`], but reports a file instead of a position.
+    pub(in crate::adapters) fn skip_file(&mut self, key: &'static str, file: &ConfigFile, reason: &str) {
+        let source = Source { file: file.path.display().to_string(), place: None, is_inherited: true };
+        self.branding.unused.push((key, source.invalid(key, reason, "")));
     }
 
     pub(in crate::adapters) fn repository(&mut self, url: Option<&str>) {
