@@ -5,33 +5,52 @@ use std::ops::Range;
 use super::allow_list::Resource;
 use super::minify;
 
-/// A `url(…)`, or the string of an `@import`.
+/// A `url(…)`, or a string in an `@import` or an `image-set(…)`.
 #[derive(Debug)]
 pub(crate) struct Reference<'a> {
     /// The whole token, including `url(` or the quotes.
     pub(crate) span: Range<usize>,
     pub(crate) url: &'a str,
     pub(crate) resource: Resource,
+    /// Whether the URL is a plain string in an `image-set(…)`.
+    pub(crate) is_image_set_string: bool,
+}
+
+/// Like [`all_references`], without the plain strings in `image-set(…)`.
+pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
+    all_references(css).into_iter().filter(|reference| !reference.is_image_set_string).collect()
 }
 
 /// The references of a style sheet, in order. Comments and other strings are skipped.
-pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
+pub(crate) fn all_references(css: &str) -> Vec<Reference<'_>> {
+    // For each open parenthesis, whether it belongs to `image-set` or a prefixed form of it.
+    let mut functions: Vec<bool> = Vec::new();
     let mut found = Vec::new();
     let (mut at, mut rule) = (0, "");
     while let Some(first) = css[at..].chars().next() {
         let rest = &css[at..];
         let mut url = None;
+        let is_image_set_string = matches!(first, '"' | '\'') && functions.last() == Some(&true);
         let length = match first {
             '/' if rest.starts_with("/*") => rest[2..].find("*/").map_or(rest.len(), |end| end + 4),
             '"' | '\'' => {
                 let (text, length) = string(rest, first);
-                url = Some(text).filter(|_| rule == "@import");
+                url = Some(text).filter(|_| rule == "@import" || is_image_set_string);
                 length
             }
             'u' | 'U' if rest.get(..4).is_some_and(|name| name.eq_ignore_ascii_case("url(")) => {
                 let (text, length) = url_token(rest);
                 url = Some(text).filter(|_| rule != "@namespace");
                 length
+            }
+            '(' => {
+                let name = css.get(at.saturating_sub("image-set".len())..at);
+                functions.push(name.is_some_and(|name| name.eq_ignore_ascii_case("image-set")));
+                1
+            }
+            ')' => {
+                functions.pop();
+                1
             }
             '@' => {
                 let end = rest[1..].find(|c: char| !c.is_ascii_alphabetic() && c != '-');
@@ -49,7 +68,7 @@ pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
             "@font-face" => Resource::Fonts,
             _ => Resource::Images,
         };
-        found.extend(url.map(|url| Reference { span: at..at + length, url, resource }));
+        found.extend(url.map(|url| Reference { span: at..at + length, url, resource, is_image_set_string }));
         at += length;
     }
     found

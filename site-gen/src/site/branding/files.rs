@@ -177,9 +177,14 @@ impl<'a> Files<'a> {
     fn with_references(&mut self, path: &Path, css: &str, source: &Source) -> String {
         self.depth += 1;
         let (mut rewritten, mut copied) = (String::with_capacity(css.len()), 0);
-        for reference in css::references(css) {
+        for reference in css::all_references(css) {
             let replacement = self.reference(path, &reference, source).unwrap_or_else(|problem| {
                 let problem = problem.at(css, reference.span.clone());
+                if reference.is_image_set_string {
+                    // `none` is invalid here, and would also disable the other images of the set.
+                    self.problems.push(problem.note());
+                    return None;
+                }
                 self.problems.push(if source.is_inherited { problem.note() } else { problem });
                 // Browsers skip an invalid `@import` or `src`, and `none` is a valid image.
                 Some("none".to_owned())
