@@ -245,3 +245,23 @@ fn an_invalid_hugo_menu_file_is_a_note() {
     let site = hugo("title = 'F'", &[("config/_default/menus.toml", "[[main")]);
     assert!(site.problem("cannot be read or parsed").file.ends_with("menus.toml"));
 }
+
+#[test]
+fn style_sheets_in_the_head_are_loaded_or_reported() {
+    let vitepress =
+        "export default { base: '/f/', head: [['link', { rel: 'stylesheet', href: '/f/own.css' }],
+        ['link', { rel: 'stylesheet', href: 'https://fonts.example/css?family=A' }], ['style', {}, 'a{}']] }";
+    let starlight = "export default defineConfig({ integrations: [starlight({ title: 'F', head: [
+        { tag: 'link', attrs: { rel: 'stylesheet', href: '/own.css' } }, { tag: 'style', content: 'a{}' },
+        { tag: 'link', attrs: { rel: 'stylesheet', href: 'https://fonts.example/css?family=A' } }] })] })";
+    for (name, config, page, sheet) in [
+        ("docs/.vitepress/config.js", vitepress, "docs/index.md", "docs/public/own.css"),
+        ("astro.config.mjs", starlight, "src/content/docs/index.md", "public/own.css"),
+    ] {
+        let files = [(name, config), (page, "# Home\n"), (sheet, "h1{color:red}")];
+        let site = Project::of(&files).generate().passing_strict();
+        assert_contains(site.text("index.html"), &[site.url("assets/_brand/own-")]);
+        assert_contains(&site.problem("fonts.example").message, &["`allow.styles`"]);
+        site.problem("inline style sheet");
+    }
+}

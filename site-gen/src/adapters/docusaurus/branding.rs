@@ -1,6 +1,6 @@
 //! The branding in `docusaurus.config.js`.
 
-use crate::adapters::shared::branding::{Collector, Menu, entries, text, value};
+use crate::adapters::shared::branding::{Collector, Menu, entries, object, text, value};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::scripts::{Scripts, strings};
 use crate::base::javascript::{self, Node};
@@ -28,6 +28,12 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     }
     found.styles(sheets.into_iter(), &[home]);
     found.styles(urls(list("stylesheets"), "href"), &statics);
+    let base = text(scripts, "baseUrl").unwrap_or_default();
+    for tag in entries(list("headTags")) {
+        let name = javascript::text(tag, "tagName").unwrap_or_default();
+        let attributes = javascript::property(tag, "attributes").and_then(object).unwrap_or_default();
+        found.head_style(name, attributes, base, &statics);
+    }
     found.scripts(urls(list("scripts"), "src").chain(paths(list("clientModules"))));
     found.last_updated("showLastUpdateTime", scripts.is_true("showLastUpdateTime"));
     found.branding

@@ -137,6 +137,32 @@ impl<'a> Collector<'a> {
         self.branding.extra_css.extend(files);
     }
 
+    /// Adds the style sheet of a tag in the page's head, or reports it. Other tags are ignored.
+    ///
+    /// `base` is the site's base path, which local URLs include.
+    pub(in crate::adapters) fn head_style(
+        &mut self,
+        tag: &str,
+        attributes: &[Node],
+        base: &str,
+        folders: &[PathBuf],
+    ) {
+        let rel = javascript::text(attributes, "rel").unwrap_or_default();
+        if tag == "style" {
+            self.skip("extra_css", "style", "an inline style sheet is not loaded");
+        } else if tag == "link" && rel.eq_ignore_ascii_case("stylesheet") {
+            match javascript::text(attributes, "href").filter(|url| !url.contains("${")) {
+                Some(url) => {
+                    let local = url.strip_prefix(base).filter(|_| Origin::of(url).is_none());
+                    self.styles(std::iter::once(local.unwrap_or(url)), folders);
+                }
+                None => {
+                    self.skip("extra_css", rel, "a style sheet is not loaded because its URL is computed")
+                }
+            }
+        }
+    }
+
     /// Reports scripts, which are not loaded.
     pub(in crate::adapters) fn scripts<'s>(&mut self, names: impl Iterator<Item = &'s str>) {
         for name in names.take(ENTRIES_MAX) {

@@ -31,6 +31,12 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
         );
     }
     found.styles(strings(list("customCss")), &home);
+    let base = text(scripts, "base").unwrap_or_default();
+    for tag in entries(list("head")) {
+        let name = javascript::text(tag, "tag").unwrap_or_default();
+        let attributes = javascript::property(tag, "attrs").and_then(object).unwrap_or_default();
+        found.head_style(name, attributes, base, &[site.folder.join("public")]);
+    }
     let tags = entries(list("head")).filter(|tag| javascript::text(tag, "tag") == Some("script"));
     found.scripts(tags.map(|tag| javascript::text(tag, "attrs.src").unwrap_or("head")));
     found.last_updated("lastUpdated", scripts.is_true("lastUpdated"));

@@ -30,6 +30,9 @@ pub(super) fn read(site: &Located<'_>, own: &Path, scripts: &Scripts) -> Brandin
     // Unlike the logo, this URL includes the site's base path.
     let base = text(scripts, "base").unwrap_or_default();
     found.favicon(icon.map(|url| url.strip_prefix(base).unwrap_or(url)), &["favicon.ico"], &public);
+    for (name, attributes) in &head {
+        found.head_style(name, attributes, base, &public);
+    }
     let tags = head.iter().filter(|(name, _)| *name == "script");
     found.scripts(tags.map(|(_, attributes)| javascript::text(attributes, "src").unwrap_or("head")));
 
