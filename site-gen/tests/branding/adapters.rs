@@ -265,3 +265,12 @@ fn style_sheets_in_the_head_are_loaded_or_reported() {
         site.problem("inline style sheet");
     }
 }
+
+#[test]
+fn markdown_in_a_hugo_copyright_becomes_text_and_footer_links() {
+    let site = hugo("copyright = '2020. © {year} [Me](https://me.example/) & **friends**'", &[]);
+    assert_contains(
+        site.text("index.html"),
+        &["<p>2020. © Me &amp; friends</p>", "href=\"https://me.example/\">Me</a>"],
+    );
+}

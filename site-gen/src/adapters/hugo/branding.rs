@@ -17,7 +17,7 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Setting
     found.add_sources(menu_files);
     menus::report_unused(&site.folder, settings, menu_files, &mut found);
     found.favicon(None, &["favicon.svg", "favicon.png", "favicon.ico"], &[site.folder.join("static")]);
-    found.footer(get("copyright").and_then(Value::as_str).unwrap_or_default());
+    found.footer(&inline_html(get("copyright").and_then(Value::as_str).unwrap_or_default()));
     found.last_updated("enableGitInfo", get("enableGitInfo").is_some_and(|value| *value == true));
     for (name, menu) in [("main", Menu::Header), ("footer", Menu::Footer)] {
         let list = get(&format!("menus.{name}")).or_else(|| get(&format!("menu.{name}")));
@@ -37,4 +37,13 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings, menu_files: &Setting
         }
     }
     found.branding
+}
+
+/// Renders inline Markdown, as Hugo's themes do for the copyright notice.
+fn inline_html(markdown: &str) -> String {
+    // The empty element prevents text such as `2020. Example` from starting a list or another block.
+    let line = format!("<span></span>{}", markdown.replace(['\r', '\n'], " "));
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, pulldown_cmark::Parser::new(&line));
+    html
 }
