@@ -274,3 +274,15 @@ fn markdown_in_a_hugo_copyright_becomes_text_and_footer_links() {
         &["<p>2020. © Me &amp; friends</p>", "href=\"https://me.example/\">Me</a>"],
     );
 }
+
+#[test]
+fn a_query_in_the_path_of_an_inherited_file_is_ignored() {
+    let config = "site_name: F\ntheme:\n  logo: logo.svg?v=1\nextra_css:\n  - color.css?v=2\n";
+    let site = mkdocs(config, &[("docs/color.css", ":root { --md-primary-fg-color: #1b6e3c }")]);
+    assert_eq!(site.problems(), []);
+    assert_contains(
+        site.text("index.html"),
+        &[site.url("assets/_brand/color-"), site.url("assets/_brand/logo-")],
+    );
+    assert_contains(site.asset("assets/_brand-"), &["light-dark(#1b6e3c,"]);
+}

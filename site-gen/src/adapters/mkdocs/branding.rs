@@ -54,6 +54,7 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
         }
     }
     for sheet in strings(settings.get("extra_css")).filter(|sheet| !sheet.contains("//")) {
+        let sheet = sheet.split(['?', '#']).next().unwrap_or(sheet);
         found.accent_from(
             &site.folder,
             &site.content.join(sheet.trim_start_matches('/')),

@@ -84,6 +84,9 @@ impl<'a> Files<'a> {
 
     fn local(&mut self, file: &NamedFile, kind: Kind) -> Result<String, Refusal> {
         let NamedFile { written, folders, source } = file;
+        // Other tools take a URL, which may have a query such as `?v=2`.
+        let end = written.find(['?', '#']).filter(|_| source.is_inherited).unwrap_or(written.len());
+        let written = &written[..end];
         let extension = Path::new(written).extension().unwrap_or_default();
         if !kind.extensions.iter().any(|known| extension.eq_ignore_ascii_case(known)) {
             let reason = format!("its name must end in `.{}`", kind.extensions.join("`, `."));
