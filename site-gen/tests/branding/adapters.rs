@@ -200,7 +200,7 @@ fn starlight_branding_is_used() {
             site.text("index.html"),
             &["_brand/logo-", "_brand/own-", "_brand/favicon-", "GitHub"],
         );
-        site.problem("@fontsource/inter");
+        assert_contains(&site.problem("@fontsource/inter").message, &["refers to a package"]);
     }
 }
 

@@ -26,7 +26,7 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     for sheet in &sheets {
         found.accent_from(&site.folder, &home.join(sheet.trim_start_matches('/')), "--ifm-color-primary");
     }
-    found.styles(sheets.into_iter(), &[home]);
+    found.imported_styles(sheets.into_iter(), &home);
     found.styles(urls(list("stylesheets"), "href"), &statics);
     let base = text(scripts, "baseUrl").unwrap_or_default();
     for tag in entries(list("headTags")) {

@@ -137,6 +137,24 @@ impl<'a> Collector<'a> {
         self.branding.extra_css.extend(files);
     }
 
+    /// Adds style sheets that a bundler imports from the project at `home`, and reports those in packages.
+    pub(in crate::adapters) fn imported_styles<'s>(
+        &mut self,
+        names: impl Iterator<Item = &'s str>,
+        home: &Path,
+    ) {
+        for name in names.take(ENTRIES_MAX) {
+            if is_package(name, home) {
+                let reason = format!(
+                    "`{name}` is not loaded because it refers to a package, not to a file in the project"
+                );
+                self.skip("extra_css", name, &reason);
+            } else {
+                self.styles(std::iter::once(name), &[home.to_owned()]);
+            }
+        }
+    }
+
     /// Adds the style sheet of a tag in the page's head, or reports it. Other tags are ignored.
     ///
     /// `base` is the site's base path, which local URLs include.
@@ -277,6 +295,14 @@ impl<'a> Collector<'a> {
             self.links_in(menu, nested.unwrap_or_default(), label, url_keys);
         }
     }
+}
+
+/// Whether an import names an npm package or a file in one, such as `@fontsource/inter` or `katex/dist/katex.css`.
+fn is_package(name: &str, home: &Path) -> bool {
+    let first = name.split('/').next().unwrap_or(name);
+    let is_path = matches!(first, "" | "." | ".." | "~" | "@" | "@site" | "src") || first.contains(':');
+    let is_file_name = first == name && name.ends_with("css");
+    !is_path && !is_file_name && !home.join(first).exists()
 }
 
 fn source_in(file: &ConfigFile, text: &str) -> Source {

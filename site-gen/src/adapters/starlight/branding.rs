@@ -30,7 +30,7 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
             "--sl-color-accent",
         );
     }
-    found.styles(strings(list("customCss")), &home);
+    found.imported_styles(strings(list("customCss")), &home[0]);
     let base = text(scripts, "base").unwrap_or_default();
     for tag in entries(list("head")) {
         let name = javascript::text(tag, "tag").unwrap_or_default();
