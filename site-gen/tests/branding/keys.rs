@@ -20,7 +20,7 @@ fn branded() -> Project {
         "@import 'more/site.css'; /* url(gone.png) */ h1 { background: url(../art/my%20logo.svg?v=1#a) }";
     let files = [
         ("art/my logo.svg", SVG),
-        (".github/dark.svg", "<svg/>"),
+        (".github/dark.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"),
         ("css/site.css", css),
         ("css/more/site.css", "h2 { color: red }"),
         ("site.js", "console.log(1)"),
@@ -244,4 +244,24 @@ fn the_images_in_an_image_set_are_published() {
         assert_contains(site.asset("assets/_brand/a-"), &[url.rsplit('/').next().unwrap()]);
     }
     assert_eq!((site.problems().len(), line(site.problem("`gone.png`"))), (1, 2));
+}
+
+#[test]
+fn an_image_that_browsers_cannot_display_is_a_note() {
+    for (name, content, reason) in [
+        ("a.svg", "<svg xmlns:xlink=\"http://www.w3.org/1999/xlink\"/>", "no namespace"),
+        ("a.svg", "Not found", "no `<svg>` element"),
+        ("a.png", "version https://git-lfs.github.com/spec/v1\n", "Git LFS pointer"),
+        ("a.png", "Not found", "does not match its extension"),
+        ("a.ico", "", "is empty"),
+    ] {
+        for key in ["logo", "favicon"] {
+            let site =
+                Project::with(&format!("{key} = \"{name}\""), &[(name, content)]).generate().passing_strict();
+            assert_contains(&site.problem("browsers cannot display").message, &[key, name, reason]);
+        }
+    }
+    let site = Project::with("logo = \"a.gif\"\nfavicon = \"a.svg\"", &[("a.gif", "GIF89a"), ("a.svg", SVG)])
+        .generate();
+    assert_eq!(site.problems(), []);
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::{FOLDER, NamedFile, Source};
+use super::{FOLDER, NamedFile, Source, image_check};
 use crate::Diagnostic;
 use crate::base::allow_list::{Origin, Resource, with_scheme};
 use crate::base::css::{self, Reference};
@@ -65,6 +65,13 @@ impl<'a> Files<'a> {
             Some(_) => self.external(&file.written, kind.resource),
             None => self.local(file, kind),
         };
+        if let Ok(name) = &added
+            && matches!(kind.resource, Resource::Images)
+            && let Some(defect) = self.statics.get(name).and_then(|bytes| image_check::defect(name, bytes))
+        {
+            let message = format!("browsers cannot display the {} `{}`: {defect}", kind.key, file.written);
+            self.problems.push(file.source.ignored(message));
+        }
         let report = |Refusal { reason, hint }| {
             let message = format!("cannot use `{}` as `{}`: {reason}", file.written, kind.key);
             self.problems.push(file.source.invalid(kind.key, &message, &hint));

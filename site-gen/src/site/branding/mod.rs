@@ -5,6 +5,7 @@
 
 mod accent;
 mod files;
+mod image_check;
 mod load;
 mod menus;
 
