@@ -286,3 +286,14 @@ fn a_query_in_the_path_of_an_inherited_file_is_ignored() {
     );
     assert_contains(site.asset("assets/_brand-"), &["light-dark(#1b6e3c,"]);
 }
+
+#[test]
+fn a_neutral_primary_color_falls_back_to_the_accent() {
+    for palette in
+        ["{ primary: black, accent: red }", "[{ primary: black }, { primary: white, accent: red }]"]
+    {
+        let site = mkdocs(&format!("site_name: F\ntheme:\n  palette: {palette}\n"), &[]);
+        assert_contains(site.asset("assets/_brand-"), &["light-dark(#c62828,"]);
+    }
+    mkdocs("site_name: F\ntheme:\n  palette: { primary: black }\n", &[]).problem("primary color `black`");
+}

@@ -5,6 +5,7 @@ use crate::adapters::shared::branding::{Collector, Menu};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::color::Color;
+use crate::base::values;
 use crate::site::branding::Branding;
 
 /// A shade that works as a text color for each of Material's named colors. Its grays would not stand out as links.
@@ -47,11 +48,10 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
         }
     }
 
-    if let Some(name) = text("theme.palette.primary") {
-        let shade = PALETTE.iter().find(|(known, _)| *known == name.replace('-', " "));
-        if let Some(color) = Color::parse(shade.map_or(name, |(_, shade)| shade)) {
-            found.accent(name, color);
-        }
+    let palettes = settings.get("theme.palette").map(values::list).unwrap_or_default();
+    let mut names = palettes.iter().flat_map(|palette| [&palette["primary"], &palette["accent"]]);
+    if let Some((name, color)) = names.find_map(|name| Some((name.as_str()?, named_color(name.as_str()?)?))) {
+        found.accent(name, color);
     }
     for sheet in strings(settings.get("extra_css")).filter(|sheet| !sheet.contains("//")) {
         let sheet = sheet.split(['?', '#']).next().unwrap_or(sheet);
@@ -60,6 +60,9 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
             &site.content.join(sheet.trim_start_matches('/')),
             "--md-primary-fg-color",
         );
+    }
+    if let Some(name) = text("theme.palette.primary").filter(|_| found.branding.accent.is_none()) {
+        found.skip("accent", name, &format!("the primary color `{name}` cannot be used for links"));
     }
     found.styles(strings(settings.get("extra_css")), &folders);
     found.scripts(settings.items("extra_javascript").filter_map(|it| it.as_str().or(it["path"].as_str())));
@@ -70,4 +73,10 @@ pub(super) fn read(site: &Located<'_>, settings: &Settings) -> Branding {
         enabled(settings, "plugins").iter().any(|(name, _)| name.starts_with("git-revision-date"));
     found.last_updated("git-revision-date", has_dates);
     found.branding
+}
+
+/// The color for a name in Material's palette, or for a hexadecimal value. `None` for black, white and gray.
+fn named_color(name: &str) -> Option<Color> {
+    let shade = PALETTE.iter().find(|(known, _)| *known == name.replace('-', " "));
+    Color::parse(shade.map_or(name, |(_, shade)| shade))
 }
