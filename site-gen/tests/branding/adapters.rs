@@ -297,3 +297,12 @@ fn a_neutral_primary_color_falls_back_to_the_accent() {
     }
     mkdocs("site_name: F\ntheme:\n  palette: { primary: black }\n", &[]).problem("primary color `black`");
 }
+
+#[test]
+fn unnamed_links_to_one_host_are_labeled_with_their_paths() {
+    let config = "site_name: F\nextra:\n  social:\n    - link: https://github.com/a\n    - link: https://github.com/b/\n    - link: https://github.com/c\n    - link: https://pypi.org/project/f/\n";
+    assert_contains(
+        mkdocs(config, &[]).text("index.html"),
+        &[">github.com/a<", ">github.com/b<", ">github.com/c<", ">pypi.org<"],
+    );
+}

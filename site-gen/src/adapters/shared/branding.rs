@@ -215,19 +215,18 @@ impl<'a> Collector<'a> {
         }
     }
 
-    /// Adds a link. Without a label, it is named after its host.
+    /// Adds a link. Without a label, it is named after its URL.
     pub(in crate::adapters) fn link(&mut self, menu: Menu, label: Option<&str>, url: &str) {
         if url.contains("${") || label.is_some_and(|label| label.contains("${")) {
             return self.skip(menu.key(), url, "a computed link is omitted");
         }
-        let host = || url.split(['/', ':']).skip(1).find(|part| !part.is_empty()).unwrap_or(url);
         let label = label.map(|label| PlainText::of(label).text).filter(|label| !label.is_empty());
-        let label = label.unwrap_or_else(|| host().trim_start_matches("www.").to_owned());
-        let link = Link { label, url: url.to_owned(), source: self.source(url) };
+        let source = self.source(url);
         let list =
             if menu == Menu::Header { &mut self.branding.links } else { &mut self.branding.footer_links };
         if list.len() < ENTRIES_MAX && list.iter().all(|other| other.url != url) {
-            list.push(link);
+            let label = label.unwrap_or_else(|| distinct_label(url, list));
+            list.push(Link { label, url: url.to_owned(), source });
         }
     }
 
@@ -295,6 +294,29 @@ impl<'a> Collector<'a> {
             self.links_in(menu, nested.unwrap_or_default(), label, url_keys);
         }
     }
+}
+
+/// A label for a link that has none: its host. If other links are named after the same host, all of them get their paths too.
+fn distinct_label(url: &str, others: &mut [Link]) -> String {
+    let own = host(url);
+    let mut is_shared = false;
+    for other in others.iter_mut().filter(|other| host(&other.url) == own) {
+        let long = host_and_path(&other.url).to_owned();
+        if other.label == own || other.label == long {
+            other.label = long;
+            is_shared = true;
+        }
+    }
+    let label = if is_shared { host_and_path(url) } else { own };
+    label.to_owned()
+}
+
+fn host(url: &str) -> &str {
+    url.split(['/', ':']).skip(1).find(|part| !part.is_empty()).unwrap_or(url).trim_start_matches("www.")
+}
+
+fn host_and_path(url: &str) -> &str {
+    url.split_once(':').map_or(url, |(_, rest)| rest).trim_matches('/').trim_start_matches("www.")
 }
 
 /// Whether an import names an npm package or a file in one, such as `@fontsource/inter` or `katex/dist/katex.css`.
