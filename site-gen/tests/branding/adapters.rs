@@ -143,7 +143,8 @@ export default config;";
         ],
     );
     assert_contains(site.asset("assets/_brand-"), &["light-dark(#1b6e3c,#25c2a0)"]);
-    assert_eq!((site.problems().len(), line(site.problem("`/blog`"))), (1, 7));
+    assert_eq!((site.problems().len(), line(site.problem("`/blog`"))), (2, 7));
+    assert_eq!(line(site.problem("the item `Docs` is omitted")), 6);
 }
 
 #[test]
@@ -305,4 +306,38 @@ fn unnamed_links_to_one_host_are_labeled_with_their_paths() {
         mkdocs(config, &[]).text("index.html"),
         &[">github.com/a<", ">github.com/b<", ">github.com/c<", ">pypi.org<"],
     );
+}
+
+#[test]
+fn docusaurus_items_of_every_type_become_links_or_notes() {
+    let config = r#"module.exports = { title: 'F', themeConfig: {
+  navbar: { items: [
+    { type: 'docSidebar', sidebarId: 'main', label: 'Manual' }, { type: 'doc', docId: 'fares', label: 'Prices' },
+    { type: 'dropdown', label: 'More', items: [{ type: 'doc', docId: 'lines', label: 'Map' }] },
+    { type: 'html', value: '<a href="https://fund.example/">Sponsor</a>' },
+    { type: 'html', value: '<button>Feedback</button>' }, { type: 'docsVersionDropdown' } ] },
+  footer: { links: [{ html: '<a href="https://host.example/">Host</a>' }] } } }"#;
+    let files = [
+        ("docusaurus.config.js", config),
+        (
+            "sidebars.js",
+            "module.exports = { main: [{ type: 'category', label: 'A', items: ['fares', 'lines'] }] }",
+        ),
+        ("docs/index.md", "# Home\n"),
+        ("docs/fares.md", "# Fares\n"),
+        ("docs/routes.md", "---\nid: lines\n---\n# Routes\n"),
+    ];
+    let site = Project::of(&files).generate().passing_strict();
+    assert_contains(
+        site.text("index.html"),
+        &[
+            "href=\"fares/index.html\">Manual<",
+            "href=\"fares/index.html\">Prices<",
+            "/index.html\">Map<",
+            "href=\"https://fund.example/\">Sponsor<",
+            "href=\"https://host.example/\">Host<",
+        ],
+    );
+    assert_eq!(line(site.problem("an HTML item is omitted")), 6);
+    site.problem("`docsVersionDropdown` is omitted");
 }

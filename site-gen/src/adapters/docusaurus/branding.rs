@@ -1,10 +1,14 @@
 //! The branding in `docusaurus.config.js`.
 
+use super::SIDEBAR;
 use crate::adapters::shared::branding::{Collector, Menu, entries, object, text, value};
 use crate::adapters::shared::files::Located;
 use crate::adapters::shared::scripts::{Scripts, strings};
+use crate::adapters::shared::sidebar::{Context, Reader};
 use crate::base::javascript::{self, Node};
+use crate::base::url::is_address;
 use crate::site::branding::Branding;
+use crate::site::navigation::SidebarItem;
 
 pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     let Some(home) = scripts.main_path().map(|path| path.with_file_name("")) else {
@@ -16,8 +20,8 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     found.logo(text(scripts, "navbar.logo.src"), text(scripts, "navbar.logo.srcDark"), &statics);
     found.report_computed_logo(scripts, "navbar.logo");
     found.favicon(text(scripts, "favicon"), &[], &statics);
-    found.links_in(Menu::Header, list("navbar.items"), "label", &["href", "to"]);
-    found.links_in(Menu::Footer, list("footer.links"), "label", &["href", "to"]);
+    add_items(&mut found, scripts, Menu::Header, list("navbar.items"));
+    add_items(&mut found, scripts, Menu::Footer, list("footer.links"));
     if let [Node::Text(copyright)] = list("footer.copyright") {
         found.footer(copyright);
     }
@@ -37,6 +41,80 @@ pub(super) fn read(site: &Located<'_>, scripts: &Scripts) -> Branding {
     found.scripts(urls(list("scripts"), "src").chain(paths(list("clientModules"))));
     found.last_updated("showLastUpdateTime", scripts.is_true("showLastUpdateTime"));
     found.branding
+}
+
+/// Adds the items of the navigation bar or the footer, including nested ones, and reports those that cannot become links.
+fn add_items(found: &mut Collector<'_>, scripts: &Scripts, menu: Menu, list: &[Node]) {
+    for item in entries(list) {
+        let field = |key: &str| javascript::text(item, key);
+        match field("type").unwrap_or("default") {
+            "html" => found.links_in_html(menu, field("value")),
+            _ if javascript::property(item, "html").is_some()
+                && javascript::property(item, "href").or(javascript::property(item, "to")).is_none() =>
+            {
+                found.links_in_html(menu, field("html"));
+            }
+            "default" | "dropdown" => found.link_in(menu, item, "label", &["href", "to"]),
+            // The theme has its own search and language menu.
+            "search" | "localeDropdown" => {}
+            kind => match page_id(scripts, item, kind) {
+                Ok(id) => found.link(menu, field("label").or(id.rsplit('/').next()), &id),
+                Err(_) if field("href").or(field("to")).is_some() => {
+                    found.link_in(menu, item, "label", &["href", "to"])
+                }
+                Err(reason) => {
+                    let name = field("label").unwrap_or(kind);
+                    found.skip(menu.key(), kind, &format!("the item `{name}` is omitted because {reason}"));
+                }
+            },
+        }
+        add_items(found, scripts, menu, javascript::property(item, "items").unwrap_or_default());
+    }
+}
+
+/// The id of the page that an item of the type `kind` leads to, or why it is unknown.
+fn page_id(scripts: &Scripts, item: &[Node], kind: &str) -> Result<String, &'static str> {
+    if javascript::text(item, "docsPluginId").is_some_and(|id| id != "default") {
+        return Err("it belongs to another instance of the docs plugin");
+    }
+    match kind {
+        "doc" => javascript::text(item, "docId").map(str::to_owned).ok_or("its `docId` is computed"),
+        "docSidebar" => javascript::text(item, "sidebarId")
+            .and_then(|id| sidebar_start(scripts, id))
+            .ok_or("its sidebar does not name its first page"),
+        _ => Err("its type is not supported"),
+    }
+}
+
+/// The id of the first page of a sidebar, unless that part of the sidebar is generated.
+fn sidebar_start(scripts: &Scripts, id: &str) -> Option<String> {
+    let mut others = scripts.0.iter().enumerate().filter(|(_, script)| !script.is_main());
+    let (index, list) = others.find_map(|(index, script)| {
+        let list =
+            javascript::objects(script.nodes()).find_map(|members| javascript::property(members, id))?;
+        Some((index, list))
+    })?;
+    let mut reader = Reader::new(scripts, &SIDEBAR);
+    reader.add(list, Context::of(index));
+    first_page(&reader.finish()?.items)
+}
+
+fn first_page(items: &[SidebarItem]) -> Option<String> {
+    for item in items {
+        match item {
+            SidebarItem::Page(link) | SidebarItem::Entry { link: Some(link), .. } => {
+                if !is_address(&link.url) {
+                    return Some(link.url.clone());
+                }
+            }
+            SidebarItem::Entry { children: Some(children), .. } | SidebarItem::Part { children, .. } => {
+                return first_page(children);
+            }
+            SidebarItem::Entry { .. } => {}
+            SidebarItem::Folder(_) => return None,
+        }
+    }
+    None
 }
 
 /// The strings in a value such as `['a.css', require.resolve('b.css')]`.

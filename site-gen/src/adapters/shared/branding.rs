@@ -31,7 +31,7 @@ pub(in crate::adapters) enum Menu {
 }
 
 impl Menu {
-    fn key(self) -> &'static str {
+    pub(in crate::adapters) fn key(self) -> &'static str {
         match self {
             Self::Header => "links",
             Self::Footer => "footer_links",
@@ -224,7 +224,10 @@ impl<'a> Collector<'a> {
         let source = self.source(url);
         let list =
             if menu == Menu::Header { &mut self.branding.links } else { &mut self.branding.footer_links };
-        if list.len() < ENTRIES_MAX && list.iter().all(|other| other.url != url) {
+        // Two items may lead to the same page under different labels, such as a sidebar and its first page.
+        let is_new_label =
+            |other: &Link| !is_address(url) && label.as_ref().is_some_and(|label| *label != other.label);
+        if list.len() < ENTRIES_MAX && list.iter().all(|other| other.url != url || is_new_label(other)) {
             let label = label.unwrap_or_else(|| distinct_label(url, list));
             list.push(Link { label, url: url.to_owned(), source });
         }
@@ -276,22 +279,33 @@ impl<'a> Collector<'a> {
         url_keys: &[&str],
     ) {
         for item in entries(list) {
-            let nested = javascript::property(item, "items");
-            match url_keys.iter().find_map(|key| Some((key, javascript::property(item, key)?))) {
-                Some((_, [Node::Text(url)])) if menu == Menu::Header => {
-                    self.link_or_repository(menu, javascript::text(item, label), url);
-                }
-                Some((_, [Node::Text(url)])) => self.link(menu, javascript::text(item, label), url),
-                Some((key, _)) => {
-                    self.skip(
-                        menu.key(),
-                        javascript::text(item, label).unwrap_or(key),
-                        "a computed link is omitted",
-                    );
-                }
-                None => {}
-            }
-            self.links_in(menu, nested.unwrap_or_default(), label, url_keys);
+            self.link_in(menu, item, label, url_keys);
+            self.links_in(menu, javascript::property(item, "items").unwrap_or_default(), label, url_keys);
+        }
+    }
+
+    /// Adds the link of one JavaScript object, if it has one of `url_keys`.
+    pub(in crate::adapters) fn link_in(&mut self, menu: Menu, item: &[Node], label: &str, url_keys: &[&str]) {
+        let label = javascript::text(item, label);
+        match url_keys.iter().find_map(|key| Some((*key, javascript::property(item, key)?))) {
+            Some((_, [Node::Text(url)])) if menu == Menu::Header => self.link_or_repository(menu, label, url),
+            Some((_, [Node::Text(url)])) => self.link(menu, label, url),
+            Some((key, _)) => self.skip(menu.key(), label.unwrap_or(key), "a computed link is omitted"),
+            None => {}
+        }
+    }
+
+    /// Adds the links in a menu item that is written in HTML, and reports any other content. `None` is computed HTML.
+    pub(in crate::adapters) fn links_in_html(&mut self, menu: Menu, html: Option<&str>) {
+        let PlainText { text, links } = PlainText::of(html.unwrap_or_default());
+        for (label, url) in &links {
+            self.link(menu, Some(label), url);
+        }
+        let letters = |text: &str| text.chars().filter(|letter| letter.is_alphanumeric()).count();
+        let in_links: usize = links.iter().map(|(label, _)| letters(label)).sum();
+        if links.is_empty() || letters(&text) > in_links {
+            let reason = "an HTML item is omitted, except for links that are written out";
+            self.skip(menu.key(), html.unwrap_or("html"), reason);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Link;
 use crate::Diagnostic;
+use crate::base::path::normal;
 use crate::site::config::Config;
 use crate::site::links::{self, LinkIndex};
 use crate::site::{AnchorState, PageIndex, Site, Target};
@@ -70,7 +71,8 @@ fn target<'a>(
         |url: &str| links::from_root(site, config, index, url).filter(|it| !matches!(it, Target::Dead(_)));
     let content = format!("{}/", config.content.as_deref().unwrap_or("content").trim_matches(['.', '/']));
     let in_content = || resolve(url.trim_start_matches("./").strip_prefix(&content)?);
-    match resolve(url).or_else(in_content) {
+    let by_id = || resolve(&format!("/{}", path_of_id(site, url)?));
+    match resolve(url).or_else(in_content).or_else(by_id) {
         None => Err("does not lead to a page or file of this site"),
         Some(Target::Page { anchor: Some(anchor), .. }) if anchor.state == AnchorState::Dead => {
             Err("names a heading that does not exist")
@@ -80,4 +82,14 @@ fn target<'a>(
         }
         Some(target) => Ok(target),
     }
+}
+
+/// The path of the page with this id, which consists of the page's folder and the `id` in its front matter.
+fn path_of_id<'a>(site: &'a Site, id: &str) -> Option<&'a str> {
+    site.pages.iter().find_map(|page| {
+        let document = page.document.as_ref()?;
+        let path = &document.path;
+        let own = normal(path.folder(), document.front_matter.extra.get("id")?.as_str()?);
+        (own == id || links::without_numbers(&own) == id).then_some(path.as_str())
+    })
 }
