@@ -238,12 +238,13 @@ fn the_images_in_an_image_set_are_published() {
     let css = "a { background: image-set(\"one.png\" 1x type(\"image/png\"), url(two.png) 2x); content: \"text.png\" }\n\
         b { background: -webkit-image-set('three.png' 1x, 'gone.png' 2x) }";
     let files = [("a.css", css), ("one.png", "1"), ("two.png", "2"), ("three.png", "3")];
-    let site = Project::with("extra_css = [\"a.css\"]", &files).generate().passing_strict();
+    let site = Project::with("extra_css = [\"a.css\"]", &files).generate();
     for name in ["one", "two", "three"] {
         let url = site.url(&format!("assets/_brand/{name}-"));
         assert_contains(site.asset("assets/_brand/a-"), &[url.rsplit('/').next().unwrap()]);
     }
     assert_eq!((site.problems().len(), line(site.problem("`gone.png`"))), (1, 2));
+    assert_contains(site.asset("assets/_brand/a-"), &["'gone.png' 2x"]);
 }
 
 #[test]

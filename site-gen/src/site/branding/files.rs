@@ -190,14 +190,10 @@ impl<'a> Files<'a> {
         for reference in css::all_references(css) {
             let replacement = self.reference(path, &reference, source).unwrap_or_else(|problem| {
                 let problem = problem.at(css, reference.span.clone());
-                if reference.is_image_set_string {
-                    // `none` is invalid here, and would also disable the other images of the set.
-                    self.problems.push(problem.note());
-                    return None;
-                }
                 self.problems.push(if source.is_inherited { problem.note() } else { problem });
-                // Browsers skip an invalid `@import` or `src`, and `none` is a valid image.
-                Some("none".to_owned())
+                // Browsers skip an invalid `@import` or `src`, and `none` is a valid image. In an `image-set`, it
+                // would disable the other images.
+                (!reference.is_image_set_string).then(|| "none".to_owned())
             });
             if let Some(replacement) = replacement {
                 rewritten.push_str(&css[copied..reference.span.start]);
