@@ -76,7 +76,7 @@ fn seven_models_equal_brute_force_on_all_histories_of_up_to_five_calls() {
             }
         }
     }
-    assert!(depth(judged > 1_000, judged == 83_922), "{judged} histories");
+    assert_eq!(judged, depth(4_610, 83_922));
 }
 
 /// Only what was over before what counts for it, and not who called. So calls begin in order, and each ends after any later beginning.
@@ -95,7 +95,7 @@ fn linearizable_equals_brute_force_on_all_histories_of_up_to_five_calls() {
             }
         }
     }
-    assert!(depth(judged > 1_000, judged == 608_224), "{judged} histories");
+    assert_eq!(judged, depth(13_384, 608_224));
 }
 
 fn draw(generator: &mut Generator, below: usize) -> usize {

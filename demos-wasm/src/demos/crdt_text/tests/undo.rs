@@ -236,11 +236,11 @@ fn try_all(editors: &Editors, algorithm: Algorithm, left: usize, seen: &mut Hash
 
 #[test]
 fn whatever_two_do_in_five_operations_both_show_what_is_specified() {
-    let (operations, states) = depth((4, 1_000..=202_556), (5, 202_557..=202_557));
+    let (operations, states) = depth((4, 18_043), (5, 202_557));
     for algorithm in BOTH {
         let mut seen = HashSet::new();
         try_all(&Editors::on("ab", algorithm), algorithm, operations, &mut seen);
-        assert!(states.contains(&seen.len()), "{algorithm:?}: {} states, not {states:?}", seen.len());
+        assert_eq!(seen.len(), states, "{algorithm:?}");
     }
 }
 
