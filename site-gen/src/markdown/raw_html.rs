@@ -13,6 +13,7 @@ use super::mapped_text::Stretched;
 use super::prepare::{self, Marker};
 use super::{DEPTH_MAX, Piece, Problem, Value, attributes, authors_id, embeds, foreign};
 use crate::base::allow_list::Resource;
+use crate::base::url::is_address;
 
 /// What a box of another dialect is called among open elements.
 const BOX: &str = "\u{1}";
@@ -297,9 +298,8 @@ impl Walker<'_> {
     }
 
     fn drop(&mut self, tag: &Tag<'_>, span: Range<usize>) {
-        // A film on another site can still be gone to.
-        let address =
-            tag.attribute("src").filter(|address| tag.name == "iframe" && address.starts_with("https://"));
+        // A frame that is not allowed becomes a link to its page.
+        let address = tag.attribute("src").filter(|address| tag.name == "iframe" && is_address(address));
         match address {
             _ if self.embed_frame(tag, &span) => {}
             Some(address) => self.link_to(address, tag.attribute("title"), &span),

@@ -61,6 +61,15 @@ fn allowed_hosts_are_embedded_without_trusting_raw_html() {
 }
 
 #[test]
+fn a_blocked_frame_becomes_a_link_with_either_scheme() {
+    for url in ["http://video.example/a", "https://video.example/a"] {
+        let site = with_page("", &format!("# Guide\n\n<iframe src=\"{url}\"></iframe>\n"));
+        assert_contains(site.text("guide/index.html"), &[&format!("href=\"{url}\"")]);
+        assert_eq!(site.problems().len(), 1, "{:#?}", site.problems());
+    }
+}
+
+#[test]
 fn a_cached_build_follows_the_list() {
     let project = Project::with("", &[("content/guide.md", PAGE)]);
     assert_lacks(&project.build_cached("guide/index.html"), &["<iframe"]);
