@@ -93,13 +93,18 @@ fn is_alone(options: &BuildOptions) -> bool {
     !options.root().join("demos-wasm/Cargo.toml").is_file()
 }
 
+/// Whether the site uses the demos that were compiled into this program, so that their source does not matter.
+pub(crate) fn are_embedded(options: &BuildOptions) -> bool {
+    is_alone(options) && installed::are_there()
+}
+
 /// All that decides what [`bundle`] gives, as a text; none where there is nothing to compile, or no compiler.
 pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<String> {
     if options.demos == DemoMode::None {
         return Some(String::new());
     }
     let loader = blake3::hash(&loader(statics).ok()?);
-    if is_alone(options) && installed::are_there() {
+    if are_embedded(options) {
         return Some(loader.to_string());
     }
     let workspace = workspace(options.root()).ok()?;

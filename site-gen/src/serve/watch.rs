@@ -173,7 +173,9 @@ impl Sources {
         let content = absolute(found.folders.content);
         let mut folders = vec![content.clone(), root.join("templates"), root.join("static")];
         folders.extend(found.folders.theme.map(absolute));
-        if let Ok(workspace) = crate::demos::workspace(&root) {
+        if !crate::demos::are_embedded(options)
+            && let Ok(workspace) = crate::demos::workspace(&root)
+        {
             folders.push(workspace.join("demos-wasm"));
         }
         let (mut pack_files, mut pack_outputs) = (Vec::new(), Vec::new());
