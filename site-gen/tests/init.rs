@@ -31,6 +31,13 @@ fn the_starter_site_ignores_its_output_and_has_no_warnings() {
 }
 
 #[test]
+fn the_next_step_names_the_new_folder() {
+    let parent = tempfile::tempdir().unwrap();
+    assert!(stdout(run(parent.path(), "init track")).contains("`site-gen serve --open` in `track` to"));
+    assert!(stdout(run(parent.path(), "init")).contains("`site-gen serve --open` to"));
+}
+
+#[test]
 fn the_workflow_is_pinned_to_the_given_origin() {
     for url in ["https://example.org/a/b.git", "git@example.org:a/b.git", "ssh://git@example.org/a/b/"] {
         let site = tempfile::tempdir().unwrap();

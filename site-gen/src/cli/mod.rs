@@ -201,8 +201,9 @@ pub(crate) fn run() -> ExitCode {
 
 fn begun(folder: &Path, origin: &workflow::Origin) -> Result<ExitCode, Error> {
     let written = init::write(folder, origin)?;
+    let place = if folder == Path::new(".") { String::new() } else { format!(" in `{}`", folder.display()) };
     printed(&format!(
-        "{written}\nRun `site-gen serve --open` to preview the site. It reloads whenever you save a file.\n"
+        "{written}\nRun `site-gen serve --open`{place} to preview the site. It reloads whenever you save a file.\n"
     ))?;
     Ok(ExitCode::SUCCESS)
 }
