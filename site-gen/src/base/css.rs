@@ -16,13 +16,8 @@ pub(crate) struct Reference<'a> {
     pub(crate) is_image_set_string: bool,
 }
 
-/// Like [`all_references`], without the plain strings in `image-set(…)`.
-pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
-    all_references(css).into_iter().filter(|reference| !reference.is_image_set_string).collect()
-}
-
 /// The references of a style sheet, in order. Comments and other strings are skipped.
-pub(crate) fn all_references(css: &str) -> Vec<Reference<'_>> {
+pub(crate) fn references(css: &str) -> Vec<Reference<'_>> {
     // For each open parenthesis, whether it belongs to `image-set` or a prefixed form of it.
     let mut functions: Vec<bool> = Vec::new();
     let mut found = Vec::new();

@@ -70,6 +70,13 @@ fn a_blocked_frame_becomes_a_link_with_either_scheme() {
 }
 
 #[test]
+fn a_blocked_image_in_a_theme_image_set_is_reported() {
+    let css = "a { background: image-set(\"https://img.example/a.png\" 1x) }";
+    let site = Project::with("", &[("static/style.css", css)]).generate();
+    assert_eq!(site.problem("`allow.images`").rule, "blocked-resource");
+}
+
+#[test]
 fn a_cached_build_follows_the_list() {
     let project = Project::with("", &[("content/guide.md", PAGE)]);
     assert_lacks(&project.build_cached("guide/index.html"), &["<iframe"]);

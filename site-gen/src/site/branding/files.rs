@@ -187,7 +187,7 @@ impl<'a> Files<'a> {
     fn with_references(&mut self, path: &Path, css: &str, source: &Source) -> String {
         self.depth += 1;
         let (mut rewritten, mut copied) = (String::with_capacity(css.len()), 0);
-        for reference in css::all_references(css) {
+        for reference in css::references(css) {
             let replacement = self.reference(path, &reference, source).unwrap_or_else(|problem| {
                 let problem = problem.at(css, reference.span.clone());
                 self.problems.push(if source.is_inherited { problem.note() } else { problem });
