@@ -8,7 +8,7 @@ use crate::model::{Bounds, Model};
 use crate::names::Names;
 use crate::narration;
 use crate::run::DemoRun;
-use crate::scene::{EventLog, Fact, Scene};
+use crate::scene::{Color, EventLog, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Tick, TimerId, World};
 use crate::view::diagram::{Lane, MessageMark};
 use crate::view::node_view::{Look, MessageView, NodeView};
@@ -171,6 +171,12 @@ pub trait Demo: Sized + Clone + 'static {
     /// Display names, such as `(NodeId(0), "payment")`, made of letters, digits, and spaces. Keep writing `S1` or `{id}`
     /// in text; the engine substitutes the name. Other nodes are displayed as `S1`, `C1`, and so on.
     const NAMES: &'static [(NodeId, &'static str)] = &[];
+    /// The actors' colors, which mark their data in the scene and their names in the narration.
+    const COLORS: &'static [(NodeId, Color)] = &[];
+    /// The name of the option that free play offers next to its tools.
+    const MAIN_OPTION: Option<&'static str> = None;
+    /// The ids of guided runs that better ones have replaced. They are not listed, but links and pages can still open them.
+    const SUPERSEDED_RUNS: &'static [&'static str] = &[];
     /// Whether messages in flight are shown as cards that the reader can reorder, hold, deliver, duplicate, and drop.
     const CARDS: bool = false;
     /// The heading of the cards that show what the nodes store, if there are any.
@@ -337,6 +343,18 @@ pub trait Figure: Sync {
     fn labels(&self) -> &'static [OptionLabel] {
         &[]
     }
+    /// The actors' colors; see [`Demo::COLORS`].
+    fn colors(&self) -> &'static [(NodeId, Color)] {
+        &[]
+    }
+    /// The option that free play offers; see [`Demo::MAIN_OPTION`].
+    fn main_option(&self) -> Option<&'static str> {
+        None
+    }
+    /// The guided runs that are not listed; see [`Demo::SUPERSEDED_RUNS`].
+    fn superseded_runs(&self) -> &'static [&'static str] {
+        &[]
+    }
     /// Whether messages under way are laid out as cards.
     fn cards(&self) -> bool;
     /// What nodes are called.
@@ -417,6 +435,18 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn labels(&self) -> &'static [OptionLabel] {
         D::LABELS
+    }
+
+    fn colors(&self) -> &'static [(NodeId, Color)] {
+        D::COLORS
+    }
+
+    fn main_option(&self) -> Option<&'static str> {
+        D::MAIN_OPTION
+    }
+
+    fn superseded_runs(&self) -> &'static [&'static str] {
+        D::SUPERSEDED_RUNS
     }
 
     fn cards(&self) -> bool {

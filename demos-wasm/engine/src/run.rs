@@ -8,7 +8,7 @@ use crate::invariant::InvariantInfo;
 use crate::lesson::{Choice, Judgement, MissionInfo, QuestionInfo, ScenarioText, Standing};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
-use crate::scene::{EventLog, Layout, Scene, Stage};
+use crate::scene::{Arrangement, EventLog, Layout, Scene, Stage};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
@@ -243,7 +243,7 @@ impl DemoRun {
     }
 
     /// Finds what a line across the picture separates. Its ends are in the picture's own units.
-    pub(crate) fn cut(&self, cursor: u64, ends: [Point; 2]) -> Cut {
+    pub(crate) fn cut(&self, _arrangement: Arrangement, cursor: u64, ends: [Point; 2]) -> Cut {
         match self.layout(self.context(cursor, None, false, &Overlay::NONE)) {
             Some(Layout { anchors, .. }) => {
                 let place = |id| anchors.iter().find(|(node, _)| *node == id).map(|(_, at)| *at);
@@ -272,6 +272,18 @@ impl DemoRun {
             Some(layout) => html.add(&layout.svg),
             None => self.cluster().picture(view, html),
         }
+    }
+
+    /// As [`DemoRun::picture_with`] for a live player, which knows the arrangement that its container shows.
+    pub fn live_picture(
+        &self,
+        _arrangement: Arrangement,
+        cursor: u64,
+        selected: Option<NodeId>,
+        overlay: &Overlay,
+        html: &mut Html,
+    ) {
+        self.picture_with(cursor, selected, true, overlay, html);
     }
 
     /// Writes what the reader works on besides the picture, which is drawn as [`DemoRun::picture`] is.

@@ -24,8 +24,10 @@
 //! # assert!(!scene.is_empty());
 //! ```
 
+mod arrangement;
 mod canvas;
 mod card;
+mod color;
 mod diagram;
 mod grid;
 mod item;
@@ -38,8 +40,10 @@ mod text;
 mod timeline;
 
 pub use crate::sim::Fact;
+pub use arrangement::Arrangement;
 pub(crate) use canvas::Stage;
 pub use card::{Card, Device};
+pub use color::Color;
 pub use diagram::Diagram;
 pub use grid::{Grid, GridRow};
 pub use item::Item;

@@ -187,7 +187,7 @@ impl Shell {
         let mut numbers = ends.split(' ').map(|number| number.parse::<i64>().unwrap_or(0));
         let mut next = || numbers.next().unwrap_or(0);
         let ends = [Point { x: next(), y: next() }, Point { x: next(), y: next() }];
-        let cut = self.run.cut(self.cursor, ends);
+        let cut = self.run.cut(crate::scene::Arrangement::Narrow, self.cursor, ends);
         if cut.is_whole {
             let mut groups = Groups::default();
             for (position, side) in cut.sides.iter().enumerate() {
