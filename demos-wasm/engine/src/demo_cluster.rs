@@ -10,7 +10,7 @@ use crate::narration;
 use crate::run::{ClusterView, RunText};
 use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::cluster::{Cluster, Progress, Report, Sent};
-use crate::sim::history::{Record, Violation};
+use crate::sim::history::{Content, Record, Violation};
 use crate::sim::{
     Action, Change, CommandId, Intervention, Lane, Links, MessageId, MessageMark, NodeId, Process, Roster,
     StepContext, TimerId, Weight, World,
@@ -33,6 +33,8 @@ pub struct DemoCluster<D: Demo> {
     violations: Vec<Violation>,
     /// What the last step adds to the event log.
     facts: Vec<Fact>,
+    /// The messages that the last narrated step sent.
+    sent: Vec<(MessageId, Content)>,
 }
 
 impl<D: Demo> DemoCluster<D> {
@@ -57,6 +59,7 @@ impl<D: Demo> DemoCluster<D> {
             requests: 0,
             violations: Vec::new(),
             facts: Vec::new(),
+            sent: Vec::new(),
         }
     }
 
@@ -170,6 +173,8 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         // Messages that this step loses on cut links follow as silent actions, which must not erase its facts.
         if speak {
             self.facts = self.demo.facts(&self.world, &self.ghost, action, &change);
+            self.sent =
+                change.sent.iter().map(|sent| (sent.id, Rc::new(sent.message.clone()) as Content)).collect();
         }
         let is_hidden = change.node.is_some() && change.node == self.demo.hidden(&self.world);
         let sentence = match (speak, is_hidden) {
@@ -280,6 +285,10 @@ impl<D: Demo> Cluster for DemoCluster<D> {
 
     fn facts(&self) -> &[Fact] {
         &self.facts
+    }
+
+    fn sent_content(&self, message: MessageId) -> Option<Content> {
+        self.sent.iter().find(|(id, _)| *id == message).map(|(_, content)| Rc::clone(content))
     }
 
     fn lane(&self, node: NodeId) -> Lane {

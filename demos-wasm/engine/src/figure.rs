@@ -8,6 +8,7 @@ use crate::model::{Bounds, Model};
 use crate::names::Names;
 use crate::narration;
 use crate::run::DemoRun;
+use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{Color, EventLog, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Tick, TimerId, World};
 use crate::view::diagram::{Lane, MessageMark};
@@ -141,6 +142,30 @@ pub struct Moment<'a, D: Demo> {
     pub ghost: &'a D::GhostState,
     /// The past, the time, and the state of the network.
     pub log: EventLog<'a>,
+}
+
+impl<'a, D: Demo> Moment<'a, D> {
+    /// An empty [drawing](crate::scene::drawing) in the arrangement that is needed.
+    pub fn drawing(&self) -> Drawing {
+        Drawing::new(&self.log, Names(D::NAMES), D::COLORS)
+    }
+
+    /// The messages in flight, oldest first, followed by the recent ones that have arrived or were lost, latest first.
+    pub fn messages(
+        &self,
+    ) -> impl Iterator<Item = Transit<'a, <D::Process as Process>::Message>> + use<'a, D> {
+        let log = self.log;
+        let in_flight = self.world.flights().iter().map(|flight| flight.id).collect();
+        log.recent_messages(in_flight).into_iter().filter_map(move |id| Transit::of(&log, id))
+    }
+
+    /// Any message that has been sent, such as the one in an [arrival](crate::sim::EventKind::Arrival) of the event log.
+    pub fn message(
+        &self,
+        id: crate::sim::MessageId,
+    ) -> Option<Transit<'a, <D::Process as Process>::Message>> {
+        Transit::of(&self.log, id)
+    }
 }
 
 /// How much of the way from `start` to `end` has passed at `cursor`, a time in microseconds; in thousandths.

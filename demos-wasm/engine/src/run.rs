@@ -17,6 +17,8 @@ use crate::view::geometry::Point;
 use crate::view::ring::{self, Cut, Overlay};
 use crate::view::{Html, RenderContext};
 
+static NO_OVERLAY: Overlay = Overlay::NONE;
+
 /// A run of any demo.
 pub type DemoRun = History<dyn ClusterView>;
 
@@ -210,13 +212,15 @@ impl DemoRun {
     }
 
     /// The demo's scene and the run that it is drawn for; `None` if the demo has no scene.
-    fn staged<'a>(&'a self, view: RenderContext<'a>) -> Option<(Scene, Stage<'a>)> {
+    fn staged<'a>(&'a self, view: RenderContext<'a>, arrangement: Arrangement) -> Option<(Scene, Stage<'a>)> {
         let (facts, interventions) = self.logged();
         let sent = self.flights().partition_point(|flight| flight.sent_by < self.position());
         let (records, flights) = (self.past(), &self.flights()[..sent]);
         let log = EventLog {
             records,
             flights,
+            contents: self.contents(),
+            arrangement,
             facts,
             interventions,
             scheduler: view.scheduler,
@@ -227,24 +231,34 @@ impl DemoRun {
         (!scene.is_empty()).then(|| (scene, Stage { log, cluster, view, hidden: cluster.hidden() }))
     }
 
-    fn layout(&self, view: RenderContext<'_>) -> Option<Layout> {
-        self.staged(view).map(|(scene, stage)| scene.layout(&stage))
+    fn layout(&self, cursor: u64, arrangement: Arrangement) -> Option<Layout> {
+        let view = self.context(cursor, None, false, &NO_OVERLAY);
+        self.staged(view, arrangement).map(|(scene, stage)| scene.layout(&stage, false))
     }
 
-    /// The labels of the scene that are clipped or overlap at time `cursor`, in microseconds. A demo's tests should find none.
+    /// The parts of the scene that are clipped or overlap at time `cursor`, in microseconds. A demo's tests should find none.
     pub fn scene_problems(&self, cursor: u64) -> Vec<String> {
-        let layout = self.layout(self.context(cursor, None, false, &Overlay::NONE));
-        layout.map(|layout| layout.problems()).unwrap_or_default()
+        let view = self.context(cursor, None, false, &NO_OVERLAY);
+        let mut problems = Vec::new();
+        for arrangement in [Arrangement::Wide, Arrangement::Narrow] {
+            let Some((scene, stage)) = self.staged(view, arrangement) else { break };
+            let found = scene.layout(&stage, false).problems();
+            if !scene.is_drawing() {
+                return found;
+            }
+            problems.extend(found.into_iter().map(|problem| format!("{problem} ({})", arrangement.class())));
+        }
+        problems
     }
 
     /// The messages in flight that the scene draws at time `cursor`, in microseconds; `None` if the demo has no scene.
     pub(crate) fn drawn_messages(&self, cursor: u64) -> Option<Vec<MessageId>> {
-        self.layout(self.context(cursor, None, false, &Overlay::NONE)).map(|layout| layout.messages)
+        self.layout(cursor, Arrangement::Wide).map(|layout| layout.messages)
     }
 
     /// Finds what a line across the picture separates. Its ends are in the picture's own units.
-    pub(crate) fn cut(&self, _arrangement: Arrangement, cursor: u64, ends: [Point; 2]) -> Cut {
-        match self.layout(self.context(cursor, None, false, &Overlay::NONE)) {
+    pub(crate) fn cut(&self, arrangement: Arrangement, cursor: u64, ends: [Point; 2]) -> Cut {
+        match self.layout(cursor, arrangement) {
             Some(Layout { anchors, .. }) => {
                 let place = |id| anchors.iter().find(|(node, _)| *node == id).map(|(_, at)| *at);
                 ring::cut_between(self.roster(), ends, &place)
@@ -254,6 +268,8 @@ impl DemoRun {
     }
 
     /// Draws the picture at time `cursor`, in microseconds; `live` if it can be acted on.
+    ///
+    /// A live [drawing](crate::scene::drawing) is wide. Otherwise both arrangements are written, and the style sheet shows one.
     pub fn picture(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
         self.picture_with(cursor, selected, live, &Overlay::NONE, html);
     }
@@ -268,22 +284,42 @@ impl DemoRun {
         html: &mut Html,
     ) {
         let view = self.context(cursor, selected, live, overlay);
-        match self.layout(view) {
-            Some(layout) => html.add(&layout.svg),
-            None => self.cluster().picture(view, html),
+        if self.draw(view, Arrangement::Wide, !live, html) && !live {
+            self.draw(view, Arrangement::Narrow, true, html);
         }
+    }
+
+    /// Draws one arrangement, and returns whether the picture has another.
+    fn draw(
+        &self,
+        view: RenderContext<'_>,
+        arrangement: Arrangement,
+        is_paired: bool,
+        html: &mut Html,
+    ) -> bool {
+        let Some((scene, stage)) = self.staged(view, arrangement) else {
+            self.cluster().picture(view, html);
+            return false;
+        };
+        html.add(&scene.layout(&stage, is_paired).svg);
+        scene.is_drawing()
+    }
+
+    /// Draws a static picture in one arrangement, as for a file or a thumbnail.
+    pub fn static_picture(&self, arrangement: Arrangement, cursor: u64, html: &mut Html) {
+        self.draw(self.context(cursor, None, false, &Overlay::NONE), arrangement, false, html);
     }
 
     /// As [`DemoRun::picture_with`] for a live player, which knows the arrangement that its container shows.
     pub fn live_picture(
         &self,
-        _arrangement: Arrangement,
+        arrangement: Arrangement,
         cursor: u64,
         selected: Option<NodeId>,
         overlay: &Overlay,
         html: &mut Html,
     ) {
-        self.picture_with(cursor, selected, true, overlay, html);
+        self.draw(self.context(cursor, selected, true, overlay), arrangement, false, html);
     }
 
     /// Writes what the reader works on besides the picture, which is drawn as [`DemoRun::picture`] is.
@@ -293,7 +329,8 @@ impl DemoRun {
 
     /// The picture in words.
     pub fn describe(&self) -> String {
-        match self.staged(self.context(self.now().0 * 1_000, None, false, &Overlay::NONE)) {
+        match self.staged(self.context(self.now().0 * 1_000, None, false, &Overlay::NONE), Arrangement::Wide)
+        {
             Some((scene, stage)) => scene.describe(&stage),
             None => self.cluster().describe(),
         }

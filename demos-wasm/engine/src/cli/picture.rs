@@ -2,6 +2,7 @@
 
 use crate::figure::{Figure, Settings};
 use crate::put;
+use crate::scene::Arrangement;
 use crate::view::Html;
 
 use super::commands::Answer;
@@ -27,7 +28,7 @@ pub fn picture(figure: &dyn Figure, settings: &Settings, at: Option<usize>) -> R
     let now = run.now().0 * 1_000;
     let next = run.next_at().map_or(now, |tick| tick.0 * 1_000).max(now);
     let mut html = Html::new();
-    run.picture(now + (next - now) * 6 / 10, None, false, &mut html);
+    run.static_picture(Arrangement::Wide, now + (next - now) * 6 / 10, &mut html);
     put!(html, "<style>{}</style>", STYLE);
     // A file of its own says what it is, and its styles stand within it.
     let drawn = html.into_string().replace("</svg><style>", "<style>").replacen(

@@ -34,24 +34,26 @@ fn labels_fit(run: &DemoRun) -> Outcome {
     let problems = run.scene_problems(run.now().0 * 1_000);
     ensure!(
         problems.is_empty(),
-        "at step {}: {}\nhelp: shorten the text, or put fewer cards in a tier. About 58 characters fit across a scene, and 16 in \
-         each of three cards.",
+        "at step {}: {}\nhelp: shorten the text or move it. In a scene of panels, about 58 characters fit across, and 16 in each of \
+         three cards.",
         run.position(),
         problems.join("; ")
     );
     Ok(())
 }
 
-/// Each node appears once in the picture as something that readers can select.
+/// Each node appears once in the picture as something that readers can select. A drawing may omit nodes until they take part.
 pub fn every_node_can_be_selected(demos: &[DemoEntry]) -> Outcome {
     each_run(demos, |run, _| {
         let picture = picture(&run);
         for node in run.roster().ids() {
             let count = picture.matches(&format!("data-do=\"select:{}\"", node.code())).count();
+            let is_omitted =
+                count == 0 && picture.contains("demo-drawing") && picture.contains("data-do=\"select:");
             ensure!(
-                count == 1,
+                count == 1 || is_omitted,
                 "{node} appears {count} times in the picture\nhelp: readers inject faults by selecting a node, so give each node one \
-                 `Card::node` in `Demo::scene`."
+                 `Actor` or `Card::node` in `Demo::scene`."
             );
         }
         Ok(())

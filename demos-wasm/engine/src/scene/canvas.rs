@@ -1,5 +1,6 @@
 //! Drawing primitives. The canvas writes SVG and remembers where labels are, so that later labels can avoid them.
 
+pub(super) use super::rect::Rect;
 use super::text::LINE;
 use super::{Align, EventLog, Layout, Text, Tone, WIDTH, duration, join, units};
 use crate::put;
@@ -48,6 +49,31 @@ impl Stage<'_> {
         }
     }
 
+    /// Starts the group of a node that readers can select. `class` is appended to `node`. The caller closes the group with `</g>`.
+    pub(super) fn open_node(&self, html: &mut Html, node: NodeId, class: &str, words: &str) {
+        let view = &self.view;
+        let is_selected = view.selected == Some(node);
+        let states = [
+            (is_selected, " selected"),
+            (view.acted == Some(node) && self.hidden != Some(node), " acted"),
+            (view.overlay.evidence.contains(&node), " evidence"),
+            (node.is_client(), " client"),
+        ];
+        let states: String = states.iter().filter(|(is_set, _)| *is_set).map(|(_, class)| *class).collect();
+        let class = join([format!("node{class}{states}"), self.outage(node).to_owned()], " ");
+        put!(html, "<g class=\"{}\" data-key=\"{}\"", class, node);
+        if view.live {
+            put!(
+                html,
+                " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}\" data-do=\"select:{}\"",
+                is_selected,
+                words,
+                node.code()
+            );
+        }
+        put!(html, ">");
+    }
+
     /// The faults of a node in a few words.
     pub(super) fn status(&self, node: NodeId) -> String {
         let outage = self.outage(node);
@@ -58,49 +84,6 @@ impl Stage<'_> {
         let clock = if clock.is_empty() { clock } else { format!("clock {clock}") };
         let unsynced = if self.cluster.has_unsynced_writes(node) { "unsynced" } else { "" };
         join([clock, unsynced.to_owned()], ", ")
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Rect {
-    pub(super) x: i64,
-    pub(super) y: i64,
-    pub(super) width: i64,
-    pub(super) height: i64,
-}
-
-impl Rect {
-    pub(super) fn new(x: i64, y: i64, width: i64, height: i64) -> Self {
-        Self { x, y, width, height }
-    }
-
-    pub(super) fn around(center: Point, width: i64, height: i64) -> Self {
-        Self::new(center.x - width / 2, center.y - height / 2, width, height)
-    }
-
-    pub(super) fn right(self) -> i64 {
-        self.x + self.width
-    }
-
-    pub(super) fn bottom(self) -> i64 {
-        self.y + self.height
-    }
-
-    pub(super) fn center(self) -> Point {
-        Point { x: self.x + self.width / 2, y: self.y + self.height / 2 }
-    }
-
-    pub(super) fn grown(self, by: i64) -> Self {
-        Self::new(self.x - by, self.y - by, self.width + 2 * by, self.height + 2 * by)
-    }
-
-    pub(super) fn overlaps(self, other: Self) -> bool {
-        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
-    }
-
-    /// The same, moved sideways until it is inside the scene.
-    pub(super) fn inside_scene(self) -> Self {
-        Self { x: self.x.min(WIDTH - 2 - self.width).max(2), ..self }
     }
 }
 
@@ -292,13 +275,8 @@ impl<'a> Canvas<'a> {
 
     /// Fills a rectangle with diagonal stripes, as for a wall or a pause.
     pub(super) fn hatch(&mut self, layer: Layer, tone: Tone, rect: Rect) {
-        let mut data = String::new();
-        for sum in (1..rect.width + rect.height).step_by(6) {
-            let (start, end) = ((sum - rect.height).max(0), sum.min(rect.width));
-            data += &format!("M{} {}l{} {}", rect.x + start, rect.y + sum - start, end - start, start - end);
-        }
         self.rect(layer, &format!("tint{}", tone.class()), rect, 0);
-        self.path(layer, &format!("hatch{}", tone.class()), &data);
+        self.path(layer, &format!("hatch{}", tone.class()), &rect.hatching(6));
     }
 
     /// Keeps floating labels away from an area.
@@ -359,27 +337,7 @@ impl<'a> Canvas<'a> {
 
     /// Starts the group of a node that readers can select. The caller closes it with `</g>`.
     pub(super) fn open_node(&mut self, node: NodeId, tone: Tone, (rect, radius): (Rect, i64), words: &str) {
-        let view = &self.stage.view;
-        let is_selected = view.selected == Some(node);
-        let states = [
-            (is_selected, " selected"),
-            (view.acted == Some(node) && self.stage.hidden != Some(node), " acted"),
-            (view.overlay.evidence.contains(&node), " evidence"),
-            (node.is_client(), " client"),
-        ];
-        let states: String = states.iter().filter(|(is_set, _)| *is_set).map(|(_, class)| *class).collect();
-        let class = join([format!("node{}{states}", tone.class()), self.stage.outage(node).to_owned()], " ");
-        put!(self.main, "<g class=\"{}\" data-key=\"{}\"", class, node);
-        if view.live {
-            put!(
-                self.main,
-                " role=\"button\" tabindex=\"0\" aria-pressed=\"{}\" aria-label=\"{}\" data-do=\"select:{}\"",
-                is_selected,
-                words,
-                node.code()
-            );
-        }
-        put!(self.main, ">");
+        self.stage.open_node(&mut self.main, node, tone.class(), words);
         self.rect(Layer::Main, "halo", rect.grown(3), radius + 3);
         self.anchors.push((node, rect.center()));
     }
@@ -423,6 +381,7 @@ impl<'a> Canvas<'a> {
         put!(svg, "</g><g aria-hidden=\"true\">");
         svg.add(&self.front);
         put!(svg, "</g><line class=\"slash\"/></svg>");
-        Layout { svg, height, anchors: self.anchors, messages: self.messages, canvas_labels: self.labels }
+        let Self { anchors, messages, labels, .. } = self;
+        Layout { svg, bounds: Rect::new(0, 0, WIDTH, height), anchors, messages, labels, faults: Vec::new() }
     }
 }

@@ -1,6 +1,9 @@
 //! The past of a run, as a scene sees it.
 
-use crate::sim::history::{MessageRecord, Record};
+use std::any::Any;
+
+use super::Arrangement;
+use crate::sim::history::{Content, MessageRecord, Record};
 use crate::sim::{Fact, Intervention, MessageId, NodeId, Scheduler, Tick, TimedIntervention, TimerId};
 
 /// Everything that happened up to the instant that is shown. It never reveals the future, even after a rewind.
@@ -8,11 +11,13 @@ use crate::sim::{Fact, Intervention, MessageId, NodeId, Scheduler, Tick, TimedIn
 pub struct EventLog<'a> {
     pub(crate) records: &'a [Record],
     pub(crate) flights: &'a [MessageRecord],
+    pub(crate) contents: &'a [Option<Content>],
     pub(crate) facts: &'a [Fact],
     pub(crate) interventions: &'a [TimedIntervention],
     pub(crate) scheduler: &'a Scheduler,
     /// The time shown, in microseconds.
     pub(crate) cursor: u64,
+    pub(crate) arrangement: Arrangement,
 }
 
 /// Why a node took no steps.
@@ -39,10 +44,13 @@ pub struct Outage {
 
 /// What became of a message so far.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
+#[non_exhaustive]
+pub enum Fate {
     /// It has covered this many thousandths of its way.
     InFlight(i64),
+    /// It has arrived.
     Delivered,
+    /// It was dropped, or reached a partition or a crashed node.
     Lost,
 }
 
@@ -110,6 +118,24 @@ impl<'a> EventLog<'a> {
             outages.extend(begins.map(|kind| Outage { kind, from: event.at, to: None }));
         }
         outages
+    }
+
+    /// Whether a node has sent or been sent a message, or has been the target of a request or a fault. A drawing can omit a node
+    /// until then.
+    pub fn is_involved(&self, node: NodeId) -> bool {
+        self.interventions.iter().any(|event| event.what.nodes().0 == Some(node))
+            || self.flights.iter().any(|flight| flight.from == node || flight.to == node)
+    }
+
+    /// The step of the latest heal, restored link, or restart.
+    pub(super) fn latest_repair(&self) -> Option<usize> {
+        let is_repair =
+            |what| matches!(what, Intervention::Heal | Intervention::Mend(..) | Intervention::Restart(_));
+        self.interventions.iter().rfind(|event| is_repair(event.what)).map(|event| event.step)
+    }
+
+    pub(super) fn content(&self, id: MessageId) -> Option<&'a dyn Any> {
+        self.contents.get(id.index())?.as_deref()
     }
 
     /// The messages sent so far, newest first.

@@ -1,6 +1,7 @@
 //! The scene kit. A demo describes what to show as data, and the engine lays it out, animates it and describes it to screen readers.
 //!
-//! A [`Scene`] is a vertical stack of panels:
+//! A [`Scene`] is either a [`drawing`], which has a wide and a narrow arrangement and shows things, or a vertical stack of panels,
+//! which need no coordinates:
 //!
 //! | Panel | Shows | The engine adds |
 //! |---|---|---|
@@ -11,7 +12,7 @@
 //! | [`Diagram`] | boxes and arrows at given coordinates, such as a tree | |
 //! | [`Text`] | a legend or a summary line | line wrapping |
 //!
-//! Every scene is [`WIDTH`] units wide, and a unit is one pixel on a phone, where labels are 12 px high. Larger screens scale the scene up.
+//! A stack of panels is [`WIDTH`] units wide, and a unit is one pixel on a phone, where labels are 12 px high. Larger screens scale the scene up.
 //! About 58 characters fit across the scene, and about 16 in each of three cards. Text wraps instead of being cut off.
 //!
 //! ```
@@ -29,10 +30,13 @@ mod canvas;
 mod card;
 mod color;
 mod diagram;
+pub mod drawing;
 mod grid;
 mod item;
 mod log;
 mod network;
+mod rect;
+mod route;
 mod sequence;
 #[cfg(test)]
 mod tests;
@@ -58,8 +62,10 @@ use crate::sim::{MessageId, NodeId};
 use crate::view::Html;
 use crate::view::geometry::Point;
 use canvas::Canvas;
+use drawing::Drawing;
+use rect::Rect;
 
-/// The width of every scene, in scene units.
+/// The width of a scene of panels, in scene units.
 pub const WIDTH: i64 = 384;
 /// The empty margin on each side.
 const MARGIN: i64 = 8;
@@ -104,17 +110,27 @@ panels!(Network, Grid, Sequence, Timeline, Diagram, Text);
 pub struct Scene {
     panels: Vec<Panel>,
     min_height: i64,
+    /// If there is one, it is shown in place of the panels.
+    drawing: Option<Drawing>,
+}
+
+impl From<Drawing> for Scene {
+    fn from(drawing: Drawing) -> Self {
+        Self { drawing: Some(drawing), ..Self::default() }
+    }
 }
 
 /// A scene after layout.
 pub(crate) struct Layout {
     pub(crate) svg: Html,
-    pub(crate) height: i64,
+    bounds: Rect,
     /// The center of each node that is drawn.
     pub(crate) anchors: Vec<(NodeId, Point)>,
     /// The messages in flight that are drawn.
     pub(crate) messages: Vec<MessageId>,
-    canvas_labels: Vec<(canvas::Rect, String)>,
+    labels: Vec<(Rect, String)>,
+    /// Mistakes in the layout, other than those of labels.
+    faults: Vec<String>,
 }
 
 impl Scene {
@@ -142,12 +158,26 @@ impl Scene {
         Self { min_height, ..self }
     }
 
-    /// Whether the scene has no panels.
+    /// Whether the scene has no panels and no drawing.
     pub fn is_empty(&self) -> bool {
-        self.panels.is_empty()
+        self.panels.is_empty() && self.drawing.is_none()
     }
 
-    pub(crate) fn layout(&self, stage: &Stage<'_>) -> Layout {
+    /// Whether the scene depends on the [`Arrangement`].
+    pub(crate) fn is_drawing(&self) -> bool {
+        self.drawing.is_some()
+    }
+
+    /// Lays the scene out. With `is_paired`, a drawing is marked as one of two, of which the style sheet shows the one that fits.
+    pub(crate) fn layout(&self, stage: &Stage<'_>, is_paired: bool) -> Layout {
+        if let Some(drawing) = &self.drawing {
+            let mut layout =
+                drawing.layout(stage, if is_paired { " paired" } else { "" }, &self.describe(stage));
+            layout.faults.extend(
+                (!self.panels.is_empty()).then(|| "a drawing can’t be combined with panels".to_owned()),
+            );
+            return layout;
+        }
         let networks = self.panels.iter().filter_map(|panel| match panel {
             Panel::Network(network) => Some(network),
             _ => None,
@@ -177,6 +207,9 @@ impl Scene {
     /// The scene in words, for screen readers.
     pub(crate) fn describe(&self, stage: &Stage<'_>) -> String {
         let mut sentences = Vec::new();
+        if let Some(drawing) = &self.drawing {
+            drawing.spoken(stage, &mut sentences);
+        }
         for panel in &self.panels {
             match panel {
                 Panel::Network(network) => network.describe(stage, &mut sentences),
@@ -197,12 +230,12 @@ impl Scene {
 impl Layout {
     /// Labels that leave the scene or overlap each other.
     pub(crate) fn problems(&self) -> Vec<String> {
-        let mut problems = Vec::new();
-        for (index, (rect, text)) in self.canvas_labels.iter().enumerate() {
-            if rect.x < 0 || rect.y < 0 || rect.right() > WIDTH || rect.bottom() > self.height {
+        let mut problems = self.faults.clone();
+        for (index, (rect, text)) in self.labels.iter().enumerate() {
+            if !self.bounds.encloses(*rect) {
                 problems.push(format!("“{text}” is clipped"));
             }
-            for (_, other) in self.canvas_labels[..index].iter().filter(|(other, _)| other.overlaps(*rect)) {
+            for (_, other) in self.labels[..index].iter().filter(|(other, _)| other.overlaps(*rect)) {
                 problems.push(format!("“{text}” overlaps “{other}”"));
             }
         }

@@ -18,6 +18,21 @@ const BOLD: [u8; 95] = [
 /// The height of a line of normal text.
 pub(super) const LINE: i64 = 16;
 
+/// The width of one line at a font size, in scene units.
+pub(super) fn text_width(words: &str, is_bold: bool, size: i64) -> i64 {
+    let table = if is_bold { &BOLD } else { &REGULAR };
+    let advance = |character: char| match character {
+        ' '..='~' => i64::from(table[character as usize - 32]),
+        '·' | '‘' | '’' | '\u{a0}' => 32,
+        '–' | '“' | '”' | '×' | '−' | '•' => 59,
+        '€' | '\u{a1}'..='\u{52f}' => 72,
+        // Arrows and symbols come from a fallback font.
+        '\u{2000}'..='\u{2bff}' => 92,
+        _ => 125,
+    };
+    (words.chars().map(advance).sum::<i64>() * size + 99) / 100
+}
+
 /// The meaning of a color. Color never carries information alone, so pair it with a word or a shape.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
@@ -168,18 +183,7 @@ impl Text {
     }
 
     fn width_of(&self, words: &str) -> i64 {
-        let table = if self.is_bold { &BOLD } else { &REGULAR };
-        let advance = |character: char| match character {
-            ' '..='~' => i64::from(table[character as usize - 32]),
-            '·' | '‘' | '’' | '\u{a0}' => 32,
-            '–' | '“' | '”' | '×' | '−' | '•' => 59,
-            '€' | '\u{a1}'..='\u{52f}' => 72,
-            // Arrows and symbols come from a fallback font.
-            '\u{2000}'..='\u{2bff}' => 92,
-            _ => 125,
-        };
-        let size = if self.is_large { 18 } else { 12 };
-        (words.chars().map(advance).sum::<i64>() * size + 99) / 100
+        text_width(words, self.is_bold, if self.is_large { 18 } else { 12 })
     }
 
     /// Breaks the text at spaces into lines of at most `width`. A longer word is broken between characters.

@@ -230,6 +230,11 @@ impl Shell {
         self.run.position()
     }
 
+    /// The run that is being played.
+    pub fn run(&self) -> &DemoRun {
+        &self.run
+    }
+
     /// Virtual time shown, in microseconds.
     pub fn cursor(&self) -> u64 {
         self.cursor

@@ -119,4 +119,9 @@ pub trait Cluster {
     fn facts(&self) -> &[Fact] {
         &[]
     }
+    /// The content of a message that the last step sent, if that step was narrated.
+    #[doc(hidden)]
+    fn sent_content(&self, _message: MessageId) -> Option<std::rc::Rc<dyn std::any::Any>> {
+        None
+    }
 }

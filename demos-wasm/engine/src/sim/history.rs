@@ -10,6 +10,9 @@ use super::process::{NodeId, Roster, Weight};
 use super::scheduler::{Scheduler, Step, Tick};
 use super::world::{Action, MessageId};
 
+/// A message of any protocol.
+pub(crate) type Content = std::rc::Rc<dyn std::any::Any>;
+
 /// Steps between two checkpoints of a run that isn't long: a seek replays fewer than this many.
 const CHECKPOINT_EVERY: usize = 64;
 
@@ -186,6 +189,8 @@ pub struct History<C: ?Sized> {
     /// The [`Cluster::digest`] after each recorded step.
     digests: Vec<u64>,
     flights: Vec<MessageRecord>,
+    /// The content of each message in `flights`, so that scenes can draw it after it has arrived.
+    contents: Vec<Option<Content>>,
     checkpoints: Vec<RunState<C>>,
     facts: Vec<Fact>,
     /// The interventions of the reader and of the scenario.
@@ -224,6 +229,7 @@ where
             records: Vec::new(),
             digests: Vec::new(),
             flights: Vec::new(),
+            contents: Vec::new(),
             facts: Vec::new(),
             interventions: Vec::new(),
             deeds: Vec::new(),
@@ -375,6 +381,10 @@ where
         (&self.facts[..facts], &self.interventions[..interventions])
     }
 
+    pub(crate) fn contents(&self) -> &[Option<Content>] {
+        &self.contents
+    }
+
     fn record(&mut self, step: Step, note: Option<usize>, broken_before: usize) {
         let index = self.position;
         let now = self.moment.scheduler.now();
@@ -391,6 +401,7 @@ where
         };
         for sent in step.report.sent {
             let arrival = step.arrivals.iter().find(|(id, _)| *id == sent.id);
+            self.contents.push(self.moment.cluster.sent_content(sent.id));
             self.flights.push(MessageRecord {
                 from: sent.from,
                 to: sent.to,
@@ -476,6 +487,7 @@ where
         self.deeds.retain(|deed| deed.step < position);
         self.checkpoints.truncate(position / self.checkpoint_every + 1);
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);
+        self.contents.truncate(self.flights.len());
         for flight in &mut self.flights {
             if flight.ended_by.is_some_and(|step| step >= position) {
                 flight.ended_by = None;

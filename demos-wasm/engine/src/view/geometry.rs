@@ -14,7 +14,7 @@ impl fmt::Display for Tenths {
     }
 }
 
-/// A point, in tenths of the picture's unit; y grows downwards.
+/// A point; y grows downward. Scenes measure it in units, and the ring in tenths of a unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Point {
     /// To the right.
@@ -23,7 +23,19 @@ pub struct Point {
     pub y: i64,
 }
 
+impl From<(i64, i64)> for Point {
+    fn from((x, y): (i64, i64)) -> Self {
+        Self { x, y }
+    }
+}
+
 impl Point {
+    /// The point moved right by `dx` and down by `dy`.
+    #[must_use]
+    pub fn offset(self, dx: i64, dy: i64) -> Point {
+        Point { x: self.x + dx, y: self.y + dy }
+    }
+
     /// The point `thousandths` of the way to `other`.
     #[must_use]
     pub fn towards(self, other: Point, thousandths: i64) -> Point {

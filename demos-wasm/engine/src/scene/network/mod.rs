@@ -1,7 +1,6 @@
 //! Nodes as cards, with the links and messages between them.
 
 mod ring;
-mod route;
 mod tiers;
 mod traffic;
 mod walls;

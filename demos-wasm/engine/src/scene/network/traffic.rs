@@ -1,13 +1,13 @@
 //! Draws links, partitions and messages between cards that are already placed.
 
-use super::route::Route;
 use super::{Network, Placed, RECENT_MESSAGES, ring, tiers};
 use crate::put;
 use crate::scene::canvas::{Canvas, Layer, Rect};
 use crate::scene::log::Fate;
+use crate::scene::route::Route;
 use crate::scene::{Text, Tone, join, units};
 use crate::sim::history::MessageRecord;
-use crate::sim::{Intervention, MessageId, NodeId, Trouble};
+use crate::sim::{MessageId, NodeId, Trouble};
 use crate::view::geometry::Point;
 
 /// With more arcs than this, the idle ones fade.
@@ -162,10 +162,7 @@ impl Traffic<'_> {
             self.draw_moving(canvas, id, flight, progress);
             busy.extend((!flight.mark.label.is_empty()).then_some((from, to)));
         }
-        let is_repair =
-            |what| matches!(what, Intervention::Heal | Intervention::Mend(..) | Intervention::Restart(_));
-        let repaired =
-            stage.log.interventions.iter().rfind(|event| is_repair(event.what)).map(|event| event.step);
+        let repaired = stage.log.latest_repair();
         let (mut ended, mut labeled, mut has_loss) = (Vec::new(), 0, false);
         let mut last_loss = None;
         for (_, flight, fate) in stage.log.messages().take(RECENT_MESSAGES) {

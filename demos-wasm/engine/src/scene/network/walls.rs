@@ -1,9 +1,9 @@
 //! Draws a wall between groups of nodes that cannot reach each other.
 
 use super::Placed;
-use super::route::Route;
 use super::traffic::Traffic;
 use crate::scene::canvas::{Canvas, Layer, Rect};
+use crate::scene::route::Route;
 use crate::scene::{Text, Tone, WIDTH, units};
 use crate::sim::NodeId;
 use crate::view::geometry::Point;

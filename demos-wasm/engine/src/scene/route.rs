@@ -15,6 +15,15 @@ impl Route {
         Self { from, control: from.towards(to, 500), to }
     }
 
+    /// A curve whose middle is `bend` units to the right of the straight line.
+    pub(super) fn bent(from: Point, to: Point, bend: i64) -> Self {
+        Self { from, control: from.towards(to, 500).beside(to, from, 2 * bend), to }
+    }
+
+    pub(super) fn reversed(self) -> Self {
+        Self { from: self.to, to: self.from, ..self }
+    }
+
     pub(super) fn at(self, progress: i64) -> Point {
         self.until(progress).to
     }

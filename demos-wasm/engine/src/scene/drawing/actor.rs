@@ -1,0 +1,272 @@
+//! Actors: the nodes of a drawing.
+
+use super::painter::{Painter, TextStyle};
+use super::silhouette::Paint;
+use super::token::thousandths;
+use super::token_layout::Inherited;
+use super::{Align, Color, Icon, Point, Rect, Silhouette, Token};
+use crate::put;
+use crate::scene::join;
+use crate::sim::NodeId;
+
+/// Where an actor's caption goes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Side {
+    /// Above the silhouette.
+    Above,
+    /// Below it.
+    Below,
+    /// To its left.
+    Left,
+    /// To its right.
+    Right,
+}
+
+/// A node in a drawing. Readers select it to inject faults.
+///
+/// Its caption holds its name, if that is not inside the silhouette, and its status. Leave room for one line even without a status,
+/// because the engine writes “crashed” or “paused” there.
+#[derive(Debug, Clone)]
+pub struct Actor {
+    pub(super) node: NodeId,
+    pub(super) silhouette: Silhouette,
+    pub(super) center: Point,
+    pub(super) size: Option<(i64, i64)>,
+    pub(super) color: Option<Color>,
+    pub(super) has_name_inside: bool,
+    pub(super) status: Vec<Token>,
+    name: Option<String>,
+    side: Side,
+    icon: Option<Icon>,
+    /// The remaining share of its timer, in thousandths.
+    timer: Option<i64>,
+    is_filled: bool,
+    is_dashed: bool,
+    is_faded: bool,
+}
+
+impl Actor {
+    /// An actor with the silhouette's usual size.
+    pub fn new(node: NodeId, silhouette: Silhouette, center: impl Into<Point>) -> Self {
+        Self {
+            node,
+            silhouette,
+            center: center.into(),
+            size: None,
+            color: None,
+            has_name_inside: silhouette.has_room_for_name(),
+            status: Vec::new(),
+            name: None,
+            side: Side::Below,
+            icon: None,
+            timer: None,
+            is_filled: false,
+            is_dashed: false,
+            is_faded: false,
+        }
+    }
+
+    /// Sets the width and height of the silhouette.
+    #[must_use]
+    pub fn size(self, size: (i64, i64)) -> Self {
+        Self { size: Some(size), ..self }
+    }
+
+    /// Overrides the node's color, for example to show its role.
+    #[must_use]
+    pub fn color(self, color: Color) -> Self {
+        Self { color: Some(color), ..self }
+    }
+
+    /// Shows a shorter name than the node's display name. Screen readers still hear the full one.
+    #[must_use]
+    pub fn short_name(self, name: impl Into<String>) -> Self {
+        Self { name: Some(name.into()), ..self }
+    }
+
+    /// Moves the name into the caption, which leaves more room inside.
+    #[must_use]
+    pub fn name_outside(self) -> Self {
+        Self { has_name_inside: false, ..self }
+    }
+
+    /// Sets the side of the caption. The default is below.
+    #[must_use]
+    pub fn caption(self, side: Side) -> Self {
+        Self { side, ..self }
+    }
+
+    /// Appends a line to the caption, such as “leader”. It has the actor's color unless it has its own.
+    #[must_use]
+    pub fn status(mut self, line: impl Into<Token>) -> Self {
+        self.status.push(line.into());
+        self
+    }
+
+    /// Adds a picture for the actor's role, such as a crown.
+    #[must_use]
+    pub fn icon(self, icon: Icon) -> Self {
+        Self { icon: Some(icon), ..self }
+    }
+
+    /// Draws a countdown around a disc, from [`EventLog::countdown`](crate::scene::EventLog::countdown).
+    #[must_use]
+    pub fn timer(self, countdown: Option<(u64, u64)>) -> Self {
+        Self { timer: countdown.map(|(remaining, total)| thousandths(remaining, total)), ..self }
+    }
+
+    /// Fills the disc or the name's background if `condition` holds, for the actor that is in charge.
+    #[must_use]
+    pub fn filled(self, condition: bool) -> Self {
+        Self { is_filled: condition, ..self }
+    }
+
+    /// Dashes the border if `condition` holds, for an actor that is not a member.
+    #[must_use]
+    pub fn dashed(self, condition: bool) -> Self {
+        Self { is_dashed: condition, ..self }
+    }
+
+    /// Dims the silhouette if `condition` holds, for an actor that doesn't matter now.
+    #[must_use]
+    pub fn faded(self, condition: bool) -> Self {
+        Self { is_faded: condition, ..self }
+    }
+
+    pub(super) fn body(&self) -> Rect {
+        let (width, height) = self.size.unwrap_or_default();
+        Rect::around(self.center, width, height)
+    }
+
+    /// The point just outside the silhouette in the direction of `target`.
+    pub(super) fn port(&self, target: Point) -> Point {
+        let body = self.body().grown(if self.silhouette == Silhouette::Disc { 9 } else { 5 });
+        if self.silhouette.is_round() {
+            return self.center.step(target, body.height / 2);
+        }
+        let reach = |half: i64, distance: i64| (half * 1_000).checked_div(distance.abs()).unwrap_or(i64::MAX);
+        let across = reach(body.width / 2, target.x - self.center.x);
+        self.center.towards(target, across.min(reach(body.height / 2, target.y - self.center.y)).min(1_000))
+    }
+
+    /// The actor's name and status in words.
+    pub(super) fn spoken(&self, stage: &crate::scene::Stage<'_>) -> String {
+        let is_known = stage.hidden != Some(self.node) && stage.outage(self.node) != "crashed";
+        let status = self.status.iter().filter(|_| is_known).map(|line| stage.name(&line.spoken()));
+        join([stage.title(self.node)].into_iter().chain(status).chain([stage.status(self.node)]), ", ")
+    }
+}
+
+impl Painter<'_> {
+    pub(super) fn actor(&mut self, actor: &Actor) {
+        let (stage, body) = (self.stage, actor.body());
+        let (outage, is_hidden) = (stage.outage(actor.node), stage.hidden == Some(actor.node));
+        let is_down = outage == "crashed";
+        let paint = Paint {
+            color: if is_down || is_hidden { Color::Gray } else { actor.color.unwrap_or_default() },
+            is_filled: actor.is_filled && !is_down && !is_hidden,
+            is_dashed: (actor.is_dashed && !is_hidden) || is_down,
+            has_name: actor.has_name_inside,
+        };
+        let has_ring = actor.silhouette == Silhouette::Disc;
+        let extent = body.grown(if has_ring { 8 } else { 0 });
+        stage.open_node(&mut self.html, actor.node, "", &actor.spoken(stage));
+        let halo = extent.grown(if has_ring { 3 } else { 6 });
+        self.rect("halo", Color::Ink, halo, if has_ring { halo.height / 2 } else { 14 });
+        put!(self.html, "<g class=\"{}\">", if actor.is_faded || is_down { "faded" } else { "" });
+        self.silhouette(actor.silhouette, body, paint);
+        put!(self.html, "</g>");
+        if let Some(share) = actor.timer.filter(|_| !is_down && !is_hidden) {
+            self.gauge(paint.color, actor.center, body.width / 2 + 6, share);
+        }
+        let name = actor.name.clone().unwrap_or_else(|| stage.title(actor.node));
+        self.markings(actor, &name, paint, actor.icon.filter(|_| !is_down && !is_hidden));
+        self.fault(actor, outage, is_hidden);
+        self.obstacles.push(if actor.silhouette.is_round() { body.grown(-2) } else { body });
+        self.caption(actor, name, paint.color, extent);
+        put!(self.html, "</g>");
+    }
+
+    /// Paints the name, if it is inside, and the icon.
+    fn markings(&mut self, actor: &Actor, name: &str, paint: Paint, icon: Option<Icon>) {
+        let body = actor.body();
+        let mut at = actor.silhouette.name_position(body, self.metrics);
+        let is_disc = actor.silhouette == Silhouette::Disc;
+        let class = if paint.is_filled { "on" } else { "" };
+        match icon {
+            Some(icon) if is_disc => {
+                let class = if paint.is_filled { "on" } else { "solid" };
+                self.icon(icon, class, paint.color, at.offset(0, -body.height / 5), body.height * 2 / 5);
+                at.y += body.height / 6;
+            }
+            Some(icon) => {
+                let corner = Point { x: body.x + 2, y: body.y + 2 };
+                self.badge(icon, paint.color, corner, self.metrics.pick(28, 22));
+            }
+            None => {}
+        }
+        if actor.has_name_inside {
+            let font = self.metrics.font(if is_disc { 120 } else { 100 });
+            self.text(name, at, TextStyle { font, color: paint.color, is_bold: true, class });
+        }
+    }
+
+    /// Marks a crash, a pause, or the curtain.
+    fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
+        let body = actor.body();
+        let inset = if actor.silhouette.is_round() { body.width / 8 } else { 2 };
+        let corner = Point { x: body.right() - inset, y: body.y + inset };
+        let size = self.metrics.pick(26, 20);
+        match outage {
+            "crashed" => self.badge(Icon::CROSS, Color::Ink, corner, size),
+            "paused" => self.badge(Icon::PAUSE, Color::Ink, corner, size),
+            _ if is_hidden && actor.silhouette.is_round() => {
+                self.badge(Icon::QUESTION, Color::Ink, corner, size)
+            }
+            _ if is_hidden => {
+                let inside = actor.silhouette.inside(body, actor.has_name_inside, self.metrics);
+                self.styled_rect(super::Style::Hatched, Color::Gray, inside, 4);
+                self.badge(Icon::QUESTION, Color::Ink, inside.center(), size * 3 / 2);
+            }
+            _ => {}
+        }
+    }
+
+    fn caption(&mut self, actor: &Actor, name: String, color: Color, extent: Rect) {
+        let stage = self.stage;
+        let mut lines = Vec::new();
+        if !actor.has_name_inside {
+            lines.push(Token::text(name).bold());
+        }
+        // A fault takes the place of the status, so that the caption needs no more room than usual.
+        match stage.status(actor.node) {
+            _ if stage.hidden == Some(actor.node) => {}
+            fault if fault.is_empty() => {
+                lines.extend(actor.status.iter().map(|line| line.clone().scaled(94)))
+            }
+            fault => lines.push(Token::text(fault).bold().scaled(94).color(Color::Ink)),
+        }
+        if lines.is_empty() {
+            return;
+        }
+        let align = match actor.side {
+            Side::Left => Align::End,
+            Side::Right => Align::Start,
+            Side::Above | Side::Below => Align::Center,
+        };
+        let caption = Token::column(lines).gap(0).align_parts(align);
+        let (width, height) = self.metrics.size(&caption, 100);
+        let (dx, dy) = ((extent.width + width) / 2 + 6, (extent.height + height) / 2 + 4);
+        let center = match actor.side {
+            Side::Above => actor.center.offset(0, -dy),
+            Side::Below => actor.center.offset(0, dy),
+            Side::Left => actor.center.offset(-dx, 0),
+            Side::Right => actor.center.offset(dx, 0),
+        };
+        let center =
+            Point { x: center.x.min(self.bounds.width - width / 2 - 2).max(width / 2 + 2), ..center };
+        let rect = self.token(&caption, center, Inherited::new(color).with_halo());
+        self.obstacles.push(rect);
+    }
+}

@@ -1,0 +1,84 @@
+//! Lines that are not links, such as axes, lanes, and arrows.
+
+use super::painter::Painter;
+use super::{Color, Point};
+use crate::scene::route::Route;
+
+/// A line or an arrow behind the actors and tokens.
+#[derive(Debug, Clone)]
+pub struct Line {
+    points: Vec<Point>,
+    color: Color,
+    bend: i64,
+    weight: &'static str,
+    is_dashed: bool,
+    has_arrowhead: bool,
+}
+
+impl Line {
+    /// A straight gray line.
+    pub fn new(from: impl Into<Point>, to: impl Into<Point>) -> Self {
+        let points = vec![from.into(), to.into()];
+        Self { points, color: Color::Gray, bend: 0, weight: "", is_dashed: false, has_arrowhead: false }
+    }
+
+    /// Continues the line to another point.
+    #[must_use]
+    pub fn then(mut self, to: impl Into<Point>) -> Self {
+        self.points.push(to.into());
+        self
+    }
+
+    /// Sets the color.
+    #[must_use]
+    pub fn color(self, color: Color) -> Self {
+        Self { color, ..self }
+    }
+
+    /// Curves a line of two points, so that its middle is this far to the right of its direction. A negative value curves it left.
+    #[must_use]
+    pub fn bend(self, bend: i64) -> Self {
+        Self { bend, ..self }
+    }
+
+    /// Makes it thick, for the one line that matters.
+    #[must_use]
+    pub fn thick(self) -> Self {
+        Self { weight: " thick", ..self }
+    }
+
+    /// Makes it thin and pale, for axes and guides.
+    #[must_use]
+    pub fn faint(self) -> Self {
+        Self { weight: " faint", ..self }
+    }
+
+    /// Dashes it.
+    #[must_use]
+    pub fn dashed(self) -> Self {
+        Self { is_dashed: true, ..self }
+    }
+
+    /// Adds an arrowhead at its end.
+    #[must_use]
+    pub fn arrow(self) -> Self {
+        Self { has_arrowhead: true, ..self }
+    }
+}
+
+impl Painter<'_> {
+    pub(super) fn line(&mut self, line: &Line) {
+        let [.., before, tip] = line.points[..] else { return };
+        let class = format!("line{}{}", line.weight, if line.is_dashed { " dashed" } else { "" });
+        let last = Route::bent(before, tip, if line.points.len() == 2 { line.bend } else { 0 });
+        let data = if line.points.len() == 2 {
+            last.data()
+        } else {
+            line.points.iter().fold("M".to_owned(), |data, point| format!("{data} {} {}", point.x, point.y))
+        };
+        self.path(&class, line.color, &data);
+        if line.has_arrowhead && before != tip {
+            self.arrowhead(line.color, last.control, tip);
+        }
+    }
+}

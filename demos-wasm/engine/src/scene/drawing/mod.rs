@@ -1,0 +1,234 @@
+//! Drawings: scenes made of things, placed at coordinates that the demo chooses.
+//!
+//! A demo draws each instant in the [`Arrangement`] that the engine asks for, and uses [`Drawing::pick`] wherever the two differ.
+//!
+//! | The demo adds | The engine adds |
+//! |---|---|
+//! | An [`Actor`] for each node, with a [`Silhouette`] | Its name and color, crashes, pauses, clock faults, and selection |
+//! | [`Token`]s for its data, such as entries, vectors, and pods | Motion from the wire to their place, and fading after a crash |
+//! | A [`Wire`] for each link | Link faults, and a wall for a partition |
+//! | A token for each message's payload | Its position, its trail, and marks for losses, delays, and duplicates |
+//! | Outlines around quorums, [`Line`]s, and regions | |
+//!
+//! ```
+//! use demos_engine::prelude::*;
+//! use demos_engine::scene::drawing::{Actor, Silhouette, Token};
+//!
+//! fn draw<D: Demo>(moment: &Moment<'_, D>) -> Scene {
+//!     let (client, store) = (NodeId::client(0), NodeId(0));
+//!     let mut drawing = moment.drawing();
+//!     drawing.actor(Actor::new(client, Silhouette::Person, drawing.pick((160, 200), (180, 60))));
+//!     let inside = drawing.actor(Actor::new(store, Silhouette::Store, drawing.pick((700, 200), (180, 330))));
+//!     drawing.hold(store, Token::chip("x=1"), inside.center());
+//!     drawing.wire((client, store));
+//!     drawing.traffic(moment.messages(), 1, |_| Some(Token::chip("x=1")));
+//!     drawing.into()
+//! }
+//! ```
+
+mod actor;
+mod icon;
+mod line;
+mod messages;
+mod outline;
+mod painter;
+mod render;
+mod silhouette;
+#[cfg(test)]
+mod tests;
+mod token;
+mod token_layout;
+mod transit;
+mod wall;
+mod wire;
+
+pub use super::log::Fate;
+pub use super::rect::Rect;
+pub use super::{Align, Arrangement, Color};
+pub use crate::view::geometry::Point;
+pub use actor::{Actor, Side};
+pub use icon::Icon;
+pub use line::Line;
+pub use silhouette::Silhouette;
+pub use token::{Style, Token};
+pub use transit::Transit;
+pub use wire::Wire;
+
+use super::EventLog;
+use crate::names::Names;
+use crate::sim::NodeId;
+use messages::Message;
+use token_layout::Metrics;
+
+/// A token at its position.
+#[derive(Debug, Clone)]
+struct Placed {
+    token: Token,
+    at: Point,
+    role: Role,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Role {
+    /// A label or other annotation.
+    Annotation,
+    /// Data that a node holds.
+    Held(NodeId),
+    /// The phrase that states the outcome.
+    Headline,
+}
+
+/// A shape behind the actors.
+#[derive(Debug, Clone)]
+enum Backdrop {
+    Region(Rect, Color, Style),
+    /// The path data of an outline.
+    Outline(String, Color),
+    Line(Line),
+}
+
+/// One instant of a demo in one arrangement. [`Moment::drawing`](crate::figure::Moment::drawing) creates it, and it converts into
+/// a [`Scene`](super::Scene).
+///
+/// The origin is at the top left. A wide drawing is 880 by 400 units, and a narrow one is 360 by 420.
+#[derive(Debug, Clone)]
+pub struct Drawing {
+    metrics: Metrics,
+    height: i64,
+    colors: &'static [(NodeId, Color)],
+    /// The step of the latest heal or restart. Earlier losses are no longer shown.
+    repaired: Option<usize>,
+    actors: Vec<Actor>,
+    wires: Vec<Wire>,
+    walls: Vec<[Point; 2]>,
+    messages: Vec<Message>,
+    tokens: Vec<Placed>,
+    backdrops: Vec<Backdrop>,
+    sentences: Vec<String>,
+}
+
+impl Drawing {
+    pub(crate) fn new(log: &EventLog<'_>, names: Names, colors: &'static [(NodeId, Color)]) -> Self {
+        let metrics = Metrics { arrangement: log.arrangement, names };
+        Self {
+            metrics,
+            height: metrics.pick(400, 420),
+            colors,
+            repaired: log.latest_repair(),
+            actors: Vec::new(),
+            wires: Vec::new(),
+            walls: Vec::new(),
+            messages: Vec::new(),
+            tokens: Vec::new(),
+            backdrops: Vec::new(),
+            sentences: Vec::new(),
+        }
+    }
+
+    /// Sets the height of each arrangement. It must not change during a run, or the page moves.
+    #[must_use]
+    pub fn with_height(self, wide: i64, narrow: i64) -> Self {
+        Self { height: self.pick(wide, narrow), ..self }
+    }
+
+    /// The arrangement that is being drawn.
+    pub fn arrangement(&self) -> Arrangement {
+        self.metrics.arrangement
+    }
+
+    /// Chooses a value, such as a position, for the arrangement that is being drawn.
+    pub fn pick<T>(&self, wide: T, narrow: T) -> T {
+        self.metrics.pick(wide, narrow)
+    }
+
+    /// The whole area of the drawing.
+    pub fn bounds(&self) -> Rect {
+        Rect::new(0, 0, self.arrangement().width(), self.height)
+    }
+
+    /// A node's color from [`Demo::COLORS`](crate::figure::Demo::COLORS), or [`Color::Ink`].
+    pub fn color_of(&self, node: NodeId) -> Color {
+        self.colors.iter().find(|(id, _)| *id == node).map_or(Color::Ink, |(_, color)| *color)
+    }
+
+    /// The width and height of a token in this arrangement.
+    pub fn size_of(&self, token: &Token) -> (i64, i64) {
+        self.metrics.size(token, 100)
+    }
+
+    /// Adds a node, and returns the area inside it that is free for tokens.
+    pub fn actor(&mut self, mut actor: Actor) -> Rect {
+        actor.size.get_or_insert(actor.silhouette.default_size(self.metrics));
+        actor.color.get_or_insert(self.color_of(actor.node));
+        let inside = actor.silhouette.inside(actor.body(), actor.has_name_inside, self.metrics);
+        self.actors.push(actor);
+        inside
+    }
+
+    /// Adds data that `node` holds, inside its silhouette or elsewhere, such as in a table. Returns the token's area.
+    ///
+    /// The token has the node's color unless it has its own. It moves in from the wire when a message delivers it, and fades while
+    /// the node is down.
+    pub fn hold(&mut self, node: NodeId, token: Token, at: impl Into<Point>) -> Rect {
+        self.place(token, at.into(), Role::Held(node))
+    }
+
+    /// Adds a token that no node holds, such as a label. Returns its area.
+    pub fn put(&mut self, token: impl Into<Token>, at: impl Into<Point>) -> Rect {
+        self.place(token.into(), at.into(), Role::Annotation)
+    }
+
+    /// Adds a few large words that state the outcome, such as “3 of 5” or “2 running”. Screen readers always read them.
+    pub fn headline(&mut self, token: impl Into<Token>, at: impl Into<Point>) -> Rect {
+        self.place(token.into().bold().scaled(140), at.into(), Role::Headline)
+    }
+
+    fn place(&mut self, token: Token, at: Point, role: Role) -> Rect {
+        let (width, height) = self.size_of(&token);
+        let at = match token.align {
+            Align::Start => at.offset(width / 2, 0),
+            Align::Center => at,
+            Align::End => at.offset(-width / 2, 0),
+        };
+        self.tokens.push(Placed { token, at, role });
+        Rect::around(at, width, height)
+    }
+
+    /// Adds the link between two actors. A pair of nodes converts into a straight wire.
+    pub fn wire(&mut self, wire: impl Into<Wire>) {
+        self.wires.push(wire.into());
+    }
+
+    /// Suggests a place for a partition's wall. It is used if it crosses only wires that are cut; otherwise the engine finds one.
+    pub fn suggest_wall(&mut self, from: impl Into<Point>, to: impl Into<Point>) {
+        self.walls.push([from.into(), to.into()]);
+    }
+
+    /// Adds a line or an arrow that is not a link, such as a time axis.
+    pub fn line(&mut self, line: Line) {
+        self.backdrops.push(Backdrop::Line(line));
+    }
+
+    /// Adds a rounded rectangle behind the actors and tokens. With [`Style::Outline`] it groups them, as for a quorum of entries.
+    pub fn region(&mut self, rect: Rect, color: Color, style: Style) {
+        self.backdrops.push(Backdrop::Region(rect, color, style));
+    }
+
+    /// Draws an outline around actors that were already added, `padding` units away from them, and returns its bounds.
+    ///
+    /// If one outline would also enclose another actor, each member gets its own. Use different paddings for outlines that overlap.
+    pub fn outline(&mut self, members: &[NodeId], color: Color, padding: i64) -> Option<Rect> {
+        let (data, bounds) = outline::around(&self.actors, members, padding)?;
+        self.backdrops.push(Backdrop::Outline(data, color));
+        Some(bounds)
+    }
+
+    /// Adds a sentence for screen readers. Without any, they hear each actor with the tokens that it holds.
+    pub fn describe(&mut self, sentence: impl Into<String>) {
+        self.sentences.push(sentence.into());
+    }
+
+    fn find(&self, node: NodeId) -> Option<&Actor> {
+        self.actors.iter().find(|actor| actor.node == node)
+    }
+}

@@ -1,0 +1,193 @@
+//! SVG primitives. The painter remembers what it has covered, so that messages and walls can keep clear of it.
+
+use super::token_layout::Metrics;
+use super::{Color, Icon, Point, Rect};
+use crate::put;
+use crate::scene::Stage;
+use crate::scene::text::text_width;
+use crate::view::Html;
+use crate::view::geometry::Tenths;
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct TextStyle {
+    pub(super) font: i64,
+    pub(super) color: Color,
+    pub(super) is_bold: bool,
+    pub(super) class: &'static str,
+}
+
+pub(super) struct Painter<'a> {
+    pub(super) stage: &'a Stage<'a>,
+    pub(super) metrics: Metrics,
+    pub(super) bounds: Rect,
+    /// The layer that is being painted.
+    pub(super) html: Html,
+    /// The origin of the open group, in the drawing's coordinates.
+    pub(super) origin: Point,
+    /// The areas that messages and floating labels avoid.
+    pub(super) obstacles: Vec<Rect>,
+    pub(super) labels: Vec<(Rect, String)>,
+}
+
+impl Painter<'_> {
+    /// Paints into a separate layer, and returns it.
+    pub(super) fn layer(&mut self, paint: impl FnOnce(&mut Self)) -> Html {
+        let outer = std::mem::take(&mut self.html);
+        paint(self);
+        std::mem::replace(&mut self.html, outer)
+    }
+
+    /// Whether an area is inside the drawing and covers nothing.
+    pub(super) fn is_free(&self, rect: Rect) -> bool {
+        self.bounds.encloses(rect) && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(rect))
+    }
+
+    /// Writes one line with its center at `center`.
+    pub(super) fn text(&mut self, text: &str, center: Point, style: TextStyle) {
+        if text.is_empty() {
+            return;
+        }
+        let text = self.metrics.named(text);
+        let width = text_width(&text, style.is_bold, style.font);
+        let (separator, weight) =
+            (if style.class.is_empty() { "" } else { " " }, if style.is_bold { " bold" } else { "" });
+        // `textLength` keeps the label inside its box in any font, also before the web font has loaded.
+        put!(
+            self.html,
+            "<text class=\"{}{}{}{}\" x=\"{}\" y=\"{}\" font-size=\"{}\" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\">{}</text>",
+            style.color.class(),
+            separator,
+            style.class,
+            weight,
+            center.x,
+            center.y + style.font * 35 / 100,
+            style.font,
+            width,
+            text
+        );
+        self.labels
+            .push((Rect::around(center.offset(self.origin.x, self.origin.y), width, style.font), text));
+    }
+
+    /// Writes a small label at the first of `centers` where it covers nothing. It is omitted if there is no room.
+    pub(super) fn floating_label(
+        &mut self,
+        text: &str,
+        color: Color,
+        centers: &dyn Fn(i64, i64) -> Vec<Point>,
+    ) {
+        let font = self.metrics.font(90);
+        let (width, height) = (text_width(&self.metrics.named(text), true, font) + 4, font + 2);
+        let mut rects = centers(width, height).into_iter().map(|center| Rect::around(center, width, height));
+        if let Some(rect) = rects.find(|rect| self.is_free(*rect)) {
+            self.text(text, rect.center(), TextStyle { font, color, is_bold: true, class: "halo-text" });
+            self.obstacles.push(rect);
+        }
+    }
+
+    pub(super) fn rect(&mut self, class: &str, color: Color, rect: Rect, radius: i64) {
+        put!(
+            self.html,
+            "<rect class=\"{} {}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"{}\"/>",
+            class,
+            color.class(),
+            rect.x,
+            rect.y,
+            rect.width.max(0),
+            rect.height.max(0),
+            radius
+        );
+    }
+
+    pub(super) fn circle(&mut self, class: &str, color: Color, center: Point, radius: i64) {
+        put!(
+            self.html,
+            "<circle class=\"{} {}\" cx=\"{}\" cy=\"{}\" r=\"{}\"/>",
+            class,
+            color.class(),
+            center.x,
+            center.y,
+            radius.max(0)
+        );
+    }
+
+    pub(super) fn path(&mut self, class: &str, color: Color, data: &str) {
+        put!(self.html, "<path class=\"{} {}\" d=\"{}\"/>", class, color.class(), data);
+    }
+
+    /// Paints an icon that is `size` units square. `class` is its paint, as for other shapes.
+    pub(super) fn icon(&mut self, icon: Icon, class: &str, color: Color, center: Point, size: i64) {
+        let size = size.max(1);
+        let (class, stroke) = match (icon.is_stroked, class) {
+            (true, "on") => ("on-line", 40),
+            (true, _) => ("line", 28),
+            // The border is about 2 units wide at any size.
+            (false, class) => (class, (480 / size).min(20)),
+        };
+        let scale = size * 100 / 24;
+        put!(
+            self.html,
+            "<path class=\"icon {} {}\" stroke-width=\"{}\" transform=\"translate({} {})scale({}.{}{})\" d=\"{}\"/>",
+            class,
+            color.class(),
+            Tenths(stroke),
+            Tenths(center.x * 10 - size * 5),
+            Tenths(center.y * 10 - size * 5),
+            scale / 100,
+            scale / 10 % 10,
+            scale % 10,
+            icon.path
+        );
+    }
+
+    /// Paints a ring that is filled clockwise from the top, by `share` thousandths.
+    pub(super) fn gauge(&mut self, color: Color, center: Point, radius: i64, share: i64) {
+        self.circle("track", color, center, radius);
+        put!(
+            self.html,
+            "<path class=\"arc {}\" pathLength=\"1000\" stroke-dasharray=\"{} 1000\" d=\"M{} {}a{} {} 0 1 1 0 {}a{} {} 0 1 1 0 -{}\"/>",
+            color.class(),
+            share,
+            center.x,
+            center.y - radius,
+            radius,
+            radius,
+            2 * radius,
+            radius,
+            radius,
+            2 * radius
+        );
+    }
+
+    /// Paints an open arrowhead at `tip` that points away from `from`.
+    pub(super) fn arrowhead(&mut self, color: Color, from: Point, tip: Point) {
+        let length = self.metrics.pick(9, 7);
+        let base = tip.step(from, length);
+        let [left, right] = [length * 2 / 3, -length * 2 / 3].map(|offset| base.beside(tip, from, offset));
+        self.path(
+            "line head",
+            color,
+            &format!("M{} {}L{} {}L{} {}", left.x, left.y, tip.x, tip.y, right.x, right.y),
+        );
+    }
+
+    /// Runs `paint` with the origin moved to `at`, inside a group that the caller has begun with `<g` and its other attributes.
+    ///
+    /// In a live drawing, the page animates the group from `from` when it first appears, and whenever it jumps.
+    pub(super) fn movable(&mut self, key: &str, at: Point, from: Option<Point>, paint: &dyn Fn(&mut Self)) {
+        put!(self.html, " transform=\"translate({} {})\"", at.x, at.y);
+        if self.stage.view.live {
+            put!(self.html, " data-key=\"{}\"", key);
+            if let Some(from) = from {
+                put!(self.html, " data-from=\"{} {}\"", from.x, from.y);
+            }
+        }
+        put!(self.html, ">");
+        self.origin = at;
+        paint(self);
+        self.origin = ORIGIN;
+        put!(self.html, "</g>");
+    }
+}
+
+pub(super) const ORIGIN: Point = Point { x: 0, y: 0 };

@@ -1,0 +1,274 @@
+//! Tokens: the data and labels of a drawing.
+
+use super::{Align, Color, Icon};
+
+/// How a token or a region is painted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub enum Style {
+    /// Filled with its color: data that is present and settled.
+    #[default]
+    Solid,
+    /// A border around a light tint: a container, or a value that is zero or secondary.
+    Outline,
+    /// A dashed border: something tentative, absent, or expected.
+    Dashed,
+    /// A light tint without a border: a background.
+    Soft,
+    /// Diagonal stripes: an interval in which a node takes no steps.
+    Hatched,
+}
+
+#[derive(Debug, Clone)]
+pub(super) enum Shape {
+    Text(String),
+    Chip(String),
+    Icon(Icon),
+    Emblem(Icon, String),
+    Badge(Icon),
+    Block(i64, i64),
+    /// The filled share in thousandths, and the text inside.
+    Gauge(i64, String),
+    Row(Vec<Token>),
+    Column(Vec<Token>),
+    Frame(Box<Token>),
+}
+
+/// A thing in a drawing, such as a log entry, a vector, or a label. It has the same shape in a node, on a wire, and in a table.
+///
+/// Tokens nest, and pass their color and scale on to their parts. Strings convert into text. Node ids such as `S1` are replaced by
+/// display names.
+#[derive(Debug, Clone)]
+pub struct Token {
+    pub(super) shape: Shape,
+    pub(super) color: Option<Color>,
+    pub(super) style: Style,
+    /// In percent.
+    pub(super) scale: i64,
+    pub(super) align: Align,
+    /// How the parts of a row or column line up across its direction.
+    pub(super) cross_align: Align,
+    pub(super) gap: i64,
+    pub(super) min_size: (i64, i64),
+    pub(super) badge: Option<(Icon, Color)>,
+    pub(super) is_bold: bool,
+    pub(super) is_struck: bool,
+    pub(super) is_highlighted: bool,
+    pub(super) is_faded: bool,
+    pub(super) message_label: String,
+    key: Option<String>,
+}
+
+impl Token {
+    fn new(shape: Shape) -> Self {
+        Self {
+            shape,
+            color: None,
+            style: Style::Solid,
+            scale: 100,
+            align: Align::Center,
+            cross_align: Align::Center,
+            gap: 4,
+            min_size: (0, 0),
+            badge: None,
+            is_bold: false,
+            is_struck: false,
+            is_highlighted: false,
+            is_faded: false,
+            message_label: String::new(),
+            key: None,
+        }
+    }
+
+    /// Plain text, 16 units high in a wide drawing and 13 in a narrow one. `\n` starts a new line.
+    pub fn text(text: impl Into<String>) -> Self {
+        Self::new(Shape::Text(text.into()))
+    }
+
+    /// Small gray text, for headings and other secondary labels.
+    pub fn note(text: impl Into<String>) -> Self {
+        Self::text(text).color(Color::Gray).scaled(94)
+    }
+
+    /// A value in a rounded box, 28 units high in a wide drawing and 22 in a narrow one.
+    pub fn chip(text: impl Into<String>) -> Self {
+        Self::new(Shape::Chip(text.into()))
+    }
+
+    /// A picture, 24 units square in a wide drawing and 19 in a narrow one.
+    pub fn icon(icon: Icon) -> Self {
+        Self::new(Shape::Icon(icon))
+    }
+
+    /// A short text on a picture that is large enough for it, such as a pod with its number.
+    pub fn emblem(icon: Icon, text: impl Into<String>) -> Self {
+        Self::new(Shape::Emblem(icon, text.into()))
+    }
+
+    /// A picture on a small disc, such as the check mark of an acknowledgment.
+    pub fn badge(icon: Icon) -> Self {
+        Self::new(Shape::Badge(icon))
+    }
+
+    /// A rectangle of exactly this size, such as a bar.
+    pub fn block(width: i64, height: i64) -> Self {
+        Self::new(Shape::Block(width, height))
+    }
+
+    /// A ring that is `part / whole` full, with a text inside, such as a timer.
+    pub fn gauge(part: u64, whole: u64, text: impl Into<String>) -> Self {
+        Self::new(Shape::Gauge(thousandths(part, whole), text.into()))
+    }
+
+    /// Tokens from left to right.
+    pub fn row(parts: impl IntoIterator<Item = Self>) -> Self {
+        Self::new(Shape::Row(parts.into_iter().collect()))
+    }
+
+    /// Tokens from top to bottom.
+    pub fn column(parts: impl IntoIterator<Item = Self>) -> Self {
+        Self::new(Shape::Column(parts.into_iter().collect()))
+    }
+
+    /// A vector with one cell for each actor, in that actor's color. Cells that are zero are hollow.
+    pub fn vector(entries: impl IntoIterator<Item = (Color, u64)>) -> Self {
+        let cell = |(color, count): (Color, u64)| {
+            let style = if count == 0 { Style::Outline } else { Style::Solid };
+            Self::chip(count.to_string()).color(color).style(style)
+        };
+        Self::row(entries.into_iter().map(cell)).gap(3)
+    }
+
+    /// This token inside a card with a border, such as a message that carries several values.
+    #[must_use]
+    pub fn framed(self) -> Self {
+        Self::new(Shape::Frame(Box::new(self))).style(Style::Outline)
+    }
+
+    /// Sets the color.
+    #[must_use]
+    pub fn color(self, color: Color) -> Self {
+        Self { color: Some(color), ..self }
+    }
+
+    /// Sets how the token is painted. It has no effect on text, rows, and columns.
+    #[must_use]
+    pub fn style(self, style: Style) -> Self {
+        Self { style, ..self }
+    }
+
+    /// Multiplies the size by a percentage. Text never becomes smaller than the smallest legible size.
+    #[must_use]
+    pub fn scaled(self, percent: i64) -> Self {
+        Self { scale: self.scale * percent / 100, ..self }
+    }
+
+    /// Chooses which part of the token is at the position where it is placed. The default is its center.
+    #[must_use]
+    pub fn align(self, align: Align) -> Self {
+        Self { align, ..self }
+    }
+
+    /// Lines up the parts of a row at their top or bottom, or those of a column at their left or right.
+    #[must_use]
+    pub fn align_parts(self, cross_align: Align) -> Self {
+        Self { cross_align, ..self }
+    }
+
+    /// Sets the space between the parts of a row or column. The default is 4. A negative gap stacks them like cards.
+    #[must_use]
+    pub fn gap(self, gap: i64) -> Self {
+        Self { gap, ..self }
+    }
+
+    /// Makes the token at least this large, so that cells in a table match.
+    #[must_use]
+    pub fn min_size(self, width: i64, height: i64) -> Self {
+        Self { min_size: (width, height), ..self }
+    }
+
+    /// Adds a badge to the top right corner, such as a red cross for a rejected value.
+    #[must_use]
+    pub fn with_badge(self, icon: Icon, color: Color) -> Self {
+        Self { badge: Some((icon, color)), ..self }
+    }
+
+    /// Makes text bold.
+    #[must_use]
+    pub fn bold(self) -> Self {
+        Self { is_bold: true, ..self }
+    }
+
+    /// Strikes the token out, for a value that was overwritten or discarded.
+    #[must_use]
+    pub fn struck(self) -> Self {
+        Self { is_struck: true, ..self }
+    }
+
+    /// Adds a glow if `condition` holds, for the one thing that has just changed.
+    #[must_use]
+    pub fn highlighted(self, condition: bool) -> Self {
+        Self { is_highlighted: condition, ..self }
+    }
+
+    /// Dims the token if `condition` holds, for things that don't matter now.
+    #[must_use]
+    pub fn faded(self, condition: bool) -> Self {
+        Self { is_faded: condition, ..self }
+    }
+
+    /// Sets a word or two that appear next to the token while it is a message's payload, such as “promise”.
+    #[must_use]
+    pub fn message_label(self, label: impl Into<String>) -> Self {
+        Self { message_label: label.into(), ..self }
+    }
+
+    /// Sets the token's identity. The default is its text.
+    ///
+    /// A token that keeps its key slides to a new position. One with a new key moves in from the message that delivered it, and a
+    /// payload leaves from the sender's token with the same key.
+    #[must_use]
+    pub fn key(self, key: impl Into<String>) -> Self {
+        Self { key: Some(key.into()), ..self }
+    }
+
+    pub(super) fn identity(&self) -> String {
+        self.key.clone().unwrap_or_else(|| self.spoken())
+    }
+
+    pub(super) fn has_key(&self) -> bool {
+        self.key.is_some()
+    }
+
+    /// The token in words.
+    pub(super) fn spoken(&self) -> String {
+        let words = match &self.shape {
+            Shape::Text(text) | Shape::Chip(text) | Shape::Gauge(_, text) => text.replace('\n', " "),
+            Shape::Emblem(icon, text) => format!("{} {text}", icon.name),
+            Shape::Icon(icon) | Shape::Badge(icon) => icon.name.to_owned(),
+            Shape::Block(..) => String::new(),
+            Shape::Row(parts) | Shape::Column(parts) => {
+                crate::scene::join(parts.iter().map(Self::spoken), " ")
+            }
+            Shape::Frame(inner) => inner.spoken(),
+        };
+        if self.is_struck { format!("{words} (struck out)") } else { words }
+    }
+}
+
+pub(super) fn thousandths(part: u64, whole: u64) -> i64 {
+    let share = part.min(whole).saturating_mul(1_000).checked_div(whole);
+    share.and_then(|share| i64::try_from(share).ok()).unwrap_or(0)
+}
+
+impl From<&str> for Token {
+    fn from(text: &str) -> Self {
+        Self::text(text)
+    }
+}
+
+impl From<String> for Token {
+    fn from(text: String) -> Self {
+        Self::text(text)
+    }
+}
