@@ -8,6 +8,7 @@
 //! users (§6), and the client is its own coordinator.
 
 pub mod comparisons;
+mod drawing;
 pub mod node;
 mod operations;
 mod scenarios;
@@ -20,7 +21,7 @@ mod trees;
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::scene::{Fact, Scene};
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use crate::{choices, options};
@@ -154,6 +155,8 @@ impl Demo for Quorum {
         (OWNERS[2], "Replica 3"),
         (HELPER, "Fallback"),
     ];
+    const COLORS: &'static [(NodeId, Color)] = &[(ANN, Color::Gold), (BEN, Color::Blue)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::read_quorum.name);
     const MODEL: Model = Model {
         options: &[Options::repair.named("first")],
         bounds: Bounds {
@@ -226,7 +229,11 @@ impl Demo for Quorum {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::draw(self, moment)
+        if self.trees == TreesShown::Hidden {
+            drawing::draw(self.rules, moment)
+        } else {
+            scene::draw(self, moment)
+        }
     }
 
     fn facts(&self, world: &World<Node>, _: &Seen, _: Action, change: &Change<Node>) -> Vec<Fact> {

@@ -85,6 +85,11 @@ impl<'a> Logged<'a> {
         self.began.node
     }
 
+    /// Whether it is the read with which its client starts, rather than one that was requested.
+    pub(super) fn is_initial(&self) -> bool {
+        self.began.at.0 == 0
+    }
+
     pub(super) fn order(&self) -> u16 {
         u16::try_from(self.began.number(0)).unwrap_or(1)
     }
