@@ -173,8 +173,11 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         // Messages that this step loses on cut links follow as silent actions, which must not erase its facts.
         if speak {
             self.facts = self.demo.facts(&self.world, &self.ghost, action, &change);
-            self.sent =
-                change.sent.iter().map(|sent| (sent.id, Rc::new(sent.message.clone()) as Content)).collect();
+            // The network's copies follow as actions of the same step.
+            if !matches!(action, Action::Duplicate(_)) {
+                self.sent.clear();
+            }
+            self.sent.extend(change.sent.iter().map(|sent| (sent.id, Rc::new(sent.message.clone()) as Content)));
         }
         let is_hidden = change.node.is_some() && change.node == self.demo.hidden(&self.world);
         let sentence = match (speak, is_hidden) {
