@@ -13,13 +13,14 @@ pub struct Line {
     weight: &'static str,
     is_dashed: bool,
     has_arrowhead: bool,
+    pub(super) is_above_actors: bool,
 }
 
 impl Line {
     /// A straight gray line.
     pub fn new(from: impl Into<Point>, to: impl Into<Point>) -> Self {
         let points = vec![from.into(), to.into()];
-        Self { points, color: Color::Gray, bend: 0, weight: "", is_dashed: false, has_arrowhead: false }
+        Self { points, color: Color::Gray, bend: 0, weight: "", is_dashed: false, has_arrowhead: false, is_above_actors: false }
     }
 
     /// Continues the line to another point.
@@ -57,6 +58,12 @@ impl Line {
     #[must_use]
     pub fn dashed(self) -> Self {
         Self { is_dashed: true, ..self }
+    }
+
+    /// Draws it over the actors, for a line inside a silhouette. It stays behind the tokens.
+    #[must_use]
+    pub fn above_actors(self) -> Self {
+        Self { is_above_actors: true, ..self }
     }
 
     /// Adds an arrowhead at its end.

@@ -23,8 +23,12 @@ impl Drawing {
             labels: Vec::new(),
         };
         // What has a fixed place is painted first, so that walls and messages can avoid it.
-        let backdrops =
-            painter.layer(|painter| self.backdrops.iter().for_each(|shape| painter.backdrop(shape)));
+        let shapes = |painter: &mut Painter<'_>, is_above: bool| {
+            let in_layer = |shape: &&Backdrop| matches!(shape, Backdrop::Line(line) if line.is_above_actors) == is_above;
+            self.backdrops.iter().filter(in_layer).for_each(|shape| painter.backdrop(shape));
+        };
+        let backdrops = painter.layer(|painter| shapes(painter, false));
+        let inner_lines = painter.layer(|painter| shapes(painter, true));
         let actors = painter.layer(|painter| self.actors.iter().for_each(|actor| painter.actor(actor)));
         let tokens =
             painter.layer(|painter| self.tokens.iter().for_each(|placed| self.paint_token(painter, placed)));
@@ -53,6 +57,7 @@ impl Drawing {
         put!(svg, "<g>");
         svg.add(&actors);
         put!(svg, "</g>");
+        hidden_layer(&mut svg, "back", &inner_lines);
         hidden_layer(&mut svg, "tokens", &tokens);
         hidden_layer(&mut svg, "front", &painter.html);
         put!(svg, "<line class=\"slash\"/></svg>");
