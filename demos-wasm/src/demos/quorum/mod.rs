@@ -8,7 +8,6 @@
 //! users (§6), and the client is its own coordinator.
 
 pub mod comparisons;
-mod drawing;
 pub mod node;
 mod operations;
 mod scenarios;
@@ -54,7 +53,7 @@ pub struct Quorum {
 }
 
 choices! {
-    /// When the scene shows Merkle trees in place of the messages.
+    /// When the scene shows the hashes that replicas compare.
     enum TreesShown {
         /// Never.
         Hidden = "hidden",
@@ -229,11 +228,7 @@ impl Demo for Quorum {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        if self.trees == TreesShown::Hidden {
-            drawing::draw(self.rules, moment)
-        } else {
-            scene::draw(self, moment)
-        }
+        scene::draw(self, moment)
     }
 
     fn facts(&self, world: &World<Node>, _: &Seen, _: Action, change: &Change<Node>) -> Vec<Fact> {

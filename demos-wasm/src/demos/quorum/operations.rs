@@ -54,8 +54,6 @@ pub(super) struct Logged<'a> {
     began: &'a Fact,
     /// The responses and the completion.
     events: Vec<&'a Fact>,
-    /// Whether it is its client’s latest operation.
-    pub(super) is_latest: bool,
     /// Whether it returned an older version than an operation that had completed before it began.
     pub(super) is_stale: bool,
 }
@@ -74,7 +72,7 @@ impl<'a> Logged<'a> {
             let newest = earlier.map(|fact| fact.number(0)).max().unwrap_or(0);
             let is_stale = began.text.is_empty()
                 && events.iter().any(|fact| fact.kind == COMPLETED && fact.number(0) < newest);
-            Self { began, is_latest: own().count() == events.len(), events, is_stale }
+            Self { began, events, is_stale }
         };
         let mut recent: Vec<Self> = starts.map(operation).collect();
         recent.reverse();
@@ -113,9 +111,16 @@ impl<'a> Logged<'a> {
         self.response(STORED, replica)
     }
 
-    /// The old and the new version, if this read repaired the replica before it returned.
-    pub(super) fn repair(&self, replica: NodeId) -> Option<(u64, u64)> {
-        Some((self.returned(replica)?.0, self.stored(replica)?.0)).filter(|(old, new)| old < new)
+    /// The first `size` replicas that responded to it.
+    pub(super) fn quorum(&self, size: usize) -> Vec<NodeId> {
+        let kind = if self.is_write() { STORED } else { RETURNED };
+        let mut replicas = Vec::new();
+        for fact in self.events.iter().filter(|fact| fact.kind == kind) {
+            let replica = u8::try_from(fact.number(1)).ok().map(NodeId);
+            replicas.extend(replica.filter(|replica| !replicas.contains(replica)));
+        }
+        replicas.truncate(size);
+        replicas
     }
 
     fn response(&self, kind: &str, replica: NodeId) -> Option<(u64, &'a str)> {

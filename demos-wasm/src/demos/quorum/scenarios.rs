@@ -168,7 +168,7 @@ const GONE_AGAIN: ScenarioOf<Quorum> = Scenario {
     )],
     answer: "If R + W > N, every read overlaps every completed write. A write that is still in progress has no such guarantee: one read \
              may see it and the next may miss it. Quorum overlap alone doesn’t provide linearizability.",
-    now_try: "Set R to 3 and replay. Then set R back to 2, set “repair” to “first”, and replay again.",
+    now_try: "Set R to 3 and replay. Then set R back to 2, set “Read repair” to “Before returning”, and replay again.",
     cues: READS_TWICE,
     ..scenario("gone-again", "Two reads during a write")
 };
@@ -216,7 +216,7 @@ const SUBSTITUTE: ScenarioOf<Quorum> = Scenario {
         },
     }],
     answer: "Dynamo was designed to accept writes even during failures. Any reachable nodes can form a sloppy quorum. In a hinted handoff, the fallback node later passes the writes to the intended replica. The cost is that R + W > N no longer guarantees overlap.",
-    now_try: "Turn on the “strict” rule. What happens to Ann’s write?",
+    now_try: "Turn on “Strict quorum”. What happens to Ann’s write?",
     options: &[Options::strict.off()],
     cues: &[
         Cue {

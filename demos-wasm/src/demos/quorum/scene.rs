@@ -1,200 +1,232 @@
-//! The scene: clients above replicas, and below them either the quorums of the latest operations or two Merkle trees.
+//! The scene: the replicas and their two clients, with an outline around the quorum of each recent operation, or with Merkle trees.
 
-use super::comparisons::Trees;
-use super::node::{Address, Entry, HELPER, OWNERS, Rules};
+use super::node::{Entry, HELPER, Message, OWNERS, Rules};
 use super::operations::Logged;
-use super::{ANN, BEN, HOME, LOOK, OFFICE, Quorum, TreesShown, trees};
+use super::{ANN, BEN, Quorum, TreesShown, trees};
 use crate::figure::Moment;
-use crate::scene::{Align, Card, Diagram, Grid, GridRow, Item, Network, Scene, Text, Tone, WIDTH};
+use crate::scene::Scene;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Token, Transit, Wire,
+};
 use crate::sim::NodeId;
 
 type View<'a> = Moment<'a, Quorum>;
 
-/// The number of operations in the table.
-const ROWS: usize = 3;
-/// The fallback comes first, so that a wall can separate it and one replica from the other two.
-const SERVERS: [NodeId; 4] = [HELPER, OWNERS[0], OWNERS[1], OWNERS[2]];
+/// The number of operations whose quorums are outlined.
+const OUTLINES: usize = 2;
+
+/// Where the nodes are. It depends only on the options.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Layout {
+    /// The replicas are between the clients.
+    Strict,
+    /// The fallback node is on Ann's side.
+    Sloppy,
+    /// The nodes leave room for Merkle trees.
+    Compact,
+}
+
+impl Layout {
+    fn position(self, drawing: &Drawing, node: NodeId) -> Point {
+        let slot = i64::from(node.0);
+        let (wide, narrow) = match (node, self) {
+            (ANN, Self::Strict) => ((60, 190), (180, 30)),
+            (BEN, Self::Strict) => ((820, 190), (180, 410)),
+            (ANN, Self::Sloppy) => ((280, 60), (240, 30)),
+            (BEN, Self::Sloppy) => ((820, 270), (180, 410)),
+            (ANN, Self::Compact) => ((50, 200), (180, 26)),
+            (BEN, Self::Compact) => ((50, 50), (290, 26)),
+            (HELPER, Self::Compact) => ((72, 336), (52, 42)),
+            (HELPER, _) => ((88, 66), (60, 52)),
+            (_, Self::Strict) => ((410, 70 + 130 * slot), (64 + 116 * slot, 204)),
+            (_, Self::Sloppy) => ((520, [66, 224, 334][node.index()]), (64 + 116 * slot, 214)),
+            (_, Self::Compact) => ((330, 60 + 136 * slot), (52 + 128 * slot, 160)),
+        };
+        drawing.pick(wide, narrow).into()
+    }
+}
 
 pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     let rules = demo.rules;
-    let operations = Logged::recent(&moment.log, ROWS);
+    let layout = match (demo.trees, rules.strict) {
+        (TreesShown::Hidden, true) => Layout::Strict,
+        (TreesShown::Hidden, false) => Layout::Sloppy,
+        _ => Layout::Compact,
+    };
+    let mut operations = Logged::recent(&moment.log, OUTLINES + 1);
     let order = operations.last().map_or(1, Logged::order);
-    let members = if rules.strict { &SERVERS[1..] } else { &SERVERS[..] };
-    let kind = if rules.strict { "" } else { " · sloppy quorum" };
-    let repair = if rules.repair_first { " · blocking read repair" } else { "" };
-    let sizes = if rules.strict && !rules.repair_first {
-        format!("N = 3 copies, W = {} to write, R = {} to read", rules.write, rules.read)
-    } else {
-        format!("N = 3, W = {}, R = {}{kind}{repair}", rules.write, rules.read)
-    };
-    let heading = format!("Order {order} of 1,024 · {sizes}");
-    let network = Network::new()
-        .tier([ANN, BEN].map(|id| client(rules, moment, id, order)))
-        .tier(SERVERS.map(|id| server(rules, moment, id, order)));
-    let scene = Scene::new().with(Text::muted(heading)).min_height(if rules.strict { 456 } else { 464 });
-    let comparisons = &moment.ghost.comparisons;
-    let shows_trees =
-        demo.trees == TreesShown::Below || demo.trees == TreesShown::Instead && !comparisons.is_past;
-    if let Some(compared) = comparisons.drawn.as_ref().filter(|_| shows_trees) {
-        return scene
-            .with(network.cards_only())
-            .with(compared_trees(moment, compared))
-            .conclusion(trees::summary(compared));
-    }
-    if demo.trees == TreesShown::Below {
-        let status = Text::muted("No comparison has found a difference yet");
-        return scene.with(network.cards_only()).with(trees::outline()).conclusion(status);
-    }
-    let network = network
-        .tier_gap(if rules.strict { 56 } else { 48 })
-        .keep_messages(0)
-        .link_all(&[ANN, BEN], &OWNERS)
-        .link_all(members, &OWNERS);
-    scene.with(network).with(table(&operations, order, members)).conclusion(conclusion(moment, &operations))
-}
-
-/// The hashes as they were compared, marked as such once the replicas agree again.
-fn compared_trees(moment: &View<'_>, compared: &Trees) -> Diagram {
-    let mut diagram = trees::draw(compared);
-    let Some(&(root, _)) = compared.levels.first().and_then(|level| level.first()) else { return diagram };
-    let [one, other] = compared.servers.map(|id| moment.world.node(id).process.checksum(root));
-    if one == other {
-        for (x, align) in [(8, Align::Start), (WIDTH - 8, Align::End)] {
-            diagram.text((x, 24), align, Text::new("before").tone(Tone::Info).bold());
-            diagram.text((x, 40), align, Text::new("repair").tone(Tone::Info).bold());
-        }
-    }
-    diagram
-}
-
-/// Whether the latest comparison found this order to differ, and the replica has since taken its peer's version.
-fn is_repaired(moment: &View<'_>, id: NodeId, order: u16) -> bool {
-    let Some(Trees { servers, levels }) = &moment.ghost.comparisons.drawn else { return false };
-    let Some(side) = servers.iter().position(|server| *server == id) else { return false };
-    levels.iter().flatten().any(|&(part, hashes)| {
-        part == (order, 1)
-            && hashes[0] != hashes[1]
-            && moment.world.node(id).process.checksum(part) == hashes[1 - side]
-    })
-}
-
-fn client(rules: Rules, moment: &View<'_>, id: NodeId, order: u16) -> Card {
-    let node = &moment.world.node(id).process;
-    let status = match (&node.told, &node.operation) {
-        (Some(reply), _) if reply.command.order != order => Text::muted("idle"),
-        (Some(reply), _) if reply.command.change.is_some() => {
-            Text::new(format!("wrote {}", reply.entry.label())).bold()
-        }
-        (Some(reply), _) => Text::new(format!("read {}", reply.entry.label())).bold(),
-        (None, Some(operation)) => {
-            let needed = if operation.is_reading() { rules.read } else { rules.write };
-            let phase = match (operation.command.change, operation.is_reading()) {
-                (None, true) => "reading".to_owned(),
-                (None, false) => "read repair".to_owned(),
-                (Some(_), true) => "reading version".to_owned(),
-                (Some(address), false) => format!("writing {}", address.word()),
-            };
-            Text::new(format!("{phase}: {} of {needed}", operation.responses())).tone(Tone::Info).bold()
-        }
-        (None, None) => Text::muted("idle"),
-    };
-    let links = moment.log.scheduler().links();
-    let badge = match OWNERS.into_iter().filter(|&replica| !links.get(id, replica).up).collect::<Vec<_>>()[..]
-    {
-        [replica] => Text::new(format!("can’t reach {replica}")).tone(Tone::Bad),
-        _ => Text::new("client"),
-    };
-    let card = Card::node(id).badge(badge).text(status);
-    // The buttons act on order 1.
-    let card = card.button(LOOK, if order == 1 { "Read" } else { "Read order 1 instead" });
-    if order != 1 {
-        return card;
-    }
-    match OWNERS.map(|replica| moment.world.node(replica).process.entry(1)).into_iter().max() {
-        Some(newest) if newest.address == Address::Office => card.button(HOME, "Write home"),
-        _ => card.button(OFFICE, "Write office"),
-    }
-}
-
-fn server(rules: Rules, moment: &View<'_>, id: NodeId, order: u16) -> Card {
-    let stored = |id| moment.world.node(id).disk.entries.get(&order).copied();
-    let card = Card::node(id).min_height(78);
-    if id == HELPER && stored(id).is_none() {
-        return card.tone(Tone::Muted).text(Text::muted(if rules.strict { "not used" } else { "no data" }));
-    }
-    let entry = stored(id).unwrap_or(Entry::FIRST);
-    let is_behind = SERVERS.into_iter().any(|other| stored(other) > stored(id));
-    let hint = moment.world.node(id).disk.hints.iter().find(|(_, hinted)| *hinted == order);
-    let version = entry.version();
-    let (detail, tone) = match hint {
-        Some(_) => (format!("v{version} · hinted"), Tone::Info),
-        None if is_behind => (format!("v{version} · stale"), Tone::Warn),
-        None if is_repaired(moment, id, order) => (format!("v{version} · repaired"), Tone::Good),
-        None => (format!("v{version}"), Tone::Neutral),
-    };
-    card.text(Text::new(entry.address.word()).large().tone(tone)).text(Text::new(detail).tone(tone))
-}
-
-/// One row per operation on `order`, with a box for each replica in its quorum.
-fn table(operations: &[Logged<'_>], order: u16, members: &[NodeId]) -> Grid {
-    let width = if members.len() == OWNERS.len() { 76 } else { 56 };
-    let grid = Grid::new("quorum of", members.iter().map(NodeId::to_string))
-        .note_heading("result")
-        .cell_size(width, 20);
-    let rows = operations.iter().filter(|operation| operation.order() == order).map(|operation| {
-        let kind = if operation.is_write() { "write" } else { "read" };
-        let result = match operation.result() {
-            Some(_) if operation.is_write() => Text::new("OK").tone(Tone::Good).bold(),
-            Some(address) if operation.is_stale => Text::new(format!("{address}!")).tone(Tone::Bad).bold(),
-            Some(address) => Text::new(address).bold(),
-            None if operation.is_latest => Text::new("pending").tone(Tone::Info),
-            None => Text::muted("gave up"),
-        };
-        GridRow::new(format!("{} {kind}", operation.client()))
-            .cells(members.iter().map(|&id| cell(operation, id)))
-            .note(result)
+    operations.retain(|operation| {
+        !operation.is_initial() && operation.order() == order && operation.result().is_some()
     });
-    rows.chain(std::iter::repeat_with(GridRow::default)).take(ROWS).fold(grid, Grid::row)
-}
 
-fn cell(operation: &Logged<'_>, replica: NodeId) -> Option<Item> {
-    if operation.is_write() {
-        return operation.stored(replica).map(|(_, value)| Item::new(value).tone(Tone::Good).filled());
-    }
-    let (_, value) = operation.returned(replica)?;
-    Some(match operation.repair(replica) {
-        Some((old, new)) => Item::new(format!("v{old} → v{new}")).tone(Tone::Good),
-        None => Item::new(value).tone(if operation.is_stale { Tone::Bad } else { Tone::Info }),
-    })
-}
-
-/// The most serious outcome among the operations in the table.
-fn conclusion(moment: &View<'_>, operations: &[Logged<'_>]) -> Text {
-    if let Some(order) = moment.ghost.lost(moment.world).first() {
-        return Text::new(format!("Order {order}: every copy of the acknowledged write is gone"))
-            .tone(Tone::Bad);
-    }
-    if let Some(stale) = operations.iter().rposition(|operation| operation.is_stale) {
-        let read = &operations[stale];
-        let is_missed = |write: &&Logged<'_>| {
-            let overlaps = SERVERS.into_iter().any(|id| write.stored(id).and(read.returned(id)).is_some());
-            write.is_write() && write.result().is_some() && write.order() == read.order() && !overlaps
-        };
-        let words = match operations[..stale].iter().find(is_missed) {
-            Some(write) if write.stored(HELPER).is_some() => {
-                "Stale read: the write’s sloppy quorum missed these replicas"
-            }
-            Some(_) => "Stale read: the read and write quorums don’t overlap",
-            None => "Stale read: a later read returned an older version",
-        };
-        return Text::new(words).tone(Tone::Bad);
-    }
-    let repair =
-        |operation: &Logged<'_>| SERVERS.into_iter().find_map(|id| Some((id, operation.repair(id)?.1)));
-    match operations.iter().find_map(repair) {
-        Some((id, version)) => {
-            Text::new(format!("The read repaired {id} to v{version} before returning")).tone(Tone::Good)
+    let mut drawing = moment.drawing().with_height(400, 440);
+    let servers = if rules.strict { OWNERS.to_vec() } else { [&OWNERS[..], &[HELPER]].concat() };
+    servers.iter().for_each(|server| replica(&mut drawing, layout, moment, *server, order));
+    [ANN, BEN].into_iter().for_each(|id| client(&mut drawing, layout, rules, moment, id));
+    wires(&mut drawing, layout, &operations);
+    if layout == Layout::Compact {
+        merkle_trees(&mut drawing, demo.trees, moment);
+    } else {
+        let shown = &operations[operations.len().saturating_sub(OUTLINES)..];
+        for index in 0..shown.len() {
+            quorum(&mut drawing, (layout, rules), &servers, shown, index);
         }
-        None => Text::default(),
+    }
+    if !moment.ghost.lost(moment.world).is_empty() && layout == Layout::Strict {
+        drawing.headline(Token::text("write lost").color(Color::Red), drawing.pick((150, 50), (64, 30)));
+    }
+    drawing.traffic(moment.messages().filter(|transit| is_current(moment, transit)), 0, payload);
+    drawing.into()
+}
+
+fn wires(drawing: &mut Drawing, layout: Layout, completed: &[Logged<'_>]) {
+    for id in [ANN, BEN] {
+        // The arrow of a result takes the place of a client's wires.
+        let has_result = id == BEN && completed.iter().any(|operation| operation.client() == id);
+        let is_quiet = has_result && layout == Layout::Strict || id == BEN && layout == Layout::Compact;
+        OWNERS.into_iter().for_each(|replica| drawing.wire(Wire::new(id, replica).quiet(is_quiet)));
+    }
+    let [first, second, third] = OWNERS;
+    drawing.wire(Wire::new(first, second).quiet(true));
+    drawing.wire(Wire::new(second, third).quiet(true));
+    drawing.wire(Wire::new(first, third).bend(drawing.pick(-100, 64)).quiet(true));
+    drawing.wire((ANN, HELPER));
+    if layout == Layout::Sloppy {
+        drawing.suggest_wall(drawing.pick((200, 148), (122, 170)), drawing.pick((780, 148), (122, 330)));
+    }
+}
+
+/// Whether a message still matters. The reads of an operation that has moved on would only distract.
+fn is_current(moment: &View<'_>, transit: &Transit<'_, Message>) -> bool {
+    let (client, number) = match transit.message {
+        Message::Get(number, _) => (transit.from, number),
+        Message::Got(number, _) => (transit.to, number),
+        _ => return true,
+    };
+    let client = &moment.world.node(client).process;
+    let is_reading = client.operation.as_ref().is_some_and(|operation| operation.is_reading());
+    matches!(transit.fate, Fate::InFlight(_)) && is_reading && *number == client.disk.asked
+}
+
+/// A version of an address, in the color of the client that wrote it.
+fn value(entry: Entry) -> Token {
+    let color = match entry.change.1 {
+        ANN => Color::Gold,
+        BEN => Color::Blue,
+        _ => Color::Gray,
+    };
+    Token::chip(entry.label()).color(color)
+}
+
+fn payload(transit: &Transit<'_, Message>) -> Option<Token> {
+    match transit.message {
+        Message::Get(..) => Some(Token::badge(Icon::QUESTION)),
+        Message::Got(_, entry) | Message::Put(_, _, entry, _) => Some(value(*entry)),
+        Message::Stored(..) => Some(Token::badge(Icon::CHECK).color(Color::Green)),
+        Message::Differ(_, entries) => {
+            entries.first().map(|(_, entry)| value(*entry).message_label("repair"))
+        }
+        Message::Compare(..) => None,
+    }
+}
+
+fn replica(drawing: &mut Drawing, layout: Layout, moment: &View<'_>, id: NodeId, order: u16) {
+    let disk = &moment.world.node(id).disk;
+    let side = match (id, layout) {
+        (HELPER, Layout::Compact) => drawing.pick(Side::Right, Side::Below),
+        (HELPER, _) => Side::Below,
+        (_, Layout::Compact) => drawing.pick(Side::Below, Side::Above),
+        _ => drawing.pick(Side::Left, Side::Above),
+    };
+    let size = drawing.pick((136, 90), (92, 76));
+    let mut actor = Actor::new(id, Silhouette::Store, layout.position(drawing, id)).size(size).caption(side);
+    if let Some((owner, _)) = disk.hints.iter().find(|(_, hinted)| *hinted == order) {
+        actor = actor.status(Token::note(format!("for {owner}")));
+    }
+    let inside = drawing.actor(actor.dashed(id == HELPER));
+    if let Some(entry) = disk.entries.get(&order).copied().or((id != HELPER).then_some(Entry::FIRST)) {
+        drawing.hold(id, value(entry), inside.center());
+        drawing.describe(format!("{id} stores {}", entry.label()));
+    }
+}
+
+fn client(drawing: &mut Drawing, layout: Layout, rules: Rules, moment: &View<'_>, id: NodeId) {
+    let node = &moment.world.node(id).process;
+    let side = match (id, layout) {
+        (ANN, Layout::Compact) => drawing.pick(Side::Below, Side::Left),
+        (BEN, Layout::Compact) => Side::Below,
+        _ => drawing.pick(Side::Below, Side::Right),
+    };
+    let mut actor = Actor::new(id, Silhouette::Person, layout.position(drawing, id)).caption(side);
+    if let Some(operation) = node.operation.as_ref().filter(|_| node.told.is_none()) {
+        let (verb, needed) =
+            if operation.is_reading() { ("read", rules.read) } else { ("write", rules.write) };
+        actor = actor.status(format!("{verb}: {} of {needed}", operation.responses()));
+        drawing.describe(format!(
+            "{id} has {} of the {needed} responses that a {verb} needs",
+            operation.responses()
+        ));
+    }
+    drawing.actor(actor);
+}
+
+fn merkle_trees(drawing: &mut Drawing, shown: TreesShown, moment: &View<'_>) {
+    let (area, comparisons) =
+        (drawing.pick(Rect::new(452, 10, 418, 380), Rect::new(6, 214, 348, 224)), &moment.ghost.comparisons);
+    match comparisons.drawn.as_ref().filter(|_| shown == TreesShown::Below || !comparisons.is_past) {
+        Some(compared) => trees::compared(drawing, area, compared),
+        None => trees::outline(drawing, area),
+    }
+}
+
+/// Outlines the quorum of one of the completed operations that are shown, and draws its result.
+fn quorum(
+    drawing: &mut Drawing,
+    (layout, rules): (Layout, Rules),
+    servers: &[NodeId],
+    shown: &[Logged<'_>],
+    index: usize,
+) {
+    let operation = &shown[index];
+    let (client, is_write) = (operation.client(), operation.is_write());
+    let response = |id| if is_write { operation.stored(id) } else { operation.returned(id) };
+    let members = operation.quorum(if is_write { rules.write } else { rules.read });
+    let members: Vec<NodeId> = members.into_iter().filter(|id| servers.contains(id)).collect();
+    let color = if operation.is_stale { Color::Red } else { drawing.color_of(client) };
+    let Some(bounds) = drawing.outline(&members, color, drawing.pick([9, 16], [5, 10])[index]) else {
+        return;
+    };
+    let Some((version, newest)) = members.iter().filter_map(|id| response(*id)).max() else { return };
+    let names = members.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" and ");
+    let verb = if is_write { "wrote" } else { "read" };
+    drawing.describe(format!(
+        "{client} {verb} {newest} with {names}{}",
+        if operation.is_stale { ", which is stale" } else { "" }
+    ));
+    if client != BEN {
+        return;
+    }
+
+    let is_pair = shown.iter().filter(|other| other.client() == BEN).count() == 2;
+    let (lane, label) = match (is_pair, index) {
+        (true, 0) => (-1, format!("1. {verb}")),
+        (true, _) => (1, format!("2. {verb}")),
+        (false, _) => (-i64::from(layout == Layout::Strict), verb.to_owned()),
+    };
+    let ben = layout.position(drawing, BEN);
+    let [from, to] = drawing
+        .pick(
+            [(bounds.right(), (bounds.center().y + ben.y) / 2 + 56 * lane), (ben.x - 40, ben.y + 16 * lane)],
+            [((bounds.center().x + ben.x) / 2 + 62 * lane, bounds.bottom()), (ben.x + 22 * lane, ben.y - 30)],
+        )
+        .map(Point::from);
+    drawing.line(Line::new(from, to).color(color).thick().arrow());
+    let result = Token::chip(newest).color(if version == 1 { Color::Gray } else { Color::Gold }).scaled(120);
+    let at = from.towards(to, 450);
+    let rect =
+        drawing.put(if operation.is_stale { result.with_badge(Icon::CROSS, Color::Red) } else { result }, at);
+    drawing.put(Token::text(label).bold().color(color), (at.x, rect.y - 16));
+    if operation.is_stale {
+        drawing.headline(Token::text("stale").color(Color::Red), (at.x, rect.bottom() + 16));
     }
 }

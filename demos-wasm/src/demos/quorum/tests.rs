@@ -101,7 +101,7 @@ fn a_server_that_overlooks_a_difference_at_any_level_breaks_convergence() {
 }
 
 #[test]
-fn the_guided_run_ends_with_both_trees_and_the_way_down_to_the_difference() {
+fn the_guided_run_ends_with_the_path_down_to_the_difference() {
     for seed in 0..30 {
         let settings = parse_settings(&format!("seed={seed};scenario=one-in-a-thousand;trees=instead"));
         let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
@@ -116,11 +116,11 @@ fn the_guided_run_ends_with_both_trees_and_the_way_down_to_the_difference() {
             picture.contains("0–1023, then 768–1023, then 896–959, then 896–911, then 900–903, then 900."),
             "{seed}"
         );
-        assert_eq!(picture.matches("class=\"item bad filled\"").count(), 2 * 6, "the path in both trees");
+        assert_eq!(picture.matches('≠').count(), 6, "one pair of hashes differs on each level");
         for _ in 0..40 {
             shell.handle("next", "");
         }
-        assert!(!shell.region("picture").as_str().contains("0–1023"), "the messages come back");
+        assert!(!shell.region("picture").as_str().contains("0–1023"), "the comparison is over");
     }
 }
 
@@ -130,7 +130,7 @@ fn the_question_about_hashes_shows_a_tree_from_its_opening_until_after_its_verdi
     let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
     shell.handle("choose:1", "");
     for step in 0..200 {
-        assert!(shell.region("picture").as_str().contains("hash tree"), "step {step}");
+        assert!(shell.region("picture").as_str().to_lowercase().contains("hash tree"), "step {step}");
         shell.handle("next", "");
     }
     assert!(shell.region("story").as_str().contains("compared 21 hashes"));
@@ -152,6 +152,14 @@ fn the_hint_of_the_mission_works_however_long_the_reader_takes() {
         assert!(story.contains("21 hashes were enough"), "{events}: {story}");
         assert!(shell.region("picture").as_str().contains("then 1 and 2."));
     }
+}
+
+#[test]
+fn the_scene_outlines_the_quorums_of_both_reads_and_marks_the_stale_one() {
+    let scene = guided("scenario=gone-again").describe();
+    assert!(scene.contains("Ben read office v2 with Replica"), "{scene}");
+    assert!(scene.contains("Ben read home v1 with Replica") && scene.contains("which is stale"), "{scene}");
+    assert!(!guided("scenario=mended-first").describe().contains("stale"));
 }
 
 /// A guided run, played to its end.
