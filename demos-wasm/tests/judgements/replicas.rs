@@ -6,6 +6,11 @@ fn milk(run: &DemoRun) -> Choice {
     first_if(cell(run, "S1", "merged").contains("milk"))
 }
 
+fn after_duplicates(run: &demos::run::DemoRun) -> Choice {
+    let is_wrong = is_broken(run, "Every update counts once");
+    Choice::Answer(if all(run, "reads").len() > 1 { 2 } else { usize::from(is_wrong) })
+}
+
 pub(super) const TRUTHS: &[Truth] = &[
     ("version-vectors", "two-writes", |run| match cell(run, "S1", "versions").as_str() {
         "1" => Choice::Answer(if cell(run, "S1", "merged").contains("milk") { 2 } else { 0 }),
@@ -25,10 +30,8 @@ pub(super) const TRUTHS: &[Truth] = &[
             (false, false) => 2,
         })
     }),
-    ("crdt", "twice", |run| {
-        let is_wrong = is_broken(run, "Every update counts once");
-        Choice::Answer(if all(run, "reads").len() > 1 { 2 } else { usize::from(is_wrong) })
-    }),
+    ("crdt", "twice", after_duplicates),
+    ("crdt", "count-once", after_duplicates),
     ("crdt", "added-and-removed", |run| first_if(cell(run, "S1", "reads").contains("milk"))),
     ("crdt", "fast-clock", |run| match cell(run, "S1", "reads").as_str() {
         "12 Old Street" => Choice::Answer(0),

@@ -16,7 +16,7 @@ use crate::figure::{
     Demo, Frame, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values,
 };
 use crate::lesson::Mission;
-use crate::scene::Scene;
+use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, World};
 use crate::view::Html;
 use crate::view::geometry::letters;
@@ -93,6 +93,15 @@ impl Demo for Crdt {
         Options::causal_order.label("Causal delivery"),
     ];
     const NAMES: &'static [(NodeId, &'static str)] = words::NAMES.0;
+    const COLORS: &'static [(NodeId, Color)] = &[
+        (NodeId(0), Color::nth(0)),
+        (NodeId(1), Color::nth(1)),
+        (NodeId(2), Color::nth(2)),
+        (NodeId(3), Color::nth(3)),
+        (NodeId(4), Color::nth(4)),
+    ];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::kind.name);
+    const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates"];
     const CARDS: bool = true;
     const HOLDINGS: &'static str = "The value and the internal state of each replica";
     /// Two updates, told twice, with a crash and a message that comes again.

@@ -46,7 +46,6 @@ pub mod counterexample;
 pub mod figure;
 pub mod kind;
 pub mod meaning;
-mod merge_table;
 pub mod message;
 mod missions;
 mod options;

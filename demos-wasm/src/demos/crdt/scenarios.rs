@@ -1,7 +1,7 @@
 //! The guided runs: what makes at-least-once delivery safe, who wins, what a wrong clock costs, and what is sent.
 
 use super::figure::{Crdt, ELEMENTS};
-use super::kind::{Kind, Replication, Update};
+use super::kind::{Breach, Kind, Replication, Update};
 use super::message::Message;
 use super::options::Options;
 use super::payload::{Element, Value};
@@ -14,7 +14,7 @@ use crate::names::capital;
 use crate::sim::{CommandId, Intervention, NodeId};
 
 /// All of them.
-pub(super) const ALL: &[ScenarioOf<Crdt>] = &[DUPLICATES, ADD_AND_REMOVE, SKEWED_CLOCK, BYTES];
+pub(super) const ALL: &[ScenarioOf<Crdt>] = &[LIKES, ADD_AND_REMOVE, SKEWED_CLOCK, BYTES, DUPLICATES];
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -110,34 +110,142 @@ fn nothing(_: &NowOf<'_, Crdt>) -> Vec<Intervention> {
     Vec::new()
 }
 
+/// Whether the replicas agree after duplicates, and on the right value.
+fn judge_duplicates(now: &NowOf<'_, Crdt>) -> Judgement {
+    if !all_agree(now) {
+        return Judgement::answer(2, format!("{}.", all_read(now)));
+    }
+    if value_is_meant(now.world, now.ghost, Some(S1)).is_some() {
+        return Judgement::answer(
+            1,
+            format!("{}, which does not match the updates that were made.", all_read(now)),
+        );
+    }
+    let copies = match now.ghost.traffic().copies {
+        0 => "No message was duplicated",
+        _ => "The duplicates changed nothing",
+    };
+    Judgement::answer(0, format!("{}. {copies}.", all_read(now)))
+}
+
+const AFTER_DUPLICATES: Choices = Choices::Answers(&[
+    "They agree, and each update counts once",
+    "They agree, but some updates count twice",
+    "They disagree",
+]);
+
+fn is_counter(now: &NowOf<'_, Crdt>) -> bool {
+    matches!(kind(now), Kind::GCounter | Kind::PnCounter)
+}
+
+/// One update on each replica.
+fn one_update_each(now: &NowOf<'_, Crdt>) -> Vec<Intervention> {
+    let updates = kind(now).updates(&ELEMENTS);
+    let choices = if updates.len() < ELEMENTS.len() { 1 } else { ELEMENTS.len() };
+    now.world.ids().map(|id| ask(now, id, updates[id.index() % choices])).collect()
+}
+
+fn has_spread(now: &NowOf<'_, Crdt>) -> bool {
+    now.world.ids().all(|id| knows(now, id) == now.ghost.records().len())
+}
+
+/// The latest merge in words.
+fn latest_merge(now: &NowOf<'_, Crdt>) -> String {
+    let Some(merge) = &now.ghost.trace.merge else { return String::new() };
+    let device = words::device(merge.replica);
+    let [before, after] = [&merge.before, &merge.after].map(|state| words::reading(kind(now), state));
+    let rules = now.world.node(S1).process.config().rules;
+    let keeps_taller =
+        is_counter(now) && replication(now) != Replication::Operation && !rules.lacks(Breach::SumForMax);
+    match (merge.is_duplicate, before == after) {
+        (true, true) => format!(
+            "The same message reaches {device} again. Merging it changes nothing, so {device} still reads {after}."
+        ),
+        (true, false) => format!(
+            "The same message reaches {device} again and counts again, so {device} now reads {after}."
+        ),
+        (false, _) if keeps_taller => format!(
+            "{} compares the stacks one by one and keeps the taller of each pair. It now reads {after}.",
+            capital(device)
+        ),
+        (false, _) => format!("{} merges the message into its own state and reads {after}.", capital(device)),
+    }
+}
+
+/// Unequal counts, so that each stack can be told from the others.
+const LIKES: ScenarioOf<Crdt> = Scenario {
+    id: "likes",
+    title: "Counting likes when messages arrive twice",
+    questions: &[Question {
+        id: "count-once",
+        text: "Each device accepts updates on its own, and the network delivers every message twice. What is the result after the devices sync?",
+        choices: AFTER_DUPLICATES,
+        judge: |now, _, _| judge_duplicates(now),
+    }],
+    answer: "A counter has one entry per replica, and a merge takes the maximum of each entry. Merging the same state again changes nothing, so a duplicate, late, or reordered message does no harm.",
+    now_try: "Turn off “Merge by maximum”, so that a merge adds the stacks. Which property breaks?",
+    cues: &[
+        Cue {
+            when: started,
+            act: |now| {
+                let extra = [S1, S1, S2].into_iter().filter(|_| is_counter(now));
+                one_update_each(now)
+                    .into_iter()
+                    .chain(extra.map(|id| ask(now, id, Update::Increment)))
+                    .collect()
+            },
+            say: |now| {
+                match (is_counter(now), replication(now)) {
+                (true, Replication::State | Replication::Delta) => {
+                    "The laptop counts three likes and the phone two, without any coordination. Each device sees only its own.".to_owned()
+                }
+                _ => "Each device accepts updates without any coordination.".to_owned(),
+            }
+            },
+        },
+        Cue {
+            when: told,
+            act: nothing,
+            say: |now| {
+                let Some(flight) = now.world.flights().first() else { return String::new() };
+                let what = match replication(now) {
+                    Replication::State => "a copy of its state",
+                    Replication::Delta => "its changes",
+                    Replication::Operation => "each update",
+                };
+                let copies = if now.ghost.traffic().copies > 0 {
+                    ", and the network duplicates each message"
+                } else {
+                    ""
+                };
+                format!("{} sends {what} to its peers{copies}.", capital(words::device(flight.from)))
+            },
+        },
+        Cue { when: |now| now.ghost.trace.merge.is_some(), act: nothing, say: latest_merge },
+        Cue {
+            when: |now| {
+                has_spread(now) || now.ghost.trace.merge.as_ref().is_some_and(|merge| merge.is_duplicate)
+            },
+            act: nothing,
+            say: |now| if has_spread(now) { String::new() } else { latest_merge(now) },
+        },
+        Cue {
+            when: has_spread,
+            act: nothing,
+            say: |now| format!("{}. Every update has reached every device.", all_read(now)),
+        },
+    ],
+    ..DUPLICATES
+};
+
 const DUPLICATES: ScenarioOf<Crdt> = Scenario {
     id: "duplicates",
     title: "Every message arrives twice",
     questions: &[Question {
         id: "twice",
         text: "Each replica accepts one update, and the network delivers every message twice. What is the result after the replicas sync?",
-        choices: Choices::Answers(&[
-            "They agree, and each update counts once",
-            "They agree, but some updates count twice",
-            "They disagree",
-        ]),
-        judge: |now, _, _| {
-            let copies = now.ghost.traffic().copies;
-            if !all_agree(now) {
-                Judgement::answer(2, format!("{}.", all_read(now)))
-            } else if value_is_meant(now.world, now.ghost, Some(S1)).is_some() {
-                Judgement::answer(
-                    1,
-                    format!("{}, which does not match the updates that were made.", all_read(now)),
-                )
-            } else {
-                let copies = match copies {
-                    0 => "No message was duplicated".to_owned(),
-                    _ => "The duplicates changed nothing".to_owned(),
-                };
-                Judgement::answer(0, format!("{}. {copies}.", all_read(now)))
-            }
-        },
+        choices: AFTER_DUPLICATES,
+        judge: |now, _, _| judge_duplicates(now),
     }],
     answer: "The replicas agree, and no update counts twice. A counter has one entry per replica, and a merge takes the maximum of each entry, so a duplicate, late or reordered message does no harm. This idempotence makes at-least-once delivery safe. Operations such as an increment are not idempotent, so operation-based replication must discard duplicates.",
     now_try: "With a counter, turn off the “max” rule so that a merge adds the entries. Which property breaks? Then set the replication to “operation” and turn off “once”.",
@@ -147,11 +255,7 @@ const DUPLICATES: ScenarioOf<Crdt> = Scenario {
     cues: &[
         Cue {
             when: started,
-            act: |now| {
-                let updates = kind(now).updates(&ELEMENTS);
-                let choices = if updates.len() < ELEMENTS.len() { 1 } else { ELEMENTS.len() };
-                now.world.ids().map(|id| ask(now, id, updates[id.index() % choices])).collect()
-            },
+            act: one_update_each,
             say: |now| {
                 let alone = match replication(now) {
                     Replication::Operation => " and immediately sends it to the others",

@@ -31,20 +31,10 @@ pub(super) struct Merge {
     pub(super) is_duplicate: bool,
 }
 
-/// How many duplicate messages a replica has received.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(super) struct Duplicates {
-    pub(super) received: u32,
-    /// How many of them changed its state.
-    pub(super) effective: u32,
-}
-
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Trace {
-    /// The latest merge that changed a replica's state or discarded a write.
+    /// The latest merge that changed a replica's state, discarded a write, or received a duplicate. A later update clears it.
     pub(super) merge: Option<Merge>,
-    /// Indexed by replica.
-    duplicates: Vec<Duplicates>,
     /// The messages in flight that have a copy.
     copies: Vec<Twin>,
 }
@@ -64,10 +54,6 @@ impl Hash for Trace {
 }
 
 impl Trace {
-    pub(super) fn duplicates(&self, replica: NodeId) -> Duplicates {
-        self.duplicates.get(replica.index()).copied().unwrap_or_default()
-    }
-
     /// Records a step; `world` is the state after it.
     pub(super) fn observe(&mut self, world: &World<Replica>, action: Action, change: &Change<Replica>) {
         match (action, &change.envelope, &change.before) {
@@ -109,18 +95,16 @@ impl Trace {
             Message::Acknowledge(_) | Message::Applied(_) => return,
         };
         let has_changed = before.payload() != after.payload();
-        if is_duplicate {
-            self.duplicates.resize(world.nodes().len(), Duplicates::default());
-            self.duplicates[replica.index()].received += 1;
-            self.duplicates[replica.index()].effective += u32::from(has_changed);
-        }
-        if has_changed || before.broadcast().log.applied != after.broadcast().log.applied {
+        if has_changed || is_duplicate || before.broadcast().log.applied != after.broadcast().log.applied {
             let (before, after) = (before.payload().clone(), after.payload().clone());
             self.merge = Some(Merge { replica, before, input, after, is_duplicate });
         }
     }
 
     fn note_update(&mut self, replica: NodeId, before: &Replica, after: &Replica, change: &Change<Replica>) {
+        if before.payload() != after.payload() {
+            self.merge = None;
+        }
         let Some(update) = change.command.filter(|_| before.payload() == after.payload()) else { return };
         let (request, dot) =
             (Request { update, clock: change.clock }, Dot { replica, number: after.updates() });

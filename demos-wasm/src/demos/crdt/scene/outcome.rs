@@ -1,0 +1,37 @@
+//! The outcome of a run so far.
+
+use super::{View, stored};
+use crate::demos::crdt::kind::Kind;
+use crate::demos::crdt::replica::Config;
+use crate::demos::crdt::safety::value_is_meant;
+use crate::scene::Color;
+use crate::sim::NodeId;
+
+pub(super) struct Outcome {
+    pub(super) label: &'static str,
+    pub(super) color: Color,
+    /// For screen readers.
+    pub(super) sentence: &'static str,
+}
+
+/// `None` while some update has not reached every replica.
+pub(super) fn of(config: &Config, moment: &View<'_>) -> Option<Outcome> {
+    let (world, ghost, kind) = (moment.world, moment.ghost, config.rules.kind);
+    let harm = |label, sentence| Some(Outcome { label, color: Color::Red, sentence });
+    if kind == Kind::LwwRegister && ghost.lost_writes().any(|(_, was_later)| was_later) {
+        return harm("later write\nlost", "The later write has the lower timestamp, so it is lost");
+    }
+    let has_all = |id| {
+        ghost.seen(id).is_some_and(|seen| ghost.records().iter().all(|record| seen.contains(record.dot)))
+    };
+    if ghost.records().is_empty() || !world.ids().all(has_all) {
+        return None;
+    }
+    if world.ids().any(|id| stored(moment, id).value(kind) != stored(moment, NodeId(0)).value(kind)) {
+        return harm("diverged", "The same updates led to different values");
+    }
+    if value_is_meant(world, ghost, Some(NodeId(0))).is_some() {
+        return harm("wrong\nvalue", "The replicas agree, but on the wrong value");
+    }
+    Some(Outcome { label: "converged", color: Color::Green, sentence: "Every replica has the same value" })
+}
