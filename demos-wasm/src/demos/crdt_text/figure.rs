@@ -12,7 +12,7 @@ use crate::figure::{
     Demo, Frame, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, ScenarioOf, Typing, Values,
 };
 use crate::lesson::Mission;
-use crate::scene::Scene;
+use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Roster, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use crate::view::{Flag, Html};
@@ -62,6 +62,8 @@ impl Demo for CrdtText {
         Options::non_interleaving.label("Prevent interleaving"),
     ];
     const NAMES: &'static [(NodeId, &'static str)] = words::NAMES.0;
+    const COLORS: &'static [(NodeId, Color)] = tree::COLORS;
+    const MAIN_OPTION: Option<&'static str> = Some(Options::non_interleaving.name);
     const CARDS: bool = true;
     const MODEL: Model = Model {
         options: &[],

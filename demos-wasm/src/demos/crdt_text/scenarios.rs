@@ -115,7 +115,7 @@ pub(super) const ALL: &[ScenarioOf<CrdtText>] = &[
             },
         }],
         answer: "Fugue can attach a letter to the character on its right, so each word stays in one branch. RGA records only that every letter was typed after the colon, so it interleaves the words. Both algorithms converge, but convergence does not guarantee that the authors’ intent is preserved.",
-        now_try: "In the Lab, turn off “non-interleaving” to edit with RGA, and type two words from left to right. Does RGA interleave those too?",
+        now_try: "Turn off “Prevent interleaving” to edit with RGA, and type two words from left to right. Does RGA interleave those too?",
         options: &[],
         requires: &[],
         opening: is_open,

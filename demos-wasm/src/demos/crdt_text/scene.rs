@@ -1,157 +1,144 @@
-//! The scene: the editors' replicas above two trees. It is low, so that the text areas fit on a phone's screen with it.
+//! The scene: a window for each editor, with its text above its tree, and the characters that travel between them.
 //!
-//! While the replicas differ, the trees are those of two replicas. Once they agree, the trees are those of the two algorithms.
+//! The scene is low, so that the text areas fit on a phone's screen with it.
 
-use std::collections::BTreeSet;
-
-use super::document::{Algorithm, Document};
+use super::document::{Algorithm, Edit, Element};
 use super::figure::CrdtText;
-use super::tree;
-use super::words::{NAMES, quote};
+use super::replica::Message;
+use super::tree::{self, Palette};
+use super::words::{quote, undo};
 use crate::figure::Moment;
-use crate::scene::{Align, Card, Diagram, Network, Scene, Text, Tone, WIDTH};
-use crate::sim::NodeId;
+use crate::scene::Scene;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+};
+use crate::sim::{Intervention, NodeId};
 
-const HEADING_HEIGHT: i64 = 20;
-const KEY_HEIGHT: i64 = 16;
+type View<'a> = Moment<'a, CrdtText>;
 
-/// One of the two trees.
-struct Pane<'a> {
-    title: String,
-    /// Whose state it is: one editor's, or the state that all editors share.
-    owner: String,
-    document: &'a Document,
-    algorithm: Algorithm,
+const ANN: NodeId = NodeId(0);
+const BOB: NodeId = NodeId(1);
+/// The number of parallel lanes in each direction between two editors.
+const LANES: u32 = 3;
+/// The most characters of the text that the other algorithm would produce.
+const RIVAL_MAX: usize = 11;
+
+pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
+    let mut drawing = moment.drawing().with_height(330, 372);
+    let (palette, is_pair) = (Palette::new(initial_length(moment)), moment.world.nodes().len() == 2);
+    for id in moment.world.ids() {
+        let window = window(&drawing, is_pair, id);
+        let actor = Actor::new(id, Silhouette::Server, window.center()).size((window.width, window.height));
+        let narrow_side = match (is_pair, id) {
+            (true, ANN) => Side::Below,
+            (true, _) => Side::Above,
+            (false, _) => Side::Right,
+        };
+        let inside = drawing.actor(actor.filled(true).caption(drawing.pick(Side::Above, narrow_side)));
+        let document = moment.world.node(id).process.document();
+        let elements = document.elements(algorithm);
+        tree::draw(&mut drawing, id, inside, elements, (algorithm, palette));
+        let tombstones = elements.iter().filter(|element| element.is_deleted).count();
+        let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
+        drawing.describe(format!(
+            "{id}’s tree reads “{}” and has {tombstones} {noun}",
+            quote(&document.text(algorithm), 60)
+        ));
+    }
+    drawing.wire((ANN, BOB));
+    if is_pair {
+        let [from, to] = drawing.pick([(440, 44), (440, 270)], [(70, 168), (290, 168)]);
+        drawing.suggest_wall(from, to);
+        characters_between(&mut drawing, moment, palette);
+    } else {
+        drawing.wire((BOB, NodeId(2)));
+        let [from, to] = drawing.pick([(130, 262), (750, 262)], [(8, 50), (8, 286)]);
+        drawing.wire(Wire::new(ANN, NodeId(2)).ends(from, to).bend(drawing.pick(30, 0)));
+        drawing.traffic(moment.messages().filter(|transit| transit.fate != Fate::Lost), 0, |transit| {
+            payload(transit, palette)
+        });
+    }
+    rival(&mut drawing, algorithm, moment, palette);
+    drawing.into()
 }
 
-fn name(algorithm: Algorithm) -> &'static str {
-    match algorithm {
-        Algorithm::Fugue => "Fugue",
-        Algorithm::Rga => "RGA",
+fn window(drawing: &Drawing, is_pair: bool, id: NodeId) -> Rect {
+    let index = i64::from(id.0);
+    if is_pair {
+        drawing.pick(Rect::new(8 + 516 * index, 30, 348, 244), Rect::new(6, 2 + 206 * index, 348, 126))
+    } else {
+        drawing.pick(Rect::new(6 + 312 * index, 30, 244, 228), Rect::new(26, 2 + 120 * index, 270, 94))
     }
 }
 
-/// `label` followed by as much of the end of `text` as fits in `width`.
-fn fitted(label: &str, text: &str, width: i64) -> Text {
-    let mut candidates =
-        (0..=24).rev().map(|length| Text::new(format!("{label}“{}”", quote(text, length))).bold());
-    candidates.find(|candidate| candidate.width() <= width).unwrap_or_default()
+/// The number of characters that a guided run or a mission types before it opens.
+fn initial_length(moment: &View<'_>) -> u32 {
+    let events = moment.log.interventions();
+    let is_initial = |event: &&crate::sim::TimedIntervention| {
+        matches!(event.what, Intervention::Request(ANN, _)) && event.at == events[0].at
+    };
+    u32::try_from(events.iter().take_while(is_initial).count()).unwrap_or(0)
 }
 
-pub(super) fn draw(algorithm: Algorithm, moment: &Moment<'_, CrdtText>) -> Scene {
-    let ids: Vec<NodeId> = moment.world.ids().collect();
-    let document = |id| moment.world.node(id).process.document();
-    let room = if ids.len() > 2 { 62 } else { 126 };
-    let card = |&id: &NodeId| {
-        Card::node(id)
-            .tone(tree::tone(id))
-            .badge(fitted("", &document(id).text(algorithm), room).tone(tree::tone(id)))
-    };
-    let first = NodeId(0);
-    let differing = ids
-        .iter()
-        .copied()
-        .find(|&id| document(id).elements(algorithm) != document(first).elements(algorithm));
-    let panes = match differing {
-        Some(other) => [first, other].map(|id| Pane {
-            title: NAMES.of(id),
-            owner: NAMES.of(id),
-            document: document(id),
-            algorithm,
-        }),
-        None => [Algorithm::Fugue, Algorithm::Rga].map(|algorithm| Pane {
-            title: name(algorithm).to_owned(),
-            owner: "Synced".to_owned(),
-            document: document(first),
-            algorithm,
-        }),
-    };
-    let network = Network::new().tier(ids.iter().map(card)).link_all(&ids, &ids).keep_messages(1);
-    Scene::new().with(network).with(trees(&panes)).conclusion(conclusion(
-        algorithm,
-        moment,
-        differing.is_some(),
-    ))
+fn payload(transit: &Transit<'_, Message>, palette: Palette) -> Option<Token> {
+    let Message::Operation(operation) = transit.message else { return None };
+    let color = palette.color(operation.dot);
+    Some(match operation.body {
+        Edit::Insert(insertion) => tree::tile(insertion.letter).color(color).key(operation.dot.to_string()),
+        Edit::Delete(_) => Token::chip("delete").color(color).style(Style::Outline),
+        Edit::Undo { length, .. } => Token::chip(undo(length)).color(color).style(Style::Outline),
+    })
 }
 
-fn trees(panes: &[Pane<'_>; 2]) -> Diagram {
-    let describe = |pane: &Pane<'_>| {
-        let tombstones =
-            pane.document.elements(pane.algorithm).iter().filter(|element| element.is_deleted).count();
-        let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
-        let text = quote(&pane.document.text(pane.algorithm), 60);
-        format!("{}’s tree reads “{text}” and has {tombstones} {noun}", pane.title)
-    };
-    let height = HEADING_HEIGHT + tree::HEIGHT;
-    let backward = typed_backward(panes);
-    let sentences: Vec<String> = panes.iter().map(describe).chain(backward.clone()).collect();
-    let mut diagram = Diagram::new(height + KEY_HEIGHT, sentences.join(". "));
-    let key = match backward {
-        Some(backward) => format!("Read left to right · Arcs: {backward}"),
-        None => "Reading the boxes from left to right gives the text".to_owned(),
-    };
-    diagram.text((WIDTH / 2, height + KEY_HEIGHT / 2), Align::Center, Text::muted(key));
-    diagram.line((WIDTH / 2, 0), (WIDTH / 2, height), Tone::Muted, true);
-    for (pane, left) in panes.iter().zip([8, WIDTH - 8 - tree::WIDTH]) {
-        let heading = fitted(
-            &format!("{}, {}: ", pane.owner, name(pane.algorithm)),
-            &pane.document.text(pane.algorithm),
-            tree::WIDTH,
-        );
-        diagram.text((left + tree::WIDTH / 2, 7), Align::Center, heading);
-        tree::draw(
-            &mut diagram,
-            (left, HEADING_HEIGHT),
-            pane.document.elements(pane.algorithm),
-            pane.algorithm,
-        );
-        if pane.algorithm == Algorithm::Rga && is_one_row_of_siblings(pane.document) {
-            let key = Text::muted("timestamps, newest first");
-            diagram.text((left + tree::WIDTH, HEADING_HEIGHT + tree::BOXES_HEIGHT - 10), Align::End, key);
+/// Draws each operation in its own lane, so that a word travels side by side. Those sent since the editors reconnected remain as arrows.
+fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette) {
+    let last_event =
+        moment.log.interventions().iter().rfind(|event| !matches!(event.what, Intervention::Hurry(..)));
+    let reconnected =
+        last_event.filter(|event| matches!(event.what, Intervention::Heal)).map(|event| event.step);
+    let mut occupied = Vec::new();
+    for transit in moment.messages() {
+        let is_trace =
+            transit.fate == Fate::Delivered && reconnected.is_some_and(|step| transit.sent_step > step);
+        let is_moving = matches!(transit.fate, Fate::InFlight(_));
+        let Message::Operation(operation) = transit.message else {
+            // Acknowledgments appear only while they are delayed, so that readers can release them.
+            if transit.is_delayed {
+                drawing.message(&transit, None);
+            }
+            continue;
+        };
+        let lane = (transit.from, i64::from(palette.edit_number(operation.dot) % LANES));
+        if is_moving || is_trace && !occupied.contains(&lane) {
+            occupied.push(lane);
+            let offset = lane.1 + if transit.from == ANN { 0 } else { 4 };
+            let (y, x) = (50 + 34 * offset, 72 + 36 * offset);
+            let ends: [Point; 2] = drawing.pick([(362, y), (518, y)], [(x, 131), (x, 205)]).map(Point::from);
+            let [from, to] = if transit.from == ANN { ends } else { [ends[1], ends[0]] };
+            drawing.message_between(&transit, payload(&transit, palette), from, to);
         }
     }
-    diagram
 }
 
-/// A clause that names the authors who typed backward in either tree, if any did.
-fn typed_backward(panes: &[Pane<'_>; 2]) -> Option<String> {
-    let mut authors = BTreeSet::new();
-    for elements in panes.iter().map(|pane| pane.document.elements(pane.algorithm)) {
-        authors.extend(tree::typed_backward(elements).map(|(_, next)| elements[next].id.replica));
+/// Shows what the other algorithm would make of the same operations, if that differs.
+fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette: Palette) {
+    let (other, name) = match algorithm {
+        Algorithm::Fugue => (Algorithm::Rga, "RGA"),
+        Algorithm::Rga => (Algorithm::Fugue, "Fugue"),
+    };
+    let document = moment.world.node(ANN).process.document();
+    let is_interleaved = moment.ghost.is_interleaved(document.elements(Algorithm::Rga));
+    if !is_interleaved || document.text(other) == document.text(algorithm) {
+        return;
     }
-    let names: Vec<String> = authors.into_iter().map(|id| NAMES.of(id)).collect();
-    match names.len() {
-        0 => None,
-        1 | 2 => Some(format!("{} typed backward", names.join(" and "))),
-        _ => Some("All three typed backward".to_owned()),
-    }
-}
-
-/// Whether RGA's tree is one run of text with single characters below it. Such a tree has timestamps, and room for a key below them.
-fn is_one_row_of_siblings(document: &Document) -> bool {
-    let elements = document.elements(Algorithm::Rga);
-    let Some(parent) = elements.last().map(|last| last.inserted.left) else { return false };
-    let count = elements.iter().rev().take_while(|element| element.inserted.left == parent).count();
-    let stem = &elements[..elements.len() - count];
-    count > 1
-        && stem.windows(2).all(|pair| {
-            pair[1].inserted.left == Some(pair[0].id)
-                && (pair[0].id.replica, pair[0].is_deleted) == (pair[1].id.replica, pair[1].is_deleted)
-        })
-}
-
-fn conclusion(algorithm: Algorithm, moment: &Moment<'_, CrdtText>, is_diverged: bool) -> Text {
-    let document = moment.world.node(NodeId(0)).process.document();
-    let (fugue, rga) = (document.elements(Algorithm::Fugue), document.elements(Algorithm::Rga));
-    if is_diverged {
-        Text::muted(format!("Not synced yet: each editor has its own {} tree", name(algorithm)))
-    } else if fugue != rga && moment.ghost.is_interleaved(rga) {
-        Text::new("RGA sorts siblings by timestamp, so the words interleave").tone(Tone::Bad)
-    } else if fugue != rga {
-        Text::new("Fugue orders siblings by author, RGA by timestamp")
-    } else if fugue.iter().any(|element| element.is_deleted) {
-        Text::new("A deleted character stays in the tree as a tombstone")
-    } else {
-        Text::muted(format!("The editors are in sync and use {}", name(algorithm)))
-    }
+    let visible: Vec<&Element> = document.visible(other).collect();
+    let tile = |element: &&Element| tree::tile(element.inserted.letter).color(palette.color(element.id));
+    let tiles = Token::row(visible[visible.len().saturating_sub(RIVAL_MAX)..].iter().map(tile)).gap(2);
+    let color = if other == Algorithm::Rga { Color::Red } else { Color::Green };
+    let label = Token::text(format!("With {name}:")).bold().color(color);
+    drawing.put(Token::row([label, tiles]).gap(8), drawing.pick((440, 310), (180, 356)));
+    drawing.describe(format!(
+        "With {name}, the text would be “{}”. RGA interleaves the words",
+        quote(&document.text(other), 60)
+    ));
 }

@@ -92,7 +92,7 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
 }
 
 #[test]
-fn the_trees_show_the_reading_order_and_who_typed_backward() {
+fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
     let picture = |scenario: &str| {
         let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
         let mut shell = Shell::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
@@ -102,9 +102,8 @@ fn the_trees_show_the_reading_order_and_who_typed_backward() {
         shell.region("picture").into_string()
     };
     let (forward, backward) = (picture("two-words"), picture("from-the-top"));
-    assert!(forward.contains("from left to right gives the text") && !forward.contains("backward"));
-    assert!(backward.contains("Arcs: Ann and Bob typed backward"));
-    assert!(backward.matches(">j<").count() >= 4, "in a box and in the line of text, in both trees");
+    assert!(forward.contains("Bob’s tree reads “Hi AnnBob!”") && !forward.contains("With RGA"), "{forward}");
+    assert!(backward.contains("With RGA:") && backward.contains("RGA interleaves the words"), "{backward}");
 }
 
 #[test]
