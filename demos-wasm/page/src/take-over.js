@@ -1,6 +1,8 @@
 // Hands what a reader did on a static preview, while its module was loading, to the live demo.
 // The loader only records it; the rest is here so that the loader stays small. `site-gen` adds this file to each module's script.
 
+/* global animateTokens */
+
 /** @typedef {{ element: Element, pageX: number, pageY: number }} EarlyClick */
 
 /**
@@ -58,6 +60,7 @@ function withTakeOver(bindings) {
     const pending = distinct.map((click) => ({ ...click, find: liveCounterpart(click.element) }));
     const findFocused = focused?.matches("button") && figure.contains(focused) ? liveCounterpart(focused) : undefined;
     await bindings.mount(figure);
+    animateTokens(figure);
     const button = findFocused?.();
     if (button instanceof HTMLElement) button.focus({ preventScroll: true });
     replayClicks(figure, pending);

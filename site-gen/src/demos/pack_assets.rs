@@ -15,9 +15,11 @@ use crate::base::minify;
 /// Drives a pack through its `page.*` operations.
 const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/pack.js"));
 
-/// Replays the clicks that a preview received while its module was loading. Built-in modules include it too.
-pub(super) const TAKE_OVER: &str =
-    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/take-over.js"));
+/// Mounts a figure, replays the clicks that its preview received, and animates its tokens. Built-in modules include it too.
+pub(super) const TAKE_OVER: &str = concat!(
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/motion.js")),
+    include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/take-over.js")),
+);
 
 /// The assets of one pack.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,0 +1,47 @@
+// Moves the tokens of a drawing continuously. The engine only says where each token is, and in `data-from` where a new one came from.
+
+/** A token that moves farther than this between two frames has jumped, and slides instead. In drawing units. */
+const TOKEN_JUMP = 16;
+
+/**
+ * Reads a position such as `translate(12 34)` or `12 34`.
+ * @param {string | null} text
+ * @returns {number[] | undefined}
+ */
+function tokenPosition(text) {
+  return text?.match(/-?\d+/g)?.map(Number);
+}
+
+/**
+ * Animates the tokens in a live figure whenever the player changes a drawing.
+ * @param {Element} figure
+ */
+// eslint-disable-next-line no-unused-vars -- called by take-over.js
+function animateTokens(figure) {
+  /** @type {WeakMap<Element, number[]>} */
+  const positions = new WeakMap();
+  const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+  /** @param {boolean} isAnimated */
+  const update = (isAnimated) => {
+    for (const token of figure.querySelectorAll(".demo-drawing g[transform][data-key]")) {
+      const [last, now] = [positions.get(token), tokenPosition(token.getAttribute("transform")) ?? [0, 0]];
+      positions.set(token, now);
+      if (!isAnimated) continue;
+      const from = last ?? tokenPosition(token.getAttribute("data-from"));
+      if (!from) {
+        token.animate([{ offset: 0, opacity: 0 }], 300);
+        continue;
+      }
+      const [x, y] = [from[0] - now[0], from[1] - now[1]];
+      // Adding to a slide that is still running keeps the path continuous.
+      if (Math.hypot(x, y) > TOKEN_JUMP)
+        token.animate({ translate: [`${x}px ${y}px`, "0px 0px"] }, { duration: 450, easing: "ease-out", composite: "add" });
+    }
+  };
+  update(false);
+  new MutationObserver(() => update(!reducedMotion.matches)).observe(figure, {
+    subtree: true,
+    childList: true,
+    attributeFilter: ["transform"],
+  });
+}
