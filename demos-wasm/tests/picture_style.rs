@@ -3,9 +3,10 @@
 use std::path::Path;
 
 /// The theme's colors and fonts.
-const TOKENS: &str = include_str!("../../static/style.css");
+const TOKENS: &str =
+    concat!(include_str!("../../static/style.css"), include_str!("../../static/drawing.css"));
 /// The rules for demos, one on each line.
-const RULES: &str = include_str!("../../static/demo.css");
+const RULES: &str = concat!(include_str!("../../static/demo.css"), include_str!("../../static/drawing.css"));
 
 #[test]
 fn the_engine_has_the_themes_current_rules_for_pictures() {
@@ -28,9 +29,9 @@ fn style() -> String {
         let is_nested = depth > 0;
         depth = (depth + rule.matches('{').count()).saturating_sub(rule.matches('}').count());
         !is_nested
-            && (rule.starts_with(".demo-scene ") || rule.starts_with(".demo-ring "))
+            && [".demo-scene ", ".demo-ring ", ".demo-drawing ", ".c-"].iter().any(|start| rule.starts_with(start))
             // How large it is in the page.
-            && !rule.starts_with(".demo-ring {") && !rule.starts_with(".demo-scene {")
+            && ![".demo-ring {", ".demo-scene {", ".demo-drawing {"].iter().any(|root| rule.starts_with(root))
             && ![":hover", ":focus", "[data-do]"].iter().any(|live| rule.contains(live))
     };
     let rules: Vec<String> = RULES.lines().filter(is_of_still).map(resolve).collect();

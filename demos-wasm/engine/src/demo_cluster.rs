@@ -177,7 +177,8 @@ impl<D: Demo> Cluster for DemoCluster<D> {
             if !matches!(action, Action::Duplicate(_)) {
                 self.sent.clear();
             }
-            self.sent.extend(change.sent.iter().map(|sent| (sent.id, Rc::new(sent.message.clone()) as Content)));
+            self.sent
+                .extend(change.sent.iter().map(|sent| (sent.id, Rc::new(sent.message.clone()) as Content)));
         }
         let is_hidden = change.node.is_some() && change.node == self.demo.hidden(&self.world);
         let sentence = match (speak, is_hidden) {

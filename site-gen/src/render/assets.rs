@@ -10,11 +10,14 @@ use crate::site::{relative_url, source};
 /// Logical name (path in `static/`) → URL from the site's root.
 pub type AssetUrls = BTreeMap<String, String>;
 
+/// Style sheets that are appended to `demo.css`, so that a page with a demo needs only one request for its styles.
+const DEMO_SHEET_PARTS: [&str; 2] = ["drawing.css", "clocks.css"];
+
 /// Adds static files to an output, style sheets and our own scripts without their comments. Addresses in style sheets are
 /// rewritten to the hashed names.
 pub fn add(statics: &BTreeMap<String, Vec<u8>>, output: &mut Output) -> AssetUrls {
     let mut assets = Assets { statics, urls: AssetUrls::new(), output };
-    for name in statics.keys() {
+    for name in statics.keys().filter(|name| !DEMO_SHEET_PARTS.contains(&name.as_str())) {
         assets.place(name, &mut Vec::new());
     }
     assets.urls
@@ -56,6 +59,10 @@ impl Assets<'_> {
             return None;
         }
         open.push(name.to_owned());
+        let parts =
+            DEMO_SHEET_PARTS.iter().filter(|_| name == "demo.css").filter_map(|part| self.statics.get(*part));
+        let original =
+            &[original].into_iter().chain(parts).map(Vec::as_slice).collect::<Vec<_>>().join(&b'\n');
         let bytes = match std::str::from_utf8(original) {
             Ok(css) if name.ends_with(".css") => self.rewritten(name, &minify::css(css), open).into_bytes(),
             Ok(script) if name.ends_with(".js") && source::is_built_in(name, original) => {

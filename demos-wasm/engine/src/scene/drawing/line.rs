@@ -20,7 +20,15 @@ impl Line {
     /// A straight gray line.
     pub fn new(from: impl Into<Point>, to: impl Into<Point>) -> Self {
         let points = vec![from.into(), to.into()];
-        Self { points, color: Color::Gray, bend: 0, weight: "", is_dashed: false, has_arrowhead: false, is_above_actors: false }
+        Self {
+            points,
+            color: Color::Gray,
+            bend: 0,
+            weight: "",
+            is_dashed: false,
+            has_arrowhead: false,
+            is_above_actors: false,
+        }
     }
 
     /// Continues the line to another point.

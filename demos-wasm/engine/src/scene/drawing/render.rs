@@ -24,7 +24,8 @@ impl Drawing {
         };
         // What has a fixed place is painted first, so that walls and messages can avoid it.
         let shapes = |painter: &mut Painter<'_>, is_above: bool| {
-            let in_layer = |shape: &&Backdrop| matches!(shape, Backdrop::Line(line) if line.is_above_actors) == is_above;
+            let in_layer =
+                |shape: &&Backdrop| matches!(shape, Backdrop::Line(line) if line.is_above_actors) == is_above;
             self.backdrops.iter().filter(in_layer).for_each(|shape| painter.backdrop(shape));
         };
         let backdrops = painter.layer(|painter| shapes(painter, false));
