@@ -5,6 +5,7 @@ use super::model::{Model, has};
 use super::sheet::{Drawing, name};
 use crate::demos::frame::{FIT_WIDTH, Frame, arrow};
 use crate::put;
+use crate::scene::Color;
 use crate::view::geometry::{Point, letters};
 use crate::view::{Flag, Html};
 
@@ -20,6 +21,10 @@ const BAR: i64 = 42;
 const REGISTER: i64 = 26;
 /// The number of time steps that a short history is spread over.
 const STEPS_MIN: i64 = 32;
+
+/// A person and a cylinder, each 16 units wide, standing on the current point.
+const CLIENT: &str = "a8 7 0 0 1 16 0zm8-15.5a3.7 3.7 0 1 0 .01 0z";
+const STORE: &str = "m0-12v10a8 3 0 0 0 16 0v-10a8 3 0 0 0-16 0a8 3 0 0 0 16 0";
 
 /// Maps time to x coordinates.
 pub(super) struct Scale {
@@ -111,19 +116,24 @@ impl Drawing {
     /// The names of the lanes. They stay in place when the diagram scrolls.
     pub(super) fn names(&self, html: &mut Html) {
         let clients = &self.history().clients;
-        self.frame(clients.iter().map(|client| letters(&client_text(client)) * 8 + 14).fold(80, i64::max))
+        self.frame(clients.iter().map(|client| letters(&client_text(client)) * 8 + 32).fold(104, i64::max))
             .open_hidden(html);
         let baseline = if self.scale().fits { 16 } else { LINE + 5 };
         for (lane, client) in clients.iter().enumerate() {
+            let (color, y) = (Color::nth(lane).class(), top(lane) + baseline);
+            put!(html, "<path class=\"silhouette {}\" d=\"M6 {}{}\"/>", color, y + 1, CLIENT);
             put!(
                 html,
-                "<text class=\"name\" x=\"8\" y=\"{}\">{}</text>",
-                top(lane) + baseline,
+                "<text class=\"name client {}\" x=\"27\" y=\"{}\">{}</text>",
+                color,
+                y,
                 client_text(client)
             );
         }
         if !self.registers().is_empty() {
-            put!(html, "<text class=\"row\" x=\"8\" y=\"{}\">a single copy</text>", self.register_top(0) - 6);
+            let y = self.register_top(0) - 6;
+            put!(html, "<path class=\"store\" d=\"M6 {}{}\"/>", y, STORE);
+            put!(html, "<text class=\"row\" x=\"27\" y=\"{}\">a single copy</text>", y);
         }
         put!(html, "</svg>");
     }
@@ -190,8 +200,10 @@ impl Drawing {
             put!(html, "<path class=\"instant{}\" d=\"M{} {}V{}\"/>", class, x, top(one.client) + LINE, y);
         };
         let end = self.right_edge() - MARGIN;
-        let Some(witness) = self.witness() else { return segment(html, MARGIN, end, "?", "") };
-        let (mut from, mut value, mut class) = (MARGIN, None, "");
+        let Some(witness) = self.witness() else {
+            return segment(html, MARGIN, end, "?", Color::Gray.class());
+        };
+        let (mut from, mut value, mut class) = (MARGIN, None, Color::Gray.class());
         for (&index, &instant) in witness.order.iter().zip(&witness.instants) {
             let (one, x) = (&history.operations[index], scale.x_of_instant(instant));
             if one.item == item {
@@ -199,7 +211,7 @@ impl Drawing {
             }
             if one.item == item && one.is_write {
                 segment(html, from, x, &value_text(value), class);
-                (from, value, class) = (x, one.value, "written");
+                (from, value, class) = (x, one.value, Color::nth(one.client).class());
             }
         }
         segment(html, from, end.max(from), &value_text(value), class);
@@ -213,10 +225,17 @@ impl Drawing {
     fn call(&self, html: &mut Html, live: bool, scale: &Scale, index: usize, one: &Operation) {
         let left = scale.x(one.from);
         let (length, is_chosen) = (scale.x(one.to) - left, self.chosen == Some(index));
+        // A value has the color of the client that wrote it, also where it is read.
+        let source = if one.is_write {
+            Some(one)
+        } else {
+            self.history().seen(one).map(|write| &self.history().operations[write])
+        };
         put!(
             html,
-            "<g class=\"call {}{}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
+            "<g class=\"call {} {}{}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
             verb(one),
+            source.map_or(Color::Gray, |write| Color::nth(write.client)).class(),
             if self.witness().is_some_and(|witness| witness.is_invalid(index)) { " invalid" } else { "" },
             if is_chosen { " chosen" } else { "" },
             left,

@@ -1,4 +1,4 @@
-//! Draws one page load as a waterfall chart: a row per call, and the moment when the last response arrives.
+//! Draws one page load: the page, the servers that it calls, and a waterfall chart with a row for each call.
 
 use super::page::Call;
 use super::sheet::told;
@@ -7,10 +7,12 @@ use crate::view::Html;
 use crate::view::geometry::Tenths;
 
 /// The chart's area, in tenths of a unit.
-const LEFT: i64 = 100;
-const WIDTH: u64 = 3_400;
+const LEFT: i64 = 1_800;
+const WIDTH: u64 = 1_700;
 const TOP: i64 = 240;
-const HEIGHT: i64 = 800;
+const HEIGHT: i64 = 900;
+/// The left edge and the side of the square in which the servers are drawn, in tenths of a unit.
+const SERVERS: (i64, i64) = (780, 900);
 
 pub(super) fn draw(calls: &[Call], html: &mut Html) {
     let Some(slowest) = calls.iter().max_by_key(|call| call.end - call.start) else { return };
@@ -30,35 +32,56 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
             bar(3, sent, call.end);
         }
     }
-    let remark = remark(calls, slowest);
     put!(
         html,
-        "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 142\" role=\"img\" aria-label=\"One page load takes {}. {}\">\
-         <text class=\"heading\" x=\"10\" y=\"16\">One page: {} calls, one per row</text>",
+        "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 136\" role=\"img\" aria-label=\"One page load takes {}. {}\">\
+         <text class=\"heading\" x=\"10\" y=\"14\">One page</text><text class=\"heading\" x=\"80\" y=\"14\">{} {}</text>\
+         <text class=\"heading\" x=\"180\" y=\"14\">Waiting for each</text>\
+         <path class=\"device\" d=\"M12 54h42v28H12zM7 87h52\"/><path d=\"M18 62h30M18 68h30M18 74h18M58 62l17-30M58 68h17M58 74l17 30\"/>",
         told(loaded),
-        remark,
-        calls.len()
+        remark(calls, slowest),
+        calls.len(),
+        if calls.len() == 1 { "server" } else { "servers" }
     );
+    servers(calls, html);
     let thin = (pitch * 3 / 4).min(60);
     let styles =
         [("request", thin), ("straggler", thin.max(30)), ("abandoned", thin), ("second", thin.max(30))];
     for ((class, stroke), path) in styles.into_iter().zip(paths) {
         put!(html, "<path class=\"{}\" stroke-width=\"{}\" d=\"M0 0{}\"/>", class, Tenths(stroke), path);
     }
-    let anchor = if x(loaded) > 1_800 { "end" } else { "start" };
+    let is_slow = calls.iter().any(|call| call.is_slow);
     put!(
         html,
-        "<path class=\"loaded\" d=\"M{} 21V107\"/><text class=\"{}\" x=\"{}\" y=\"119\">page loaded after {}</text>\
-         <text class=\"start\" x=\"10\" y=\"135\">{}</text></svg>",
+        "<path class=\"loaded\" d=\"M{} 21V117\"/><text class=\"end{}\" x=\"{}\" y=\"130\">page loaded after {}</text></svg>",
         Tenths(x(loaded)),
-        anchor,
-        Tenths(x(loaded)),
-        told(loaded),
-        remark
+        if is_slow { " harm" } else { "" },
+        Tenths(x(loaded).max(LEFT + 900)),
+        told(loaded)
     );
 }
 
-/// One line that says what determined the load time.
+/// Draws one dot for each server, in a square. Those that were slow are larger.
+fn servers(calls: &[Call], html: &mut Html) {
+    let count = i64::try_from(calls.len()).unwrap_or(1);
+    let columns = (1..).find(|columns| columns * columns >= count).unwrap_or(1);
+    let (pitch, rows) = (SERVERS.1 / columns, (count + columns - 1) / columns);
+    let top = TOP + (HEIGHT - pitch * (rows - 1)) / 2;
+    let size = (pitch * 2 / 3).min(200);
+    for (class, is_slow, size) in [("server", false, size), ("server late", true, size + 50)] {
+        let dot = |(index, _): (i64, &Call)| {
+            format!(
+                "M{} {}h0",
+                Tenths(SERVERS.0 + pitch * (index % columns) + pitch / 2),
+                Tenths(top + pitch * (index / columns))
+            )
+        };
+        let dots: String = (0..).zip(calls).filter(|(_, call)| call.is_slow == is_slow).map(dot).collect();
+        put!(html, "<path class=\"{}\" stroke-width=\"{}\" d=\"M0 0{}\"/>", class, Tenths(size), dots);
+    }
+}
+
+/// A sentence for screen readers that says what determined the load time.
 fn remark(calls: &[Call], slowest: &Call) -> String {
     let hedged = calls.iter().filter(|call| call.hedged_at.is_some()).count();
     let saved = calls.iter().map(|call| call.first_end - call.end).fold(0, u64::max);
@@ -75,7 +98,7 @@ fn remark(calls: &[Call], slowest: &Call) -> String {
         Some(fast) if slow > 1 => {
             format!("{slow} slow calls take up to {longest}; others take up to {}.", told(fast))
         }
-        Some(_) if saved > slowest.end => "A hedged request avoids a slow server (dotted).".to_owned(),
+        Some(_) if saved > slowest.end => "A hedged request avoids a slow server.".to_owned(),
         _ if hedged > 0 => {
             format!("{hedged} of {} calls are hedged; the slowest takes {longest}.", calls.len())
         }
