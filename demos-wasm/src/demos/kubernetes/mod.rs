@@ -13,10 +13,11 @@
 //! - A pod is ready as soon as it runs, and stops without a grace period.
 //! - A restarted kubelet accepts no state older than the last one it knew, which Kubernetes doesn’t guarantee.
 
+mod drawing;
+mod history;
 pub mod node;
 mod plan;
 mod scenarios;
-mod scene;
 #[deprecated(note = "the demo’s scene replaces this chart; use `scene::Timeline` for your own")]
 pub mod strip;
 #[cfg(test)]
@@ -26,6 +27,7 @@ pub mod truth;
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::diagram::Lane;
@@ -122,6 +124,9 @@ impl Demo for Kubernetes {
     ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(CONTROLLER, "controller"), (MACHINES[0], "node 1"), (API, "API server"), (MACHINES[1], "node 2")];
+    const COLORS: &'static [(NodeId, Color)] =
+        &[(CONTROLLER, Color::Gold), (MACHINES[0], Color::Blue), (MACHINES[1], Color::Purple)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::kind.name);
     const MODEL: Model = Model {
         // The controller loses patience once, and gives the first machine up although it may live.
         options: &[Options::toleration.is(0)],
@@ -208,11 +213,11 @@ impl Demo for Kubernetes {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(moment)
+        drawing::draw(moment)
     }
 
-    fn facts(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        scene::facts(world, change).into_iter().collect()
+    fn facts(&self, world: &World<Node>, truth: &Truth, action: Action, change: &Change<Node>) -> Vec<Fact> {
+        history::facts(world, truth, action, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -192,7 +192,8 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
             when: is_steady,
             act: |_| vec![partition(FIRST)],
             say: |_| {
-                "This pod has a stable identity, payment-0. It runs on node 1, which a partition now isolates.".to_owned()
+                "Pod 0 has a stable identity, payment-0. It runs on node 1, which a partition now isolates."
+                    .to_owned()
             },
         },
         wait(
@@ -200,8 +201,8 @@ const ONLY_ONE: ScenarioOf<Kubernetes> = Scenario {
             |now| {
                 let outcome = match running(now.world).len() {
                     0 | 1 => {
-                        "The pod stays in the Terminating state and has no replacement, so the Service has \
-                         no endpoints"
+                        "The evicted pod stays in the Terminating state and has no replacement, so the Service \
+                         has no endpoints"
                     }
                     _ => "A replacement starts on node 2 without confirmation that the old pod has stopped",
                 };
@@ -315,7 +316,8 @@ const TOO_LATE: ScenarioOf<Kubernetes> = Scenario {
             |now| now.ghost.unwanted.is_some() || now.since_cue() > ROUND,
             |now| match now.ghost.unwanted {
                 Some(name) => format!(
-                    "The controller acted on the first change, which was already out of date, and created {name}."
+                    "The controller acted on the first change, which was already out of date, and created pod {}.",
+                    name.0
                 ),
                 None => "The controller didn’t create an extra pod.".to_owned(),
             },

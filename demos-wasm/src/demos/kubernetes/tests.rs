@@ -9,9 +9,12 @@ use crate::demos::find_run;
 use crate::explore::{CounterexampleSearch, Phase, Progress};
 use crate::figure::{Demo, Settings, Value, Values};
 use crate::parts::testing::{Harness, assert_final_scene};
+use crate::run::DemoRun;
+use crate::scene::Arrangement;
 use crate::sim::{
     Cluster, CommandId, Effect, Event, Generator, Groups, History, Intervention, NodeId, Process,
 };
+use crate::view::Html;
 
 const RULES: Rules =
     Rules { is_named: false, toleration: 300_000, version: true, proof: true, compare: true };
@@ -315,14 +318,33 @@ fn the_narration_says_that_a_partitioned_pod_leaves_the_endpoints() {
 fn the_final_scene_shows_cause_and_outcome() {
     assert_final_scene::<Kubernetes>(
         "cut-off",
-        &["Terminating, node unreachable", "payment-1 still running", "Service traffic goes to payment-3"],
+        &[
+            "payment-1 evicted on node 1",
+            "payment-1 (still running)",
+            "payment-3 (gets traffic)",
+            "partition, unreachable, evicted, pod starts",
+            "2 running",
+        ],
     );
-    assert_final_scene::<Kubernetes>("only-one", &["force-deleted", "payment-0 duplicate"]);
-    assert_final_scene::<Kubernetes>(
-        "unheard",
-        &["crashed → missed revision 2 → restarted → reread the state", "actually running: 2"],
-    );
-    assert_final_scene::<Kubernetes>("too-late", &["1 → 2 → 1", "acted on a stale cache", "stopped"]);
+    assert_final_scene::<Kubernetes>("only-one", &["evicted, force-delete, pod starts", "od 0 twice"]);
+    assert_final_scene::<Kubernetes>("unheard", &["crash, wants 2, event lost, restart, pod starts"]);
+    assert_final_scene::<Kubernetes>("too-late", &["wants 2, wants 1, extra pod", "pod stops"]);
+}
+
+#[test]
+fn the_order_to_stop_stays_at_the_wall_for_as_long_as_the_node_lacks_it() {
+    let mut run = find_run("kubernetes").unwrap().open(&Settings::default()).unwrap();
+    let shows_order_after = |run: &mut DemoRun, milliseconds: u64| {
+        let end = run.now().0 + milliseconds;
+        while run.now().0 < end && run.forward() {}
+        let mut html = Html::new();
+        run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);
+        html.as_str().contains(">stop<")
+    };
+    assert!(!shows_order_after(&mut run, 100_000));
+    assert!(shows_order_after(&mut run, 600_000));
+    assert!(run.intervene(run.now(), Intervention::Heal));
+    assert!(!shows_order_after(&mut run, 25_000));
 }
 
 #[test]
@@ -330,6 +352,6 @@ fn the_hints_lead_from_a_lost_event_to_a_second_pod() {
     crate::parts::testing::follow_hints(
         "kubernetes",
         "lost-order",
-        &[("No scaling event", &["tool:cut", "select:1", "request:3:more"]), ("Select Heal", &["heal"])],
+        &[("No scaling event", &["tool:cut", "select:1", "tool:ask:more"]), ("Select Heal", &["heal"])],
     );
 }

@@ -1,0 +1,299 @@
+//! The drawing: the pods that the API server records, beside the pods that really run on the nodes.
+
+use super::history::{self, HEARTBEAT, NOTIFIED};
+use super::node::{API, CONTROLLER, GRACE, Health, MACHINES, Message, Objects, Pod, PodName};
+use super::truth::{doubled, running};
+use super::{Kubernetes, listed};
+use crate::figure::Moment;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+};
+use crate::scene::{Scene, duration};
+use crate::sim::{MessageId, NodeId};
+
+type View<'a> = Moment<'a, Kubernetes>;
+
+/// Milliseconds without a heartbeat after which the controller shows the silence.
+const OVERDUE: u64 = 15_000;
+
+pub(super) fn draw(moment: &View<'_>) -> Scene {
+    let mut drawing = moment.drawing().with_height(420, 440);
+    controller(&mut drawing, moment);
+    api_server(&mut drawing, moment);
+    let centers = drawing.pick([(762, 78), (762, 240)], [(88, 274), (268, 274)]);
+    for (id, center) in MACHINES.into_iter().zip(centers) {
+        worker(&mut drawing, moment, id, center);
+    }
+    drawing.wire((CONTROLLER, API));
+    let ends = drawing.pick(
+        [[(467, 110), (653, 76)], [(467, 208), (653, 242)]],
+        [[(214, 154), (40, 228)], [(300, 156), (300, 228)]],
+    );
+    for (id, [from, to]) in MACHINES.into_iter().zip(ends) {
+        drawing.wire(Wire::new(API, id).ends(from, to));
+    }
+    for [from, to] in drawing.pick(
+        vec![[(576, 34), (576, 152)], [(576, 166), (576, 284)]],
+        vec![[(104, 164), (128, 222)], [(264, 196), (336, 196)]],
+    ) {
+        drawing.suggest_wall(from, to);
+    }
+    messages(&mut drawing, moment);
+    outcome(&mut drawing, moment);
+    history::draw(&mut drawing, moment);
+    drawing.into()
+}
+
+fn stored<'a>(moment: &View<'a>) -> &'a Objects {
+    &moment.world.node(API).process.objects
+}
+
+/// A pod, in the color of its node.
+fn pod(drawing: &Drawing, name: PodName, node: NodeId) -> Token {
+    Token::emblem(Icon::HEXAGON, format!("pod {}", name.0)).color(drawing.color_of(node))
+}
+
+/// Places as many tokens side by side as fit, and counts the rest.
+fn hold_row(drawing: &mut Drawing, id: NodeId, mut tokens: Vec<Token>, area: Rect) {
+    let width = |drawing: &Drawing, tokens: &[Token]| drawing.size_of(&Token::row(tokens.to_vec()).gap(8)).0;
+    let mut hidden = 0;
+    while tokens.len() > 2 && width(drawing, &tokens) > area.width {
+        tokens.truncate(tokens.len() - if hidden == 0 { 1 } else { 2 });
+        hidden += 1;
+        tokens.push(Token::note(format!("+{hidden}")));
+    }
+    let mut x = area.center().x - width(drawing, &tokens) / 2;
+    for token in tokens {
+        let (width, _) = drawing.size_of(&token);
+        drawing.hold(id, token, (x + width / 2, area.center().y));
+        x += width + 8;
+    }
+}
+
+/// The node that has been silent for longest, if its heartbeat is overdue, and for how many milliseconds.
+fn silence(moment: &View<'_>) -> Option<(NodeId, u64)> {
+    let controller = &moment.world.node(CONTROLLER).process;
+    let silent = |id: NodeId| {
+        let last = moment.log.facts_of(HEARTBEAT).rfind(|fact| fact.node == id).map_or(0, |fact| fact.at.0);
+        (id, moment.log.now().saturating_sub(last))
+    };
+    let is_overdue =
+        |(id, time): &(NodeId, u64)| *time >= OVERDUE || controller.machine(*id).health > Health::Ready;
+    MACHINES.into_iter().map(silent).filter(is_overdue).max_by_key(|(_, time)| *time)
+}
+
+/// The controller, with the silence that it is timing, or else the counts that it compares.
+fn controller(drawing: &mut Drawing, moment: &View<'_>) {
+    let node = &moment.world.node(CONTROLLER).process;
+    let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
+    let is_stale = is_informed && node.objects.wanted != stored(moment).wanted;
+    let mut actor = Actor::new(CONTROLLER, Silhouette::Server, drawing.pick((76, 159), (50, 74)))
+        .size(drawing.pick((140, 180), (94, 124)));
+    if is_stale {
+        actor = actor.status("stale cache");
+    }
+    let inside = drawing.actor(actor);
+    let (wanted, seen) = (node.objects.wanted, node.objects.live());
+    let content = if !is_informed {
+        Token::note("no cache")
+    } else if let Some((id, time)) = silence(moment) {
+        let text = match time / 60_000 {
+            minutes @ ..100 => format!("{minutes}:{:02}", time / 1_000 % 60),
+            minutes => format!("{} h", minutes / 60),
+        };
+        drawing.describe(format!("The controller has had no heartbeat from {id} for {}", duration(time)));
+        let timer = Token::gauge(time, GRACE + node.rules.toleration, text).scaled(drawing.pick(165, 135));
+        Token::column([timer, Token::text(format!("{id} silent")).color(drawing.color_of(id))]).key("timer")
+    } else {
+        drawing.describe(format!("The controller’s cache has {wanted} desired and {} observed", seen.len()));
+        let hexagon = || Token::icon(Icon::HEXAGON).scaled(drawing.pick(135, 100));
+        let slots = (0..wanted).map(|_| hexagon().color(Color::Gray).style(Style::Dashed));
+        let pods = seen.iter().take(3).map(|(_, pod)| hexagon().color(drawing.color_of(pod.machine)));
+        let height = drawing.size_of(&hexagon()).1;
+        Token::column([
+            Token::text(format!("wants {wanted}")).bold(),
+            Token::row(slots).min_size(0, height),
+            Token::text(format!("sees {}", seen.len())).bold(),
+            Token::row(pods).min_size(0, height),
+        ])
+        .key("cache")
+    };
+    drawing.hold(CONTROLLER, content, inside.center());
+}
+
+/// A pod’s status according to the API server.
+fn status(objects: &Objects, pod: &Pod) -> &'static str {
+    match (pod.is_ending, objects.unreachable.contains(&pod.machine)) {
+        (true, true) => "evicted",
+        (true, false) => "stopping",
+        (false, true) => "not ready",
+        (false, false) if pod.is_running => "ready",
+        (false, false) => "pending",
+    }
+}
+
+fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
+    let objects = stored(moment);
+    let inside = drawing.actor(
+        Actor::new(API, Silhouette::Store, drawing.pick((354, 159), (260, 80)))
+            .size(drawing.pick((216, 236), (180, 144))),
+    );
+    let top = Point { y: inside.y + drawing.pick(28, 14), ..inside.center() };
+    let wanted = format!("wants {}", objects.wanted);
+    drawing.hold(API, Token::text(&wanted).bold().scaled(drawing.pick(150, 125)), top);
+    let missing = objects.wanted.saturating_sub(objects.pods.len().max(objects.live().len()));
+    let scale = if objects.pods.len() + missing > 2 { 90 } else { drawing.pick(135, 115) };
+    let mut records = Vec::new();
+    for (name, record) in &objects.pods {
+        let token = pod(drawing, *name, record.machine).scaled(scale);
+        let token = match status(objects, record) {
+            "ready" => token,
+            "not ready" => token.style(Style::Outline).with_badge(Icon::QUESTION, Color::Ink),
+            _ => token.style(Style::Dashed),
+        };
+        let label = Token::note(status(objects, record)).color(drawing.color_of(record.machine));
+        records.push(Token::column([token, label]).key(format!("pod {}", name.0)));
+    }
+    records.extend((0..missing).map(|index| {
+        let slot = Token::emblem(Icon::HEXAGON, "pod").style(Style::Dashed).color(Color::Gray).scaled(scale);
+        Token::column([slot, Token::note("missing")]).key(format!("missing {index}"))
+    }));
+    let area =
+        Rect::new(inside.x - 4, top.y + 12, inside.width + 8, inside.bottom() - top.y - drawing.pick(24, 18));
+    hold_row(drawing, API, records, area);
+    let pods =
+        objects.pods.iter().map(|(name, pod)| format!("{name} {} on {}", status(objects, pod), pod.machine));
+    drawing.describe(format!("The API server {}", listed([wanted].into_iter().chain(pods))));
+}
+
+/// A node with the pods that really run on it.
+fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i64)) {
+    let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
+    let inside = drawing.actor(
+        Actor::new(id, Silhouette::Server, center).size(drawing.pick((208, 108), (164, 88))).caption(side),
+    );
+    let names: Vec<PodName> =
+        running(moment.world).into_iter().filter(|(node, _)| *node == id).map(|(_, name)| name).collect();
+    let objects = stored(moment);
+    let state = |name: &PodName| match objects.pods.get(name).filter(|pod| pod.machine == id) {
+        Some(pod) if objects.is_ready(pod) => ("gets traffic", Color::Gray),
+        Some(pod) if !pod.is_ending => ("no traffic", Color::Gray),
+        _ => ("still running", Color::Red),
+    };
+    let mut tokens: Vec<Token> = names
+        .iter()
+        .map(|name| pod(drawing, *name, id).scaled(if names.len() > 2 { 90 } else { 104 }))
+        .collect();
+    match &names[..] {
+        [] => tokens.push(Token::note("no pods")),
+        [name] => {
+            let (traffic, color) = state(name);
+            let lines = if color == Color::Red { [traffic, "no traffic"] } else { ["running", traffic] };
+            let heading = Token::text(lines[0]).bold().color(if color == Color::Red {
+                color
+            } else {
+                drawing.color_of(id)
+            });
+            tokens.push(Token::column([heading, Token::note(lines[1])]).gap(0));
+        }
+        _ => {}
+    }
+    hold_row(drawing, id, tokens, inside);
+    let pods = listed(names.iter().map(|name| format!("{name} ({})", state(name).0)));
+    drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
+}
+
+/// What a message means for its receiver; `None` for routine traffic.
+fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+    let cache = &moment.world.node(transit.to).process.objects;
+    let order = |verb: &str| Token::chip(verb).color(drawing.color_of(transit.from));
+    let small = |name: PodName, node, verb| {
+        let token = Token::icon(Icon::HEXAGON).scaled(drawing.pick(160, 135)).color(drawing.color_of(node));
+        token.key(format!("pod {}", name.0)).message_label(verb)
+    };
+    match transit.message {
+        Message::Alive(_) if transit.from != CONTROLLER => Some(
+            Token::icon(Icon::HEART)
+                .scaled(120)
+                .color(drawing.color_of(transit.from))
+                .message_label("heartbeat"),
+        ),
+        Message::News(news) if transit.to == CONTROLLER => {
+            let is_new = news.wanted != cache.wanted || news.wanted != stored(moment).wanted;
+            (is_new && news.revision > cache.revision.max(1))
+                .then(|| order(&format!("wants {}", news.wanted)))
+        }
+        Message::News(news) => {
+            let is_stopped = |name: &PodName| !news.on(transit.to).contains(name);
+            let is_ending = news.pods.values().any(|pod| pod.machine == transit.to && pod.is_ending);
+            if is_ending || news.revision > cache.revision && cache.on(transit.to).iter().any(is_stopped) {
+                return Some(order("stop"));
+            }
+            let (name, _) =
+                news.live().into_iter().find(|(_, pod)| pod.machine == transit.to && !pod.is_running)?;
+            Some(small(name, transit.to, "start"))
+        }
+        Message::Write { name, pod: Some(pod), .. } if transit.from == CONTROLLER && !pod.is_ending => {
+            Some(small(*name, pod.machine, "create"))
+        }
+        Message::Write { .. } if transit.from == CONTROLLER => Some(order("delete")),
+        Message::Taint { .. } => Some(Token::badge(Icon::QUESTION).message_label("unreachable")),
+        Message::Conflict(_) => Some(Token::chip("conflict").color(Color::Red)),
+        Message::Alive(_) | Message::Heard(_) | Message::Write { .. } => None,
+    }
+}
+
+/// Draws the messages in flight, the latest one on each link, and any update that a node still lacks because it was lost.
+fn messages(drawing: &mut Drawing, moment: &View<'_>) {
+    let mut links = Vec::new();
+    for transit in moment.messages() {
+        let token = payload(drawing, moment, &transit);
+        let peer = if transit.from == API { transit.to } else { transit.from };
+        let is_connected = moment.log.is_connected(API, peer) && moment.world.is_up(API);
+        let is_shown = match transit.fate {
+            Fate::InFlight(_) => true,
+            _ if token.is_none() || links.contains(&peer) => false,
+            Fate::Delivered => is_connected && moment.world.is_up(peer),
+            _ => transit.to == API,
+        };
+        if is_shown {
+            links.extend(token.is_some().then_some(peer));
+            drawing.message(&transit, token);
+        }
+    }
+    for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
+        let latest = moment.log.facts_of(NOTIFIED).rfind(|fact| fact.node == id);
+        let Some(transit) =
+            latest.and_then(|fact| moment.message(MessageId(fact.number(0).try_into().ok()?)))
+        else {
+            continue;
+        };
+        let cached = moment.world.node(id).process.objects.revision;
+        let is_lacking = matches!(transit.message, Message::News(news) if news.revision > cached);
+        if let Some(token) =
+            payload(drawing, moment, &transit).filter(|_| is_lacking && transit.fate == Fate::Lost)
+        {
+            drawing.message(&transit, Some(token));
+        }
+    }
+}
+
+/// Counts the running pods between the nodes, if their number is wrong or none gets traffic.
+fn outcome(drawing: &mut Drawing, moment: &View<'_>) {
+    let (objects, pods) = (stored(moment), running(moment.world));
+    let (text, color) = match doubled(moment.world) {
+        Some(name) => (format!("pod {} twice", name.0), Color::Red),
+        None if pods.len() > objects.wanted => (format!("{} running", pods.len()), Color::Red),
+        None if objects.wanted > 0 && objects.endpoints().is_empty() => ("outage".to_owned(), Color::Red),
+        None if pods.len() < objects.wanted => {
+            (format!("{} of {} running", pods.len(), objects.wanted), Color::Ink)
+        }
+        None => return,
+    };
+    let token = Token::text(text).color(color).scaled(drawing.pick(125, 90));
+    drawing.headline(token, drawing.pick((762, 159), (180, 343)));
+    if pods.len() > objects.wanted {
+        let hosts: Vec<NodeId> = pods.iter().map(|(node, _)| *node).collect();
+        drawing.outline(&hosts, color, drawing.pick(8, 3));
+    }
+}
