@@ -6,9 +6,9 @@
 //!
 //! What this leaves out: a payment service of more than one machine, and a shop that after a crash takes up what it had begun.
 
+mod drawing;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
@@ -16,6 +16,7 @@ pub mod truth;
 use crate::explore::{Bounds, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::diagram::Lane;
@@ -98,6 +99,8 @@ impl Demo for UncertainCall {
     ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(SHOP, "Shop"), (PAYMENT, "Payment"), (BUYER, "Customer")];
+    const COLORS: &'static [(NodeId, Color)] = &[(BUYER, Color::Gold)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::ids.name);
     // An id that is forgotten protects nobody any more.
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::memory.written("forever")];
     const MODEL: Model = Model {
@@ -163,7 +166,7 @@ impl Demo for UncertainCall {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(self.rules, moment)
+        drawing::draw(self.rules, moment)
     }
 
     fn facts(
@@ -173,7 +176,7 @@ impl Demo for UncertainCall {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        scene::facts(world, action, change)
+        drawing::facts(world, action, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -128,23 +128,47 @@ fn a_backlog_without_retries_is_not_a_retry_storm() {
 #[test]
 fn the_scene_shows_the_cause_and_the_outcome() {
     for (scenario, expected) in [
-        ("twice", &["lost: OK", "timeout: retry", "Ann, again €30", "charged €60"][..]),
-        ("known", &["lost: OK", "retry, key ann-1", "keys seen ann-1", "ledger: €30"]),
+        (
+            "twice",
+            &[
+                "first try: timeout (response lost), charged",
+                "retry: paid, charged again",
+                "€60",
+                "harged twice",
+            ][..],
+        ),
+        ("known", &["retry with key ann-1: paid, known key", "€30 in total"]),
         (
             "five-silences",
             &[
-                "Ann: timeout, response lost",
-                "Ben: timeout, request lost",
-                "Dan: timeout, processed too late",
-                "4 of 5",
+                "Ann: timeout (response lost), charged",
+                "Ben: timeout (request lost), not charged",
+                "Cleo: timeout (response late), charged",
+                "Dan: timeout (queue stalled), charged",
+                "Eve: timeout (request late), charged",
+                "4 charged anyway",
             ],
         ),
-        ("storm", &["50 retries per second", "fail from"]),
+        ("storm", &["25 orders and 50 retries per second", "charged anyway"]),
     ] {
         let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
         let mut run = find_run("uncertain-call").unwrap().open(&settings).unwrap();
         while run.is_guided() && run.forward() {}
         let scene = run.describe();
         assert!(expected.iter().all(|words| scene.contains(words)), "{scenario}: {scene}");
+    }
+}
+
+#[test]
+fn the_scene_erases_a_charge_only_if_a_power_failure_loses_it() {
+    for durable in [true, false] {
+        let options = vec![("durable".to_owned(), Value::Flag(durable))];
+        let settings = Settings { seed: 0, scenario: Some("charge-twice".to_owned()), options };
+        let mut run = find_run("uncertain-call").unwrap().open(&settings).unwrap();
+        while !run.describe().contains("€30 in total") {
+            assert!(run.forward());
+        }
+        assert!(run.intervene(run.now(), Intervention::PowerFailure(PAYMENT)));
+        assert_eq!(run.describe().contains("erased"), !durable, "{}", run.describe());
     }
 }
