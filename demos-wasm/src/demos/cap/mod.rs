@@ -1,20 +1,22 @@
 //! A replicated price during a network partition. A client on the minority side waits, gets an error, or reads a stale value (Gilbert and
 //! Lynch, “Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services”, 2002).
 //!
-//! [`node`] is the protocol, [`answers`] the ghost state, `scene` the picture, and `scenarios` the guided runs and missions.
+//! [`node`] is the protocol, [`answers`] the ghost state, `drawing` the picture, and `scenarios` the guided runs and missions.
 //!
 //! Not modeled: merging conflicting writes (`crdt`, `version-vectors`), clients that switch servers, and membership changes.
 
 pub mod answers;
+mod drawing;
 pub mod node;
+mod requests;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
+use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
@@ -105,6 +107,8 @@ impl Demo for Cap {
         (NodeId(3), "Server 4"),
         (NodeId(4), "Server 5"),
     ];
+    const COLORS: &'static [(NodeId, Color)] = &[(ANN, Color::Gold), (BEN, Color::Blue)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::alone.name);
     // A message that stays in flight forever models a partition. Without timeouts, a server waits.
     const MODEL: Model = Model {
         options: &[],
@@ -215,11 +219,11 @@ impl Demo for Cap {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::draw(self, moment)
+        drawing::draw(self, moment)
     }
 
     fn facts(&self, world: &World<Node>, _: &Answers, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        scene::facts(world, change)
+        requests::facts(world, change).into_iter().collect()
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -140,9 +140,13 @@ pub struct Pending {
 }
 
 impl Pending {
-    /// The number of servers that have responded in the current phase.
-    pub(super) fn responses(&self) -> usize {
-        if self.version.is_none() { self.found.len() } else { self.stored.len() }
+    /// The servers that have responded in the current phase.
+    pub(super) fn responders(&self) -> Vec<NodeId> {
+        if self.version.is_none() {
+            self.found.keys().copied().collect()
+        } else {
+            self.stored.iter().copied().collect()
+        }
     }
 }
 

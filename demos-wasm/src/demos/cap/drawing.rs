@@ -1,0 +1,239 @@
+//! The drawing: Ann and a majority of the servers on the left, and Ben and a minority on the right. An outline surrounds the servers
+//! that each client’s latest request has reached.
+
+use super::node::{Answer, Ask, Message, Price, beside};
+use super::requests::Request;
+use super::{ANN, BEN, Cap};
+use crate::figure::Moment;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Side, Silhouette, Style, Token, Transit, Wire,
+};
+use crate::scene::{Scene, duration};
+use crate::sim::NodeId;
+
+/// One instant of the demo.
+struct View<'a, 'b> {
+    moment: &'b Moment<'a, Cap>,
+    servers: u8,
+    requests: Vec<Request>,
+}
+
+pub(super) fn draw(demo: &Cap, moment: &Moment<'_, Cap>) -> Scene {
+    let view = View { moment, servers: demo.servers, requests: Request::all(&moment.log) };
+    let mut drawing = moment.drawing().with_height(420, 440);
+    for id in moment.world.servers() {
+        view.server(&mut drawing, id);
+    }
+    let homes = [ANN, BEN].map(|client| beside(client, demo.servers));
+    for (client, home) in [ANN, BEN].into_iter().zip(homes) {
+        view.client(&mut drawing, client);
+        drawing.wire((client, home));
+        view.quorum(&mut drawing, client, home);
+    }
+    for a in moment.world.servers() {
+        for b in moment.world.servers().filter(|b| a < *b) {
+            drawing.wire(Wire::new(a, b).quiet(!homes.contains(&a)));
+        }
+    }
+    let [from, to] = match demo.servers {
+        1 => drawing.pick([(620, 50), (620, 370)], [(200, 160), (340, 250)]),
+        _ => drawing.pick([(448, 30), (448, 390)], [(186, 160), (186, 400)]),
+    };
+    drawing.suggest_wall(from, to);
+    view.messages(&mut drawing);
+    drawing.into()
+}
+
+fn request_label(ask: Ask) -> String {
+    match ask {
+        Ask::Price => "read".to_owned(),
+        Ask::Set(price) => format!("set €{price}"),
+    }
+}
+
+fn result_label(answer: Option<Answer>) -> String {
+    match answer {
+        None => "waiting".to_owned(),
+        Some(Answer::Price(price)) => format!("€{price}"),
+        Some(Answer::Done) => "OK".to_owned(),
+        Some(Answer::Refused) => "error".to_owned(),
+    }
+}
+
+impl View<'_, '_> {
+    /// A price, in the color of the client that wrote it.
+    fn price(&self, drawing: &Drawing, price: Price) -> Token {
+        let write = self.requests.iter().rfind(|request| request.ask == Ask::Set(price));
+        Token::chip(format!("€{price}"))
+            .color(write.map_or(Color::Gray, |write| drawing.color_of(write.client)))
+    }
+
+    fn latest(&self, client: NodeId) -> impl Iterator<Item = &Request> {
+        self.requests.iter().rev().filter(move |request| request.client == client)
+    }
+
+    fn server(&self, drawing: &mut Drawing, id: NodeId) {
+        let (wide, narrow) = match (self.servers, id.0) {
+            (1, _) => ((400, 200), (130, 290)),
+            (3, 0) => ((280, 86), (66, 200)),
+            (3, 1) => ((612, 180), (298, 268)),
+            (3, _) => ((280, 294), (66, 340)),
+            (_, 0) => ((300, 72), (76, 190)),
+            (_, 1) => ((604, 110), (296, 200)),
+            (_, 2) => ((604, 290), (296, 330)),
+            (_, 3) => ((216, 236), (48, 282)),
+            _ => ((340, 310), (130, 350)),
+        };
+        let (size, scale) = match self.servers {
+            5 => (drawing.pick((108, 84), (78, 64)), 115),
+            _ => (drawing.pick((140, 112), (96, 80)), 165),
+        };
+        let side = if id.0 == 0 { Side::Above } else { Side::Below };
+        let inside = drawing
+            .actor(Actor::new(id, Silhouette::Store, drawing.pick(wide, narrow)).size(size).caption(side));
+        let price = self.moment.world.node(id).disk.version.price;
+        drawing.hold(id, self.price(drawing, price).scaled(scale), inside.center());
+        drawing.describe(format!("{id} stores €{price}"));
+    }
+
+    /// A client with its latest request and the result.
+    fn client(&self, drawing: &mut Drawing, id: NodeId) {
+        let (center, card) = match id {
+            ANN => drawing.pick(((58, 110), (72, 170)), ((30, 60), (120, 6))),
+            _ => drawing.pick(((822, 110), (808, 170)), ((330, 60), (240, 6))),
+        };
+        let actor = Actor::new(id, Silhouette::Person, center).size(drawing.pick((70, 76), (42, 44)));
+        drawing.actor(actor.caption(Side::Above));
+        let Some(request) = self.latest(id).next() else { return };
+        let (is_stale, time) = (request.is_stale(&self.requests), duration(request.elapsed));
+        let result = match request.answer {
+            None => Token::icon(Icon::CLOCK).scaled(drawing.pick(210, 170)),
+            Some(Answer::Price(price)) if is_stale => {
+                self.price(drawing, price).scaled(170).with_badge(Icon::CROSS, Color::Red)
+            }
+            Some(Answer::Price(price)) => self.price(drawing, price).scaled(150),
+            Some(Answer::Done) => Token::chip("OK").color(Color::Green).scaled(150),
+            Some(Answer::Refused) => Token::chip("error").color(Color::Red).scaled(150),
+        };
+        let harm =
+            if is_stale { Some("stale") } else { self.is_unavailable(request).then_some("unavailable") };
+        let mut title = vec![Token::text(request_label(request.ask)).bold().scaled(115)];
+        if request.number > 0 {
+            title.insert(0, Token::chip(request.number.to_string()).style(Style::Outline).scaled(90));
+        }
+        let timing = Token::note(match (request.answer, request.elapsed) {
+            (None, 0) => "waiting".to_owned(),
+            (None, _) => format!("waiting {time}"),
+            _ => format!("took {time}"),
+        });
+        let result =
+            if harm.is_some() && request.answer.is_none() { result.color(Color::Red) } else { result };
+        let token = Token::column([Token::row(title).gap(6), result.highlighted(harm.is_some()), timing])
+            .gap(drawing.pick(10, 6));
+        let height = drawing.size_of(&token).1;
+        let mut bottom = drawing
+            .hold(id, token.faded(self.is_background(request)).key("request"), (card.0, card.1 + height / 2))
+            .bottom();
+        drawing.describe(format!("{id}’s {}: {}", request_label(request.ask), result_label(request.answer)));
+        if let Some(harm) = harm {
+            bottom = drawing
+                .headline(Token::text(harm).color(Color::Red), (card.0, bottom + drawing.pick(20, 13)))
+                .bottom();
+        }
+        let earlier = self.latest(id).nth(1).filter(|earlier| earlier.number > 0 && earlier.answer.is_some());
+        if let Some(earlier) = earlier.filter(|_| harm.is_none() || drawing.pick(true, false)) {
+            let text = format!("earlier\n{}: {}", request_label(earlier.ask), result_label(earlier.answer));
+            drawing.put(Token::note(text), (card.0, bottom + drawing.pick(36, 20)));
+        }
+    }
+
+    /// Whether a request is only a client’s initial read, and the story has moved on.
+    fn is_background(&self, request: &Request) -> bool {
+        request.number == 0 && request.answer.is_some() && self.requests.iter().any(|other| other.number > 0)
+    }
+
+    /// Whether a running server has rejected the request, or keeps it waiting after a timeout.
+    fn is_unavailable(&self, request: &Request) -> bool {
+        let home = beside(request.client, self.servers);
+        let is_blocked = request.consulted.is_none()
+            && request.progress(self.moment, home).is_some_and(|(_, is_late)| is_late);
+        request.answer == Some(Answer::Refused) || request.answer.is_none() && is_blocked
+    }
+
+    /// Outlines the servers that a client’s latest request has reached, and counts them.
+    fn quorum(&self, drawing: &mut Drawing, client: NodeId, home: NodeId) {
+        let request = self.latest(client).next().filter(|request| request.number > 0 && self.servers > 1);
+        let Some((mut members, is_late)) = request.and_then(|request| request.progress(self.moment, home))
+        else {
+            return;
+        };
+        if members.is_empty() {
+            members.push(home);
+        }
+        let (count, needed) = (members.len(), usize::from(self.servers / 2 + 1));
+        let (verdict, color) = match is_late {
+            _ if count >= needed => ("majority".to_owned(), drawing.color_of(client)),
+            true => ("no majority".to_owned(), Color::Red),
+            false if self.moment.world.node(home).process.rules.majority => {
+                (format!("needs {needed}"), drawing.color_of(client))
+            }
+            false => ("local copy".to_owned(), drawing.color_of(client)),
+        };
+        drawing.outline(
+            &members,
+            color,
+            if client == ANN { drawing.pick(12, 6) } else { drawing.pick(18, 10) },
+        );
+        let text = format!("{count} of {}: {verdict}", self.servers);
+        drawing.describe(format!("{client}’s request reached {text}"));
+        let at = match (client, self.servers) {
+            (ANN, _) => drawing.pick((280, 392), (84, 420)),
+            (_, 3) => drawing.pick((612, 280), (280, 344)),
+            _ => drawing.pick((604, 392), (280, 420)),
+        };
+        drawing.put(Token::text(text).bold().color(color).scaled(115), at);
+    }
+
+    fn payload(&self, drawing: &Drawing, transit: &Transit<'_, Message>) -> Option<Token> {
+        match *transit.message {
+            Message::Ask(_, Ask::Price) => Some(Token::badge(Icon::QUESTION)),
+            Message::Which((client, _)) => Some(Token::badge(Icon::QUESTION).color(drawing.color_of(client))),
+            Message::Answer(_, Answer::Done) => Some(Token::chip("OK").color(Color::Green)),
+            Message::Answer(_, Answer::Refused) => Some(Token::chip("error").color(Color::Red)),
+            message => Some(self.price(drawing, message.price()?)),
+        }
+    }
+
+    /// Draws the messages in flight and, for each link that is idle, the one that explains the current state.
+    fn messages(&self, drawing: &mut Drawing) {
+        let mut links = Vec::new();
+        for transit in self.moment.messages().filter(|transit| transit.from != transit.to) {
+            let client = match *transit.message {
+                Message::Ask(..) => transit.from,
+                Message::Answer(..) => transit.to,
+                Message::Which((client, _))
+                | Message::Have((client, _), _)
+                | Message::Store((client, _), _)
+                | Message::Stored((client, _)) => client,
+            };
+            let Some(request) = self.latest(client).next() else { continue };
+            let is_old = transit.sent_step < request.began || self.is_background(request);
+            let link = (client, transit.from.min(transit.to), transit.from.max(transit.to));
+            let token = self.payload(drawing, &transit).map(|token| token.scaled(drawing.pick(118, 100)));
+            let is_cut = !self.moment.log.is_connected(transit.from, transit.to);
+            let is_shown = match (transit.fate, transit.message) {
+                (Fate::InFlight(_), _) => true,
+                _ if links.contains(&link) || is_old || token.is_none() => false,
+                (Fate::Lost, _) => is_cut || request.answer.is_none(),
+                _ if is_cut => false,
+                (_, Message::Have(..)) => request.number > 0 && request.ask == Ask::Price,
+                (_, Message::Which(_)) => false,
+                _ => true,
+            };
+            if is_shown {
+                links.extend(token.is_some().then_some(link));
+                drawing.message(&transit, token);
+            }
+        }
+    }
+}

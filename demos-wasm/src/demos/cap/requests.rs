@@ -1,0 +1,117 @@
+//! The facts that the drawing needs, and the clients’ requests as the log records them.
+
+use super::Cap;
+use super::node::{Answer, Ask, Message, Node, Price};
+use crate::figure::Moment;
+use crate::scene::{EventLog, Fact};
+use crate::sim::{Change, NodeId, World};
+
+/// A client sent a request. The number is the price of a write, or 0 for a read.
+const REQUESTED: &str = "requested";
+/// A client received a response. The numbers are the price of an acknowledged write and the price that a read returned, or 0.
+const RESPONDED: &str = "responded";
+/// A server completed this client’s request. The numbers are the servers that it had heard from.
+const CONSULTED: &str = "consulted";
+
+pub(super) fn facts(world: &World<Node>, change: &Change<Node>) -> Option<Fact> {
+    let (id, before) = (change.node?, change.before.as_ref()?);
+    let node = &world.node(id).process;
+    let Some(ask) = node.asked else {
+        let response = change.sent.iter().find(|sent| matches!(sent.message, Message::Answer(..)))?;
+        let mut servers = vec![id];
+        if let Some(pending) = before.pending.as_ref().filter(|_| node.rules.majority) {
+            servers = pending.responders();
+            servers.extend(change.envelope.as_ref().map(|envelope| envelope.from));
+        }
+        return Some(
+            servers.into_iter().fold(Fact::new(CONSULTED, response.to), |fact, id| fact.with_number(id.0)),
+        );
+    };
+    let written = if let Ask::Set(price) = ask { price } else { 0 };
+    match change.replies.first() {
+        Some(Answer::Done) => Some(Fact::new(RESPONDED, id).with_number(written)),
+        Some(Answer::Price(price)) => Some(Fact::new(RESPONDED, id).with_number(0_u32).with_number(*price)),
+        Some(Answer::Refused) => Some(Fact::new(RESPONDED, id)),
+        None => {
+            (node.disk.numbers != before.disk.numbers).then(|| Fact::new(REQUESTED, id).with_number(written))
+        }
+    }
+}
+
+/// A client’s request.
+pub(super) struct Request {
+    pub(super) client: NodeId,
+    /// Its position among the requests of both clients, from 1; 0 for the read with which a client starts.
+    pub(super) number: usize,
+    pub(super) ask: Ask,
+    pub(super) answer: Option<Answer>,
+    /// Its latency, or how long it has been waiting, in milliseconds.
+    pub(super) elapsed: u64,
+    /// The servers that its server had heard from when it responded.
+    pub(super) consulted: Option<Vec<NodeId>>,
+    pub(super) began: usize,
+    ended: Option<usize>,
+    sent_at: u64,
+}
+
+impl Request {
+    /// All requests so far, oldest first.
+    pub(super) fn all(log: &EventLog<'_>) -> Vec<Self> {
+        let price = |number: u64| Price::try_from(number).ok().filter(|price| *price > 0);
+        let (mut requests, mut count) = (Vec::<Self>::new(), 0);
+        for fact in log.facts() {
+            let latest = requests.iter_mut().rfind(|request| request.client == fact.node);
+            match (fact.kind, latest) {
+                (REQUESTED, latest) => {
+                    count += usize::from(latest.is_some());
+                    let number = if latest.is_some() { count } else { 0 };
+                    requests.push(Self {
+                        client: fact.node,
+                        number,
+                        ask: price(fact.number(0)).map_or(Ask::Price, Ask::Set),
+                        answer: None,
+                        elapsed: log.now().saturating_sub(fact.at.0),
+                        consulted: None,
+                        began: fact.step,
+                        ended: None,
+                        sent_at: fact.at.0,
+                    });
+                }
+                (RESPONDED, Some(request)) => {
+                    let otherwise = if fact.number(0) > 0 { Answer::Done } else { Answer::Refused };
+                    request.answer = Some(price(fact.number(1)).map_or(otherwise, Answer::Price));
+                    (request.ended, request.elapsed) = (Some(fact.step), fact.at.0 - request.sent_at);
+                }
+                (CONSULTED, Some(request)) => {
+                    request.consulted = Some(
+                        fact.numbers.iter().filter_map(|id| (*id).try_into().ok()).map(NodeId).collect(),
+                    );
+                }
+                _ => {}
+            }
+        }
+        requests
+    }
+
+    /// Whether it is a read that returned a price which an acknowledged write had already replaced.
+    pub(super) fn is_stale(&self, all: &[Self]) -> bool {
+        let Some(Answer::Price(price)) = self.answer else { return false };
+        let precedes = |write: &Self, step| write.answer == Some(Answer::Done) && write.ended < Some(step);
+        let Some(latest) =
+            all.iter().filter(|write| precedes(write, self.began)).max_by_key(|write| write.began)
+        else {
+            return false;
+        };
+        // A write that is concurrent with the acknowledged one, or later, explains the result.
+        all.iter().filter(|write| write.ask == Ask::Set(price)).all(|write| precedes(write, latest.began))
+    }
+
+    /// The servers that have responded to its server so far, and whether that server has timed out waiting for a majority.
+    pub(super) fn progress(&self, moment: &Moment<'_, Cap>, server: NodeId) -> Option<(Vec<NodeId>, bool)> {
+        let node = &moment.world.node(server).process;
+        match node.pending.as_ref().filter(|_| moment.world.is_up(server) && self.answer.is_none()) {
+            Some(pending) => Some((pending.responders(), pending.tries > 0)),
+            None => self.consulted.clone().map(|servers| (servers, node.rules.majority)),
+        }
+    }
+}
