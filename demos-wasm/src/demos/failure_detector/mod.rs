@@ -7,11 +7,12 @@
 //! The phi detector leaves outages out of its history, as Akka does, and every detector ignores a timeout caused by a local pause, as
 //! Cassandra does. Not modeled: SWIM’s probe rounds and its dissemination of membership changes.
 
+mod drawing;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
+mod timeline;
 pub mod truth;
 
 use crate::explore::{Bounds, Model};
@@ -20,6 +21,7 @@ use crate::figure::{
 };
 use crate::lesson::Mission;
 use crate::options;
+use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, TimerId, World};
 use crate::view::diagram::Lane;
@@ -99,6 +101,9 @@ impl Demo for FailureDetector {
     ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(SHOP, "Shop"), (PAYMENT, "Payment"), (STOCK, "Inventory")];
+    const COLORS: &'static [(NodeId, Color)] =
+        &[(SHOP, Color::Blue), (PAYMENT, Color::Purple), (STOCK, Color::Teal)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::detector.name);
     const MODEL: Model = Model {
         options: &[Options::curtain.off()],
         bounds: Bounds {
@@ -179,17 +184,17 @@ impl Demo for FailureDetector {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(self, moment)
+        drawing::draw(self, moment)
     }
 
     fn facts(
         &self,
         world: &World<Node>,
         _: &Self::GhostState,
-        action: Action,
+        _: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        scene::facts(world, action, change)
+        timeline::facts(world, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -5,7 +5,10 @@ use crate::explore::{RunLength, find_stall};
 use crate::figure::{Settings, Value};
 use crate::lesson::Standing;
 use crate::run::DemoRun;
-use crate::sim::{Intervention, NodeId, Record};
+use crate::scene::Arrangement;
+use crate::shell::parse_settings;
+use crate::sim::{CommandId, Intervention, NodeId, Record};
+use crate::view::Html;
 
 const SHOP: NodeId = NodeId(0);
 const PAYMENT: NodeId = NodeId(1);
@@ -200,20 +203,43 @@ fn every_detector_recovers_once_faults_stop_unless_suspicions_are_permanent() {
 
 #[test]
 fn the_scene_reveals_the_cause_only_after_the_curtain_opens() {
-    let mut causes = std::collections::BTreeSet::new();
-    for seed in 0..12 {
-        let settings = Settings { seed, ..Settings::default() };
+    let cuts = [Intervention::Cut(PAYMENT, SHOP), Intervention::Cut(PAYMENT, NodeId(2))];
+    let causes: [(&[Intervention], &str); 3] = [
+        (&[Intervention::Crash(PAYMENT)], "Payment: crashed"),
+        (&[Intervention::Pause(PAYMENT)], "Payment: paused"),
+        (&cuts, "Payment is running, but the link is down"),
+    ];
+    let views = causes.map(|(faults, cause)| {
+        let settings = parse_settings("scenario=sharp;curtain=true;slow=0");
         let mut run = find_run("failure-detector").unwrap().open(&settings).unwrap();
-        while run.forward() && !run.asks(SHOP).is_empty() {
-            if run.records().last().is_some_and(|record| record.note.is_some()) {
-                let scene = run.describe();
-                assert!(
-                    ["crashed", "paused", "link", "False alarm"].iter().all(|word| !scene.contains(word)),
-                    "{scene}"
-                );
-            }
+        play_until(&mut run, 600);
+        while !run.cluster().flights().is_empty() && run.forward() {}
+        for fault in faults {
+            assert!(run.intervene(run.now(), *fault));
         }
-        causes.insert(run.describe().rsplit(". ").next().unwrap().to_owned());
-    }
-    assert_eq!(causes.len(), 3, "{causes:?}");
+        let mut view = Vec::new();
+        for at in (run.now().0..1_500).step_by(7) {
+            while run.next_at().is_some_and(|next| next.0 <= at) && run.forward() {}
+            let mut html = Html::new();
+            run.static_picture(Arrangement::Wide, at * 1_000, &mut html);
+            // Only the dots between the other two servers may differ, because their delays are random.
+            let visible = run
+                .cluster()
+                .flights()
+                .iter()
+                .filter(|(_, from, to)| ![*from, *to].contains(&PAYMENT))
+                .count();
+            assert_eq!(html.as_str().matches("class=\"message\"").count(), visible, "{cause} at {at} ms");
+            let marks = ["c-purple", "c-red", "c-ink", "c-gold", "<text", "wall", "faded"];
+            view.push((
+                marks.map(|mark| html.as_str().matches(mark).count()),
+                run.describe().contains(cause),
+            ));
+        }
+        assert!(run.intervene(run.now(), Intervention::Request(SHOP, CommandId::USUAL)));
+        assert!(run.describe().contains(cause), "{}", run.describe());
+        view
+    });
+    assert!(views[0].iter().all(|(_, is_revealed)| !is_revealed));
+    assert!(views[0] == views[1] && views[1] == views[2]);
 }
