@@ -85,7 +85,7 @@ impl<'a> Traffic<'a> {
             Fate::InFlight(_) if message.is_delayed => 500,
             Fate::InFlight(progress) => track.first + (track.last - track.first) * progress / 1_000,
             Fate::Delivered => 500,
-            Fate::Lost if !painter.stage.outage(message.to).is_empty() => track.last,
+            Fate::Lost if painter.stage.outage(message.to) == "crashed" => track.last,
             Fate::Lost => 500,
         };
         let limit = wall::stop(self.walls, route, track.reach + 12).filter(|_| message.fate == Fate::Lost);
