@@ -3,7 +3,7 @@
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use super::{Running, compare, free_port, read, replay, words};
+use super::{Running, compare, free_port, installed_version, read, replay, words};
 use demos::parts::store::{Condition, LeaseId, Refusal, Revision, Store, Version, Write};
 
 #[test]
@@ -228,12 +228,10 @@ impl Cluster {
 }
 
 #[test]
-fn etcd_answers_as_it_did() {
-    let Ok(version) = Command::new("etcd").arg("--version").output() else {
-        println!("skipped: there is no `etcd` here");
-        return;
-    };
-    let version = String::from_utf8(version.stdout).unwrap();
+#[ignore = "needs etcd and etcdctl"]
+fn the_etcd_recording_matches_a_real_server() {
+    let version = installed_version(Command::new("etcd").arg("--version"), "etcd-server");
+    installed_version(Command::new("etcdctl").env("ETCDCTL_API", "3").arg("version"), "etcd-client");
     let mut cluster = Cluster::start();
     compare("etcd.txt", version.lines().next().unwrap(), |command| cluster.answer(command));
 }

@@ -1,7 +1,12 @@
 //! The store and the tree of znodes against etcd and ZooKeeper themselves: the same commands, the same answers.
 //!
-//! `etcd.txt` and `zookeeper.txt` have what the programs answered, and in the first line which ones they were. Where they are
-//! installed, they are asked again; elsewhere that half is skipped, and says so. `UPDATE_GOLDEN=1` keeps what they answer.
+//! `etcd.txt` and `zookeeper.txt` hold the recorded responses, after a line with the server's version. The ignored tests compare
+//! the recordings with real servers, and fail if those are not installed. With `UPDATE_GOLDEN=1`, they record again.
+//!
+//! ```sh
+//! apt-get install --no-install-recommends etcd-server etcd-client libzookeeper-java default-jre-headless
+//! cargo test --workspace --test outside real_server -- --ignored
+//! ```
 
 #![expect(clippy::unwrap_used, reason = "a test that can't go on has failed")]
 
@@ -10,6 +15,7 @@ mod links;
 mod zookeeper;
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 fn file(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/coordination").join(name)
@@ -33,6 +39,7 @@ fn replay(kept: &str, mut answer: impl FnMut(&str) -> String) -> String {
 fn read(name: &str) -> (String, String) {
     let text = std::fs::read_to_string(file(name)).unwrap();
     let (version, rest) = text.split_once('\n').unwrap();
+    assert!(rest.contains("\n$ "), "{name} has no commands");
     (version.to_owned(), rest.to_owned())
 }
 
@@ -44,6 +51,14 @@ fn compare(name: &str, version: &str, answer: impl FnMut(&str) -> String) {
         std::fs::write(file(name), format!("# {version}\n{told}")).unwrap();
     } else {
         assert!(told == kept, "{version} answers otherwise:\n{told}");
+    }
+}
+
+/// The output of a command that prints a program's version. Fails the test if the program is not installed.
+fn installed_version(command: &mut Command, packages: &str) -> String {
+    match command.output() {
+        Ok(output) if output.status.success() => String::from_utf8(output.stdout).unwrap(),
+        failure => panic!("{command:?} failed; on Debian, install {packages}\n{failure:?}"),
     }
 }
 

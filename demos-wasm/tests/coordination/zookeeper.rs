@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
-use std::path::Path;
 use std::process::{ChildStdin, Command, Stdio};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::Duration;
 
-use super::{Running, compare, free_port, read, replay};
+use super::{Running, compare, free_port, installed_version, read, replay};
 use demos::parts::store::LeaseId;
 use demos::parts::znodes::{EventKind, Interest, Refusal, Session, Tree, Watches};
 
@@ -261,13 +260,10 @@ impl Living {
 }
 
 #[test]
-fn zookeeper_answers_as_it_did() {
-    if !Path::new(JAR).exists() || Command::new("java").arg("-version").output().is_err() {
-        println!("skipped: there is no ZooKeeper here");
-        return;
-    }
-    let version = java("org.apache.zookeeper.version.VersionInfoMain").output().unwrap().stdout;
-    let version = String::from_utf8(version).unwrap();
+#[ignore = "needs ZooKeeper and Java"]
+fn the_zookeeper_recording_matches_a_real_server() {
+    let packages = "libzookeeper-java and default-jre-headless";
+    let version = installed_version(&mut java("org.apache.zookeeper.version.VersionInfoMain"), packages);
     let mut living = Living::start();
     compare("zookeeper.txt", version.trim(), |command| living.answer(command));
 }
