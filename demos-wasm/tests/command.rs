@@ -83,25 +83,65 @@ fn run_as_json_has_an_object_for_every_line_of_text() {
     assert!(complained(&text).contains("breaks Leader Completeness"), "{}", complained(&text));
 }
 
+/// The number of top-level elements. An SVG file must have exactly one.
+fn root_elements(markup: &str) -> usize {
+    let (mut open, mut roots) = (Vec::new(), 0);
+    for (tag, _) in markup.split('<').filter_map(|rest| rest.split_once('>')) {
+        if let Some(name) = tag.strip_prefix('/') {
+            assert_eq!(open.pop(), Some(name), "mismatched closing tag");
+            continue;
+        }
+        roots += usize::from(open.is_empty());
+        open.extend(tag.split(' ').next().filter(|_| !tag.ends_with('/')));
+    }
+    assert_eq!(open, [""; 0], "unclosed elements");
+    roots
+}
+
+/// The declarations of the rules that name at least one class, and only classes that the markup has.
+fn applied_declarations(markup: &str, style: &str) -> String {
+    let attributes = markup.split(" class=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    let classes: Vec<&str> = attributes.flat_map(str::split_whitespace).collect();
+    let applies = |selector: &str| {
+        let ends_name = |character: char| !character.is_alphanumeric() && character != '-';
+        let mut names = selector.split('.').skip(1).filter_map(|rest| rest.split(ends_name).next());
+        selector.contains('.') && names.all(|name| classes.contains(&name))
+    };
+    let rules = style.split('}').filter_map(|rule| rule.split_once('{'));
+    rules.filter(|(selectors, _)| selectors.split(',').any(applies)).map(|(_, body)| body).collect()
+}
+
 #[test]
-fn svg_is_a_picture_of_its_own() {
-    let output = demo(&["svg", "raft-election", "--seed", "7", "--at", "40"]);
-    assert!(output.status.success());
-    let picture = said(&output);
-    assert!(picture.starts_with("<svg ") && picture.trim_end().ends_with("</svg>"));
-    assert!(picture.contains("xmlns=\"http://www.w3.org/2000/svg\""));
-    for rule in [
-        ".demo-ring .node.leader { color: #",
-        ".demo-ring .leader .disc { fill: currentColor; fill-opacity: 100% }",
-        ".demo-ring .disc { fill: currentColor; fill-opacity: 9%;",
-        "text-anchor: middle",
-    ] {
-        assert_eq!(picture.matches(rule).count().min(1), 1, "no `{rule}`");
+fn svg_is_one_document_with_the_styles_for_what_it_draws() {
+    for id in REGISTRY.iter().filter_map(|entry| entry.run()).map(|figure| figure.info().id) {
+        let output = demo(&["svg", id]);
+        assert!(output.status.success(), "{id}: {}", complained(&output));
+        let (before, rest) = said(&output).split_once("<style>").unwrap();
+        let (style, after) = rest.split_once("</style>").unwrap();
+        let markup = format!("{before}{after}");
+        let root = markup.split('>').next().unwrap();
+        assert!(root.starts_with("<svg ") && root.contains("xmlns=\"http://www.w3.org/2000/svg\""), "{root}");
+        assert_eq!(root_elements(&markup), 1, "{id}");
+        let applied = applied_declarations(&markup, style);
+        for declaration in ["fill: #", "stroke: #", "font-size:"] {
+            assert!(applied.contains(declaration), "{id}: no rule gives the picture `{declaration}`");
+        }
+        for unknown in ["var(--", "light-dark", "color-mix"] {
+            assert!(!said(&output).contains(unknown), "{id}: most viewers don't support `{unknown}`");
+        }
     }
-    for unknown in ["var(--", "light-dark", "color-mix"] {
-        assert!(!picture.contains(unknown), "`{unknown}` means nothing to most viewers");
-    }
-    assert_ne!(picture, said(&demo(&["svg", "raft-election", "--seed", "7", "--at", "41"])));
+}
+
+#[test]
+fn svg_draws_the_requested_cluster_and_step() {
+    let picture = |at| said(&demo(&["svg", "raft-election", "--set", "nodes=3", "--at", at])).to_owned();
+    let drawn = picture("20");
+    assert_eq!(
+        ["S1", "S2", "S3", "S4"].map(|name| drawn.contains(&format!(">{name}"))),
+        [true, true, true, false]
+    );
+    assert_eq!(drawn, picture("20"));
+    assert_ne!(drawn, picture("21"));
 }
 
 #[test]

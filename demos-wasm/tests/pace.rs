@@ -2,7 +2,7 @@
 
 use demos::figure::{Figure, Settings};
 use demos::run::DemoRun;
-use demos::shell::pace::{self, CALM, FLIGHT, HOLD, Show, is_stop, stretches};
+use demos::shell::pace::{self, CALM, FLIGHT, GAP, HOLD, Show, is_stop, stretches};
 
 use crate::selected;
 
@@ -34,31 +34,28 @@ fn play(figure: &dyn Figure, scenario: &str, seed: u64) -> DemoRun {
 }
 
 #[test]
-fn pace_in_numbers() {
+fn the_beats_cover_the_run_without_a_gap_and_pause_at_every_stop() {
     for (name, run) in guided() {
-        println!("{name}: {} steps", run.records().len());
-        for beats in stretches(&run) {
-            let seconds = |wanted: fn(&Show) -> bool| {
-                beats.iter().filter(|beat| wanted(&beat.show)).map(|beat| beat.lasts).sum::<u64>() / 100_000
-            };
-            let holds = beats.iter().filter(|beat| matches!(beat.show, Show::Hold(_))).count();
-            println!(
-                "   flow {} hold {} ({holds}) skip {}",
-                seconds(|show| *show == Show::Flow),
-                seconds(|show| matches!(show, Show::Hold(_))),
-                seconds(|show| *show == Show::Skip)
-            );
-            for beat in &beats {
-                if let Show::Hold(step) = beat.show {
-                    println!("        {} {}", run.records()[step].at.0, run.records()[step].sentence);
-                }
-            }
+        let stretches = stretches(&run);
+        let beats = stretches.concat();
+        for pair in beats.windows(2) {
+            assert_eq!(pair[0].to, pair[1].from, "{name}: {pair:?}");
         }
+        assert_eq!(beats.last().map(|beat| beat.to), Some(run.now().0 * 1_000), "{name}");
+        for beat in beats.iter().filter(|beat| beat.to > beat.from) {
+            assert!(beat.lasts > 0 && (beat.show != Show::Skip || beat.lasts == GAP), "{name}: {beat:?}");
+        }
+        let steps = run.opening()..run.records().len();
+        let stops: Vec<Show> =
+            steps.filter(|&step| is_stop(&run.records()[step], true)).map(Show::Hold).collect();
+        let pauses: Vec<Show> = stretches.iter().filter_map(|beats| Some(beats.last()?.show)).collect();
+        assert_eq!(pauses, stops, "{name}");
     }
 }
 
 #[test]
 fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
+    let mut followed = 0;
     for (name, run) in guided() {
         let beats = stretches(&run).concat();
         for flight in run.flights().iter().filter(|flight| flight.ended_by.is_some()) {
@@ -74,9 +71,11 @@ fn a_message_that_is_seen_flies_long_enough_to_be_followed() {
             // What began before the opening, or is left out, isn't followed.
             if is_seen && ends > sent && covered == ends - sent {
                 assert!(lasts + 1_000 >= FLIGHT, "{name}: {lasts} µs from {} to {}", flight.from, flight.to);
+                followed += 1;
             }
         }
     }
+    assert!(followed > 0 || guided().is_empty(), "no message is shown from start to finish");
 }
 
 #[test]
