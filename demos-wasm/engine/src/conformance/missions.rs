@@ -1,5 +1,7 @@
 //! Checks of missions.
 
+use std::collections::BTreeSet;
+
 use super::playing::wait;
 use super::protocol::text_of;
 use super::runner::{each_mission, ensure, player, rejected};
@@ -9,15 +11,37 @@ use crate::explore::{CounterexampleSearch, Phase};
 use crate::figure::{Figure, Settings};
 use crate::lesson::{MissionInfo, Solution};
 use crate::shell::Shell;
+use crate::view::Html;
+use crate::view::ring::Overlay;
 
 const RECORD_AGAIN: &str = "help: complete the mission in the browser, and copy the `seed=…;do=…` fields of its link into \
                             `Solution::Run`. A change to the protocol can make an earlier recording invalid.";
 
-fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Result<Shell, String> {
-    player(figure, Settings { scenario: Some(mission.id.to_owned()), ..Settings::default() })
+fn settings(mission: MissionInfo) -> Settings {
+    Settings { scenario: Some(mission.id.to_owned()), ..Settings::default() }
 }
 
-/// “Show solution” completes the mission, or says why it is impossible.
+fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Result<Shell, String> {
+    player(figure, settings(mission))
+}
+
+fn words(markup: &str) -> BTreeSet<&str> {
+    markup.split(|character: char| !character.is_ascii_alphabetic()).collect()
+}
+
+/// The words, such as class names, that a picture's markup gains when its nodes are highlighted as evidence. There are none if the
+/// demo draws its own picture and ignores evidence.
+fn highlight_markers(figure: &dyn Figure, mission: MissionInfo) -> Result<Vec<String>, String> {
+    let run = figure.open(&settings(mission)).map_err(rejected)?;
+    let [plain, highlighted] = [Vec::new(), run.roster().ids().collect()].map(|evidence| {
+        let mut html = Html::new();
+        run.picture_with(run.now().0 * 1_000, None, true, &Overlay { evidence, ..Overlay::NONE }, &mut html);
+        html.into_string()
+    });
+    Ok(words(&highlighted).difference(&words(&plain)).map(|&word| word.to_owned()).collect())
+}
+
+/// “Show solution” completes the mission and highlights a node as evidence, or says why the mission is impossible.
 pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome {
     each_mission(demos, |figure, mission| {
         let mut shell = open(figure, mission)?;
@@ -35,9 +59,9 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
             "the solution does not complete the mission, and ends with: {}\n{RECORD_AGAIN}",
             text_of(&story)
         );
-        let picture = shell.region("picture").into_string();
+        let (picture, markers) = (shell.region("picture").into_string(), highlight_markers(figure, mission)?);
         ensure!(
-            picture.contains("class=\"evidence\"") || !picture.contains("demo-ring"),
+            markers.is_empty() || markers.iter().any(|marker| words(&picture).contains(marker.as_str())),
             "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `Standing::Done`."
         );
         ensure!(shell.solved().is_empty(), "watching the solution counts as solving the mission");

@@ -9,7 +9,7 @@
 //! | Variable | Effect |
 //! |---|---|
 //! | `SITE_GEN_TEST_DEPTH=full` | Tries several times as many seeds and steps. Use it in CI and before a release |
-//! | `DEMOS=lock,paxos` | Checks only the demos with these IDs |
+//! | `DEMOS=lock,paxos` | Checks only the demos with these IDs. An unknown ID fails every check |
 
 mod definition;
 #[doc(hidden)]
@@ -101,10 +101,13 @@ pub fn run(demos: &[DemoEntry], check: fn(&[DemoEntry]) -> Outcome) {
     }
 }
 
-/// The demos that the environment variable `DEMOS` lists, or all of them if it is not set.
+/// The demos that the environment variable `DEMOS` lists, or all of them if it is unset or empty.
+///
+/// # Panics
+/// If it lists an ID that none of the demos has, so that a typo can't make the checks pass.
 pub fn selected(demos: &[DemoEntry]) -> Vec<DemoEntry> {
-    let Ok(ids) = std::env::var("DEMOS") else { return demos.to_vec() };
-    demos.iter().copied().filter(|demo| ids.split(',').any(|id| id == demo.info().id)).collect()
+    let ids = std::env::var_os("DEMOS").unwrap_or_default();
+    runner::select(demos, &ids.to_string_lossy()).unwrap_or_else(|problem| panic!("{problem}"))
 }
 
 /// Chooses how much work a test does: `full` if `SITE_GEN_TEST_DEPTH=full` is set, and otherwise `default`.

@@ -26,6 +26,19 @@ macro_rules! ensure {
 }
 pub(super) use ensure;
 
+/// The demos in a comma-separated list of IDs, or all of them if the list is empty.
+pub(super) fn select(demos: &[DemoEntry], list: &str) -> Result<Vec<DemoEntry>, String> {
+    let wanted: Vec<&str> = list.split(',').map(str::trim).filter(|id| !id.is_empty()).collect();
+    let known: Vec<&str> = demos.iter().map(|demo| demo.info().id).collect();
+    if let Some(unknown) = wanted.iter().find(|id| !known.contains(id)) {
+        return Err(format!(
+            "DEMOS lists `{unknown}`, but this crate has no such demo\nhelp: unset the variable, or choose from: {}",
+            known.join(", ")
+        ));
+    }
+    Ok(demos.iter().copied().filter(|demo| wanted.is_empty() || wanted.contains(&demo.info().id)).collect())
+}
+
 /// Prefixes a failure with where it happened. A panic in the demo's code is a failure too.
 pub(super) fn within(context: &str, check: impl FnOnce() -> Outcome) -> Outcome {
     let outcome = catch_unwind(AssertUnwindSafe(check)).unwrap_or_else(|payload| {

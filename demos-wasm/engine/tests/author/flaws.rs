@@ -83,6 +83,26 @@ fn flawed_missions_are_caught() {
 }
 
 #[test]
+fn a_mission_without_evidence_is_caught_in_a_scene_and_on_the_ring() {
+    let check = checks::mission_solutions_complete_their_missions;
+    assert_fails::<{ payment::NO_EVIDENCE }>(check, &["highlights no node"]);
+    assert_fails::<{ payment::NO_EVIDENCE_ON_THE_RING }>(check, &["highlights no node"]);
+}
+
+/// Runs one conformance test of this program in a child process, because the environment is shared by all tests.
+#[test]
+fn a_mistyped_demo_in_the_environment_fails_the_suite() {
+    for (ids, passes) in [("payment", true), ("", true), ("paymnet", false), ("payment,lock", false)] {
+        let mut test = std::process::Command::new(std::env::current_exe().unwrap());
+        let output =
+            test.arg("conformance::option_defaults_are_in_range").env("DEMOS", ids).output().unwrap();
+        let report = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        let expected = if passes { "ok. 1 passed" } else { "choose from: payment" };
+        assert!(output.status.success() == passes && report.contains(expected), "DEMOS={ids}: {report}");
+    }
+}
+
+#[test]
 fn duplicate_ids_are_caught() {
     let failure = checks::names_are_unique_and_not_reserved(&[crate::DEMOS[0]; 2]).unwrap_err();
     assert!(failure.contains("two demos have the ID `payment`"), "{failure}");

@@ -14,6 +14,8 @@ pub(crate) const ENDLESS_CUE: u8 = 6;
 pub(crate) const TRIVIAL_MISSION: u8 = 7;
 pub(crate) const WRONG_SOLUTION: u8 = 8;
 pub(crate) const CHARGES_EVERY_REQUEST: u8 = 9;
+pub(crate) const NO_EVIDENCE: u8 = 10;
+pub(crate) const NO_EVIDENCE_ON_THE_RING: u8 = 11;
 
 const SHOP: NodeId = NodeId(0);
 const BANK: NodeId = NodeId(1);
@@ -118,7 +120,9 @@ impl<const FLAW: u8> Payment<FLAW> {
         task: "Crash the bank.",
         standing: |now, _, _| {
             if !now.world.is_up(BANK) || FLAW == TRIVIAL_MISSION && charges(now.world) == 1 {
-                Standing::Done { because: "The bank is down.".to_owned(), evidence: vec![BANK] }
+                let has_evidence = !matches!(FLAW, NO_EVIDENCE | NO_EVIDENCE_ON_THE_RING);
+                let evidence = if has_evidence { vec![BANK] } else { Vec::new() };
+                Standing::Done { because: "The bank is down.".to_owned(), evidence }
             } else {
                 Standing::Open("The bank is up.".to_owned())
             }
@@ -173,6 +177,9 @@ impl<const FLAW: u8> Demo for Payment<FLAW> {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        if FLAW == NO_EVIDENCE_ON_THE_RING {
+            return Scene::new();
+        }
         let bank = Card::node(BANK).row("Charges", charges(moment.world).to_string());
         if FLAW == HIDES_THE_SHOP {
             return Scene::new().with(Network::new().tier([bank]));
