@@ -1,0 +1,67 @@
+//! The released packs respond to a reader, through the current loader and under the current security policy.
+
+use site_gen::DemoMode;
+use site_gen::serve::Mount;
+use whole_site_tests::browser::Browser;
+use whole_site_tests::served;
+
+use crate::{LIVE, fixture_path, in_chromium, packs_site};
+
+const POSITION: &str = "Number(document.querySelector('figure[data-demo]').dataset.position)";
+
+async fn click(browser: &Browser, command: &str) {
+    browser.click(&format!(".demo-stage [data-do='{command}']")).await;
+}
+
+async fn position(browser: &Browser) -> u64 {
+    browser.script(&format!("return {POSITION}")).await.as_u64().unwrap()
+}
+
+#[test]
+fn both_packs_play_rewind_take_faults_and_restore_their_links() {
+    let server = served(&packs_site(DemoMode::BuiltIn), Mount::untouched("docs/v1"));
+    in_chromium(async |browser| {
+        for (pack, note) in [("scene", "each participant locks its data"), ("ring", "has token number 2")] {
+            browser.open(&format!("{}{pack}/", server.url())).await;
+            browser.until(LIVE).await;
+            click(&browser, "choose:0").await;
+            click(&browser, "play").await;
+            browser
+                .until(&format!(
+                    "document.querySelector('.demo-stage .note')?.textContent.includes('{note}')"
+                ))
+                .await;
+
+            let paused_at = position(&browser).await;
+            click(&browser, "lab").await;
+            click(&browser, "previous").await;
+            browser.until(&format!("{POSITION} < {paused_at}")).await;
+
+            let crashed = "document.querySelector('.demo-stage [data-do=\"select:3\"]').matches('.crashed')";
+            browser.until(&format!("!{crashed}")).await;
+            click(&browser, "tool:crash").await;
+            click(&browser, "select:3").await;
+            browser.until(crashed).await;
+
+            browser.until("location.hash.endsWith('c3')").await;
+            browser.open(&browser.url().await).await;
+            browser.until(&format!("{LIVE} && {crashed}")).await;
+            browser.expect_no_complaint(pack).await;
+        }
+    });
+}
+
+#[test]
+fn released_links_open_in_the_pack_with_a_scene() {
+    let server = served(&packs_site(DemoMode::BuiltIn), Mount::untouched("docs/v1"));
+    let links = std::fs::read_to_string(fixture_path("two-phase-commit-links.txt")).unwrap();
+    assert!(!links.is_empty());
+    in_chromium(async |browser| {
+        for link in links.lines() {
+            let at = link.split(';').find_map(|field| field.strip_prefix("at=")).unwrap();
+            browser.open(&format!("{}scene/#{link}", server.url())).await;
+            browser.until(&format!("{LIVE} && {POSITION} === {at}")).await;
+            browser.expect_no_complaint(link).await;
+        }
+    });
+}
