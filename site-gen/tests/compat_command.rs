@@ -50,6 +50,12 @@ fn exit_codes() {
         (CLEAN, "renew --content content --strict", 0),
         (CLEAN, "demos --format human", 0),
         (CLEAN, "init first", 0),
+        (CLEAN, "completions bash", 0),
+        (CLEAN, "completions elvish", 0),
+        (CLEAN, "completions fish", 0),
+        (CLEAN, "completions powershell", 0),
+        (CLEAN, "completions zsh", 0),
+        (CLEAN, "template", 0),
         (WARNING, "build", 0),
         (WARNING, "check", 0),
         (WARNING, "build --strict", 1),
@@ -61,6 +67,9 @@ fn exit_codes() {
         (CLEAN, "build --base-url example.org", 2),
         (CLEAN, "build --no-such-flag", 2),
         (CLEAN, "no-such-command", 2),
+        (CLEAN, "completions no-such-shell", 2),
+        (CLEAN, "template no-such-template", 2),
+        (CLEAN, "new demo Not_A_Name", 2),
     ] {
         assert_eq!(run(&site(page), line).status.code(), Some(code), "site-gen {line} on {page:?}");
     }
@@ -72,6 +81,16 @@ fn every_command_accepts_its_flags() {
     let source = "--config a --content b --theme c --strict";
     let build = format!("{source} --out d --base-url https://example.org/ --drafts");
     let mut lines = vec![format!("check {source} --format json"), format!("renew {source}")];
+    lines.extend(
+        [
+            "init a --repository https://example.org/a --revision 0123456789abcdef0123456789abcdef01234567",
+            "new demo a --config b",
+            "new widget a --config b",
+            "template a --config b --theme c",
+            "demos --config a --format json",
+        ]
+        .map(String::from),
+    );
     for mode in ["auto", "wasm-pack", "built-in", "none"] {
         lines.push(format!("build {build} --demos {mode} --format json"));
         lines.push(format!("serve {build} --demos {mode} --port 1 --open"));
@@ -104,6 +123,22 @@ fn build_flags_take_effect() {
     for expected in ["Other title", "from-theme", "https://example.org/a/draft/"] {
         assert!(page.contains(expected), "{expected} is missing from {page}");
     }
+}
+
+#[test]
+fn scaffolding_commands_write_to_the_released_paths() {
+    let root = TempDir::new().unwrap();
+    for (line, file) in [
+        ("init", "site.toml"),
+        ("new demo ring", "demos/ring/Cargo.toml"),
+        ("new widget clock", "widgets/clock/Cargo.toml"),
+        ("template page.html", "templates/page.html"),
+    ] {
+        assert_eq!(run(&root, line).status.code(), Some(0), "site-gen {line}");
+        assert!(root.path().join(file).is_file(), "site-gen {line} does not write {file}");
+    }
+    // Authors' crates name this folder in their `Cargo.toml`.
+    assert!(root.path().join("demos/.engine/Cargo.toml").is_file());
 }
 
 #[test]

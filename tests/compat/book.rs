@@ -19,7 +19,8 @@ pub(crate) fn book() -> &'static Generated {
 #[test]
 fn every_released_url_and_anchor_exists() {
     let mut missing = Vec::new();
-    for line in fixture("book-urls.txt").lines().filter(|line| !line.starts_with('#')) {
+    let urls = fixture("book-urls.txt") + &fixture("0c89bbb3/book-urls.txt");
+    for line in urls.lines().filter(|line| !line.starts_with('#')) {
         let mut words = line.split(' ');
         let url = words.next().unwrap();
         let page = text(book(), url);

@@ -5,7 +5,7 @@ use crate::{generate, site, text};
 const RULES: &str = "config crash dead-anchor dead-link demo diagram duplicate-heading duplicate-id encoding \
     external-image front-matter image-alternative long-line math orphan-page portable-name promised-time raw-html \
     same-url skipped-level style-token symlink template unbalanced-tag unknown-language unknown-tag \
-    unlisted-module unreadable unsupported";
+    unlisted-module unreadable unsupported blocked-resource ignored-setting pack saved-run widget";
 
 const EVERY_KEY: &str = r#"
 content = "pages"
@@ -54,6 +54,113 @@ fn every_released_key_takes_effect() {
     }
     assert!(!page.contains("„Quoted"), "typography is off");
     assert!(site.output.files.contains_key("all/index.html"));
+}
+
+/// The keys that `0c89bbb3` added.
+const LATER_KEYS: &str = r##"
+repo_url = "https://example.org/repository"
+links = [{ label = "Header link", url = "https://example.org/header" }]
+footer_links = [{ label = "Footer link", url = "https://example.org/footer" }]
+logo = { light = "day.svg", dark = "night.svg" }
+favicon = "tab.svg"
+accent = { light = "#00796b", dark = "#5fd4c4" }
+extra_css = ["own.css"]
+extra_js = ["own.js"]
+last_updated = false
+markdown_copies = false
+playground = true
+emit_demos = "used"
+
+[allow]
+images = ["images.example.org"]
+frames = ["frames.example.org"]
+media = ["media.example.org"]
+scripts = ["scripts.example.org"]
+connections = ["connections.example.org"]
+styles = ["styles.example.org"]
+fonts = ["fonts.example.org"]
+
+[widgets.clock]
+path = "clock"
+target = "no-modules"
+"##;
+
+const WIDGET_PAGE: &str = r#"# Home
+
+```widget
+id = "clock"
+description = "The description"
+fallback = "fallback.svg"
+caption = "The caption"
+width = 321
+height = 123
+
+[options]
+hands = 3
+```
+"#;
+
+#[test]
+fn every_later_key_takes_effect() {
+    let image =
+        |id: &str| format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 8 8\" id=\"{id}\"/>");
+    let root = site(&[
+        ("site.toml", LATER_KEYS),
+        ("content/README.md", WIDGET_PAGE),
+        ("content/fallback.svg", &image("fallback")),
+        ("day.svg", &image("day")),
+        ("night.svg", &image("night")),
+        ("tab.svg", &image("tab")),
+        ("own.css", ".own-style { color: red }"),
+        ("own.js", "ownScript();"),
+        ("clock/clock.js", "let wasm_bindgen;\nfunction mount() {}\n"),
+        ("clock/clock_bg.wasm", "\0asm\x01\0\0\0"),
+    ]);
+    let site = generate(root.path());
+    assert_eq!(site.report.diagnostics, []);
+    let (page, files) = (text(&site, "index.html"), &site.output.files);
+    let links = ["repository", "header", "footer"].map(|path| format!("https://example.org/{path}\""));
+    let hosts = ["images", "frames", "media", "scripts", "connections", "styles", "fonts"]
+        .map(|kind| format!("https://{kind}.example.org"));
+    let widget = ["The description", "fallback.svg", "The caption", "321", "123"].map(String::from);
+    for expected in links.iter().chain(&hosts).chain(&widget) {
+        assert!(page.contains(expected), "{expected} is missing from {page}");
+    }
+    for content in
+        ["id=\"day\"", "id=\"night\"", "id=\"tab\"", "#00796b", "#5fd4c4", ".own-style", "ownScript"]
+    {
+        let mut linked = files.iter().filter(|(name, _)| page.contains(name.as_str()));
+        assert!(
+            linked.any(|(_, file)| String::from_utf8_lossy(file).contains(content)),
+            "{content} is not linked"
+        );
+    }
+    assert!(files.contains_key("playground/index.html") && !files.contains_key("index.md"));
+}
+
+#[test]
+fn the_other_released_forms_of_values_are_accepted() {
+    for line in [
+        "logo = \"logo.svg\"",
+        "accent = \"#00796b\"",
+        "accent = \"#076\"",
+        "last_updated = true",
+        "emit_demos = \"all\"",
+        "widgets.clock = { path = \"clock\", target = \"web\" }",
+        "packs.ring = { path = \"demos/ring\" }",
+    ] {
+        assert_eq!(site_gen::config::Config::parse("site.toml", line).1, [], "{line}");
+    }
+}
+
+#[test]
+fn findings_about_packs_and_widgets_keep_their_rule_ids() {
+    for rule in ["pack", "widget"] {
+        let config = format!("[{rule}s.clock]\npath = \"missing\"\n");
+        let root = site(&[("site.toml", &config), ("content/README.md", WIDGET_PAGE)]);
+        let found = generate(root.path()).report.diagnostics;
+        assert!(found.iter().any(|diagnostic| diagnostic.rule == rule), "{rule}: {found:#?}");
+    }
 }
 
 #[test]

@@ -7,9 +7,7 @@ use demos::figure::{self, Settings};
 use demos::shell::{self, Widget};
 use demos::view::Html;
 
-use crate::fixture;
-
-const RELEASES: [&str; 2] = ["620d878", "cc1ada9"];
+use crate::{RELEASES, fixture};
 
 fn open(link: &str) -> Box<dyn Widget> {
     let id = link.split(':').nth(1).unwrap();

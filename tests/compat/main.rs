@@ -7,6 +7,7 @@ mod book;
 mod config;
 mod embedding;
 mod links;
+mod packs;
 mod progress;
 mod registry;
 mod saved_runs;
@@ -18,6 +19,9 @@ use std::path::{Path, PathBuf};
 
 use site_gen::{BuildOptions, DemoMode, Generated, Silent};
 use tempfile::TempDir;
+
+/// The releases that have links and fences in `fixtures/`, oldest first.
+const RELEASES: [&str; 3] = ["620d878", "cc1ada9", "0c89bbb3"];
 
 fn fixture_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("compat/fixtures").join(name)

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Generates Rust code that compiles only while a released public API is intact.
 
-Usage: pin_api.py OUTPUT_DIR demos.json site_gen.json
+Usage: pin_api.py API_DIR RELEASE demos_engine.json demos.json site_gen.json
 
-The inputs are rustdoc JSON files (format version 57). See README.md.
+The inputs are rustdoc JSON files (format version 57), with each crate after the one that it depends on. The output goes to
+API_DIR/RELEASE, and leaves out what the other releases in API_DIR already pin. See README.md.
 """
 
 import json
@@ -50,43 +51,76 @@ PRIVATE_STD = re.compile(
 # Dependencies whose types appear in signatures. Their positions are checked, but they are not named.
 UNNAMED = "<dependency>"
 SKIPPED_TRAITS = {"Freeze", "Unpin", "UnsafeUnpin", "UnwindSafe", "RefUnwindSafe", "StructuralPartialEq", "Drop"}
+# Each file has its own types, because two releases can pin the same trait.
+SUPPORT = """
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+struct Minimal<T>(T);
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+struct Complete<T>(T);
+fn is<T: ?Sized>(_: &T) {}
+"""
 
 
 def kind_of(item):
     return next(iter(item["inner"].items()))
 
 
-class Crate:
-    """The public items of one crate and every path that reaches them."""
+def is_non_exhaustive(item):
+    return "non_exhaustive" in item["attrs"]
 
-    def __init__(self, file):
+
+class Crate:
+    """The public items of one crate and every path that reaches them. An item's key is its crate and its id there."""
+
+    def __init__(self, file, dependencies):
         self.doc = json.loads(Path(file).read_text())
+        self.dependencies = dependencies
+        self.name = self.item(self.doc["root"])["name"]
+        local = ((id, it) for id, it in self.doc["paths"].items() if it["crate_id"] == 0)
+        self.definitions = {(*it["path"], it["kind"]): int(id) for id, it in local}
         self.paths = {}
-        root = self.item(self.doc["root"])
-        self.name = root["name"]
-        queue = deque([(root, self.name)])
+        queue = deque([(self, self.doc["root"], self.name)])
         while queue:
-            module, prefix = queue.popleft()
-            for item in map(self.item, module["inner"]["module"]["items"]):
-                kind, inner = kind_of(item)
-                name = inner["name"] if kind == "use" else item["name"]
-                target = self.item(inner["id"]) if kind == "use" else item
-                self.paths.setdefault(target["id"], []).append(f"{prefix}::{name}")
-                if kind_of(target)[0] == "module":
-                    queue.append((target, f"{prefix}::{name}"))
+            owner, module, prefix = queue.popleft()
+            for (name, kind), key in owner.exports(module).items():
+                self.paths.setdefault(key, []).append(f"{prefix}::{name}")
+                if kind == "module":
+                    queue.append((*key, f"{prefix}::{name}"))
 
     def item(self, id):
         return self.doc["index"][str(id)]
 
+    def key(self, id):
+        """The key of an item that this crate mentions, or None if none of our crates defines it."""
+        summary = self.doc["paths"].get(str(id))
+        if not summary or summary["crate_id"] == 0:
+            return (self, id) if str(id) in self.doc["index"] else None
+        definition = (*summary["path"], summary["kind"])
+        return next(((it, it.definitions[definition]) for it in self.dependencies if definition in it.definitions), None)
+
+    def exports(self, module):
+        """The keys of a module's items, by name and kind. An explicit name shadows one from a glob."""
+        globbed, named = {}, {}
+        for item in map(self.item, self.item(module)["inner"]["module"]["items"]):
+            kind, inner = kind_of(item)
+            key = self.key(inner["id"]) if kind == "use" else (self, item["id"])
+            if not key:
+                print(f"{self.name}: `{inner['source']}` is hidden or foreign, and is not pinned", file=sys.stderr)
+            elif kind == "use" and inner["is_glob"]:
+                globbed |= key[0].exports(key[1])
+            else:
+                named[inner["name"] if kind == "use" else item["name"], kind_of(key[0].item(key[1]))[0]] = key
+        return globbed | named
+
     def path(self, id):
-        if id in self.paths:
-            return self.paths[id][0]
-        crate, *rest = self.doc["paths"][str(id)]["path"]
+        key = self.key(id)
+        for crate in [self, *reversed(self.dependencies)]:
+            if key in crate.paths:
+                return crate.paths[key][0]
+        crate, *rest = self.doc["paths"].get(str(id), {"path": [self.name]})["path"]
         if crate in ("std", "core", "alloc"):
             return rest[-1] if rest[-1] in PRELUDE and "fmt" not in rest else PRIVATE_STD.sub("", "::".join(["std", *rest]))
-        if crate == "serde_core":
-            return f"serde::{rest[-1]}"
-        return "::".join([crate, *rest]) if crate == "demos" != self.name else UNNAMED
+        return f"serde::{rest[-1]}" if crate == "serde_core" else UNNAMED
 
 
 class Printer:
@@ -195,6 +229,7 @@ def type_names(generics, lifetimes=True):
 
 def function(crate, name, callee, inner, self_type="Self", outer=()):
     """A function with the released signature that forwards to the current one."""
+    name = "_is" if name == "is" else name
     inputs, output = inner["sig"]["inputs"], inner["sig"]["output"]
     plain, named = Printer(crate, self_type), Printer(crate, self_type, "'s")
     borrows = inputs and inputs[0][0] == "self" and "borrowed_ref" in inputs[0][1] and output
@@ -229,8 +264,9 @@ def destructure(path, members, is_open=False):
     return pattern, "{ " + " ".join(f"is::<{type}>({name});" for name, (_, type) in zip(names, members)) + " }"
 
 
-def shape(crate, path, kind, inner):
+def shape(crate, path, item):
     """An exhaustive pattern compiles only while literals and exhaustive matches do."""
+    (kind, inner), is_open = kind_of(item), is_non_exhaustive(item)
     own = path + type_names(inner["generics"])
     printer = Printer(crate, own)
     params, clauses = printer.generics(inner["generics"])
@@ -241,13 +277,15 @@ def shape(crate, path, kind, inner):
         members = fields(crate, printer, ids)
         if not members:
             return []
-        arms.append(destructure(path, members, plain["has_stripped_fields"] if plain else None in ids))
+        arms.append(destructure(path, members, is_open or (plain["has_stripped_fields"] if plain else None in ids)))
     elif kind == "struct":
         arms.append((path, "()"))
     for variant in map(crate.item, inner.get("variants", [])):
         it = variant["inner"]["variant"]["kind"]
         ids = [] if it == "plain" else it.get("tuple") or it["struct"]["fields"]
-        arms.append(destructure(f"{path}::{variant['name']}", fields(crate, printer, ids)))
+        arms.append(destructure(f"{path}::{variant['name']}", fields(crate, printer, ids), is_non_exhaustive(variant)))
+    if kind == "enum" and (is_open or inner["has_stripped_variants"]):
+        arms.append(("_", "()"))
     body = " ".join(f"{pattern} => {check}," for pattern, check in arms)
     return [f"fn _shape{params}(it: &{own}){clauses} {{ match it {{ {body} }} }}"]
 
@@ -315,9 +353,9 @@ def trait(crate, path, inner):
 def pins(crate, id):
     path, (kind, inner) = crate.path(id), kind_of(crate.item(id))
     printer = Printer(crate, elided="'static")
-    is_protocol = any(PROTOCOL.match(known) for known in crate.paths[id])
+    is_protocol = any(PROTOCOL.match(known) for known in crate.paths[crate, id])
     if kind in ("struct", "enum") and not is_protocol:
-        return [*shape(crate, path, kind, inner), *members(crate, inner), *implemented(crate, inner)]
+        return [*shape(crate, path, crate.item(id)), *members(crate, inner), *implemented(crate, inner)]
     if kind == "function":
         return [function(crate, "_call", path, inner)]
     if kind == "constant":
@@ -331,13 +369,19 @@ def pins(crate, id):
             and not inner["generics"]["params"]
             or kind_of({"inner": inner["type"]})[0] != "function_pointer"
         ):
-            return [f"fn _alias{params}(it: &{own}) {{ is::<{Printer(crate).type(inner['type'])}>(it) }}"]
+            target = Printer(crate).type(inner["type"])
+            # An alias doesn't state the bounds that its associated types need.
+            bounds = sorted({f"{name}: {bound}" for name, bound in re.findall(r"<(\w+) as ([\w:]+)>", target)})
+            if "DemoCluster<D>" in target:
+                bounds.append("D: demos::figure::Demo")
+            clauses = f" where {', '.join(bounds)}" if bounds else ""
+            return [f"fn _alias{params}(it: &{own}){clauses} {{ is::<{target}>(it) }}"]
     return list(trait(crate, path, inner)) if kind == "trait" else []
 
 
 def shorten(text, known):
     """Imports each type whose name is unambiguous in the file."""
-    pattern = r"\b(?:demos|site_gen|std)(?:::[a-z_0-9]+)*::([A-Z]\w*[a-z]\w*)"
+    pattern = r"\b(?:demos|demos_engine|site_gen|std)(?:::[a-z_0-9]+)*::([A-Z]\w*[a-z]\w*)"
     paths = {match[0]: match[1] for match in re.finditer(pattern, text)}
     counts = Counter(paths.values())
     unique = {path for path, name in paths.items() if counts[name] == 1 and name not in known}
@@ -353,21 +397,46 @@ def imports(paths, suffix):
     return "".join(f"use {module}::{{{', '.join(names)}}};\n" for module, names in modules.items())
 
 
-def generate(crate):
+def pinned(files):
+    """The paths and the lines of earlier output, with what `shorten` imported written out again."""
+    paths, lines = set(), set()
+    for text in map(Path.read_text, files):
+        uses = re.findall(r"^use ([\w:]+)::\{(.*)\};$", text, re.MULTILINE)
+        names = [(module, name) for module, names in uses if module != "super" for name in names.split(", ")]
+        paths |= {f"{module}::{name.removesuffix(' as _')}" for module, name in names}
+        full = {name: f"{module}::{name}" for module, name in names}
+        text = re.sub(r"(?<!::)\b[A-Z]\w*", lambda match, full=full: full.get(match[0], match[0]), text)
+        lines |= {line.strip().removeprefix("const _: () = { ").removesuffix(" };") for line in text.splitlines()}
+    return paths, lines
+
+
+def generate(crate, release, earlier):
+    old_paths, old_lines = pinned(earlier)
     blocks = []
-    for id in sorted(crate.paths, key=crate.path):
+    for id in sorted((id for owner, id in crate.paths if owner is crate), key=crate.path):
         lines = pins(crate, id)
+        if kind_of(crate.item(id))[0] != "trait" or all(line.strip() in old_lines for line in lines):
+            lines = [line for line in lines if line.strip() not in old_lines]
         if len(lines) == 1:
             blocks.append(lines[0] if lines[0].startswith("const _:") else f"const _: () = {{ {lines[0]} }};")
         elif lines:
             blocks.append("\n    ".join(["const _: () = {", *lines]) + "\n};")
-    every_path = imports([path for paths in crate.paths.values() for path in paths], " as _")
+    every_path = imports({path for paths in crate.paths.values() for path in paths} - old_paths, " as _")
     return (
-        f"// Generated by pin_api.py from the released `{crate.name}`. Do not edit.\n\n"
-        f"mod paths {{\n{every_path}}}\n\nuse super::{{Complete, Minimal, is}};\n" + shorten("\n".join(blocks), PRELUDE) + "\n"
+        f"// Generated by pin_api.py from `{crate.name}` at {release}. Do not edit.\n\n"
+        f"mod paths {{\n{every_path}}}\n{SUPPORT}\n" + shorten("\n".join(blocks), PRELUDE) + "\n"
     )
 
 
+def main(folder, release, *files):
+    crates = []
+    Path(folder, release).mkdir(exist_ok=True)
+    for file in files:
+        crate = Crate(file, list(crates))
+        crates.append(crate)
+        output = Path(folder, release, f"{crate.name}.rs")
+        output.write_text(generate(crate, release, set(Path(folder).rglob(output.name)) - {output}))
+
+
 if __name__ == "__main__":
-    for crate in map(Crate, sys.argv[2:]):
-        Path(sys.argv[1], f"{crate.name}.rs").write_text(generate(crate))
+    main(*sys.argv[1:])

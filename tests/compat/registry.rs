@@ -23,9 +23,9 @@ fn accepts(kind: OptionKind, released: &Value) -> bool {
 }
 
 #[test]
-fn every_released_demo_keeps_its_options_scenarios_and_questions() {
+fn every_released_demo_keeps_its_options_scenarios_questions_and_missions() {
     let mut missing = Vec::new();
-    for line in fixture("demos.jsonl").lines() {
+    for line in (fixture("demos.jsonl") + &fixture("0c89bbb3/demos.jsonl")).lines() {
         let released: Value = serde_json::from_str(line).unwrap();
         let id = released["id"].as_str().unwrap();
         let demo = figure::find(id).unwrap_or_else(|| panic!("the demo {id} is gone"));
@@ -40,6 +40,11 @@ fn every_released_demo_keeps_its_options_scenarios_and_questions() {
             let is_asked = |id: &Value| current.is_some_and(|it| it.questions.iter().any(|it| id == it.id));
             if current.is_none() || !list(&scenario["questions"]).iter().all(is_asked) {
                 missing.push(format!("{id}: scenario {scenario}"));
+            }
+        }
+        for mission in released.get("missions").map(list).unwrap_or_default() {
+            if !demo.missions().iter().any(|current| mission == current.id) {
+                missing.push(format!("{id}: mission {mission}"));
             }
         }
     }

@@ -3,7 +3,7 @@
 use site_gen::{Diagnostic, Severity, Silent};
 use tempfile::TempDir;
 
-use crate::{fixture, generate, options, site};
+use crate::{RELEASES, fixture, generate, options, site};
 
 /// Builds with `--strict`, and returns the notes about saved runs.
 fn notes(root: &TempDir) -> Vec<Diagnostic> {
@@ -17,8 +17,8 @@ fn notes(root: &TempDir) -> Vec<Diagnostic> {
 }
 
 #[test]
-fn every_fence_of_both_books_builds_under_strict_and_can_be_renewed() {
-    for release in ["620d878", "cc1ada9"] {
+fn every_fence_of_each_released_book_builds_under_strict_and_can_be_renewed() {
+    for release in RELEASES {
         let page = fixture(&format!("{release}/fences.md"));
         let root = site(&[("site.toml", "[rules]\ndemo = \"error\"\n"), ("content/README.md", &page)]);
         let outdated = notes(&root).len();
@@ -38,7 +38,7 @@ fn every_fence_of_both_books_builds_under_strict_and_can_be_renewed() {
 
 #[test]
 fn every_released_link_builds_as_a_saved_run_under_strict() {
-    for release in ["620d878", "cc1ada9"] {
+    for release in RELEASES {
         let links = fixture(&format!("{release}/links.txt"));
         let fence = |(link, _): (&str, &str)| {
             format!("```demo\nid = \"{}\"\nrun = \"#{link}\"\n```\n", link.split(':').nth(1).unwrap())

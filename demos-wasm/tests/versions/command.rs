@@ -13,7 +13,11 @@ fn commands_flags_and_exit_codes() {
     let settings = "raft-election --seed 1 --set nodes=3 --scenario election";
     for (line, code) in [
         ("--help".to_owned(), 0),
+        ("--version".to_owned(), 0),
         ("list".to_owned(), 0),
+        ("linearizable - --independent-keys auto --initial -1 --ignore-nil-reads --help".to_owned(), 0),
+        ("linearizable - --independent-keys yes --help".to_owned(), 0),
+        ("linearizable - --independent-keys no --help".to_owned(), 0),
         (format!("run {settings} --events 5 --format text"), 0),
         (format!("svg {settings} --at 5"), 0),
         (format!("hunt {settings} --seeds 2 --near one-vote"), 0),

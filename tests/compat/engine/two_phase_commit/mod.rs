@@ -1,0 +1,120 @@
+//! Two-phase commit: an order must change the payment and stock databases, or neither.
+
+mod lessons;
+mod node;
+mod properties;
+mod scene;
+
+use demos_engine::prelude::*;
+
+use node::{CHECKOUT, Message, Node, PAYMENT, STOCK, State};
+
+demos_engine::export!(TwoPhaseCommitDemo);
+
+options! {
+    struct Options {
+        lamps: u32 = OptionSpec::integer("lamps", (0, 2, 1), "lamps in stock"),
+        wait: bool = OptionSpec::rule(
+            "wait-for-decision",
+            "a prepared participant waits for the decision instead of committing on a timeout",
+        ),
+    }
+}
+
+const ORDER: CommandId = CommandId::new("order");
+
+#[derive(Debug, Clone)]
+pub struct TwoPhaseCommitDemo {
+    options: Options,
+}
+
+impl Demo for TwoPhaseCommitDemo {
+    type Process = Node;
+    type GhostState = ();
+
+    const INFO: Info = Info {
+        id: "two-phase-commit",
+        title: "Two-phase commit",
+        summary: "Commit an order in two databases, and see why a coordinator crash blocks both.",
+        source: "Gray and Lamport, Consensus on Transaction Commit, 2006, section 3",
+    };
+    const VERSION: u32 = 1;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const NAMES: &'static [(NodeId, &'static str)] =
+        &[(CHECKOUT, "checkout"), (PAYMENT, "payment"), (STOCK, "stock")];
+
+    fn new(values: &Values) -> Self {
+        Self { options: Options::read(values) }
+    }
+
+    fn world(&self) -> World<Node> {
+        let Options { lamps, wait } = self.options;
+        World::new([Node::new(0, 0, wait), Node::new(100, 30, wait), Node::new(lamps, 1, wait)])
+    }
+
+    fn links(&self) -> Links {
+        Links::mesh(self.world().roster(), &Link::new(40..=60))
+    }
+
+    fn asks(&self, world: &World<Node>, id: NodeId) -> Vec<(CommandId, String)> {
+        let is_idle = id == CHECKOUT && world.node(id).process.state().is_none();
+        if is_idle { vec![(ORDER, "Order a lamp".to_owned())] } else { Vec::new() }
+    }
+
+    fn command(&self, id: NodeId, request: CommandId, _: u32) -> Option<()> {
+        (id == CHECKOUT && request == ORDER).then_some(())
+    }
+
+    fn observe((): &mut (), _: &World<Node>, _: Action, _: &Change<Node>) {}
+
+    fn invariants() -> &'static [Invariant<Node, ()>] {
+        &[properties::ATOMICITY]
+    }
+
+    fn liveness(&self) -> Option<Liveness<Node, ()>> {
+        Some(properties::termination())
+    }
+
+    fn scenarios() -> &'static [ScenarioOf<Self>] {
+        lessons::SCENARIOS
+    }
+
+    fn missions() -> &'static [MissionOf<Self>] {
+        lessons::MISSIONS
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        scene::scene(moment)
+    }
+
+    /// Records when a participant takes its lock.
+    fn facts(&self, world: &World<Node>, (): &(), _: Action, change: &Change<Node>) -> Vec<Fact> {
+        let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
+        match (before.state(), world.node(id).process.state()) {
+            (None, Some(State::Prepared)) => vec![Fact::new("locked", id)],
+            _ => Vec::new(),
+        }
+    }
+
+    fn view(node: &demos_engine::sim::Node<Node>) -> NodeView {
+        let (look, state) = match node.process.state() {
+            None => (Look::Plain, "idle"),
+            Some(State::Started) => (Look::Busy, "started"),
+            Some(State::Prepared) => (Look::Busy, "prepared"),
+            Some(State::Committed) => (Look::Leading, "committed"),
+            Some(State::Aborted) => (Look::Outside, "aborted"),
+        };
+        NodeView::new(look, state).stores("state", state)
+    }
+
+    fn message(message: &Message) -> MessageView {
+        match message {
+            Message::Prepare => MessageView::asks("prepare").meaning("a request to prepare"),
+            Message::Yes => MessageView::agrees("yes").meaning("a vote to commit"),
+            Message::No => MessageView::refuses("no").meaning("a vote to abort"),
+            Message::Commit => MessageView::agrees("commit").meaning("the decision to commit"),
+            Message::Abort => MessageView::refuses("abort").meaning("the decision to abort"),
+            Message::Query => MessageView::asks("decision?").meaning("a request for the decision"),
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! Two packs that `0c89bbb3` compiled, with ABI 1. `browser/` checks how they look and play.
+
+use std::fs;
+
+use site_gen::{BuildOptions, DemoMode, Silent};
+
+use crate::{fixture, fixture_path, generate, options, site, text};
+
+#[test]
+fn both_packs_build_into_a_site_and_are_published_unchanged() {
+    let folder = fixture_path("0c89bbb3/packs");
+    // The site uses no built-in demo, so nothing is compiled.
+    let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&folder) };
+    let built = site_gen::generate(&options, &Silent).unwrap();
+    assert_eq!(built.report.diagnostics, []);
+    for (pack, demo, picture, story) in [
+        ("scene", "two-phase-commit", "demo-scene", "Checkout crashes while it is counting the votes."),
+        ("ring", "token", "demo-ring", "One round later payment crashes, with the token in its memory."),
+    ] {
+        for page in [format!("{pack}/index.html"), format!("embed/{demo}/index.html")] {
+            assert!(
+                text(&built, &page).contains(&format!("<svg class=\"{picture}")),
+                "{page} has no preview"
+            );
+        }
+        assert!(text(&built, &format!("{pack}/index.html")).contains(story), "{pack} has no transcript");
+        let module = fs::read(folder.join(format!("{pack}.wasm"))).unwrap();
+        assert!(
+            built.output.files.values().any(|file| file[..] == module[..]),
+            "{pack}.wasm is not published"
+        );
+    }
+}
+
+/// The rule and message of each diagnostic for a fence of the pack with a scene.
+fn diagnostics(settings: &str) -> Vec<(&'static str, String)> {
+    let page = format!("# Home\n\n```demo\nid = \"two-phase-commit\"\n{settings}\n```\n");
+    let root = site(&[("site.toml", "[packs.scene]\npath = \"scene.wasm\"\n"), ("content/README.md", &page)]);
+    fs::copy(fixture_path("0c89bbb3/packs/scene.wasm"), root.path().join("scene.wasm")).unwrap();
+    generate(root.path()).report.diagnostics.into_iter().map(|it| (it.rule, it.message)).collect()
+}
+
+#[test]
+fn a_pack_still_validates_its_fences_and_saved_runs() {
+    let links = fixture("0c89bbb3/two-phase-commit-links.txt");
+    for settings in [
+        "seed = 3\nlamps = 2\nwait-for-decision = false".to_owned(),
+        "scenario = \"charge-for-nothing\"".to_owned(),
+        "compare = \"wait-for-decision\"".to_owned(),
+        format!("run = \"#{}\"", links.lines().last().unwrap()),
+    ] {
+        assert_eq!(diagnostics(&settings), [], "{settings}");
+    }
+    let found = diagnostics("lamps = 9");
+    assert!(matches!(&found[..], [("demo", message)] if message.contains("lamps")), "{found:?}");
+}
