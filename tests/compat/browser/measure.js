@@ -61,7 +61,8 @@
   const measure = (selector) => {
     const element = stage.querySelector(selector);
     if (!element?.checkVisibility()) return { selector, box: [], style: element ? "display:none" : "element:missing" };
-    const origin = (element.parentElement.closest("[data-region]") ?? stage).getBoundingClientRect();
+    // A region with `display: contents` has no box.
+    const origin = element.parentElement.closest("[data-region]")?.getClientRects()[0] ?? stage.getBoundingClientRect();
     const { x, y, width, height } = element.getBoundingClientRect();
     const box = width || height ? [x - origin.x, y - origin.y, width, height].map(Math.round) : [];
     return { selector, box, style: describeStyle(element) };

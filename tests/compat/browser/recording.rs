@@ -8,6 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How far each channel of a color may move, out of 255.
 const COLOR_TOLERANCE: f64 = 12.0;
 
+/// The tallest line of text in the player, in pixels.
+const LINE_HEIGHT: f64 = 28.0;
+
 /// The first element that matches a selector.
 #[derive(Debug)]
 pub(crate) struct Element {
@@ -74,7 +77,7 @@ pub(crate) fn differences(released: &View, current: &View) -> Vec<String> {
         found.push(format!("the stage was {} px wide, and is {} px", released.width, current.width));
     }
     for (old, new) in released.elements.iter().zip(&current.elements) {
-        if !is_same_box(&old.bounds, &new.bounds) {
+        if !is_same_box(old, new) {
             found.push(format!("`{}` was at {:?}, and is at {:?}", old.selector, old.bounds, new.bounds));
         }
         let (before, after) = (declarations(&old.style), declarations(&new.style));
@@ -92,10 +95,18 @@ fn declarations(style: &str) -> BTreeMap<&str, &str> {
     style.split(';').filter_map(|declaration| declaration.split_once(':')).collect()
 }
 
-/// Allows 6 px and 8%, because text is measured slightly differently on each system.
-fn is_same_box(old: &[f64], new: &[f64]) -> bool {
-    old.len() == new.len()
-        && old.iter().zip(new).all(|(old, new)| (old - new).abs() <= 6.0 + old.abs() * 0.08)
+/// Allows 6 px and 8%, because text is measured slightly differently on each system. That can also wrap one more line, which
+/// moves and stretches elements, except for shapes in the picture and the height of a control.
+fn is_same_box(old: &Element, new: &Element) -> bool {
+    let own = old.selector.rsplit_once('>').map(|(_, own)| own);
+    let is_shape = own.is_some() && old.selector.starts_with("[data-region=picture]");
+    let is_control =
+        own.is_some_and(|own| ["button", "input", "select"].iter().any(|tag| own.starts_with(tag)));
+    let line = if is_shape { 0.0 } else { LINE_HEIGHT };
+    let slack = [0.0, line, 0.0, if is_control { 0.0 } else { line }];
+    let mut pairs = old.bounds.iter().zip(&new.bounds).zip(slack);
+    old.bounds.len() == new.bounds.len()
+        && pairs.all(|((old, new), slack)| (old - new).abs() <= (6.0 + old.abs() * 0.08).max(slack))
 }
 
 fn is_same_value(old: &str, new: &str) -> bool {
