@@ -6,7 +6,6 @@
 //! It is compiled once for each family of demos, with the feature of that name: a page fetches what it shows.
 
 #![cfg(target_arch = "wasm32")]
-#![cfg_attr(feature = "former", allow(deprecated, reason = "the feature asks for a deprecated family"))]
 
 #[cfg(not(any(feature = "runs", feature = "sheets")))]
 compile_error!("name the family that the page shall hold, such as `--features consensus`");
@@ -19,32 +18,14 @@ use demos::shell::open_editor as open;
 #[cfg(feature = "runs")]
 use demos::shell::open_run as open;
 
-#[cfg(feature = "calls")]
-use demos::demos::members::calls as family;
 #[cfg(feature = "consensus")]
 use demos::demos::members::consensus as family;
-#[cfg(feature = "coordination")]
-use demos::demos::members::coordination as family;
-#[cfg(feature = "copies")]
-use demos::demos::members::copies as family;
-#[cfg(feature = "crdts")]
-use demos::demos::members::crdts as family;
 #[cfg(feature = "drawings")]
 use demos::demos::members::drawings as family;
 #[cfg(feature = "faults")]
 use demos::demos::members::faults as family;
-#[cfg(feature = "protocols")]
-use demos::demos::members::protocols as family;
-#[cfg(feature = "quorums")]
-use demos::demos::members::quorums as family;
-#[cfg(feature = "raft")]
-use demos::demos::members::raft as family;
 #[cfg(feature = "replicas")]
 use demos::demos::members::replicas as family;
-#[cfg(feature = "services")]
-use demos::demos::members::services as family;
-#[cfg(feature = "watches")]
-use demos::demos::members::watches as family;
 
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
