@@ -1,12 +1,15 @@
 //! Compiles the demos into the program, for `src/demos/installed.rs`, so that it runs without a Rust toolchain.
 
+#[path = "../src/demos/recipe.rs"]
+mod recipe;
+
 use std::env;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const TARGET: &str = "wasm32-unknown-unknown";
+use self::recipe::{BINDGEN_PROFILE, OPTIMIZED_PROFILE, TARGET, build_family, reproducible};
 
 /// Returns a Rust expression: a slice of family names, each with its compressed script and module.
 pub(crate) fn list(workspace: &Path, out: &Path) -> Result<String, Box<dyn Error>> {
@@ -44,18 +47,16 @@ fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
     Err(format!("the demos require the Rust target {TARGET}; run `rustup target add {TARGET}`").into())
 }
 
-/// A family's script and module, compressed.
+/// A family's script and module, compressed. The module is always optimized.
 fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], Box<dyn Error>> {
     // `.ci/archive` shares the checkout's target folder. That is not the default, because Cargo may have it locked.
     let shared = env::var_os("SITE_GEN_DEMOS_TARGET_DIR").map(|folder| workspace.join(folder));
     let (target, folder) = (shared.unwrap_or_else(|| out.join("target")), out.join(family));
     let mut compile = cargo(workspace, &target)?;
-    compile.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", "wasm"]);
-    compile.args(["--target", TARGET, "--features", family]);
-    compile.env("CARGO_ENCODED_RUSTFLAGS", flags(workspace));
+    reproducible(build_family(&mut compile, family, OPTIMIZED_PROFILE), workspace);
     let mut bindgen = cargo(workspace, &target)?;
-    bindgen.args(["run", "--package", "demos-bindgen", "--profile", "quick", "--locked", "--"]);
-    bindgen.arg(target.join(TARGET).join("wasm/demos_page.wasm")).arg(&folder);
+    bindgen.args(["run", "--package", "demos-bindgen", "--profile", BINDGEN_PROFILE, "--locked", "--"]);
+    bindgen.arg(target.join(TARGET).join(OPTIMIZED_PROFILE).join("demos_page.wasm")).arg(&folder);
     if !compile.status()?.success() || !bindgen.status()?.success() {
         return Err(format!("could not compile the `{family}` demos").into());
     }
@@ -64,16 +65,6 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
         fs::write(file, miniz_oxide::deflate::compress_to_vec(&fs::read(file)?, 3))?;
     }
     Ok(files)
-}
-
-/// The flags of `src/demos/toolchain.rs`, which keep this machine's paths out of the module.
-fn flags(workspace: &Path) -> String {
-    let mut flags = String::from("-Clink-arg=-zstack-size=524288");
-    let cargo_home = env::var_os("CARGO_HOME").map(PathBuf::from);
-    for (path, name) in [(Some(workspace), "/book"), (cargo_home.as_deref(), "/cargo")] {
-        flags.extend(path.map(|path| format!("\u{1f}--remap-path-prefix={}={name}", path.display())));
-    }
-    flags
 }
 
 /// Cargo with a target folder of its own: it holds the other one while this runs.

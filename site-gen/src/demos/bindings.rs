@@ -6,25 +6,35 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::mpsc;
+use std::sync::OnceLock;
+use std::thread;
 
 use demos::demos::Family;
 
 use super::WASM_BINDGEN;
-use super::toolchain::{TARGET, reproducible, run, temporary_folder, tool_version};
+use super::profile::Profile;
+use super::recipe::{BINDGEN_PROFILE, build_family};
+use super::toolchain::{run, temporary_folder, tool_version};
 use crate::{DemoMode, Error, Progress};
+
+/// Makes Cargo list the files that it produces on standard output.
+const JSON_MESSAGES: &str = "--message-format=json-render-diagnostics";
 
 /// The script and the module of one family.
 type Bound = (Vec<u8>, Vec<u8>);
 
-/// Compiles one family without using the cache, for comparing tools and machines. Returns its script and its module.
+/// Compiles one family without using the cache, for comparing tools and machines. Returns its script and its module,
+/// which is always optimized.
 ///
 /// # Errors
 /// As [`bundle`](super::bundle).
 pub fn compile_anew(workspace: &Path, family: &Family, mode: DemoMode) -> Result<(Vec<u8>, Vec<u8>), Error> {
     match wasm_pack_version(mode, &crate::Silent)? {
-        Some(_) => with_wasm_pack(workspace, family),
-        None => bind(workspace, &link(workspace, family)?),
+        Some(_) => with_wasm_pack(workspace, family, Profile::Optimized),
+        None => {
+            let module = link(workspace, family, Profile::Optimized)?;
+            bind(&compile_bindgen(workspace)?, &module)
+        }
     }
 }
 
@@ -32,6 +42,7 @@ pub fn compile_anew(workspace: &Path, family: &Family, mode: DemoMode) -> Result
 pub(super) fn compile_all(
     workspace: &Path,
     families: &[&Family],
+    profile: Profile,
     uses_wasm_pack: bool,
     progress: &dyn Progress,
 ) -> Result<Vec<Bound>, Error> {
@@ -42,23 +53,25 @@ pub(super) fn compile_all(
         *family
     });
     if uses_wasm_pack {
-        return announced.map(|family| with_wasm_pack(workspace, family)).collect();
+        return announced.map(|family| with_wasm_pack(workspace, family, profile)).collect();
     }
-    // Linking keeps only one core busy, so another thread compiles the bindings generator and runs it meanwhile.
-    std::thread::scope(|scope| {
-        let (sender, linked) = mpsc::channel::<Vec<u8>>();
-        let binder = scope.spawn(move || {
-            // A failure here is reported when the tool is run.
-            let _ = bindgen_command("build", workspace).output();
-            linked.iter().map(|module| bind(workspace, &module)).collect()
-        });
+    // Compiling a family rarely keeps more than one core busy, so other threads compile and run the bindings generator.
+    let bindgen = OnceLock::new();
+    let bindgen = || {
+        let compiled = bindgen.get_or_init(|| compile_bindgen(workspace).map_err(|error| error.to_string()));
+        compiled.clone().map_err(Error::Environment)
+    };
+    thread::scope(|scope| {
+        // A failure here is reported by the threads that need the tool.
+        scope.spawn(bindgen);
+        let mut binders = Vec::new();
         for family in announced {
-            if sender.send(link(workspace, family)?).is_err() {
-                break;
-            }
+            let module = link(workspace, family, profile)?;
+            binders.push(scope.spawn(move || bind(&bindgen()?, &module)));
         }
-        drop(sender);
-        binder.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        progress.stage("generating the JavaScript bindings of the demos");
+        let results = binders.into_iter().map(thread::ScopedJoinHandle::join);
+        results.map(|result| result.unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
     })
 }
 
@@ -104,23 +117,21 @@ pub(super) fn wasm_pack_version(mode: DemoMode, progress: &dyn Progress) -> Resu
 }
 
 /// `wasm-pack` in a folder of its own, forbidden to download anything.
-fn with_wasm_pack(workspace: &Path, family: &Family) -> Result<Bound, Error> {
+fn with_wasm_pack(workspace: &Path, family: &Family, profile: Profile) -> Result<Bound, Error> {
     let folder = temporary_folder()?;
     let mut command = Command::new("wasm-pack");
     command.args(["build", "demos-wasm/page", "--target", "no-modules", "--no-typescript", "--no-pack"]);
-    command.args(["--mode", "no-install", "--profile", "wasm", "--out-name", "demos", "--out-dir"]);
+    command.args(["--mode", "no-install", "--profile", profile.name(), "--out-name", "demos", "--out-dir"]);
     command.arg(folder.path()).args(["--", "--locked", "--features", family.name]).current_dir(workspace);
-    run(reproducible(&mut command, workspace), "could not compile the demos with wasm-pack")?;
+    run(profile.set_flags(&mut command, workspace), "could not compile the demos with wasm-pack")?;
     read(folder.path())
 }
 
 /// Compiles a family with Cargo, and returns the module before its bindings are generated.
-fn link(workspace: &Path, family: &Family) -> Result<Vec<u8>, Error> {
+fn link(workspace: &Path, family: &Family, profile: Profile) -> Result<Vec<u8>, Error> {
     let mut command = Command::new("cargo");
-    command.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", "wasm"]);
-    command.args(["--target", TARGET, "--message-format", "json-render-diagnostics"]).current_dir(workspace);
-    command.args(["--features", family.name]);
-    let output = run(reproducible(&mut command, workspace), "could not compile the demos with cargo")?;
+    build_family(&mut command, family.name, profile.name()).arg(JSON_MESSAGES).current_dir(workspace);
+    let output = run(profile.set_flags(&mut command, workspace), "could not compile the demos with cargo")?;
     let module = compiled_module(&output.stdout).ok_or_else(|| {
         Error::Environment(
             "cargo compiled the demos but did not produce a `.wasm` file; check that `demos-page` is a cdylib".to_owned(),
@@ -130,35 +141,50 @@ fn link(workspace: &Path, family: &Family) -> Result<Vec<u8>, Error> {
     fs::read(&module).map_err(Error::io("read", &module))
 }
 
+/// Compiles `demos-bindgen`, and returns the path of the executable.
+fn compile_bindgen(workspace: &Path) -> Result<PathBuf, Error> {
+    let mut command = Command::new("cargo");
+    command.args(["build", "--package", "demos-bindgen", "--bin", "demos-bindgen"]);
+    // This does not compile `site-gen`. It selects the same features of serde and others, so Cargo reuses those crates.
+    if workspace.join("site-gen/Cargo.toml").is_file() {
+        command.args(["--package", "site-gen"]);
+    }
+    command.args(["--locked", "--profile", BINDGEN_PROFILE, JSON_MESSAGES]).current_dir(workspace);
+    let output = run(&mut command, &format!("could not compile wasm-bindgen {WASM_BINDGEN}"))?;
+    let executable = artifacts(&output.stdout, "demos-bindgen")
+        .find_map(|artifact| artifact["executable"].as_str().map(PathBuf::from));
+    executable.ok_or_else(|| {
+        Error::Environment(
+            "cargo compiled `demos-bindgen` but did not produce an executable; run `cargo clean` and try again".to_owned(),
+        )
+    })
+}
+
 /// Runs `demos-bindgen` on a module.
-fn bind(workspace: &Path, module: &[u8]) -> Result<Bound, Error> {
+fn bind(bindgen: &Path, module: &[u8]) -> Result<Bound, Error> {
     let folder = temporary_folder()?;
     let input = folder.path().join("demos_page.wasm");
     fs::write(&input, module).map_err(Error::io("write", &input))?;
     run(
-        bindgen_command("run", workspace).arg("--").arg(input).arg(folder.path()),
+        Command::new(bindgen).arg(input).arg(folder.path()),
         &format!("wasm-bindgen {WASM_BINDGEN} could not process the compiled demos"),
     )?;
     read(folder.path())
 }
 
-/// `cargo build` or `cargo run` for `demos-bindgen`.
-fn bindgen_command(subcommand: &str, workspace: &Path) -> Command {
-    let mut command = Command::new("cargo");
-    command
-        .args([subcommand, "--package", "demos-bindgen", "--profile", "quick", "--locked"])
-        .current_dir(workspace);
-    command
+/// Cargo's messages about the files that it produced for a target.
+fn artifacts(messages: &[u8], target: &str) -> impl Iterator<Item = serde_json::Value> {
+    messages
+        .split(|byte| *byte == b'\n')
+        .filter_map(|line| serde_json::from_slice::<serde_json::Value>(line).ok())
+        .filter(move |message| {
+            message["reason"] == "compiler-artifact" && message["target"]["name"] == target
+        })
 }
 
 /// The `.wasm` file in cargo's messages.
 fn compiled_module(messages: &[u8]) -> Option<PathBuf> {
-    messages
-        .split(|byte| *byte == b'\n')
-        .filter_map(|line| serde_json::from_slice::<serde_json::Value>(line).ok())
-        .filter(|message| {
-            message["reason"] == "compiler-artifact" && message["target"]["name"] == "demos_page"
-        })
+    artifacts(messages, "demos_page")
         .filter_map(|message| message["filenames"].as_array().cloned())
         .flatten()
         .filter_map(|name| name.as_str().map(PathBuf::from))

@@ -11,6 +11,7 @@ use super::Wanted;
 use super::bindings::{compile_all, made_by, wasm_pack_version};
 use super::kept::{Kept, Modules};
 use super::pack_assets::TAKE_OVER;
+use super::profile::Profile;
 use super::toolchain::ensure_target;
 use super::workspace::fingerprint;
 use crate::base::minify;
@@ -26,20 +27,21 @@ pub(super) fn lacks(modules: &Modules, is_wanted: Wanted<'_>) -> bool {
     FAMILIES.iter().zip(modules).any(|(family, (_, wasm))| is_wanted(family) && wasm.is_empty())
 }
 
-/// The last result for each workspace and mode, with the sources it was made of.
-type Memory = BTreeMap<(PathBuf, DemoMode), (blake3::Hash, Compiled)>;
+/// The last result for each workspace, mode, and profile, with the sources it was made of.
+type Memory = BTreeMap<(PathBuf, DemoMode, Profile), (blake3::Hash, Compiled)>;
 
 /// Compiles, unless this process has done so from the same sources.
 pub(super) fn remembered(
     workspace: &Path,
     mode: DemoMode,
+    profile: Profile,
     is_wanted: Wanted<'_>,
     progress: &dyn Progress,
 ) -> Result<Compiled, Error> {
     static MEMORY: Mutex<Memory> = Mutex::new(BTreeMap::new());
 
     let sources = fingerprint(workspace)?;
-    let key = (workspace.to_path_buf(), mode);
+    let key = (workspace.to_path_buf(), mode, profile);
     // Held while compiling, so that two builds at once don't do the work twice; a panic in one leaves the memory whole.
     let mut memory = MEMORY.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
     if let Some((known, compiled)) = memory.get(&key)
@@ -48,7 +50,7 @@ pub(super) fn remembered(
     {
         return Ok(compiled.clone());
     }
-    let compiled = compile(workspace, mode, &sources, is_wanted, progress)?;
+    let compiled = compile(workspace, mode, profile, &sources, is_wanted, progress)?;
     memory.insert(key, (sources, compiled.clone()));
     Ok(compiled)
 }
@@ -64,6 +66,7 @@ pub(super) struct Compiled {
 fn compile(
     workspace: &Path,
     mode: DemoMode,
+    profile: Profile,
     sources: &blake3::Hash,
     is_wanted: Wanted<'_>,
     progress: &dyn Progress,
@@ -75,7 +78,7 @@ fn compile(
         fs::read_to_string(&path).map_err(Error::io("read", &path))
     };
     let (page_side, sheet_side) = (side(PAGE_SIDE)?, side(SHEET_SIDE)?);
-    let place = Kept::place(workspace, sources, &made_by);
+    let place = Kept::place(workspace, sources, &made_by, profile);
     let kept = place.as_ref().and_then(Kept::read).filter(|modules| modules.len() == FAMILIES.len());
     let mut made = kept.unwrap_or_else(|| vec![Default::default(); FAMILIES.len()]);
     let is_incomplete = lacks(&made, is_wanted);
@@ -87,7 +90,7 @@ fn compile(
             .zip(&mut made)
             .filter(|(family, module)| is_wanted(family) && module.1.is_empty())
             .unzip();
-        let compiled = compile_all(workspace, &families, wasm_pack.is_some(), progress)?;
+        let compiled = compile_all(workspace, &families, profile, wasm_pack.is_some(), progress)?;
         slots.into_iter().zip(compiled).for_each(|(slot, module)| *slot = module);
         if let Some(place) = place {
             place.write(&made);
@@ -95,6 +98,9 @@ fn compile(
     }
     let modules = finished(made, &page_side, &sheet_side);
     progress.note(&format!("demos {note} by {made_by}"));
+    if let Some(caveat) = profile.caveat() {
+        progress.note(&caveat);
+    }
     Ok(Compiled { modules, made_by })
 }
 

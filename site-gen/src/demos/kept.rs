@@ -7,6 +7,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use super::profile::Profile;
 use crate::base::disk_cache;
 
 /// Script and module of each family, as a tool made them.
@@ -21,19 +22,25 @@ pub(super) struct Kept(disk_cache::Kept);
 impl Kept {
     /// The place for what these sources give, made in this way with the compiler of the workspace; none when there is no
     /// compiler to ask for its version.
-    pub(super) fn place(workspace: &Path, sources: &blake3::Hash, made_by: &str) -> Option<Self> {
+    pub(super) fn place(
+        workspace: &Path,
+        sources: &blake3::Hash,
+        made_by: &str,
+        profile: Profile,
+    ) -> Option<Self> {
         let compiler = Command::new("rustc").arg("-vV").current_dir(workspace).output().ok()?;
         let mut hasher = blake3::Hasher::new();
-        // How a tool is called stands in this program's own source.
-        let (calls, flags) = (include_bytes!("bindings.rs"), include_bytes!("toolchain.rs"));
-        for part in [sources.as_bytes(), made_by.as_bytes(), &compiler.stdout, calls, flags] {
+        // These files contain the arguments and flags of the tools.
+        let recipe: [&[u8]; 3] =
+            [include_bytes!("bindings.rs"), include_bytes!("profile.rs"), include_bytes!("recipe.rs")];
+        for part in [sources.as_bytes(), made_by.as_bytes(), &compiler.stdout].into_iter().chain(recipe) {
             hasher.update(&(part.len() as u64).to_le_bytes());
             hasher.update(part);
         }
         let target =
             std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| workspace.join("target"), PathBuf::from);
         Some(Self(disk_cache::Kept::new(
-            &target.join("demos"),
+            &target.join(profile.cache_folder()),
             hasher.finalize().to_hex().as_str(),
             KEPT_MAX,
         )))
@@ -88,7 +95,11 @@ mod tests {
     fn other_sources_and_another_tool_have_another_place() {
         let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
         let path = |sources: &[u8], tool: &str| {
-            Kept::place(workspace, &blake3::hash(sources), tool).unwrap().0.path().to_path_buf()
+            Kept::place(workspace, &blake3::hash(sources), tool, Profile::Optimized)
+                .unwrap()
+                .0
+                .path()
+                .to_path_buf()
         };
         let paths = [path(b"a", "x"), path(b"b", "x"), path(b"a", "y")];
         assert!(paths[0] != paths[1] && paths[0] != paths[2] && paths[1] != paths[2]);

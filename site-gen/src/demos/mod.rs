@@ -9,7 +9,9 @@ mod installed;
 mod kept;
 mod pack_assets;
 pub(crate) mod packs;
+mod profile;
 mod published;
+mod recipe;
 pub(crate) mod sources;
 mod toolchain;
 pub(crate) mod widget;
@@ -27,6 +29,7 @@ pub use self::bindings::compile_anew;
 use self::bindings::{made_by, wasm_pack_version};
 use self::compile::{Compiled, finished, lacks, remembered};
 use self::kept::{Kept, Modules};
+use self::profile::Profile;
 pub(crate) use self::published::LiveDemos;
 #[doc(hidden)]
 pub use self::sources::write_engine;
@@ -43,6 +46,8 @@ const LOADER: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/static/demo-lo
 /// Makes the bundle; with [`DemoMode::None`], an empty one.
 ///
 /// Asked again in the same process while the demos' sources are what they were, it answers from memory.
+///
+/// The modules are optimized, unless the environment variable `SITE_GEN_FAST_DEMOS` is `1`.
 ///
 /// # Errors
 /// When there is no `demos-wasm` to compile, a tool for it is missing, or it does not compile.
@@ -71,7 +76,7 @@ fn bundle_of(
         let made_by = format!("the installed program, with wasm-bindgen {WASM_BINDGEN}");
         Compiled { modules: finished(modules, installed::PAGE_SIDE, installed::SHEET_SIDE), made_by }
     } else {
-        remembered(&workspace(options.root())?, options.demos, is_wanted, progress)?
+        remembered(&workspace(options.root())?, options.demos, Profile::requested()?, is_wanted, progress)?
     };
     Ok(assets::name(&compiled, is_wanted, loader))
 }
@@ -81,7 +86,7 @@ pub(crate) fn need_compiling(options: &BuildOptions) -> bool {
     let kept = || {
         let workspace = workspace(options.root()).ok()?;
         let tool = made_by(wasm_pack_version(options.demos, &crate::Silent).ok()?.as_deref());
-        Kept::place(&workspace, &fingerprint(&workspace).ok()?, &tool)?.read()
+        Kept::place(&workspace, &fingerprint(&workspace).ok()?, &tool, Profile::requested().ok()?)?.read()
     };
     options.demos != DemoMode::None
         && !is_alone(options)
@@ -109,7 +114,8 @@ pub(crate) fn state(options: &BuildOptions, statics: Option<&Path>) -> Option<St
     }
     let workspace = workspace(options.root()).ok()?;
     let compiler = Command::new("rustc").arg("-vV").current_dir(&workspace).output().ok()?;
-    Some(format!("{} {loader} {}", fingerprint(&workspace).ok()?, String::from_utf8_lossy(&compiler.stdout)))
+    let (sources, profile) = (fingerprint(&workspace).ok()?, Profile::requested().ok()?.name());
+    Some(format!("{sources} {profile} {loader} {}", String::from_utf8_lossy(&compiler.stdout)))
 }
 
 /// The site's own loader, else the one that came with the program.

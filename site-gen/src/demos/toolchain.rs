@@ -1,14 +1,11 @@
 //! Runs the Rust toolchain and related tools.
 
-use std::ffi::OsString;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Output};
 
+pub(super) use super::recipe::{TARGET, cargo_home, reproducible};
 use crate::{Error, Progress};
-
-/// The compilation target for browsers.
-pub(super) const TARGET: &str = "wasm32-unknown-unknown";
 
 /// What `<tool> --version` says after the tool's name; none when it cannot be run.
 pub(super) fn tool_version(tool: &str) -> Option<String> {
@@ -38,25 +35,6 @@ pub(super) fn ensure_target(workspace: &Path, progress: &dyn Progress) -> Result
     )?;
     progress.note(&format!("added the Rust target {TARGET} with rustup"));
     Ok(())
-}
-
-/// Makes the module depend on nothing of this machine: no compiler flags of the person's, no absolute paths.
-pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'a mut Command {
-    // Half the stack that is the default puts all data below 2^20, where an address takes three bytes in code, not four.
-    let mut flags = OsString::from("-Clink-arg=-zstack-size=524288");
-    for (path, name) in [(Some(workspace.to_path_buf()), "/book"), (cargo_home(), "/cargo")] {
-        let Some(path) = path else { continue };
-        flags.push("\u{1f}--remap-path-prefix=");
-        flags.push(path);
-        flags.push("=");
-        flags.push(name);
-    }
-    command.env("CARGO_ENCODED_RUSTFLAGS", flags).env_remove("RUSTFLAGS")
-}
-
-pub(super) fn cargo_home() -> Option<PathBuf> {
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo")))
 }
 
 /// Runs a tool with its output kept back; shown only when the tool fails.

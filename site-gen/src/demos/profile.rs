@@ -1,0 +1,66 @@
+//! Chooses between the modules that are published and those that compile quickly.
+
+use std::path::Path;
+use std::process::Command;
+
+use super::recipe::{OPTIMIZED_PROFILE, reproducible};
+use crate::Error;
+
+/// Selects [`Profile::Fast`] when it is `1`. `cargo book` sets it.
+const VARIABLE: &str = "SITE_GEN_FAST_DEMOS";
+
+/// How the built-in demos are compiled. A demo behaves the same in both profiles.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Profile {
+    /// Small and reproducible, for publishing.
+    Optimized,
+    /// Lightly optimized and incremental, for previews and tests.
+    Fast,
+}
+
+impl Profile {
+    /// The profile that the environment selects.
+    pub(super) fn requested() -> Result<Self, Error> {
+        match &*std::env::var_os(VARIABLE).unwrap_or_default().to_string_lossy() {
+            "" | "0" => Ok(Self::Optimized),
+            "1" => Ok(Self::Fast),
+            other => Err(Error::Environment(format!(
+                "`{VARIABLE}` is `{other}`; set it to `1` for demos that compile quickly, or to `0` for \
+                 optimized demos"
+            ))),
+        }
+    }
+
+    /// The name of the profile in the workspace's `Cargo.toml`.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Optimized => OPTIMIZED_PROFILE,
+            Self::Fast => "wasm-fast",
+        }
+    }
+
+    /// The cache of finished modules, inside Cargo's target folder. Separate folders keep one kind from evicting the other.
+    pub(super) fn cache_folder(self) -> &'static str {
+        match self {
+            Self::Optimized => "demos",
+            Self::Fast => "demos-fast",
+        }
+    }
+
+    /// Replaces the user's compiler flags with those of this profile.
+    pub(super) fn set_flags<'a>(self, command: &'a mut Command, workspace: &Path) -> &'a mut Command {
+        // Unoptimized functions have large stack frames. Warnings are never shown, so the lints need not run.
+        const FAST_FLAGS: &str = "-Clink-arg=-zstack-size=4194304\u{1f}--cap-lints=allow";
+        match self {
+            Self::Optimized => reproducible(command, workspace),
+            Self::Fast => command.env("CARGO_ENCODED_RUSTFLAGS", FAST_FLAGS).env_remove("RUSTFLAGS"),
+        }
+    }
+
+    /// What the user should know before publishing the output.
+    pub(super) fn caveat(self) -> Option<String> {
+        (self == Self::Fast).then(|| {
+            format!("these demos are large and not optimized; to publish, run `site-gen build` without `{VARIABLE}`")
+        })
+    }
+}

@@ -1,0 +1,43 @@
+//! The Cargo arguments and compiler flags for the built-in demos.
+//!
+//! The build script includes this file too, so it uses only the standard library.
+
+use std::env;
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// The compilation target for browsers.
+pub(super) const TARGET: &str = "wasm32-unknown-unknown";
+
+/// The Cargo profile of published modules.
+pub(super) const OPTIMIZED_PROFILE: &str = "wasm";
+
+/// The Cargo profile of `demos-bindgen`. It is also that of `cargo book`, so the two share compiled dependencies.
+pub(super) const BINDGEN_PROFILE: &str = "quick";
+
+/// Adds the arguments with which Cargo compiles one family of demos.
+pub(super) fn build_family<'a>(cargo: &'a mut Command, family: &str, profile: &str) -> &'a mut Command {
+    cargo.args(["build", "--package", "demos-page", "--lib", "--locked", "--profile", profile]);
+    cargo.args(["--target", TARGET, "--features", family])
+}
+
+/// Makes a module independent of this machine, by ignoring the user's compiler flags and remapping absolute paths.
+pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'a mut Command {
+    // Half the default stack puts all data below 2^20, where an address takes three bytes of code instead of four.
+    let mut flags = OsString::from("-Clink-arg=-zstack-size=524288");
+    for (path, name) in [(Some(workspace.to_path_buf()), "/book"), (cargo_home(), "/cargo")] {
+        let Some(path) = path else { continue };
+        flags.push("\u{1f}--remap-path-prefix=");
+        flags.push(path);
+        flags.push("=");
+        flags.push(name);
+    }
+    command.env("CARGO_ENCODED_RUSTFLAGS", flags).env_remove("RUSTFLAGS")
+}
+
+/// The folder that contains the source of downloaded crates.
+pub(super) fn cargo_home() -> Option<PathBuf> {
+    let home = env::var_os("CARGO_HOME").map(PathBuf::from);
+    home.or_else(|| env::home_dir().map(|home| home.join(".cargo")))
+}

@@ -1,0 +1,197 @@
+//! Fast modules are used only on request. Shell scripts stand in for the toolchain, so nothing is compiled.
+
+#![cfg(unix)]
+#![allow(clippy::unwrap_used, reason = "a test fails by panicking")]
+
+#[path = "../build/modules.rs"]
+mod embedded;
+
+use std::io::{BufRead as _, BufReader};
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::{env, fs};
+
+use demos::demos::FAMILIES;
+
+const VARIABLE: &str = "SITE_GEN_FAST_DEMOS";
+const PROGRAM: &str = env!("CARGO_BIN_EXE_site-gen");
+
+/// Writes a module that consists of the name of its profile, and logs its flags.
+const CARGO: &str = r#"#!/bin/sh
+for argument; do
+  [ "$previous" = --profile ] && profile=$argument
+  previous=$argument
+done
+case "$*" in
+run*demos-bindgen*)
+  shift $(($# - 2))
+  bin/bindgen "$@" ;;
+build*demos-bindgen*)
+  [ -e no-bindgen ] && echo 'no space left' >&2 && exit 1
+  mkdir -p "$CARGO_TARGET_DIR/$profile"
+  file=$CARGO_TARGET_DIR/$profile/demos-bindgen
+  cp bin/bindgen "$file"
+  printf '{"reason":"compiler-artifact","target":{"name":"demos-bindgen"},"executable":"%s"}\n' "$file" ;;
+*)
+  mkdir -p "$CARGO_TARGET_DIR/wasm32-unknown-unknown/$profile"
+  file=$CARGO_TARGET_DIR/wasm32-unknown-unknown/$profile/demos_page.wasm
+  printf %s "$profile" >"$file"
+  echo "$CARGO_ENCODED_RUSTFLAGS" >>compilations
+  printf '{"reason":"compiler-artifact","target":{"name":"demos_page"},"filenames":["%s"]}\n' "$file" ;;
+esac
+"#;
+const BINDGEN: &str =
+    "#!/bin/sh\nmkdir -p \"$2\"\ncp \"$1\" \"$2/demos_bg.wasm\"\necho 'let wasm_bindgen;' >\"$2/demos.js\"\n";
+/// Serves as both the compiler's version and the folder of an installed target.
+const RUSTC: &str = "#!/bin/sh\necho /\n";
+
+/// A site with one demo, inside a checkout of the demos.
+struct Checkout(tempfile::TempDir);
+
+impl Checkout {
+    fn new() -> Self {
+        let checkout = Self(tempfile::tempdir().unwrap());
+        for (name, text) in [
+            ("site.toml", "title = \"Test\"\nemit_demos = \"used\"\n"),
+            ("content/index.md", "# Home\n\n```demo\nid = \"raft-election\"\n```\n"),
+            ("demos-wasm/Cargo.toml", ""),
+            ("demos-wasm/page/Cargo.toml", include_str!("../../demos-wasm/page/Cargo.toml")),
+            ("demos-wasm/page/src/patch.js", ""),
+            ("demos-wasm/page/src/sheet.js", ""),
+            ("bin/cargo", CARGO),
+            ("bin/bindgen", BINDGEN),
+            ("bin/rustc", RUSTC),
+        ] {
+            let path = checkout.path(name);
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            // A script that this process held open during another test's `fork` could not be executed.
+            let mut write = Command::new("sh");
+            write.args(["-c", "printf %s \"$1\" >\"$2\"", "sh", text]).arg(&path);
+            assert!(write.status().unwrap().success());
+            fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
+        }
+        checkout
+    }
+
+    fn root(&self) -> PathBuf {
+        self.0.path().canonicalize().unwrap()
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.root().join(name)
+    }
+
+    fn command(&self, program: &Path, fast: Option<&str>) -> Command {
+        let mut command = Command::new(program);
+        command.current_dir(self.root()).env_remove(VARIABLE).envs(fast.map(|value| (VARIABLE, value)));
+        command.env("PATH", format!("{}:{}", self.path("bin").display(), env::var("PATH").unwrap()));
+        command.env("CARGO", self.path("bin/cargo")).env("RUSTC", self.path("bin/rustc"));
+        command.env("CARGO_TARGET_DIR", self.path("target")).env("SITE_GEN_CACHE", self.path("cache"));
+        command
+    }
+
+    /// Runs `site-gen build`, checks its exit code, and returns its messages.
+    fn build(&self, fast: Option<&str>, code: i32) -> String {
+        let mut command = self.command(Path::new(PROGRAM), fast);
+        let output = command.args(["build", "--demos", "built-in"]).output().unwrap();
+        let messages = String::from_utf8(output.stderr).unwrap();
+        assert_eq!(output.status.code(), Some(code), "{messages}");
+        messages
+    }
+
+    /// The profile of each module in the output folder.
+    fn published(&self) -> Vec<String> {
+        let files = fs::read_dir(self.path("dist/assets")).unwrap().map(|entry| entry.unwrap().path());
+        let modules = files.filter(|path| path.extension().is_some_and(|extension| extension == "wasm"));
+        modules.map(|path| fs::read_to_string(path).unwrap()).collect()
+    }
+
+    /// The flags of each module that was compiled so far.
+    fn compilations(&self) -> Vec<String> {
+        fs::read_to_string(self.path("compilations")).unwrap().lines().map(str::to_owned).collect()
+    }
+}
+
+#[test]
+fn each_build_gets_the_modules_that_it_asks_for_and_each_kind_is_compiled_once() {
+    let checkout = Checkout::new();
+    for (fast, profile) in [
+        (Some("1"), "wasm-fast"),
+        (None, "wasm"),
+        (Some("1"), "wasm-fast"),
+        (Some("0"), "wasm"),
+        (Some("1"), "wasm-fast"),
+        (Some(""), "wasm"),
+    ] {
+        let messages = checkout.build(fast, 0);
+        assert_eq!(checkout.published(), [profile], "{VARIABLE}={fast:?}");
+        assert_eq!(messages.contains("not optimized"), profile == "wasm-fast", "{messages}");
+    }
+    assert_eq!(checkout.compilations().len(), 2);
+}
+
+#[test]
+fn a_build_replaces_the_fast_modules_that_the_server_wrote() {
+    let checkout = Checkout::new();
+    checkout.build(None, 0);
+
+    let mut serve = checkout.command(Path::new(PROGRAM), Some("1"));
+    serve.args(["serve", "--demos", "built-in", "--port", "0"]).stderr(Stdio::piped());
+    let mut server = serve.spawn().unwrap();
+    let messages = BufReader::new(server.stderr.take().unwrap()).lines().map(Result::unwrap);
+    let messages = messages.take_while(|line| !line.contains("build failed"));
+    // The first build has static previews, and the second has the demos.
+    let builds = messages.filter(|line| line.contains("built 1 page")).take(2).count();
+    server.kill().unwrap();
+    server.wait().unwrap();
+    assert_eq!(builds, 2);
+    assert_eq!(checkout.published(), ["wasm-fast"]);
+
+    checkout.build(None, 0);
+    assert_eq!(checkout.published(), ["wasm"]);
+}
+
+#[test]
+fn an_invalid_value_is_an_error_even_if_the_site_is_up_to_date() {
+    let checkout = Checkout::new();
+    checkout.build(None, 0);
+    let messages = checkout.build(Some("yes"), 2);
+    assert!(messages.contains("`SITE_GEN_FAST_DEMOS` is `yes`; set it to `1`"), "{messages}");
+}
+
+#[test]
+fn a_bindings_generator_that_does_not_compile_is_reported() {
+    let checkout = Checkout::new();
+    fs::write(checkout.path("no-bindgen"), "").unwrap();
+    let messages = checkout.build(None, 2);
+    assert!(
+        messages.contains("could not compile wasm-bindgen") && messages.contains("no space left"),
+        "{messages}"
+    );
+}
+
+/// The build script reads its environment, so this test runs that code in a second process.
+#[test]
+fn the_archive_has_optimized_modules_with_the_flags_of_a_build_even_if_fast_ones_are_requested() {
+    const IS_BUILD_SCRIPT: &str = "FAST_DEMOS_TEST_IS_BUILD_SCRIPT";
+    if env::var_os(IS_BUILD_SCRIPT).is_some() {
+        let root = env::current_dir().unwrap();
+        embedded::list(&root, &root.join("out")).unwrap();
+        return;
+    }
+    let checkout = Checkout::new();
+    checkout.build(None, 0);
+    checkout.build(Some("1"), 0);
+
+    let mut script = checkout.command(&env::current_exe().unwrap(), Some("1"));
+    script.arg("the_archive_has").env(IS_BUILD_SCRIPT, "1").env("SITE_GEN_DEMOS_TARGET_DIR", "target");
+    let output = script.output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    for family in FAMILIES {
+        let module = fs::read(checkout.path("out").join(family.name).join("demos_bg.wasm")).unwrap();
+        assert_eq!(miniz_oxide::inflate::decompress_to_vec(&module).unwrap(), b"wasm", "{}", family.name);
+    }
+    let flags = checkout.compilations();
+    assert_eq!(flags[2..], vec![flags[0].clone(); FAMILIES.len()]);
+}
