@@ -152,6 +152,23 @@ fn a_build_replaces_the_fast_modules_that_the_server_wrote() {
     assert_eq!(checkout.published(), ["wasm"]);
 }
 
+/// Cargo passes the flags to the compiler when it queries a target, and `cargo tree` does that without compiling.
+#[test]
+fn the_real_cargo_accepts_the_flags_of_both_profiles() {
+    let checkout = Checkout::new();
+    checkout.build(None, 0);
+    checkout.build(Some("1"), 0);
+    let manifest = "[package]\nname = \"empty\"\n[lib]\npath = \"lib.rs\"\n[workspace]\n";
+    fs::write(checkout.path("Cargo.toml"), manifest).unwrap();
+    for flags in checkout.compilations() {
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo.args(["tree", "--offline", "--target", "wasm32-unknown-unknown", "--manifest-path"]);
+        let output =
+            cargo.arg(checkout.path("Cargo.toml")).env("CARGO_ENCODED_RUSTFLAGS", flags).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+    }
+}
+
 #[test]
 fn an_invalid_value_is_an_error_even_if_the_site_is_up_to_date() {
     let checkout = Checkout::new();

@@ -49,8 +49,8 @@ impl Profile {
 
     /// Replaces the user's compiler flags with those of this profile.
     pub(super) fn set_flags<'a>(self, command: &'a mut Command, workspace: &Path) -> &'a mut Command {
-        // Unoptimized functions have large stack frames. Warnings are never shown, so the lints need not run.
-        const FAST_FLAGS: &str = "-Clink-arg=-zstack-size=4194304\u{1f}--cap-lints=allow";
+        // Unoptimized functions have large stack frames.
+        const FAST_FLAGS: &str = "-Clink-arg=-zstack-size=4194304";
         match self {
             Self::Optimized => reproducible(command, workspace),
             Self::Fast => command.env("CARGO_ENCODED_RUSTFLAGS", FAST_FLAGS).env_remove("RUSTFLAGS"),
