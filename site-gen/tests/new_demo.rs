@@ -1,4 +1,4 @@
-//! `site-gen new demo`: what it writes, and what it refuses. `tests/tests/authoring.rs` compiles and plays the result.
+//! `site-gen new demo`: what it writes, and what it refuses. `tests/toolchain/authoring.rs` compiles and plays the result.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 

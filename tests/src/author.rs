@@ -26,6 +26,28 @@ impl Starter {
         site
     }
 
+    /// A site with a widget's scaffold and without a demo, which would take much longer to compile. Cargo stays offline.
+    #[must_use]
+    pub fn with_widget(name: &str) -> Self {
+        let site = Self::init();
+        fs::remove_dir_all(site.path("content")).expect("the starter's pages");
+        for (folder, file, text) in
+            [("content", "README.md", "# Home\n"), (".cargo", "config.toml", "net.offline = true\n")]
+        {
+            fs::create_dir(site.path(folder)).expect("a folder");
+            fs::write(site.path(folder).join(file), text).expect("a written file");
+        }
+        site.site_gen(&["new", "widget", name]);
+        site
+    }
+
+    /// Gives all crates of the site one target folder, so that they compile the engine only once.
+    pub fn share_target_folder(&self, target: &Path) {
+        fs::create_dir_all(self.path(".cargo")).expect("a folder for Cargo's configuration");
+        fs::write(self.path(".cargo/config.toml"), format!("build.target-dir = {target:?}\n"))
+            .expect("Cargo's configuration");
+    }
+
     /// A path in the site.
     #[must_use]
     pub fn path(&self, relative: &str) -> PathBuf {

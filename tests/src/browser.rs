@@ -23,8 +23,6 @@ use tempfile::TempDir;
 use tokio::runtime::Runtime;
 use url::Url;
 
-use crate::required_in_ci;
-
 /// Where Debian's `chromium` and `chromium-driver` put them.
 const CHROMIUM: &str = "/usr/bin/chromium";
 const CHROMEDRIVER: &str = "/usr/bin/chromedriver";
@@ -107,18 +105,18 @@ fn mini_browser() -> Option<PathBuf> {
         .find(|file| file.is_file())
 }
 
-/// Runs a test in a new window of Chromium. Without one the test is skipped, or fails in CI.
+/// Runs a test in a new window of Chromium.
 ///
 /// # Panics
-/// When the browser is there but doesn't start.
+/// When the browser is missing or doesn't start.
 pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Browser) -> F) {
     in_engine(Engine::Blink, test);
 }
 
-/// Runs a test in Chromium and, at full depth, again in WebKit. A missing browser is skipped, or fails in CI.
+/// Runs a test in Chromium and, at full depth, again in WebKit.
 ///
 /// # Panics
-/// When a browser is there but doesn't start.
+/// When a browser is missing or doesn't start.
 pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) {
     for &engine in depth::<&[Engine]>(&[Engine::Blink], &[Engine::Blink, Engine::WebKit]) {
         eprintln!("in {engine:?}");
@@ -126,20 +124,17 @@ pub fn in_blink_and_webkit<F: Future<Output = ()>>(test: impl Fn(Browser) -> F) 
     }
 }
 
-/// Runs a test in a browser that remembers no other. Without the browser the test is skipped, or fails in CI.
+/// Runs a test in a browser that remembers no other.
 ///
 /// # Panics
-/// When the browser is there but doesn't start.
+/// When the browser is missing or doesn't start.
 pub fn in_engine<F: Future<Output = ()>>(engine: Engine, test: impl FnOnce(Browser) -> F) {
     static TURNS: Turns = Turns { taken: Mutex::new(0), given_back: Condvar::new() };
     static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().expect("a runtime"));
     /// Starting a Chromium takes longer than most tests. One whose test has failed doesn't come back here.
     static IDLE: Mutex<Vec<(Driver, Client)>> = Mutex::new(Vec::new());
 
-    let programs = match engine.programs() {
-        Ok(programs) => programs,
-        Err(missing) => return required_in_ci(&missing),
-    };
+    let programs = engine.programs().unwrap_or_else(|missing| panic!("this test cannot run: {missing}"));
     let _turn = TURNS.take();
     let idle = || IDLE.lock().unwrap_or_else(PoisonError::into_inner);
     let running = idle().pop_if(|_| engine == Engine::Blink);
@@ -401,13 +396,15 @@ impl Browser {
         result.unwrap_or_else(|error| panic!("run `{script}`: {error}"))
     }
 
-    /// The value a promise resolves to; the script is the body of an async function.
+    /// The value a promise resolves to; the script is the body of an async function. An exception fails the test.
     pub async fn script_async(&self, script: &str) -> Value {
         let wrapped = format!(
-            "const done = arguments[arguments.length - 1];\n(async () => {{ {script} }})().then(done, (error) => done(String(error)));"
+            "const done = arguments[arguments.length - 1];\n(async () => {{ {script} }})().then(done, (error) => done({{ uncaught: String(error) }}));"
         );
         let result = self.client.execute_async(&wrapped, Vec::new()).await;
-        result.unwrap_or_else(|error| panic!("run `{script}`: {error}"))
+        let value = result.unwrap_or_else(|error| panic!("run `{script}`: {error}"));
+        assert!(value.get("uncaught").is_none(), "run `{script}`: {value}");
+        value
     }
 
     /// Waits until an expression is true in the page.

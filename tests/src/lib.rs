@@ -1,15 +1,19 @@
 //! Shared pieces of the whole-site tests.
 
 pub mod author;
+#[cfg(unix)]
 pub mod browser;
 pub mod counts;
 pub mod links;
 pub mod plain_html;
+pub mod tutorial;
+pub mod widgets;
 
 use std::fs;
 use std::io::Write as _;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
 use site_gen::serve::{Mount, Server};
@@ -23,14 +27,25 @@ pub fn repository() -> PathBuf {
     here.parent().unwrap_or(here).to_path_buf()
 }
 
-/// Says that a test is skipped and why. In CI, where everything is installed, a skipped test is a failed one.
+/// Fails a test that lacks a tool. The test harness has no way to skip a running test, and would count it as passed.
 ///
 /// # Panics
-/// Where the environment variable `CI` is set and not empty.
+/// Always.
+#[track_caller]
 pub fn required_in_ci(why: &str) {
-    let ci = std::env::var("CI").unwrap_or_default();
-    assert!(ci.is_empty(), "CI has to run this test, but {why}");
-    println!("skipped: {why}");
+    panic!("this test cannot run: {why}; see tests/README.md");
+}
+
+/// A command that runs Node.js, or the program that `NODE` names.
+///
+/// # Panics
+/// When it is not installed.
+#[must_use]
+pub fn node() -> Command {
+    let program = std::env::var("NODE").unwrap_or_else(|_| "node".to_owned());
+    let is_installed = Command::new(&program).arg("--version").stdout(Stdio::null()).status().is_ok();
+    assert!(is_installed, "this test needs Node.js, but `{program}` was not found; install it or set `NODE`");
+    Command::new(program)
 }
 
 /// A copy of what compiling the demos reads, in a folder of its own. The other members are empty crates: cargo wants
@@ -77,20 +92,35 @@ pub fn copy_folder(from: &Path, to: &Path) {
     }
 }
 
-/// The book itself, built once for all tests of a program, with its demos.
+/// The book with its demos compiled to WebAssembly, built once per test program. The default tier must not call this.
 ///
 /// # Panics
 /// When it cannot be built or its content has errors.
 pub fn book() -> &'static Output {
     static BOOK: OnceLock<Output> = OnceLock::new();
-    BOOK.get_or_init(|| {
-        let options =
-            BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(repository().join("site.toml")) };
-        let Generated { output, report, .. } =
-            generate(&options, &Silent).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(report.errors(), 0, "{:#?}", report.diagnostics);
-        output
-    })
+    BOOK.get_or_init(|| build_book(DemoMode::BuiltIn))
+}
+
+/// The book with only static previews of its demos, built once per test program.
+///
+/// # Panics
+/// When it cannot be built or its content has errors.
+pub fn static_book() -> &'static Output {
+    static BOOK: OnceLock<Output> = OnceLock::new();
+    BOOK.get_or_init(|| build_book(DemoMode::None))
+}
+
+/// Builds the book in memory.
+///
+/// # Panics
+/// When it cannot be built or its content has errors.
+#[must_use]
+pub fn build_book(demos: DemoMode) -> Output {
+    let options = BuildOptions { demos, ..BuildOptions::new(repository().join("site.toml")) };
+    let Generated { output, report, .. } =
+        generate(&options, &Silent).unwrap_or_else(|error| panic!("{error}"));
+    assert_eq!(report.errors(), 0, "{:#?}", report.diagnostics);
+    output
 }
 
 /// Serves a site on a free port of loopback.

@@ -16,7 +16,7 @@ use site_gen::parse::{DemoFence, Document, Fence, Heading, Link, ParseOptions, p
 use site_gen::source::SourceTree;
 use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use tempfile::TempDir;
-use whole_site_tests::{repository, required_in_ci};
+use whole_site_tests::repository;
 
 /// What the track promised before there was a book, in its order.
 const CONCEPTS: [&str; 10] = [
@@ -380,7 +380,7 @@ fn the_sources_are_exactly_what_the_modules_cite_each_with_the_sections_that_do(
 /// Labels of fences that are no program.
 const NO_PROGRAM: [&str; 4] = ["", "text", "demo", "style-tokens"];
 
-/// Whether a fence is sound, by the rules of its language. `Ok` also where the interpreter is missing, which is said.
+/// Whether a fence is sound, by the rules of its language.
 fn sound(fence: &Fence, folder: &Path) -> Result<(), String> {
     let code = fence.code();
     let file = |name: &str| {
@@ -407,14 +407,12 @@ fn sound(fence: &Fence, folder: &Path) -> Result<(), String> {
     }
 }
 
-/// What a program prints, or how it fails; nothing where it isn't installed.
-fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Result<Option<String>, String> {
-    let Ok(output) = Command::new(program).args(arguments).stdin(Stdio::null()).output() else {
-        required_in_ci(&format!("{program} is not there, which a program of the book needs"));
-        return Ok(None);
-    };
+/// What a program prints, or how it fails.
+fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Result<String, String> {
+    let output = Command::new(program).args(arguments).stdin(Stdio::null()).output();
+    let output = output.map_err(|error| format!("checking this example needs `{program}`: {error}"))?;
     if output.status.success() {
-        Ok(Some(String::from_utf8_lossy(&output.stdout).into_owned()))
+        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
         Err(String::from_utf8_lossy(&output.stderr).into_owned())
     }
@@ -450,7 +448,6 @@ fn python_programs_print_what_the_book_says() {
             std::fs::write(&path, program.code()).unwrap();
             let printed =
                 run("python3", ["-I".as_ref(), path.as_os_str()]).unwrap_or_else(|why| panic!("{why}"));
-            let Some(printed) = printed else { return };
             assert_eq!(printed, next.code(), "{}", page.path.as_str());
             compared += 1;
         }

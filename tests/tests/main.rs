@@ -1,29 +1,10 @@
-//! All files here are one program: the book is built once, and no core waits for the last test of a file.
+//! The whole-site tests of the default tier, which need no browser and compile nothing. They are one program, so the book is built once.
 //! `cargo test NAME::` runs one of them.
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
-mod authoring;
 mod book;
-mod browser_branding;
-mod browser_clocks;
-mod browser_demo;
-mod browser_engines;
-mod browser_labels;
-mod browser_layout;
-mod browser_loading;
-mod browser_look;
-mod browser_patch;
-mod browser_player;
-mod browser_progress;
-mod browser_replicas;
-mod browser_search;
-mod browser_serve;
-mod browser_shell;
-mod browser_site;
-mod browser_text;
-mod budget;
-mod bundle;
+mod color_roles;
 mod commonmark;
 mod contrast;
 mod counts;
@@ -39,9 +20,17 @@ mod site;
 mod tutorial;
 mod widgets;
 
+use site_gen::DemoMode;
+use whole_site_tests::static_book as built_book;
+
+/// How `built_book` is built.
+const DEMO_MODE: DemoMode = DemoMode::None;
+
 #[test]
 fn no_file_of_tests_is_forgotten() {
-    for folder in ["tests/tests", "demos-wasm/tests"].map(|name| whole_site_tests::repository().join(name)) {
+    for folder in ["tests/tests", "tests/browser", "tests/toolchain", "demos-wasm/tests"]
+        .map(|name| whole_site_tests::repository().join(name))
+    {
         let listed = std::fs::read_to_string(folder.join("main.rs")).unwrap();
         for path in std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()) {
             let is_module =

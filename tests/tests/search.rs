@@ -3,13 +3,12 @@
 use std::fs;
 use std::io::Write as _;
 use std::path::Path;
-use std::process::Command;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use site_gen::{BuildOptions, DemoMode, Output, Silent, generate};
 use tempfile::TempDir;
-use whole_site_tests::{book, repository, required_in_ci};
+use whole_site_tests::{repository, static_book};
 
 /// What a page of every kind can say.
 const PAGES: &[(&str, &str)] = &[
@@ -46,15 +45,10 @@ fn site() -> Output {
     generate(&options, &Silent).unwrap().output
 }
 
-/// Runs a script of `tests/relevance`; it fails the test by its exit code. Without node the test is skipped, or fails in
-/// CI.
+/// Runs a script of `tests/relevance`; it fails the test by its exit code.
 fn node(script: &str, arguments: &[&Path]) {
-    let program = std::env::var("NODE").unwrap_or_else(|_| "node".to_owned());
-    if Command::new(&program).arg("--version").output().is_err() {
-        return required_in_ci(&format!("{program} is not there, which runs the page's script"));
-    }
     let script = repository().join("tests/relevance").join(script);
-    let output = Command::new(program).arg(script).args(arguments).output().unwrap();
+    let output = whole_site_tests::node().arg(script).args(arguments).output().unwrap();
     let said = String::from_utf8_lossy(&output.stdout);
     println!("{said}");
     assert!(output.status.success(), "{said}{}", String::from_utf8_lossy(&output.stderr));
@@ -84,7 +78,7 @@ fn the_page_takes_text_apart_as_the_generator_does() {
 
 #[test]
 fn every_word_of_every_page_is_found_on_it() {
-    for output in [&site(), book()] {
+    for output in [&site(), static_book()] {
         let folder = TempDir::new().unwrap();
         output.write(&folder.path().join("dist")).unwrap();
         node("findable.mjs", &[&folder.path().join("dist")]);
@@ -101,7 +95,7 @@ fn searches_as_readers_type_them_find_their_section_first() {
 #[test]
 fn the_standard_terms_of_the_book_find_their_definition_first() {
     let folder = TempDir::new().unwrap();
-    book().write(&folder.path().join("dist")).unwrap();
+    static_book().write(&folder.path().join("dist")).unwrap();
     node("cases.mjs", &[&folder.path().join("dist"), &repository().join("tests/relevance/book.tsv")]);
 }
 
@@ -127,14 +121,14 @@ fn readers_of_other_languages_find_their_section_first() {
 
 #[test]
 fn a_first_answer_of_the_book_fetches_at_most_60_kilobytes() {
-    let of = |name: &str| sizes(book(), name);
+    let of = |name: &str| sizes(static_book(), name);
     let scripts: usize =
         ["search-open", "search-engine", "search-marks", "search"].iter().map(|name| scripts_of(name)).sum();
     // Three words in three files, the largest ones, and every heading of the book.
     let terms: usize = of("search/terms").iter().take(3).sum();
     let places: usize = of("search/places").iter().sum();
     let words = of("search/words")[0];
-    let index = gzipped(&book().files["assets/search/index.js"]);
+    let index = gzipped(&static_book().files["assets/search/index.js"]);
     println!("gzip: scripts {scripts}, index {index}, terms {terms}, places {places}, words {words}");
     assert!(scripts + index + terms + places <= 60_000);
     // A misspelled word costs the frequent words on top.
@@ -144,7 +138,7 @@ fn a_first_answer_of_the_book_fetches_at_most_60_kilobytes() {
 /// One script by its exact name; `search-open` begins as `search` does.
 fn scripts_of(name: &str) -> usize {
     let is_hash = |rest: &str| rest.len() == "0123456789ab.js".len() && rest.ends_with(".js");
-    let file = book().files.iter().find(|(file, _)| {
+    let file = static_book().files.iter().find(|(file, _)| {
         file.strip_prefix(&format!("assets/{name}-")).is_some_and(|rest| is_hash(rest) && !rest.contains('-'))
     });
     gzipped(file.unwrap().1)
@@ -153,7 +147,7 @@ fn scripts_of(name: &str) -> usize {
 #[test]
 fn a_page_loads_only_what_opens_search_and_that_is_small() {
     assert!(scripts_of("search-open") <= 1_600);
-    for (name, bytes) in book().files.iter().filter(|(name, _)| name.ends_with("index.html")) {
+    for (name, bytes) in static_book().files.iter().filter(|(name, _)| name.ends_with("index.html")) {
         // A page that shows one demo alone has nothing to search.
         if name.starts_with("embed/") || name.starts_with("playground/") && name != "playground/index.html" {
             continue;

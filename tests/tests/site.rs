@@ -1,18 +1,21 @@
 //! The book as files: every link leads somewhere, nothing is inline, two builds are the same.
+//!
+//! The default tier runs these tests on the book with static previews, and `toolchain` on the book with compiled demos.
 
-use site_gen::{BuildOptions, DemoMode, Silent, generate};
 use whole_site_tests::links::{dead, pages, values};
-use whole_site_tests::{book, repository};
+use whole_site_tests::{build_book, repository};
+
+use crate::{DEMO_MODE, built_book};
 
 #[test]
 fn every_internal_link_leads_to_a_file_and_a_heading_that_are_there() {
-    let dead = dead(book());
+    let dead = dead(built_book());
     assert!(dead.is_empty(), "{dead:#?}");
 }
 
 #[test]
 fn no_page_has_anything_inline_that_its_policy_would_refuse() {
-    for (page, html) in pages(book()) {
+    for (page, html) in pages(built_book()) {
         assert!(html.contains("Content-Security-Policy"), "{page} has no policy");
         assert!(!html.contains("<style"), "{page} has an inline style sheet");
         assert!(values(&html, "style").next().is_none(), "{page} has a style attribute");
@@ -32,7 +35,7 @@ fn no_page_has_anything_inline_that_its_policy_would_refuse() {
 #[test]
 fn no_page_names_a_folder_of_this_machine_or_a_root_of_the_host() {
     let folder = repository();
-    for (page, html) in pages(book()) {
+    for (page, html) in pages(built_book()) {
         assert!(!html.contains(folder.to_str().unwrap()), "{page} names {}", folder.display());
         for link in values(&html, "href").chain(values(&html, "src")) {
             assert!(!link.starts_with('/'), "{page} links to {link}, which is somewhere else at a sub-path");
@@ -42,11 +45,38 @@ fn no_page_names_a_folder_of_this_machine_or_a_root_of_the_host() {
 
 #[test]
 fn a_second_build_gives_the_same_bytes() {
-    let options =
-        BuildOptions { demos: DemoMode::BuiltIn, ..BuildOptions::new(repository().join("site.toml")) };
-    let again = generate(&options, &Silent).unwrap_or_else(|error| panic!("{error}")).output;
-    for (name, bytes) in &book().files {
+    let again = build_book(DEMO_MODE);
+    for (name, bytes) in &built_book().files {
         assert!(again.files.get(name) == Some(bytes), "{name} differs");
     }
-    assert_eq!(again.files.len(), book().files.len());
+    assert_eq!(again.files.len(), built_book().files.len());
+}
+
+#[test]
+fn without_script_a_demo_still_shows_its_first_frame_and_its_story() {
+    let mut figures = 0;
+    for (page, html) in pages(built_book()) {
+        for figure in html.split("<figure class=\"demo\"").skip(1) {
+            let figure = figure.split("</figure>").next().unwrap();
+            // The icon of the full-screen button, which comes last, doesn't count.
+            let stage = figure.split("class=\"fullscreen\"").next().unwrap();
+            assert!(stage.contains("<svg"), "{page} has a demo without a first frame");
+            assert!(figure.contains("<li"), "{page} has a demo without a story");
+            figures += 1;
+        }
+    }
+    assert!(figures >= demos::demos::REGISTRY.len(), "only {figures} figures were found");
+}
+
+#[test]
+fn without_script_nothing_offers_what_cannot_work() {
+    let html =
+        String::from_utf8_lossy(&built_book().files["module-5.2-consensus-and-coordination/index.html"]);
+    let finish = html.split("id=\"_finish\"").nth(1).unwrap().split('>').next().unwrap();
+    assert!(finish.ends_with(" hidden"), "{finish}");
+    let index = String::from_utf8_lossy(&built_book().files["index.html"]);
+    for id in ["_reader", "_progress"] {
+        let tag = index.split(&format!("id=\"{id}\"")).nth(1).unwrap().split('>').next().unwrap();
+        assert!(tag.ends_with(" hidden"), "{id}: {tag}");
+    }
 }

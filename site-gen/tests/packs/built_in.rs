@@ -11,6 +11,7 @@ fn count(site: &Site, part: &str) -> usize {
 
 /// One test, so that the modules are first compiled for one family and then completed.
 #[test]
+#[ignore = "compiles WebAssembly: .ci/run packs"]
 fn emit_demos_selects_the_used_demos_or_all_of_them() {
     let mut site = Site::new(&Module::new("ring", "").bytes());
     site.has_rust = true;

@@ -49,6 +49,7 @@ fn set_picture(site: &Site, expression: &str) {
 }
 
 #[test]
+#[ignore = "compiles WebAssembly: .ci/run packs"]
 fn a_built_pack_works_without_rust_until_its_source_changes() {
     let mut site = site();
     site.succeed(&["build"]);
@@ -80,6 +81,7 @@ fn a_crate_that_was_never_compiled_needs_rust() {
 }
 
 #[test]
+#[ignore = "compiles WebAssembly: .ci/run packs"]
 fn checking_compiles_a_stale_crate_but_does_not_write_the_pack() {
     let site = site();
     site.succeed(&["check"]);
@@ -87,6 +89,7 @@ fn checking_compiles_a_stale_crate_but_does_not_write_the_pack() {
 }
 
 #[test]
+#[ignore = "compiles WebAssembly: .ci/run packs"]
 fn a_pack_that_uses_the_engine_is_the_same_in_every_folder() {
     let [one, other] = [site(), site()].map(|site| {
         let dependency = "demos-engine = { path = \"../.engine\" }";
@@ -103,6 +106,7 @@ fn a_pack_that_uses_the_engine_is_the_same_in_every_folder() {
 }
 
 #[test]
+#[ignore = "compiles WebAssembly: .ci/run packs"]
 fn errors_from_the_compiler_and_from_cargo_are_diagnostics() {
     let site = site();
     site.write("demos/ring/src/lib.rs", "\nconst NODES: u8 = \"five\";\n");
@@ -116,6 +120,7 @@ fn errors_from_the_compiler_and_from_cargo_are_diagnostics() {
 }
 
 #[test]
+#[ignore = "compiles WebAssembly: .ci/run packs"]
 fn the_server_recompiles_on_save_and_keeps_the_last_good_version() {
     let site = site();
     set_picture(&site, "5");

@@ -34,8 +34,23 @@ const FAULTS_MAX: usize = 8;
 /// The numbers of the cases to try: `usual` at full depth and a fifth of that by default, unless `FUZZ` is set.
 fn cases(usual: u64) -> Range<u64> {
     let asked = std::env::var("FUZZ").unwrap_or_default();
-    let (from, to) = asked.split_once("..").unwrap_or(("0", &asked));
-    from.parse().unwrap_or(0)..to.parse().unwrap_or(depth(usual.div_ceil(5), usual))
+    if asked.is_empty() {
+        return 0..depth(usual.div_ceil(5), usual);
+    }
+    parse_cases(&asked)
+        .unwrap_or_else(|| panic!("FUZZ is `{asked}`; use a count, or a range such as `4711..4712`"))
+}
+
+/// Parses a count or a range that contains at least one case.
+fn parse_cases(text: &str) -> Option<Range<u64>> {
+    let (from, to) = text.split_once("..").unwrap_or(("0", text));
+    Some(from.parse().ok()?..to.parse().ok()?).filter(|cases| !cases.is_empty())
+}
+
+#[test]
+fn a_mistyped_or_empty_selection_of_cases_is_rejected() {
+    assert_eq!(["20", "7..9"].map(parse_cases), [Some(0..20), Some(7..9)]);
+    assert_eq!(["0", "9..7", "20_000", "7...9"].map(parse_cases), [None, None, None, None]);
 }
 
 /// The texts of a folder, and of all that lie in it.

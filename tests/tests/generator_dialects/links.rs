@@ -107,6 +107,7 @@ fn imported_pages_code_and_pictures_are_shown() {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn no_folder_that_is_found_by_its_name_leads_out_of_the_project() {
     for link in ["content/en", "docs/.vitepress"] {

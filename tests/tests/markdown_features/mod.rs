@@ -1,6 +1,5 @@
 //! How pages are rendered: images, equations, tables, text around HTML, and the limits on work.
 
-mod browser;
 mod equations;
 mod images;
 mod limits;

@@ -1,84 +1,11 @@
-//! Widgets. Apart from the scaffold's, their packages are small stand-ins, so no tools are needed.
+//! Widgets: their fences, their packages, and the files of the scaffold.
 
-mod browser;
 mod fence;
 mod packages;
 mod scaffold;
 
-use std::fs;
-
-use site_gen::{BuildOptions, DemoMode, Generated, Silent, generate};
-use tempfile::TempDir;
-
-/// A file's path and text.
-type File<'a> = (&'a str, &'a str);
-
-const CONFIG: File<'_> = ("site.toml", "[widgets.clock]\npath = 'pkg'\n");
-/// The smallest valid WebAssembly module.
-const WASM: File<'_> = ("pkg/clock_bg.wasm", "\0asm\u{1}\0\0\0");
-const IMAGE: File<'_> = ("content/clock.svg", "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 4 3'/>");
-
-/// Bindings in the shape of wasm-bindgen's `no-modules` output. The options select how `mount` misbehaves.
-const NO_MODULES: File<'_> = (
-    "pkg/clock.js",
-    "let wasm_bindgen = (function(exports) {
-       let mounts = 0;
-       function mount(element, options) {
-         if (options.fail) throw new Error('failed on purpose');
-         element.innerHTML = `<p>${options.label} ${++mounts}</p><input autofocus>`;
-         const grab = () => { element.lastChild.focus(); element.lastChild.scrollIntoView(); };
-         grab();
-         element.addEventListener('grab', grab);
-         element.firstChild.addEventListener('click', grab);
-         element.addEventListener('trap', () => { throw new WebAssembly.RuntimeError('unreachable'); });
-       }
-       exports.mount = mount;
-       return Object.assign(async ({ module_or_path }) => WebAssembly.instantiate(module_or_path), exports);
-     })({});",
-);
-
-/// The same for `--target web`, in the shape of older versions, which take the module directly.
-const WEB: [File<'_>; 2] = [
-    (
-        "pkg/clock.js",
-        "import { greeting } from './snippets/clock-1/inline0.js';\n\
-         let mounts = 0;\n\
-         export function mount(element) { element.textContent = `${greeting} ${++mounts}`; }\n\
-         export default async function init(input) { await WebAssembly.instantiate(input); }\n",
-    ),
-    ("pkg/snippets/clock-1/inline0.js", "export const greeting = 'Hello';"),
-];
-
-/// A valid fence with more lines.
-fn block(more: &str) -> String {
-    format!("```widget\nid = 'clock'\ndescription = 'A clock'\n{more}\n```\n\n")
-}
-
-/// A project with the widget `clock`, and `files` in addition to or in place of its own.
-fn project(files: &[File<'_>]) -> TempDir {
-    let root = tempfile::tempdir().unwrap();
-    for (name, text) in [CONFIG, WASM, IMAGE, NO_MODULES].iter().chain(files) {
-        let path = root.path().join(name);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, text).unwrap();
-    }
-    root
-}
-
-fn options(root: &TempDir) -> BuildOptions {
-    BuildOptions::new(root.path().join("site.toml"))
-}
-
-fn build_with(files: &[File<'_>], demos: DemoMode) -> Generated {
-    let root = project(files);
-    generate(&BuildOptions { demos, ..options(&root) }, &Silent).unwrap()
-}
-
-/// Builds a site whose home page has this Markdown, starting on line 3.
-fn build(markdown: &str, files: &[File<'_>]) -> Generated {
-    let page = format!("# Home\n\n{markdown}");
-    build_with(&[&[("content/index.md", page.as_str())], files].concat(), DemoMode::Auto)
-}
+use site_gen::Generated;
+use whole_site_tests::widgets::{NO_MODULES, WASM, WEB, block, build, build_with, options, project};
 
 fn text(site: &Generated, name: &str) -> String {
     String::from_utf8(site.output.files[name].to_vec()).unwrap()

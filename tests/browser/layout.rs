@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use demos::conformance::depth;
 use demos::figure::REGISTRY;
 use serde_json::Value;
 use site_gen::serve::{Mount, Server};
@@ -560,9 +561,15 @@ fn on_a_phone_no_word_about_a_picture_hides_it() {
         let server = serve();
         take(&browser, Screen::Phone).await;
         browser.prefer("prefers-reduced-motion", "reduce").await;
-        let mut left: BTreeSet<&str> = REGISTRY.iter().map(|entry| entry.info().id).collect();
+        let mut left: BTreeSet<&str> = depth(
+            BTreeSet::from(["raft-election", "clocks"]),
+            REGISTRY.iter().map(|entry| entry.info().id).collect(),
+        );
         let pages = book().files.keys().filter(|name| name.ends_with("index.html"));
         for page in pages.filter(|name| !name.starts_with("embed/")) {
+            if left.is_empty() {
+                break;
+            }
             open(&browser, &format!("{}{page}", server.url()), "").await;
             // Some are in folds.
             browser

@@ -1,37 +1,25 @@
-//! The demos' bundle: both ways to it give the same bytes, on any machine, and it stays small.
+//! The compiled demos: what each module contains, when it is compiled, and how errors are reported.
 
 use std::path::Path;
 use std::sync::Mutex;
 
 use site_gen::demos::{Bundle, bundle, compile_anew};
 use site_gen::{BuildOptions, DemoMode, Progress, Silent};
-use whole_site_tests::{book, repository, required_in_ci, workspace_copy};
+use whole_site_tests::{book, repository, workspace_copy};
 
 fn made(root: &Path, demos: DemoMode) -> Bundle {
     let options = BuildOptions { demos, ..BuildOptions::new(root.join("site.toml")) };
     bundle(&options, &Silent).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Several claims in one test, because each would compile the demos once more. All families are linked from one library.
 #[test]
-fn a_module_is_the_same_from_another_folder_and_with_wasm_pack_and_a_broken_one_is_told() {
-    let elsewhere = workspace_copy(Path::new(env!("CARGO_TARGET_TMPDIR")));
-    let (family, published) = (&demos::demos::FAMILIES[0], made(&repository(), DemoMode::BuiltIn));
-    let there = compile_anew(elsewhere.path(), family, DemoMode::WasmPack).unwrap_or_else(|error| {
-        assert!(error.to_string().contains("on the PATH"), "{error}");
-        required_in_ci(&error.to_string());
-        compile_anew(elsewhere.path(), family, DemoMode::BuiltIn).unwrap()
-    });
-    assert!(there.1 == published.files[&published.families[family.name].wasm], "another module");
-    assert!(there.0 == compile_anew(&repository(), family, DemoMode::BuiltIn).unwrap().0, "another script");
-
-    std::fs::write(
-        elsewhere.path().join("demos-wasm/src/lib.rs"),
-        "//! Broken on purpose.\npub fn broken( {",
-    )
-    .unwrap();
-    let error = compile_anew(elsewhere.path(), family, DemoMode::BuiltIn).unwrap_err().to_string();
-    assert!(error.contains("demos-wasm/src/lib.rs:2"), "{error}");
+fn a_compiler_error_is_reported_with_its_file_and_line() {
+    let copy = workspace_copy(Path::new(env!("CARGO_TARGET_TMPDIR")));
+    // Every other crate of the demos waits for the engine, so Cargo stops early.
+    let file = "demos-wasm/engine/src/lib.rs";
+    std::fs::write(copy.path().join(file), "//! Broken on purpose.\npub fn broken( {").unwrap();
+    let error = compile_anew(copy.path(), &demos::demos::FAMILIES[0], DemoMode::BuiltIn).unwrap_err();
+    assert!(error.to_string().contains(&format!("{file}:2")), "{error}");
 }
 
 #[test]

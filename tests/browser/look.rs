@@ -3,27 +3,19 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 
-use demos::conformance::depth;
 use serde_json::Value;
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
-use whole_site_tests::{book, repository, served};
+use whole_site_tests::{book, served};
 
 /// Finds what bothers the eye; see there.
 const LOOK: &str = include_str!("../src/look.js");
 /// Widths of windows in CSS pixels, from the narrowest phone to a wide desk.
 const WIDTHS: [u32; 6] = [320, 390, 768, 1_024, 1_440, 1_600];
-/// The widths at the default depth: the narrowest phone and a laptop.
-const DEFAULT_WIDTHS: [u32; 2] = [320, 1_440];
-/// The number of points at which a guided run is checked at full depth.
+/// The number of points at which a guided run is checked.
 const POINTS: u32 = 20;
 const FIGURE: &str = "#raft-election";
-
-fn widths() -> &'static [u32] {
-    depth::<&[u32]>(&DEFAULT_WIDTHS, &WIDTHS)
-}
 
 fn serve() -> Server {
     served(book(), Mount::untouched("docs/v1"))
@@ -83,7 +75,7 @@ async fn play_through(browser: &Browser, scenario: &str) -> (u64, u64) {
 /// Looks at a run at a width, with the lab closed and open; complaints with where they were first met.
 async fn look_at(browser: &Browser, width: u32, ends: (u64, u64)) -> Vec<String> {
     let (first, last) = ends;
-    let (lab_points, points) = depth((2, POINTS / 4), (5, POINTS));
+    let (lab_points, points) = (5, POINTS);
     let script = format!(
         "document.querySelector('iframe').style.width = '{width}px';
          // The demo hears of its width with the next frame.
@@ -132,7 +124,7 @@ const TROUBLE: &str = "const figure = frames[0].document.querySelector('figure.d
     for (const command of ['link:1:2', 'trouble:1:2:0', 'trouble:1:2:1', 'trouble:2:1:3', 'link:2:3', 'cut:2:3', 'trouble:3:2:2'])
       press(command)";
 
-/// Checks every second demo: all its guided runs at full depth, and a third of them by default. There are two such tests,
+/// Checks all guided runs of every second demo. There are two such tests,
 /// because a page keeps only one core busy.
 fn look_at_half(first: usize) {
     in_browser(|browser| async move {
@@ -149,13 +141,12 @@ fn look_at_half(first: usize) {
             // A demo that is drawn rather than played has one moment.
             let scenarios = scenarios.as_array().unwrap().clone();
             let names = scenarios.iter().map(|name| name.as_str().unwrap());
-            for scenario in if scenarios.is_empty() { vec![""] } else { names.step_by(depth(3, 1)).collect() }
-            {
+            for scenario in if scenarios.is_empty() { vec![""] } else { names.collect() } {
                 let has_time = browser
                     .script("return Boolean(frames[0].document.querySelector('[data-do=next]'))")
                     .await;
                 let ends = if has_time == true { play_through(&browser, scenario).await } else { (0, 0) };
-                for &width in widths() {
+                for width in WIDTHS {
                     for complaint in look_at(&browser, width, ends).await {
                         let _ = writeln!(complaints, "{id} {scenario}: {complaint}");
                     }
@@ -169,7 +160,7 @@ fn look_at_half(first: usize) {
                 )
                 .await;
             let now = now.as_u64().unwrap();
-            for &width in widths() {
+            for width in WIDTHS {
                 for complaint in look_at(&browser, width, (now, now)).await {
                     let _ = writeln!(complaints, "{id} in trouble: {complaint}");
                 }
@@ -180,11 +171,13 @@ fn look_at_half(first: usize) {
 }
 
 #[test]
+#[ignore = "full tier: `sweep` checks a sample"]
 fn texts_never_touch_and_nothing_is_cut_off_at_any_width_and_point_of_a_guided_run() {
     look_at_half(0);
 }
 
 #[test]
+#[ignore = "full tier: `sweep` checks a sample"]
 fn texts_never_touch_and_nothing_is_cut_off_in_every_other_demo() {
     look_at_half(1);
 }
@@ -429,21 +422,12 @@ fn what_is_pressed_can_be_read_under_the_mouse() {
 }
 
 /// Families of marks that mean different things: what they are drawn in, and their classes.
-const FAMILIES: [(&str, &[&str]); 7] = [
+const FAMILIES: [(&str, &[&str]); 4] = [
     (
         "<svg class='demo-scene'><g class='node CLASS'><rect class='card'/></g></svg>",
         &["", "crashed", "paused", "filled"],
     ),
     ("<svg class='demo-scene'><path class='wire CLASS'/></svg>", &["", "cut", "troubled"]),
-    (
-        "<svg class='demo-ring'><g class='node CLASS'><circle class='disc'/></g></svg>",
-        &["follower", "candidate", "leader", "crashed", "paused", "outsider", "follower asking"],
-    ),
-    (
-        "<svg class='demo-ring'><g class='link'><g class='trouble CLASS'><line class='wire'/></g></g></svg>",
-        &["slow", "lossy", "duplicating", "reordering"],
-    ),
-    ("<svg class='demo-ring'><g class='message CLASS'><rect/></g></svg>", &["ask", "yes", "maybe", "no"]),
     (
         "<svg class='demo-timeline'><line class='lane CLASS'/></svg>",
         &["follower", "candidate", "leader", "crashed", "follower asking"],
@@ -477,7 +461,11 @@ fn marks_differ_by_shape_and_not_by_colour_alone_in_the_readers_own_colours_too(
         for colours in ["none", "active"] {
             browser.prefer("forced-colors", colours).await;
             open(&browser, &server, "raft-election").await;
+            browser.open_lab().await;
             for (frame, classes) in FAMILIES {
+                let picture = frame.split('\'').nth(1).unwrap();
+                let is_drawn = format!("return Boolean(document.querySelector('figure svg.{picture}'))");
+                assert_eq!(browser.script(&is_drawn).await, true, "the demo draws no `{picture}`");
                 let shapes = shapes(&browser, frame, classes).await;
                 for (rank, shape) in shapes.iter().enumerate() {
                     assert_eq!(shape[3], true, "{} can't be seen", classes[rank]);
@@ -492,85 +480,4 @@ fn marks_differ_by_shape_and_not_by_colour_alone_in_the_readers_own_colours_too(
             }
         }
     });
-}
-
-/// What a colour stands for: a rule of the style sheet may use it only where its selector, or the property it sets, has one
-/// of these words.
-const MEANINGS: [(&str, &[&str]); 7] = [
-    ("leader", &["leader", "good"]),
-    ("candidate", &["candidate", "asking"]),
-    ("crashed", &["crashed"]),
-    ("vote", &["ask", "yes", "maybe", "vote"]),
-    (
-        "ok",
-        &[
-            "lamp", "answer", "switch", "start", "right", "holds", "verdict", "instant", "point", "written",
-            "second",
-        ],
-    ),
-    (
-        "bad",
-        &[
-            "cut",
-            "gate",
-            "slash",
-            "no",
-            "lost",
-            "deleted",
-            "crash",
-            "broken",
-            "violation",
-            "switch",
-            "failed",
-            "lamp",
-            "wrong",
-            "offender",
-            "bad",
-            "backward",
-            "invalid",
-            "objection",
-            "fails",
-            "verdict",
-        ],
-    ),
-    (
-        "warn",
-        &[
-            "trouble",
-            "troubled",
-            "fault",
-            "paused",
-            "notice",
-            "flash",
-            "small",
-            "held",
-            "slow",
-            "warn",
-            "straggler",
-        ],
-    ),
-];
-
-#[test]
-fn a_colour_means_the_same_wherever_it_is_used() {
-    let style = fs::read_to_string(repository().join("static/demo.css")).unwrap();
-    let style = style.split("@media (forced-colors").next().unwrap();
-    let mut uses = 0;
-    for rule in style.split('}') {
-        let Some((selector, body)) = rule.rsplit_once('{') else { continue };
-        let selector = selector.rsplit(['{', '/']).next().unwrap_or(selector);
-        for (colour, words) in MEANINGS {
-            for line in body.split(';').filter(|line| line.contains(&format!("var(--{colour})"))) {
-                uses += 1;
-                let names = format!("{selector} {}", line.split(':').next().unwrap_or(""));
-                let parts: Vec<&str> = names.split(|c: char| !c.is_ascii_alphanumeric()).collect();
-                assert!(
-                    words.iter().any(|word| parts.contains(word)),
-                    "`{}` uses --{colour}, which stands for {words:?}",
-                    selector.trim()
-                );
-            }
-        }
-    }
-    assert!(uses > 25, "only {uses} uses were found");
 }

@@ -1,5 +1,6 @@
 //! After each action, the player shows what the reader needs next: on a phone, in the Lab, and in the playground.
 
+use demos::conformance::depth;
 use serde_json::json;
 use site_gen::serve::{Mount, Server};
 use whole_site_tests::browser::{Browser, in_browser};
@@ -41,7 +42,8 @@ fn serve() -> Server {
     served(book(), Mount::untouched(""))
 }
 
-/// Runs `script` with each simulation of the chapters as `figure`, and fails if it finds problems.
+/// Runs `script` with each simulation of the chapters as `figure`, and fails if it finds problems. The default depth checks
+/// only the first simulation of each chapter.
 async fn check_simulations(browser: &Browser, script: &str) {
     let server = serve();
     browser.prefer("prefers-reduced-motion", "reduce").await;
@@ -50,7 +52,8 @@ async fn check_simulations(browser: &Browser, script: &str) {
     {
         browser.open(&format!("{}{page}", server.url())).await;
         browser.until("document.fonts.status === 'loaded'").await;
-        for id in serde_json::from_value::<Vec<String>>(browser.script(SIMULATIONS).await).unwrap() {
+        let ids: Vec<String> = serde_json::from_value(browser.script(SIMULATIONS).await).unwrap();
+        for id in ids.iter().take(depth(1, usize::MAX)) {
             let script =
                 format!("const figure = document.getElementById('{id}');{HELPERS}{script};return problems");
             let found = browser.script_async(&script).await;
@@ -59,7 +62,7 @@ async fn check_simulations(browser: &Browser, script: &str) {
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");
-    assert!(checked >= 15, "only {checked} demos were checked");
+    assert!(checked >= depth(3, 15), "only {checked} demos were checked");
 }
 
 #[test]

@@ -299,7 +299,7 @@ fn a_run_is_the_same_in_the_page_as_natively_byte_for_byte() {
             let family = demos::demos::family(id).unwrap().name;
             Demo::open(&browser, &format!("{}embed/{id}/index.html", server.url())).await;
             for scenario in figure.scenarios() {
-                for seed in SEEDS.into_iter().step_by(depth(SEEDS.len() - 1, 1)) {
+                for seed in SEEDS.into_iter().rev().take(depth(1, SEEDS.len())) {
                     let settings = format!("seed={seed};scenario={}", scenario.id);
                     let native = shell::trace(figure, &shell::parse_settings(&settings), EVENTS).unwrap();
                     let trace = format!("{family}_bindgen.trace({id:?}, {settings:?}, {EVENTS})");

@@ -1,17 +1,25 @@
 //! Layout and behavior that only a browser can show. None of these pages has a demo.
 
+use std::fs;
+
 use serde_json::{Value, json};
 use site_gen::serve::{Mount, Server};
+use site_gen::{BuildOptions, Silent, generate};
 use whole_site_tests::browser::in_browser;
 use whole_site_tests::served;
 
-use super::{MKDOCS, build_themed};
-
+const MKDOCS: &str = "site_name: Site\ndocs_dir: content\nmarkdown_extensions: [pymdownx.arithmatex]\n";
 const IMAGE: &str = "<svg xmlns='http://www.w3.org/2000/svg' width='400' height='200'/>";
 
 /// Serves a site with one page, and returns that page's URL.
 fn serve(markdown: &str) -> (Server, String) {
-    let site = build_themed(&[MKDOCS, ("content/index.md", markdown), ("content/a.svg", IMAGE)]);
+    let root = tempfile::tempdir().unwrap();
+    fs::create_dir(root.path().join("content")).unwrap();
+    for (name, text) in [("mkdocs.yml", MKDOCS), ("content/index.md", markdown), ("content/a.svg", IMAGE)] {
+        fs::write(root.path().join(name), text).unwrap();
+    }
+    let options = BuildOptions { config_required: false, ..BuildOptions::new(root.path().join("site.toml")) };
+    let site = generate(&options, &Silent).unwrap();
     let server = served(&site.output, Mount::untouched("docs"));
     let url = server.url().to_string();
     (server, url)

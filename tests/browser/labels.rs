@@ -80,6 +80,7 @@ async fn check_the_book(browser: &Browser) {
 }
 
 #[test]
+#[ignore = "full tier: `sweep` checks a sample"]
 fn every_label_is_readable_at_every_pause_on_a_phone() {
     in_browser(|browser| async move {
         browser.become_phone(390, 844).await;
@@ -88,6 +89,7 @@ fn every_label_is_readable_at_every_pause_on_a_phone() {
 }
 
 #[test]
+#[ignore = "full tier: `sweep` checks a sample"]
 fn every_label_is_readable_at_every_pause_on_a_desktop() {
     in_browser(|browser| async move {
         browser.resize(1_440, 900).await;

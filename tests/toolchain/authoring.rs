@@ -1,4 +1,4 @@
-//! The scaffold of `site-gen new demo`, used as an author uses it.
+//! The scaffold of `site-gen new demo` and the tutorial, used as an author uses them.
 
 use whole_site_tests::author::Starter;
 use whole_site_tests::browser::in_browser;
@@ -8,15 +8,19 @@ const SCENE: &str = "demos/token-ring/src/scene.rs";
 const FIGURE: &str = "document.querySelector('figure[data-demo=token-ring]')";
 const PROBLEMS: &str = "document.getElementById('site-gen-problems')";
 
-fn scaffold() -> Starter {
-    let site = Starter::init();
+/// One test with one site, because each site compiles the engine twice: natively and for WebAssembly.
+#[test]
+fn the_scaffold_and_the_tutorial_give_working_demos() {
+    let (site, target) = (Starter::init(), tempfile::tempdir().unwrap());
+    site.share_target_folder(target.path());
     site.site_gen(&["new", "demo", "token-ring"]);
-    site
+    check_scaffold_natively(&site);
+    play_and_edit_scaffold(&site);
+    crate::tutorial::follow(&site);
 }
 
-#[test]
-fn the_scaffold_passes_its_tests_offline_and_its_search_finds_the_need_for_its_rule() {
-    let site = scaffold();
+/// The scaffold passes its tests offline, and its search finds the need for its rule.
+fn check_scaffold_natively(site: &Starter) {
     site.cargo(CRATE, &["fmt", "--check"], 0);
     let tests = site.cargo(CRATE, &["test"], 0);
     assert!(tests.contains("test mission_solutions_complete_their_missions ... ok"), "{tests}");
@@ -25,10 +29,8 @@ fn the_scaffold_passes_its_tests_offline_and_its_search_finds_the_need_for_its_r
     assert!(found.contains("both hold a token"), "{found}");
 }
 
-#[test]
-fn the_scaffold_plays_in_the_browser_and_follows_edits() {
+fn play_and_edit_scaffold(site: &Starter) {
     in_browser(|browser| async move {
-        let site = scaffold();
         let server = site.serve();
         let url = server.wait_for("serving on ");
         // The first build has only static previews.
@@ -46,7 +48,6 @@ fn the_scaffold_plays_in_the_browser_and_follows_edits() {
         browser.expect_no_complaint("while playing").await;
 
         site.edit(SCENE, "\"no token\"", "\"first edit\"");
-        // Cargo's new lock file has caused a rebuild, too.
         server.wait_for(&format!("{SCENE}` ("));
         browser.until(&shows("first edit")).await;
         let preview = browser.script_async("return await (await fetch(location.href)).text()").await;

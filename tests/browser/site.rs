@@ -1,5 +1,6 @@
 //! The book in a browser, from a host's sub-path and from disk.
 
+use demos::conformance::depth;
 use site_gen::Output;
 use site_gen::serve::Mount;
 use tempfile::TempDir;
@@ -7,8 +8,15 @@ use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::{book, served};
 
 /// Names of the pages. `404.html` is no page of its own: hosts show it elsewhere.
+///
+/// The embed and playground pages come from one template each, so the default depth opens them for one demo.
 fn pages(output: &Output) -> impl Iterator<Item = &str> {
-    output.files.keys().map(String::as_str).filter(|name| name.ends_with(".html") && *name != "404.html")
+    let is_sampled = |name: &str| match name.split('/').collect::<Vec<_>>()[..] {
+        ["embed" | "playground", demo, _] => depth(demo == "raft-election", true),
+        _ => true,
+    };
+    let names = output.files.keys().map(String::as_str);
+    names.filter(move |name| name.ends_with(".html") && *name != "404.html" && is_sampled(name))
 }
 
 /// Opens every page below an address, brings its demos to life, and expects an empty console and no request to another host.
@@ -36,8 +44,7 @@ async fn open_every_page(browser: &Browser, root: &str) {
             let url = url.as_str().unwrap();
             assert!(url.starts_with(root) || url.starts_with("data:"), "{page} asks for {url}");
         }
-        let styled =
-            "return getComputedStyle(document.body).fontFamily !== '' && document.styleSheets.length > 0";
+        let styled = "return getComputedStyle(document.documentElement).getPropertyValue('--ink') !== ''";
         assert_eq!(browser.script(styled).await, true, "{page} has no style");
     }
 }
@@ -73,20 +80,6 @@ fn a_missing_page_at_any_depth_is_styled_and_leads_home() {
             assert_eq!(home.as_str(), Some(format!("{}index.html", server.url()).as_str()), "from {lost}");
         }
     });
-}
-
-#[test]
-fn without_script_a_demo_still_shows_its_first_frame_and_its_story() {
-    for page in pages(book()) {
-        let html = String::from_utf8_lossy(&book().files[page]);
-        for figure in html.split("<figure class=\"demo\"").skip(1) {
-            let figure = figure.split("</figure>").next().unwrap();
-            // The icon of the full-screen button, which comes last, doesn't count.
-            let stage = figure.split("class=\"fullscreen\"").next().unwrap();
-            assert!(stage.contains("<svg"), "{page} has a demo without a first frame");
-            assert!(figure.contains("<li"), "{page} has a demo without a story");
-        }
-    }
 }
 
 #[test]

@@ -1,26 +1,13 @@
 //! What a reader has done is remembered: answers, tasks, modules and the place of the last visit, and it can be moved.
 
-use std::sync::OnceLock;
-
 use fantoccini::key::Key;
 use site_gen::serve::Mount;
-use site_gen::{BuildOptions, DemoMode, Output, Silent, generate};
 use tempfile::TempDir;
 use whole_site_tests::browser::{Browser, in_browser};
-use whole_site_tests::{repository, served};
+use whole_site_tests::{served, static_book};
 
 /// A module with a quiz and tasks.
 const PAGE: &str = "module-5.2-consensus-and-coordination/index.html";
-
-/// The book without live demos, which nothing here needs.
-fn book() -> &'static Output {
-    static BOOK: OnceLock<Output> = OnceLock::new();
-    BOOK.get_or_init(|| {
-        let options =
-            BuildOptions { demos: DemoMode::None, ..BuildOptions::new(repository().join("site.toml")) };
-        generate(&options, &Silent).unwrap_or_else(|error| panic!("{error}")).output
-    })
-}
 
 const DONE_IN_NAV: &str = "Boolean(document.querySelector(`#_nav a[data-page^='module-5.2'] .state`))";
 
@@ -66,7 +53,7 @@ async fn is_remembered(browser: &Browser, root: &str) {
 #[test]
 fn answers_tasks_and_finished_modules_survive_a_reload_at_a_sub_path() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         is_remembered(&browser, &server.url()).await;
     });
 }
@@ -76,7 +63,7 @@ fn answers_tasks_and_finished_modules_survive_a_reload_from_disk() {
     in_browser(|browser| async move {
         let folder = TempDir::new().unwrap();
         let out = folder.path().join("copy of the book");
-        book().write(&out).unwrap();
+        static_book().write(&out).unwrap();
         is_remembered(&browser, url::Url::from_directory_path(&out).unwrap().as_str()).await;
     });
 }
@@ -84,7 +71,7 @@ fn answers_tasks_and_finished_modules_survive_a_reload_from_disk() {
 #[test]
 fn the_index_leads_back_to_the_heading_where_the_reader_stopped() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}index.html", server.url())).await;
         let shown = "document.getElementById('_reader').checkVisibility()";
         assert_eq!(browser.script(&format!("return {shown}")).await, false, "nobody has begun yet");
@@ -108,7 +95,7 @@ fn the_index_leads_back_to_the_heading_where_the_reader_stopped() {
 #[test]
 fn a_question_on_the_way_is_judged_by_the_page_and_offered_again_when_it_was_missed() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}module-5.3-eventual-consistency/index.html", server.url())).await;
         browser.click("#_ask-2 li:nth-child(1) .pick").await;
         let told = browser.text("#_ask-2 .outcome").await;
@@ -148,7 +135,7 @@ fn a_question_on_the_way_is_judged_by_the_page_and_offered_again_when_it_was_mis
 #[test]
 fn starting_over_forgets_the_answers_and_nothing_else() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}{PAGE}", server.url())).await;
         judge(&browser, 1, "right").await;
         browser.click(".task label").await;
@@ -164,7 +151,7 @@ fn starting_over_forgets_the_answers_and_nothing_else() {
 #[test]
 fn a_module_is_offered_as_done_once_every_question_is_answered_and_its_end_reached() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}{PAGE}", server.url())).await;
         let questions =
             browser.script("return document.querySelectorAll('[data-question^=quiz]').length").await;
@@ -196,7 +183,7 @@ async fn choose_file(browser: &Browser, name: &str, text: &str) {
 #[test]
 fn progress_saved_to_a_file_comes_back_after_it_was_cleared() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}{PAGE}", server.url())).await;
         judge(&browser, 1, "right").await;
         browser.click(".task label").await;
@@ -242,7 +229,7 @@ fn progress_saved_to_a_file_comes_back_after_it_was_cleared() {
 #[test]
 fn the_keyboard_alone_answers_ticks_and_finishes() {
     in_browser(|browser| async move {
-        let server = served(book(), Mount::untouched("docs/v1"));
+        let server = served(static_book(), Mount::untouched("docs/v1"));
         browser.open(&format!("{}{PAGE}", server.url())).await;
         let key = |key: Key| char::from(key).to_string();
         // Tab reaches everything; from a near place, so that the test needn't press it four hundred times.
@@ -265,16 +252,4 @@ fn the_keyboard_alone_answers_ticks_and_finishes() {
         assert_eq!(told.as_str().map(str::trim), Some("(done)"), "a tick is a word, too");
         browser.expect_no_complaint("by keyboard").await;
     });
-}
-
-#[test]
-fn without_script_nothing_offers_what_cannot_work() {
-    let html = String::from_utf8_lossy(&book().files[PAGE]);
-    let finish = html.split("id=\"_finish\"").nth(1).unwrap().split('>').next().unwrap();
-    assert!(finish.ends_with(" hidden"), "{finish}");
-    let index = String::from_utf8_lossy(&book().files["index.html"]);
-    for id in ["_reader", "_progress"] {
-        let tag = index.split(&format!("id=\"{id}\"")).nth(1).unwrap().split('>').next().unwrap();
-        assert!(tag.ends_with(" hidden"), "{id}: {tag}");
-    }
 }

@@ -5,8 +5,7 @@ use site_gen::Silent;
 use site_gen::serve::Mount;
 use whole_site_tests::browser::{Browser, in_browser};
 use whole_site_tests::served;
-
-use super::{WEB, block, build, options, project};
+use whole_site_tests::widgets::{WEB, block, build, options, project};
 
 const TEXTS: &str = "return [...document.querySelectorAll('.widget-mount')].map((it) => it.textContent)";
 const FALLBACK_IS_VISIBLE: &str =

@@ -1,0 +1,28 @@
+//! Tests in real browsers: `cargo test --workspace --test browser`. They are one program, so the book is built once.
+
+#![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
+
+mod branding;
+mod clocks;
+mod demo;
+mod engines;
+mod labels;
+mod layout;
+mod loading;
+mod look;
+mod markdown;
+mod patch;
+mod player;
+mod progress;
+mod replicas;
+mod search;
+mod serve;
+mod shell;
+mod site;
+mod sweep;
+mod text;
+mod widgets;
+
+/// The allocator that the program uses.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

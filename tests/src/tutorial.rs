@@ -1,0 +1,38 @@
+//! The code in the manual's tutorial. A tutorial that cannot be read causes a panic.
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use crate::repository;
+
+/// The finished crate, relative to the repository.
+pub const EXAMPLE: &str = "docs/examples/two-phase-commit";
+
+/// The text of a file in the repository.
+#[must_use]
+pub fn read(path: &str) -> String {
+    fs::read_to_string(repository().join(path)).expect("a readable file").replace('\r', "")
+}
+
+/// The text of the tutorial's code blocks whose opening line starts with `fence`, each after the rest of that line.
+#[must_use]
+pub fn blocks(fence: &str) -> Vec<(String, String)> {
+    let end = format!("\n{}\n", fence.trim_end_matches(|character| character != '`'));
+    let tutorial = read("docs/writing-a-demo.md");
+    let blocks = tutorial.split(fence).skip(1).map(|rest| {
+        let (label, code) =
+            rest.split_once(&end).expect("a closed block").0.split_once('\n').expect("a line of code");
+        (label.trim().to_owned(), format!("{code}\n"))
+    });
+    blocks.collect()
+}
+
+/// The files that a reader has written by the end of the tutorial.
+#[must_use]
+pub fn files() -> BTreeMap<String, String> {
+    let mut files: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (title, code) in blocks("```rust title=") {
+        files.entry(title.trim_matches('"').to_owned()).or_default().push(code);
+    }
+    files.into_iter().map(|(path, blocks)| (path, blocks.join("\n"))).collect()
+}

@@ -1,0 +1,86 @@
+//! Each color of the demos has one meaning.
+
+use std::fs;
+
+use whole_site_tests::repository;
+
+/// What a colour stands for: a rule of the style sheet may use it only where its selector, or the property it sets, has one
+/// of these words.
+const MEANINGS: [(&str, &[&str]); 7] = [
+    ("leader", &["leader", "good"]),
+    ("candidate", &["candidate", "asking"]),
+    ("crashed", &["crashed"]),
+    ("vote", &["ask", "yes", "maybe", "vote"]),
+    (
+        "ok",
+        &[
+            "lamp", "answer", "switch", "start", "right", "holds", "verdict", "instant", "point", "written",
+            "second",
+        ],
+    ),
+    (
+        "bad",
+        &[
+            "cut",
+            "gate",
+            "slash",
+            "no",
+            "lost",
+            "deleted",
+            "crash",
+            "broken",
+            "violation",
+            "switch",
+            "failed",
+            "lamp",
+            "wrong",
+            "offender",
+            "bad",
+            "backward",
+            "invalid",
+            "objection",
+            "fails",
+            "verdict",
+        ],
+    ),
+    (
+        "warn",
+        &[
+            "trouble",
+            "troubled",
+            "fault",
+            "paused",
+            "notice",
+            "flash",
+            "small",
+            "held",
+            "slow",
+            "warn",
+            "straggler",
+        ],
+    ),
+];
+
+#[test]
+fn a_colour_means_the_same_wherever_it_is_used() {
+    let style = fs::read_to_string(repository().join("static/demo.css")).unwrap();
+    let style = style.split("@media (forced-colors").next().unwrap();
+    let mut uses = 0;
+    for rule in style.split('}') {
+        let Some((selector, body)) = rule.rsplit_once('{') else { continue };
+        let selector = selector.rsplit(['{', '/']).next().unwrap_or(selector);
+        for (colour, words) in MEANINGS {
+            for line in body.split(';').filter(|line| line.contains(&format!("var(--{colour})"))) {
+                uses += 1;
+                let names = format!("{selector} {}", line.split(':').next().unwrap_or(""));
+                let parts: Vec<&str> = names.split(|c: char| !c.is_ascii_alphanumeric()).collect();
+                assert!(
+                    words.iter().any(|word| parts.contains(word)),
+                    "`{}` uses --{colour}, which stands for {words:?}",
+                    selector.trim()
+                );
+            }
+        }
+    }
+    assert!(uses > 25, "only {uses} uses were found");
+}

@@ -1,0 +1,21 @@
+//! Tests that compile crates or inspect compiled demos: `cargo test --workspace --test toolchain`.
+
+#![allow(clippy::unwrap_used, reason = "a test fails if it cannot be set up")]
+
+mod authoring;
+mod budget;
+mod bundle;
+#[path = "../tests/site.rs"]
+mod site;
+mod tutorial;
+mod wasm_pack;
+
+use site_gen::DemoMode;
+use whole_site_tests::book as built_book;
+
+/// How `built_book` is built.
+const DEMO_MODE: DemoMode = DemoMode::BuiltIn;
+
+/// The allocator that the program uses.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
