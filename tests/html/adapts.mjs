@@ -2,7 +2,9 @@
 // CSS pixels) scrolls no page sideways and cuts nothing off; with forced colours every mark that carries meaning is still
 // drawn; with reduced motion nothing moves by itself.
 //
-//   node tests/html/adapts.mjs DIST [--only REGEX]
+//   node tests/html/adapts.mjs DIST [--only REGEX] [--all-marks]
+//
+// `--all-marks` requires the pages that `--only` selects to show every kind of mark.
 //
 // Needs Chromium ($CHROMIUM or /usr/bin/chromium) and, once, `npm ci --ignore-scripts` in this folder.
 
@@ -31,7 +33,7 @@ const MARKS = [
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
-  options: { only: { type: 'string', default: '' } },
+  options: { only: { type: 'string', default: '' }, 'all-marks': { type: 'boolean', default: false } },
 });
 if (positionals.length !== 1) {
   console.error('name one folder of a built site');
@@ -114,7 +116,7 @@ for (const colorScheme of ['light', 'dark']) {
     }
   }
   for (const mark of MARKS.filter((mark) => !seen.has(mark))) {
-    if (!options.only) say(`no page has '${mark}', whose mark should be looked at`);
+    if (!options.only || options['all-marks']) say(`no page has '${mark}', whose mark should be looked at`);
   }
   await context.close();
 }

@@ -2,7 +2,9 @@
 // alive and every answer open; and what opens: the menus, search with and without results, the question before all
 // progress is cleared, a demo that plays, and each of its tabs. Whatever axe finds fails, however little it thinks of it.
 //
-//   node tests/html/axe.mjs DIST [--only REGEX]
+//   node tests/html/axe.mjs DIST [--only REGEX] [--two-views]
+//
+// `--two-views` checks only light and wide, and dark and narrow.
 //
 // Needs Chromium ($CHROMIUM or /usr/bin/chromium) and, once, `npm ci --ignore-scripts` in this folder.
 
@@ -18,7 +20,7 @@ const SIZES = { wide: { width: 1280, height: 900 }, narrow: { width: 390, height
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
-  options: { only: { type: 'string', default: '' } },
+  options: { only: { type: 'string', default: '' }, 'two-views': { type: 'boolean', default: false } },
 });
 if (positionals.length !== 1) {
   console.error('name one folder of a built site');
@@ -151,7 +153,10 @@ async function judge(page, state, selector) {
 // Opens something and judges it; where it has several faces, each.
 async function checkOpened(page, { name, on, look, each, open }, state) {
   const where = pages.find((candidate) => on.test(candidate));
-  if (!where) return 0;
+  if (!where) {
+    console.log(`not checked, because no page matches ${on}: ${name}`);
+    return 0;
+  }
   await page.goto(pathToFileURL(join(dist, where)).href);
   await open(page);
   const faces = each ? await page.locator(each).count() : 1;
@@ -168,6 +173,7 @@ const browser = await chromium.launch(CHROMIUM);
 let checks = 0;
 for (const colorScheme of ['light', 'dark']) {
   for (const [size, viewport] of Object.entries(SIZES)) {
+    if (options['two-views'] && (colorScheme === 'light') !== (size === 'wide')) continue;
     // Transitions would be caught half-way.
     const context = await browser.newContext({ colorScheme, viewport, reducedMotion: 'reduce' });
     const page = await context.newPage();

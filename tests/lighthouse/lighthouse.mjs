@@ -1,7 +1,7 @@
 // Runs Lighthouse as on a phone over the front page and every page that is listed in the navigation of a built site.
 // Accessibility, best practices and search engines must get 100, and nothing may shift. Performance is printed, and what
 // takes it below 100: it depends on how busy the machine is; the bytes and elements it mostly comes from are held by
-// `tests/tests/budget.rs`. So is how long a page's first demo takes from coming near to being alive, on the same slow phone.
+// `tests/toolchain/budget.rs`. So is how long a page's first demo takes from coming near to being alive, on the same slow phone.
 //
 //   node tests/lighthouse/lighthouse.mjs DIST [--only REGEX] [--encoding br|gzip] [--http1]
 //

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Lints and type-checks the JavaScript and Python files, except those in exempt.txt, which predate these checks.
-# Usage: tests/lint/run.sh SCRATCH_FOLDER
+# Usage: tests/lint/run.sh FOLDER    (where the Python tools are installed)
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 lint=tests/lint
@@ -13,7 +13,9 @@ npm ci --prefix "$lint" --ignore-scripts --no-audit --no-fund
 python3 -m venv "$1/venv"
 "$1/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$lint/requirements.txt"
 
-files '*.js' '*.mjs' | xargs -r "$lint/node_modules/.bin/eslint" --config "$lint/eslint.config.mjs" --max-warnings 0
-files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023 --module es2022
-files '*.py' | xargs -r "$1/venv/bin/ruff" check --no-cache
-files '*.py' | xargs -r "$1/venv/bin/mypy" --cache-dir "$1/mypy"
+status=0
+files '*.js' '*.mjs' | xargs -r "$lint/node_modules/.bin/eslint" --config "$lint/eslint.config.mjs" --max-warnings 0 || status=1
+files '*.js' '*.mjs' ':!tests' ':!*/tests/*' | xargs -r "$lint/node_modules/.bin/tsc" --allowJs --checkJs --noEmit --strict --target es2023 --module es2022 || status=1
+files '*.py' | xargs -r "$1/venv/bin/ruff" check --no-cache || status=1
+files '*.py' | xargs -r "$1/venv/bin/mypy" --cache-dir "$1/mypy" || status=1
+exit "$status"

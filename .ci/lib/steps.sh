@@ -1,0 +1,199 @@
+# The steps of .ci/run. The first line of each step's comment is its description in `--list`.
+# Cargo always gets `--workspace`, because another selection changes the features of dependencies and recompiles them.
+
+# Install the browsers, Node.js, Python, Java and the npm packages.
+step_packages() {
+  install_debian_packages
+  install_node
+  install_npm_packages tests/html
+  install_npm_packages tests/lighthouse
+}
+
+# Install geckodriver, wasm-pack and wasm-bindgen.
+step_tools() {
+  install_geckodriver
+  install_wasm_tools
+}
+
+# Check the formatting of Rust code.
+step_format() {
+  cargo fmt --all --check
+}
+
+# Lint and type-check JavaScript and Python.
+step_scripts() {
+  bash tests/lint/run.sh "$tools/lint"
+}
+
+# Lint the GitHub workflows.
+step_workflows() {
+  local workflows=(.github/workflows/*.yml site-gen/first-site/.github/workflows/*.yml)
+  if install_actionlint; then
+    actionlint "${workflows[@]}"
+  elif $is_full; then
+    echo 'the full tier needs actionlint; install it, or micromamba so that this script can'
+    return 1
+  else
+    echo 'warning: actionlint could not be installed, so the workflows are checked only against their schema'
+    from_pypi check-jsonschema 0.39.0 check-jsonschema
+    check-jsonschema --builtin-schema vendor.github-workflows "${workflows[@]}"
+  fi
+}
+
+# Compile site-gen, with the same dependencies as the tests.
+step_program() {
+  cargo test --workspace --locked --no-run --test command_line
+}
+
+site_gen() {
+  "$target/debug/site-gen" "$@"
+}
+
+# Compile all tests.
+step_compile() {
+  check cargo test --workspace --locked --no-run
+  check cargo test --workspace --locked --no-run --test '*'
+}
+
+# Run Clippy, natively and for WebAssembly.
+step_clippy() {
+  local family families
+  clippy --workspace --all-targets
+  # `--all-targets` leaves out the targets with `test = false`.
+  clippy --workspace --test '*'
+  clippy --package demos-engine --package demos-wasm --lib --target "$wasm_target"
+  families=$(sed -nE 's/^([a-z_]+) = \["(runs|sheets)"\]$/\1/p' demos-wasm/page/Cargo.toml)
+  [[ -n $families ]] || { echo 'found no family of demos in demos-wasm/page/Cargo.toml'; return 1; }
+  for family in $families; do
+    clippy --package demos-page --features "$family" --lib --target "$wasm_target"
+  done
+}
+
+clippy() {
+  check cargo clippy --locked --keep-going "$@" -- -D warnings
+}
+
+# Build the API documentation.
+step_docs() {
+  RUSTDOCFLAGS='-D warnings' cargo doc --workspace --no-deps --locked --keep-going
+}
+
+# Compile the demos, and build the book twice: on all cores and on one.
+# Later steps find the modules in Cargo's target folder.
+step_book() {
+  site_gen build --demos built-in --out "$scratch/book"
+  RAYON_NUM_THREADS=1 site_gen build --demos built-in --out "$scratch/again"
+  diff -r "$scratch/book" "$scratch/again"
+}
+
+# Build the manual with --strict.
+step_manual() {
+  site_gen build --strict --demos none --config docs/site.toml --out "$scratch/manual"
+}
+
+# Pack the unoptimized program as a release archive, check its layout, and play its starter site.
+step_archive() {
+  local archive
+  archive=$(bash .ci/archive --program "$target/debug/site-gen" "$scratch/archive")
+  bash .ci/check-archive --without-demos "$archive" "$scratch/unpacked"
+  (cd "$scratch/unpacked/site" && site_gen build --strict --demos built-in)
+  node tests/html/starter.mjs "$scratch/unpacked/site/dist"
+}
+
+# Runs `cargo test`, and fails if no test ran.
+# Usage: cargo_test [CARGO_ARGUMENTS...] -- [TEST_ARGUMENTS...]
+cargo_test() {
+  local log
+  log=$(mktemp -p "$scratch")
+  cargo test --workspace --locked --no-fail-fast "$@" "${test_arguments[@]}" | tee "$log" || return
+  grep -qE '^test result: ok\. [1-9]' "$log" || { echo 'no test ran'; return 1; }
+}
+
+# Like `cargo_test`. The full tier includes the tests that are marked `#[ignore]`.
+cargo_test_tier() {
+  if $is_full; then cargo_test "$@" --include-ignored; else cargo_test "$@"; fi
+}
+
+# Run the default tier: cargo test.
+step_tests() {
+  cargo_test --
+}
+
+# Check the compiled demos and their size, and compile the demo scaffold and the tutorial.
+step_toolchain() {
+  cargo_test_tier --test toolchain -- --skip wasm_pack::
+}
+
+# Compile the widget scaffold and a family of demos with wasm-pack.
+step_wasm-pack() {
+  PATH=$wasm_tools/bin:$PATH cargo_test_tier --test toolchain -- wasm_pack::
+}
+
+# Compile demo packs from crates.
+step_packs() {
+  cargo_test --test packs -- --ignored
+}
+
+# Run the browser tests: every other `test = false` target in tests/Cargo.toml.
+step_browser() {
+  local targets
+  targets=$(cargo metadata --locked --no-deps --format-version 1 | node -p '
+    JSON.parse(fs.readFileSync(0)).packages.find(({ name }) => name === "whole-site-tests").targets
+      .filter(({ kind, name, test }) => kind.includes("test") && !test && name !== "toolchain")
+      .map(({ name }) => `--test=${name}`).join(" ")')
+  read -ra targets <<<"$targets"
+  cargo_test_tier "${targets[@]}" --
+}
+
+# Validate the HTML of the book and of every Markdown fixture.
+step_html() {
+  mkdir -p "$scratch/fixtures/content"
+  cp tests/fixtures/markdown/*.md "$scratch/fixtures/content"
+  # This fixture has obsolete elements, which are published as their author wrote them.
+  rm "$scratch/fixtures/content/elements.md"
+  echo 'title = "Fixtures"' >"$scratch/fixtures/site.toml"
+  site_gen build --demos none --config "$scratch/fixtures/site.toml" --out "$scratch/fixtures-built"
+  bash tests/html/validate.sh "$scratch/book" "$scratch/fixtures-built"
+}
+
+# Runs a script on the book. The landing tier adds the arguments that select a sample.
+# Usage: check_pages SCRIPT SAMPLE_ARGUMENTS...
+check_pages() {
+  if $is_full; then node "$1" "$scratch/book"; else node "$1" "$scratch/book" "${@:2}"; fi
+}
+
+# Check accessibility with axe-core.
+# The sample is every demo and one page of most other kinds.
+step_accessibility() {
+  check_pages tests/html/axe.mjs --two-views \
+    --only '^(index|404|embed/|glossary/|module-5\.2-|playground/(index|raft-election/))'
+}
+
+# Check zoom, forced colors and reduced motion.
+step_adaptation() {
+  check_pages tests/html/adapts.mjs --all-marks --only '^(index|glossary/|module-|playground/index|(embed|playground)/raft-election/)'
+}
+
+# Check the Lighthouse scores and layout shift.
+step_lighthouse() {
+  check_pages tests/lighthouse/lighthouse.mjs --only '^(index|module-5\.2-)'
+}
+
+# Full tier: compare the simulated stores with real etcd and ZooKeeper servers.
+step_servers() {
+  install_servers
+  cargo_test --test outside -- --ignored real_server
+}
+
+# Full tier: build the optimized release archive, and use it without Rust.
+step_release() {
+  local archive
+  archive=$(bash .ci/archive "$scratch/release")
+  bash .ci/check-archive "$archive" "$scratch/released"
+  node tests/html/starter.mjs "$scratch/released/site/dist"
+}
+
+# Full tier: install the committed program from packages, a path and Git.
+step_install() {
+  bash .ci/check-install "$scratch/install"
+}
