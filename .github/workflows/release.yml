@@ -1,5 +1,5 @@
-# Builds a release archive for each platform when a version is tagged, and attaches the archives to the release.
-# A manual run only builds and checks the archives.
+# When a version is tagged, runs the full tier of checks, builds an archive for each platform, and publishes the release.
+# A manual run does everything except publishing.
 name: Release
 on:
   push:
@@ -8,6 +8,21 @@ on:
 permissions:
   contents: read
 jobs:
+  full:
+    runs-on: ubuntu-latest
+    container:
+      image: rust:bookworm
+      # Chromium needs more shared memory than the default, and the tests leave processes for an init to reap.
+      options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # `.ci/check-install` installs from this repository, which Cargo cannot do with a shallow clone.
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - name: Install the toolchain in rust-toolchain.toml
+        run: rustup toolchain install
+      - run: bash .ci/run --full
   archive:
     strategy:
       fail-fast: false
@@ -27,25 +42,25 @@ jobs:
         shell: bash
     steps:
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Install the toolchain in rust-toolchain.toml
         run: rustup toolchain install
       - name: Build and check the archive
         run: |
           archive=$(bash .ci/archive archives)
           bash .ci/check-archive "$archive" "$RUNNER_TEMP/check"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.os }}
           path: archives
   release:
-    needs: archive
+    needs: [full, archive]
     if: github.ref_type == 'tag'
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           path: archives
           merge-multiple: true

@@ -1,0 +1,42 @@
+# Runs the landing tier on Debian, and the default tier on Windows and macOS. See tests/README.md.
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  landing:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: rust:bookworm
+      # Chromium needs more shared memory than the default, and the tests leave processes for an init to reap.
+      options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@v6
+      - run: git config --global --add safe.directory '*'
+      - name: Install the toolchain in rust-toolchain.toml
+        run: rustup toolchain install
+      - run: bash .ci/run
+  default:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: bash
+    steps:
+      # The fixtures are compared byte for byte.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v6
+      - name: Install the toolchain in rust-toolchain.toml
+        run: rustup toolchain install
+      - run: cargo test --workspace --locked --no-fail-fast
