@@ -45,6 +45,9 @@ fn no_module_uses_one_above_it() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("engine/src");
     let files = sources(&root);
     let modules: Vec<String> = files.iter().map(|file| module(file, &root)).collect();
+    for layer in LAYERS {
+        assert!(modules.iter().any(|module| module == layer), "the layer `{layer}` no longer exists");
+    }
     let mut seen = 0;
     for (file, name) in files.iter().zip(&modules) {
         let Some(layer) = LAYERS.iter().position(|layer| layer == name) else { continue };
