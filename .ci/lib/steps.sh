@@ -119,6 +119,11 @@ step_tests() {
   cargo_test --
 }
 
+# Run the tests that need Node.js or Python: search, reader progress, and the book's example programs.
+step_interpreted() {
+  cargo_test --test whole --test compat -- --ignored
+}
+
 # Check the compiled demos and their size, and compile the demo scaffold and the tutorial.
 step_toolchain() {
   cargo_test_tier --test toolchain -- --skip wasm_pack::

@@ -1,9 +1,7 @@
 //! A progress file in the released format, with every question, task and mission of the released book.
 
-use std::process::Command;
-
 use serde_json::Value;
-use whole_site_tests::{repository, required_in_ci};
+use whole_site_tests::{node, repository};
 
 use crate::book::book;
 use crate::{fixture, fixture_path, text};
@@ -34,12 +32,9 @@ fn the_book_still_has_every_key_in_the_file() {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
 fn the_file_is_imported_whole_and_stored_progress_reaches_the_demos() {
-    let node = std::env::var("NODE").unwrap_or_else(|_| "node".to_owned());
-    if Command::new(&node).arg("--version").output().is_err() {
-        return required_in_ci(&format!("{node} is not installed"));
-    }
-    let output = Command::new(node)
+    let output = node()
         .arg(repository().join("tests/compat/progress.mjs"))
         .arg(repository().join("static/progress.js"))
         .arg(fixture_path("progress.json"))

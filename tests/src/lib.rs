@@ -27,15 +27,6 @@ pub fn repository() -> PathBuf {
     here.parent().unwrap_or(here).to_path_buf()
 }
 
-/// Fails a test that lacks a tool. The test harness has no way to skip a running test, and would count it as passed.
-///
-/// # Panics
-/// Always.
-#[track_caller]
-pub fn required_in_ci(why: &str) {
-    panic!("this test cannot run: {why}; see tests/README.md");
-}
-
 /// A command that runs Node.js, or the program that `NODE` names.
 ///
 /// # Panics

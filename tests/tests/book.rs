@@ -419,6 +419,7 @@ fn run<'a>(program: &str, arguments: impl IntoIterator<Item = &'a OsStr>) -> Res
 }
 
 #[test]
+#[ignore = "landing tier: needs Python"]
 fn every_program_of_the_book_is_one() {
     let folder = TempDir::new().unwrap();
     let mut checked: BTreeMap<&str, usize> = BTreeMap::new();
@@ -435,6 +436,7 @@ fn every_program_of_the_book_is_one() {
 
 /// A Python program is followed by what it prints: "It printed:" and a fence of text.
 #[test]
+#[ignore = "landing tier: needs Python"]
 fn python_programs_print_what_the_book_says() {
     let folder = TempDir::new().unwrap();
     let mut compared = 0;

@@ -70,6 +70,7 @@ fn sizes(output: &Output, beginning: &str) -> Vec<usize> {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
 fn the_page_takes_text_apart_as_the_generator_does() {
     let root = repository();
     let table = root.join("tests/fixtures/tokens.json");
@@ -77,6 +78,7 @@ fn the_page_takes_text_apart_as_the_generator_does() {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
 fn every_word_of_every_page_is_found_on_it() {
     for output in [&site(), static_book()] {
         let folder = TempDir::new().unwrap();
@@ -86,6 +88,7 @@ fn every_word_of_every_page_is_found_on_it() {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
 fn searches_as_readers_type_them_find_their_section_first() {
     let folder = TempDir::new().unwrap();
     site().write(&folder.path().join("dist")).unwrap();
@@ -93,6 +96,7 @@ fn searches_as_readers_type_them_find_their_section_first() {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
 fn the_standard_terms_of_the_book_find_their_definition_first() {
     let folder = TempDir::new().unwrap();
     static_book().write(&folder.path().join("dist")).unwrap();
@@ -100,6 +104,7 @@ fn the_standard_terms_of_the_book_find_their_definition_first() {
 }
 
 #[test]
+#[ignore = "landing tier: needs Node.js"]
 fn readers_of_other_languages_find_their_section_first() {
     for language in ["uk", "zh", "ja"] {
         let fixture = repository().join("tests/fixtures/languages").join(language);
