@@ -7,14 +7,14 @@
 //! A folder that can't be replaced (a mount point, or one in a folder that isn't ours to write) keeps its place: the site is
 //! written within it, and its entries are exchanged one by one.
 
+mod held;
 mod memory;
 mod staged;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use bytes::Bytes;
 use walkdir::WalkDir;
@@ -22,6 +22,7 @@ use walkdir::WalkDir;
 pub(crate) use memory::Memory;
 pub(crate) use staged::{Manifest, Staged};
 
+use self::held::{Held, is_abandoned};
 use crate::Error;
 use crate::base::hash::Key;
 use crate::base::parallel;
@@ -32,9 +33,6 @@ pub const MARKER: &str = ".site-gen";
 /// How the names begin of folders that a site is written into, or put away into, before and after its exchange.
 const NEW: &str = ".site-gen-new-";
 const OLD: &str = ".site-gen-old-";
-
-/// So long a new folder may take to be held.
-const JUST_NOW: Duration = Duration::from_secs(10);
 
 const MARKER_TEXT: &str = "This folder is made by site-gen, which replaces it as a whole.\n";
 
@@ -161,7 +159,7 @@ impl Place {
     /// Exchanges the entries one by one. What fails on the way is undone.
     fn exchange_within(&self, fresh: &Held) -> Result<(), Error> {
         let mut done = Vec::new();
-        let exchanged = exchange_entries(fresh.path(), &self.folder, &mut done);
+        let exchanged = exchange_entries(fresh.path(), &self.folder, exchange_entry, &mut done);
         if exchanged.is_err() {
             for (one, other) in done.iter().rev() {
                 // Whatever happens now, the first error is the one to tell.
@@ -180,8 +178,8 @@ impl Place {
             let name = entry.file_name();
             let name = name.to_string_lossy();
             if (name.starts_with(NEW) || (has_site && name.starts_with(OLD))) && is_abandoned(&entry.path()) {
-                // What can't be removed stays in nobody's way.
-                let _ = fs::remove_dir_all(entry.path());
+                // Cleanup is best effort. The entry is a folder or its lock file.
+                let _ = fs::remove_dir_all(entry.path()).or_else(|_| fs::remove_file(entry.path()));
             }
         }
     }
@@ -213,74 +211,33 @@ impl Place {
     }
 }
 
-/// A new folder, removed again unless it is kept, and held as long, so that no other build takes it for abandoned.
-struct Held {
-    folder: tempfile::TempDir,
-    _hold: Option<File>,
-}
-
-impl Held {
-    fn new(prefix: &str, around: &Path) -> Result<Self, Error> {
-        let folder = tempfile::Builder::new().prefix(prefix).tempdir_in(around);
-        let folder = folder.map_err(Error::io("create a folder in", around))?;
-        open_to_readers(folder.path())?;
-        // Where folders can't be held, none is ever found abandoned.
-        let hold = File::open(folder.path()).ok().filter(|hold| hold.try_lock().is_ok());
-        Ok(Self { folder, _hold: hold })
-    }
-
-    fn path(&self) -> &Path {
-        self.folder.path()
-    }
-
-    /// Removes it on many threads, which mostly wait for the disk: it may hold an old site of thousands of folders. What fails is tried
-    /// once more when it is dropped.
-    fn clear(self) {
-        // Files on the way down, folders on the way back up.
-        let mut folders = vec![self.path().to_path_buf()];
-        let mut levels = Vec::new();
-        while !folders.is_empty() {
-            let inside = parallel::map(&folders, |folder| {
-                let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
-                let (folders, files): (Vec<_>, Vec<_>) =
-                    entries.partition(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
-                files.iter().for_each(|file| drop(fs::remove_file(file.path())));
-                Vec::from_iter(folders.iter().map(fs::DirEntry::path))
-            });
-            levels.push(std::mem::replace(&mut folders, inside.concat()));
-        }
-        for level in levels.iter().skip(1).rev() {
-            parallel::waiting(level, |folder| drop(fs::remove_dir(folder)));
-        }
-    }
-
-    fn keep(self) -> PathBuf {
-        self.folder.keep()
-    }
-}
-
-/// Whether nobody holds a folder any more. One that was made just now may not be held yet.
-fn is_abandoned(folder: &Path) -> bool {
-    let age =
-        fs::metadata(folder).and_then(|meta| meta.modified()).map(|at| at.elapsed().unwrap_or_default());
-    age.is_ok_and(|age| age > JUST_NOW) && File::open(folder).is_ok_and(|folder| folder.try_lock().is_ok())
-}
-
 /// Whether an error says that a folder can't be replaced where it is, though it may be written.
 fn keeps_its_place(error: &Error) -> bool {
-    let Error::Io { source, .. } = error else { return false };
-    matches!(
-        source.kind(),
-        ErrorKind::ResourceBusy
-            | ErrorKind::CrossesDevices
-            | ErrorKind::PermissionDenied
-            | ErrorKind::ReadOnlyFilesystem
-    )
+    matches!(error, Error::Io { source, .. } if is_immovable(source))
+}
+
+/// Whether a rename failed because of where the entry is, or because a program is using it.
+fn is_immovable(error: &io::Error) -> bool {
+    // Windows does not rename a folder that is the working directory of a terminal or a server.
+    const SHARING_VIOLATION: i32 = 32;
+    (cfg!(windows) && error.raw_os_error() == Some(SHARING_VIOLATION))
+        || matches!(
+            error.kind(),
+            ErrorKind::ResourceBusy
+                | ErrorKind::CrossesDevices
+                | ErrorKind::PermissionDenied
+                | ErrorKind::ReadOnlyFilesystem
+        )
 }
 
 /// Puts every entry of a new site in the place of the old one's, which go into the folder of the new. `done` has the
-/// pairs that changed places.
-fn exchange_entries(new: &Path, old: &Path, done: &mut Vec<(PathBuf, PathBuf)>) -> Result<(), Error> {
+/// pairs that changed places. A folder that `exchange` cannot move stays, and its own entries are exchanged instead.
+fn exchange_entries(
+    new: &Path,
+    old: &Path,
+    exchange: fn(&Path, &Path) -> io::Result<()>,
+    done: &mut Vec<(PathBuf, PathBuf)>,
+) -> Result<(), Error> {
     let names = |folder: &Path| -> Result<BTreeSet<_>, Error> {
         let entries = fs::read_dir(folder).map_err(Error::io("read", folder))?;
         Ok(entries.filter_map(Result::ok).map(|entry| entry.file_name()).collect())
@@ -293,8 +250,15 @@ fn exchange_entries(new: &Path, old: &Path, done: &mut Vec<(PathBuf, PathBuf)>) 
     };
     for name in all.into_iter().filter(|name| !ours(name)) {
         let (one, other) = (new.join(&name), old.join(&name));
-        exchange_entry(&one, &other).map_err(Error::io("replace", &other))?;
-        done.push((one, other));
+        let is_folder = || other.symlink_metadata().is_ok_and(|meta| meta.is_dir());
+        match exchange(&one, &other) {
+            Ok(()) => done.push((one, other)),
+            Err(error) if is_immovable(&error) && is_folder() && !one.is_file() => {
+                fs::create_dir_all(&one).map_err(Error::io("create", &one))?;
+                exchange_entries(&one, &other, exchange, done)?;
+            }
+            Err(error) => return Err(Error::io("replace", &other)(error)),
+        }
     }
     Ok(())
 }
@@ -331,19 +295,11 @@ fn exchanged_at_once(_one: &Path, _other: &Path) -> bool {
     false
 }
 
-/// Temporary folders are private; a site is for everyone.
-fn open_to_readers(folder: &Path) -> Result<(), Error> {
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::PermissionsExt;
-        let permissions = fs::Permissions::from_mode(0o755);
-        fs::set_permissions(folder, permissions).map_err(Error::io("open", folder))?;
-    }
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
+    use std::fs::File;
+    use std::time::Duration;
+
     use super::*;
 
     fn output(files: &[(&str, &str)]) -> Output {
@@ -434,6 +390,7 @@ mod tests {
         let (place, fresh) = old_and_fresh(around.path());
         place.exchange_by_renames(&fresh).unwrap();
         assert_eq!(names(&place.folder), [MARKER, "new.html"]);
+        drop(fresh);
         assert_eq!(names(around.path()), ["dist"]);
     }
 
@@ -445,6 +402,7 @@ mod tests {
         fs::remove_dir_all(fresh.path()).unwrap();
         assert!(matches!(place.exchange(&fresh), Err(Error::Io { .. })));
         assert_eq!(names(&place.folder), [MARKER, "old.html"]);
+        drop(fresh);
         assert_eq!(names(around.path()), ["dist"]);
     }
 
@@ -471,13 +429,63 @@ mod tests {
         output(&[("a.html", "new"), ("b.html", "new")]).write(&new).unwrap();
         output(&[("a.html", "old"), ("c.html", "old")]).write(&old).unwrap();
         let mut done = Vec::new();
-        exchange_entries(&new, &old, &mut done).unwrap();
+        exchange_entries(&new, &old, exchange_entry, &mut done).unwrap();
         assert_eq!(names(&old), [MARKER, "a.html", "b.html"]);
         for (one, other) in done.iter().rev() {
             exchange_entry(one, other).unwrap();
         }
         assert_eq!(names(&old), [MARKER, "a.html", "c.html"]);
         assert_eq!(fs::read_to_string(old.join("a.html")).unwrap(), "old");
+    }
+
+    #[test]
+    fn a_folder_that_is_in_use_stays_and_gets_the_new_files() {
+        let around = tempfile::tempdir().unwrap();
+        let (new, old) = (around.path().join("new"), around.path().join("old"));
+        output(&[("busy/busy/a.html", "new"), ("b.html", "new")]).write(&new).unwrap();
+        output(&[("busy/busy/a.html", "old"), ("busy/c.html", "old"), ("busy-gone/d.html", "old")])
+            .write(&old)
+            .unwrap();
+        let unless_busy = |one: &Path, other: &Path| match other.file_name().unwrap().to_str().unwrap() {
+            "busy" | "busy-gone" => Err(ErrorKind::ResourceBusy.into()),
+            _ => exchange_entry(one, other),
+        };
+        exchange_entries(&new, &old, unless_busy, &mut Vec::new()).unwrap();
+        assert_eq!(fs::read_to_string(old.join("busy/busy/a.html")).unwrap(), "new");
+        assert_eq!(names(&old), [MARKER, "b.html", "busy", "busy-gone"]);
+        assert_eq!(names(&old.join("busy")), ["busy"]);
+        assert!(names(&old.join("busy-gone")).is_empty());
+    }
+
+    #[cfg(windows)]
+    #[test]
+    fn a_sharing_violation_means_that_a_folder_is_in_use() {
+        assert!(is_immovable(&io::Error::from_raw_os_error(32)));
+    }
+
+    /// Makes a file or folder an hour old.
+    fn backdate(path: &Path) {
+        let mut options = File::options();
+        // Windows opens a folder only with `FILE_FLAG_BACKUP_SEMANTICS`.
+        #[cfg(windows)]
+        std::os::windows::fs::OpenOptionsExt::custom_flags(options.write(true), 0x0200_0000);
+        let hour = std::time::SystemTime::now() - Duration::from_secs(3600);
+        options.read(true).open(path).unwrap().set_modified(hour).unwrap();
+    }
+
+    #[test]
+    fn a_staging_folder_is_removed_with_its_lock_file_unless_that_is_locked() {
+        let around = tempfile::tempdir().unwrap();
+        let running = Held::new(NEW, around.path()).unwrap();
+        let killed = new_folder(&around.path().join(".site-gen-new-killed"));
+        fs::write(killed.with_extension("lock"), "").unwrap();
+        for folder in [running.path(), &killed] {
+            backdate(folder);
+            backdate(&folder.with_extension("lock"));
+        }
+        output(&[("index.html", "1")]).write(&around.path().join("dist")).unwrap();
+        let name = running.path().file_name().unwrap().to_str().unwrap();
+        assert_eq!(names(around.path()), [name, &format!("{name}.lock"), "dist"]);
     }
 
     fn new_folder(path: &Path) -> PathBuf {
@@ -493,8 +501,7 @@ mod tests {
         let old = |path: PathBuf| {
             let path = new_folder(&path);
             fs::write(path.join("index.html"), "half").unwrap();
-            let hour = std::time::SystemTime::now() - Duration::from_secs(3600);
-            File::open(&path).unwrap().set_modified(hour).unwrap();
+            backdate(&path);
             path
         };
         old(around.path().join(".site-gen-new-dead"));

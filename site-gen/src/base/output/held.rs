@@ -1,0 +1,91 @@
+//! Temporary folders that a build holds, so that other builds can tell them from those that a killed build left behind.
+//!
+//! The lock is on a file next to the folder. Windows and NFS cannot lock a folder, and Windows cannot rename one that contains an
+//! open file.
+
+use std::fs::{self, File, TryLockError};
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use tempfile::{NamedTempFile, TempDir};
+
+use crate::Error;
+use crate::base::parallel;
+
+/// The time that may pass between creating a folder and locking it.
+const LOCK_DELAY_MAX: Duration = Duration::from_secs(10);
+
+/// A new folder and its lock file. Both are removed on drop, unless the folder is kept.
+pub(super) struct Held {
+    folder: TempDir,
+    _lock: NamedTempFile,
+}
+
+impl Held {
+    pub(super) fn new(prefix: &str, around: &Path) -> Result<Self, Error> {
+        let folder = tempfile::Builder::new().prefix(prefix).tempdir_in(around);
+        let folder = folder.map_err(Error::io("create a folder in", around))?;
+        open_to_readers(folder.path())?;
+        let name = folder.path().file_name().unwrap_or_default();
+        let lock = tempfile::Builder::new().prefix(name).rand_bytes(0).suffix(".lock").tempfile_in(around);
+        let lock = lock.map_err(Error::io("create a file in", around))?;
+        // Where locking fails, it also fails in `is_abandoned`, so the folder is safe.
+        let _ = lock.as_file().try_lock();
+        Ok(Self { folder, _lock: lock })
+    }
+
+    pub(super) fn path(&self) -> &Path {
+        self.folder.path()
+    }
+
+    /// Removes it on many threads, which mostly wait for the disk: it may hold an old site of thousands of folders. What fails is tried
+    /// once more when it is dropped.
+    pub(super) fn clear(self) {
+        // Files on the way down, folders on the way back up.
+        let mut folders = vec![self.path().to_path_buf()];
+        let mut levels = Vec::new();
+        while !folders.is_empty() {
+            let inside = parallel::map(&folders, |folder| {
+                let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
+                let (folders, files): (Vec<_>, Vec<_>) =
+                    entries.partition(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
+                files.iter().for_each(|file| drop(fs::remove_file(file.path())));
+                Vec::from_iter(folders.iter().map(fs::DirEntry::path))
+            });
+            levels.push(std::mem::replace(&mut folders, inside.concat()));
+        }
+        for level in levels.iter().skip(1).rev() {
+            parallel::waiting(level, |folder| drop(fs::remove_dir(folder)));
+        }
+    }
+
+    pub(super) fn keep(self) -> PathBuf {
+        self.folder.keep()
+    }
+}
+
+/// Whether no running build holds a temporary folder or its lock file.
+pub(super) fn is_abandoned(path: &Path) -> bool {
+    let age = fs::metadata(path).and_then(|meta| meta.modified()).map(|at| at.elapsed().unwrap_or_default());
+    let is_unlocked = || match File::options().write(true).open(path.with_extension("lock")) {
+        Ok(lock) => lock.try_lock().is_ok(),
+        // Earlier versions lock the folder itself.
+        Err(error) => {
+            error.kind() == ErrorKind::NotFound
+                && !File::open(path).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
+        }
+    };
+    age.is_ok_and(|age| age > LOCK_DELAY_MAX) && is_unlocked()
+}
+
+/// Temporary folders are private; a site is for everyone.
+fn open_to_readers(folder: &Path) -> Result<(), Error> {
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt;
+        let permissions = fs::Permissions::from_mode(0o755);
+        fs::set_permissions(folder, permissions).map_err(Error::io("open", folder))?;
+    }
+    Ok(())
+}
