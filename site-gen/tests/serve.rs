@@ -42,7 +42,11 @@ struct Served {
 
 impl Served {
     fn start(book: &Path) -> Self {
-        let mut program = command(book).args(["--port", "0"]).spawn().unwrap();
+        Self::of(&mut command(book))
+    }
+
+    fn of(command: &mut Command) -> Self {
+        let mut program = command.args(["--port", "0"]).spawn().unwrap();
         let (sender, messages) = mpsc::channel();
         let stderr = BufReader::new(program.stderr.take().unwrap());
         std::thread::spawn(move || {
@@ -67,6 +71,13 @@ impl Served {
             if line.contains(text) {
                 return line;
             }
+        }
+    }
+
+    /// Waits until the home page contains a text.
+    fn wait_until_shown(&mut self, text: &str) {
+        while !self.get("/").body.contains(text) {
+            self.wait_for("rebuilt");
         }
     }
 
@@ -282,6 +293,85 @@ fn a_logo_that_is_configured_later_is_watched_even_in_a_new_folder() {
     while served.get("/index.html").body == first {
         served.wait_for("rebuilt");
     }
+}
+
+fn write(root: &Path, name: &str, text: &str) {
+    fs::create_dir_all(root.join(name).parent().unwrap()).unwrap();
+    fs::write(root.join(name), text).unwrap();
+}
+
+#[test]
+#[cfg(unix)]
+fn a_build_never_triggers_the_next_however_its_output_is_named() {
+    for (out, cache) in [("../link/dist", ""), ("build/deep/dist", ""), ("../site/dist", "cache")] {
+        let around = TempDir::new().unwrap();
+        let site = around.path().join("site");
+        write(&site, "README.md", "# Home\n");
+        std::os::unix::fs::symlink(&site, around.path().join("link")).unwrap();
+        let mut served = Served::of(command(&site).args(["--out", out]).env("SITE_GEN_CACHE", cache));
+        // Changes arrive in order, so whatever a build wrote is reported no later than the next edit.
+        for text in ["First", "Second"] {
+            write(&site, "README.md", &format!("# Home\n\n{text}\n"));
+            served.wait_for("rebuilt");
+            served.wait_until_shown(text);
+        }
+        let mut changes = served.said.iter().filter(|line| line.starts_with("changed:"));
+        assert!(changes.all(|line| line == "changed: `README.md`"), "{out}: {:#?}", served.said);
+    }
+}
+
+#[test]
+fn a_missing_include_is_picked_up_wherever_the_build_looks_for_it() {
+    let config =
+        "site_name: T\nmarkdown_extensions:\n  - pymdownx.snippets:\n      base_path: [., samples]\n";
+    for (page, file) in [
+        ("--8<-- \"later/new.txt\"", "later/new.txt"),
+        ("--8<-- \"a/b/new.txt\"", "samples/a/b/new.txt"),
+        ("--8<-- \"parts/outer.md\"", "parts/inner/new.txt"),
+    ] {
+        let site = TempDir::new().unwrap();
+        write(site.path(), "mkdocs.yml", config);
+        write(site.path(), "docs/index.md", &format!("# Home\n\n{page}\n"));
+        write(site.path(), "parts/outer.md", "--8<-- \"inner/new.txt\"\n");
+        let mut served = Served::start(site.path());
+        for text in ["Created", "Edited"] {
+            write(site.path(), file, text);
+            served.wait_until_shown(text);
+        }
+        fs::remove_dir_all(site.path().join(file).parent().unwrap()).unwrap();
+        write(site.path(), file, "Replaced");
+        served.wait_until_shown("Replaced");
+        write(site.path(), file, "Again");
+        served.wait_until_shown("Again");
+    }
+}
+
+#[test]
+fn a_content_folder_that_another_tool_names_later_is_watched() {
+    let site = TempDir::new().unwrap();
+    write(site.path(), "mkdocs.yml", "site_name: T\n");
+    write(site.path(), "docs/index.md", "# Home\n");
+    write(site.path(), "manual/index.md", "# Home\n\nMoved\n");
+    let mut served = Served::start(site.path());
+    write(site.path(), "mkdocs.yml", "site_name: T\ndocs_dir: manual\n");
+    served.wait_until_shown("Moved");
+    write(site.path(), "manual/index.md", "# Home\n\nEdited\n");
+    served.wait_until_shown("Edited");
+}
+
+#[test]
+fn a_site_with_absolute_urls_is_also_served_under_its_base_path() {
+    let book = book();
+    write(
+        book.path(),
+        "site.toml",
+        "base_url = \"https://example.org/a/b/\"\nurl_style = \"no-trailing-slash\"\n",
+    );
+    let served = Served::start(book.path());
+    assert!(served.get("/").body.contains("href=\"/a/b/other\""));
+    assert!(served.get("/a/b").body.contains("The start"));
+    assert!(served.get("/a/b/other").body.contains("Some text."));
+    assert_eq!(served.get("/a/bother").status, 404);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Paths relative to the content folder, and checks on paths in the file system.
 
 use std::fmt;
-use std::path::Path;
+use std::path::{Component, Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
@@ -66,6 +66,24 @@ impl fmt::Display for SourcePath {
 /// Whether something lies in a folder and isn't hidden there, as a secret would be. Both paths are canonical.
 pub(crate) fn is_open(folder: &Path, path: &Path) -> bool {
     path.strip_prefix(folder).is_ok_and(|inside| !inside.iter().any(is_hidden))
+}
+
+/// The canonical form of a path that need not exist yet: its longest existing prefix is resolved, and the rest is appended.
+///
+/// Unlike [`std::path::absolute`], this follows symbolic links, and has the `\\?\` prefix of canonical paths on Windows.
+pub(crate) fn real_path(path: &Path) -> PathBuf {
+    let path = std::path::absolute(Path::new(".").join(path)).unwrap_or_else(|_| path.to_path_buf());
+    let existing =
+        path.ancestors().find_map(|it| Some((it.canonicalize().ok()?, path.strip_prefix(it).ok()?)));
+    let Some((mut real, rest)) = existing else { return path.clone() };
+    for part in rest.components() {
+        if part == Component::ParentDir {
+            real.pop();
+        } else {
+            real.push(part);
+        }
+    }
+    real
 }
 
 pub(crate) fn is_hidden(name: &std::ffi::OsStr) -> bool {

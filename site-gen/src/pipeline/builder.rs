@@ -1,6 +1,8 @@
 //! Builds into memory, for `check`, `serve` and callers of the library.
 
-use super::discover::discover;
+use std::path::PathBuf;
+
+use super::discover::{Found, discover};
 use super::{BuildReport, Generated, Made, prepare, stages};
 use crate::base::output::Memory;
 use crate::demos::packs::{Loader, Purpose};
@@ -12,7 +14,7 @@ use crate::{BuildOptions, Error, Output, Progress};
 /// # Errors
 /// If the environment is broken. Problems of the content are in the report.
 pub fn generate(options: &BuildOptions, progress: &dyn Progress) -> Result<Generated, Error> {
-    Builder::default().run(options, progress, |_, _| {})
+    Builder::default().run(discover(options)?, options, progress, |_| {}, |_, _| {})
 }
 
 /// Builds a site repeatedly and caches what did not change. After an edit, only that page is parsed, highlighted and drawn again.
@@ -35,27 +37,35 @@ impl Builder {
     /// # Errors
     /// If the environment is broken.
     pub fn generate(&mut self, options: &BuildOptions, progress: &dyn Progress) -> Result<Generated, Error> {
-        self.generate_pages_first(options, progress, |_, _| {})
+        self.generate_in_steps(discover(options)?, options, progress, |_| {}, |_, _| {})
     }
 
-    /// Like [`Builder::generate`], but calls `pages_ready` before the search index and the Markdown copies are made.
-    pub(crate) fn generate_pages_first(
+    /// Like [`Builder::generate`], for a project that has been discovered.
+    ///
+    /// Calls `content_read` with the single files that were looked for, whether or not they exist. Calls `pages_ready` before the
+    /// search index and the Markdown copies are made.
+    pub(crate) fn generate_in_steps(
         &mut self,
+        found: Found,
         options: &BuildOptions,
         progress: &dyn Progress,
+        content_read: impl FnOnce(&[PathBuf]),
         pages_ready: impl FnOnce(Output, &BuildReport),
     ) -> Result<Generated, Error> {
         self.cache.open(options);
-        self.run(options, progress, pages_ready)
+        self.run(found, options, progress, content_read, pages_ready)
     }
 
     fn run(
         &mut self,
+        found: Found,
         options: &BuildOptions,
         progress: &dyn Progress,
+        content_read: impl FnOnce(&[PathBuf]),
         pages_ready: impl FnOnce(Output, &BuildReport),
     ) -> Result<Generated, Error> {
-        let inputs = stages::load(discover(options)?, &mut self.packs, options, progress)?;
+        let inputs = stages::load(found, &mut self.packs, options, progress)?;
+        content_read(&inputs.requested);
         let mut checked = prepare(inputs, options, progress, &self.cache)?;
         let report = stages::render(&mut checked, options, progress, &self.cache, &self.files);
         pages_ready(self.files.output(), &report);

@@ -47,7 +47,7 @@ pub(crate) fn discover(options: &BuildOptions) -> Result<Found, Error> {
 }
 
 /// Like [`discover`], but an unreadable `site.toml` counts as empty. The build reports it later.
-pub(crate) fn discover_leniently(options: &BuildOptions) -> Found {
+fn discover_leniently(options: &BuildOptions) -> Found {
     let (config, diagnostics) = site_toml(options).unwrap_or_default();
     complete(options, config, diagnostics)
 }

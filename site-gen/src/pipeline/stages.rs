@@ -1,6 +1,7 @@
 //! The stages of a build, in order. Each takes the result of the one before.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::BuildReport;
@@ -37,6 +38,8 @@ pub(super) struct Context {
 pub(super) struct Inputs {
     pub(super) context: Context,
     pub(super) tree: SourceTree,
+    /// The single files that were looked for, such as includes, whether or not they exist.
+    pub(super) requested: Vec<PathBuf>,
 }
 
 /// Reads the theme, the content, the files that pages include, and the demo packs.
@@ -54,6 +57,7 @@ pub(super) fn load(
     let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
     let mut theme = Theme::read_all(&theme_folders)?;
     let (mut tree, mut dates) = (SourceTree::default(), last_updated::Dates::new());
+    let mut requested = Vec::new();
     if is_incomplete {
         // No page is read, and `[rules]` cannot turn these errors into warnings.
         config = Config::default();
@@ -61,7 +65,7 @@ pub(super) fn load(
     } else {
         tree = SourceTree::read(&folders.content, &folders.not_content)?;
         tree.apply_layout(&folders.content, &config)?;
-        tree.include(&folders.content, options.root(), &config);
+        requested = tree.include(&folders.content, options.root(), &config);
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
         diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
@@ -71,7 +75,11 @@ pub(super) fn load(
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
     let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
     let allowing = lints::silencing(&tree.pages);
-    Ok(Inputs { context: Context { config, folders, theme, demos, problems, dates, allowing }, tree })
+    Ok(Inputs {
+        context: Context { config, folders, theme, demos, problems, dates, allowing },
+        tree,
+        requested,
+    })
 }
 
 /// The pages as documents.
@@ -84,7 +92,7 @@ pub(super) struct Parsed {
 
 /// Parses all pages in parallel. A panic costs one page, and is reported.
 pub(super) fn parse(
-    Inputs { mut context, mut tree }: Inputs,
+    Inputs { mut context, mut tree, .. }: Inputs,
     progress: &dyn Progress,
     cache: &Cache,
 ) -> Parsed {

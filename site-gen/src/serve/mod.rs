@@ -8,6 +8,7 @@
 //! | `answer.rs` | a request's path → the file, a redirect or nothing |
 //! | `changes.rs` | two builds → which pages to reload, which stylesheets to swap |
 //! | `http.rs` | the two above as a server, and events for the open pages |
+//! | `sources.rs` | a build's configuration → the paths whose changes matter |
 //! | `watch.rs` | what the author saved, once the disk is quiet |
 //! | `live.js`, `live.css` | the part in the page: reloads, keeps the place, shows errors |
 
@@ -20,6 +21,7 @@ use std::time::Instant;
 use crate::base::diagnostic::for_people;
 use crate::base::output;
 use crate::base::rules::RuleId;
+use crate::pipeline::discover::{Found, discover};
 use crate::{
     BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress, demos,
 };
@@ -27,6 +29,7 @@ use crate::{
 mod answer;
 mod changes;
 mod http;
+mod sources;
 mod watch;
 
 pub use answer::{Answer, answer};
@@ -62,23 +65,25 @@ pub fn run(
     open_browser: bool,
     progress: &dyn Progress,
 ) -> Result<(), Error> {
-    output::refuse_foreign(&options.out_dir(), &[options.content_dir(), options.config.clone()])?;
+    let (sender, events) = mpsc::channel();
+    let mut watcher = watch::Watcher::new(options, sender.clone())?;
+    let found = discover(options)?;
+    output::refuse_foreign(&options.out_dir(), &[found.folders.content.clone(), options.config.clone()])?;
     // First, so that a taken port is said before a minute of compiling.
     let listener = listen(port, progress)?;
     let server = Server::start(listener, Mount::live())?;
-    let (sender, events) = mpsc::channel();
     // Before the first build, so that what is saved during it isn't missed.
-    let mut watcher = watch::start(options, sender.clone())?;
-    progress.note(&format!("watching {}", watcher.watched()));
-    stop_on_interrupt(&server, sender.clone())?;
+    watcher.watch_project(&found, options)?;
+    progress.note(&format!("watching {}", watcher.describe(options)));
+    stop_on_interrupt(&server, sender)?;
 
-    let mut session =
-        Session { options, progress, server: &server, builder: Builder::for_server(), said: Vec::new() };
     // Compiling the demos takes a minute or two, in which the book can be read already.
     let has_to_wait =
         demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
     let stills = BuildOptions { demos: DemoMode::None, ..options.clone() };
-    session.build_first(if has_to_wait { &stills } else { options })?;
+    let builder = Builder::for_server();
+    let mut session = Session { options, progress, server: &server, builder, watcher, said: Vec::new() };
+    session.build_first(found, if has_to_wait { &stills } else { options })?;
     progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
     if open_browser && let Err(error) = open::that_detached(server.url()) {
         progress.note(&format!("cannot open a browser: {error}; open {} manually", server.url()));
@@ -87,16 +92,10 @@ pub fn run(
         progress.note(
             "demos are shown as static previews while they compile; open pages will reload automatically",
         );
-        session.build_first(options)?;
+        let found = session.discover(&[])?;
+        session.build_first(found, options)?;
     }
     while let Some(changed) = watch::next_batch(&events) {
-        if watcher.is_outdated_by(&changed) {
-            match watch::start(options, sender.clone()) {
-                Ok(new) => watcher = new,
-                Err(error) => progress.note(&format!("error: {error}")),
-            }
-        }
-        watcher.follow(&changed);
         session.rebuild(&changed);
     }
     progress.note("stopped");
@@ -110,14 +109,25 @@ struct Session<'a> {
     server: &'a Server,
     /// Keeps what an edit doesn't touch.
     builder: Builder,
+    watcher: watch::Watcher,
     /// What was said after the last build: said again, it would bury what is new.
     said: Vec<Diagnostic>,
 }
 
 impl Session<'_> {
-    fn build_first(&mut self, options: &BuildOptions) -> Result<(), Error> {
+    /// Reads the configuration for a new build, and watches what it names.
+    fn discover(&mut self, changed: &[PathBuf]) -> Result<Found, Error> {
+        self.watcher.begin_build(changed);
+        let found = discover(self.options)?;
+        if let Err(error) = self.watcher.watch_project(&found, self.options) {
+            self.progress.note(&format!("error: {error}"));
+        }
+        Ok(found)
+    }
+
+    fn build_first(&mut self, found: Found, options: &BuildOptions) -> Result<(), Error> {
         let start = Instant::now();
-        if let Some((pages, _)) = self.build(options)? {
+        if let Some((pages, _)) = self.build(found, options)? {
             self.progress.note(&format!("built {pages} pages in {}", seconds(start)));
         }
         Ok(())
@@ -133,7 +143,7 @@ impl Session<'_> {
                  update their static previews too",
             );
         }
-        let built = self.build(self.options);
+        let built = self.discover(changed).and_then(|found| self.build(found, self.options));
         let Made { pages, .. } = self.builder.made();
         match built {
             Ok(Some((_, changes))) => self.progress.note(&format!(
@@ -152,8 +162,12 @@ impl Session<'_> {
     }
 
     /// Writes and publishes a good build; shows what is wrong with a bad one. Returns the number of pages, and what changed.
-    fn build(&mut self, options: &BuildOptions) -> Result<Option<(usize, Changes)>, Error> {
+    fn build(&mut self, found: Found, options: &BuildOptions) -> Result<Option<(usize, Changes)>, Error> {
         let mut changes = Changes::default();
+        let watch = |requested: &[PathBuf]| {
+            // Only a source folder can fail, and `watch_project` has reported that.
+            let _ = self.watcher.watch_files(requested);
+        };
         // First to the open pages, for which somebody waits.
         let publish = |pages, report: &BuildReport| {
             if !report.failed(options.strict) {
@@ -161,7 +175,7 @@ impl Session<'_> {
             }
         };
         let Generated { output, report, .. } =
-            self.builder.generate_pages_first(options, self.progress, publish)?;
+            self.builder.generate_in_steps(found, options, self.progress, watch, publish)?;
         self.progress.rest();
         self.say(&report.diagnostics);
         if report.failed(self.options.strict) {

@@ -1,263 +1,159 @@
-//! What the author saved: the watched folders, and changes gathered until the disk is quiet.
+//! Watches the sources that each build reports, and gathers changes until the disk is quiet.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender};
-use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::sync::{Arc, PoisonError, RwLock};
+use std::time::{Duration, Instant, SystemTime};
 
 use notify::event::ModifyKind;
 use notify::{EventKind, RecommendedWatcher, RecursiveMode, Watcher as _};
-use walkdir::WalkDir;
 
 use super::Event;
-use crate::base::images;
-use crate::base::path::{SourcePath, linked_path};
-use crate::demos::packs::CrateSources;
-use crate::demos::widget;
-use crate::markdown::includes;
-use crate::pipeline::discover::discover_leniently;
-use crate::site::branding;
-use crate::site::project::Project;
-use crate::site::source::{WELL_KNOWN, include_candidates};
-use crate::{BuildOptions, Error};
+use super::sources::Sources;
+use crate::base::path::real_path;
+use crate::pipeline::discover::Found;
+use crate::{BuildOptions, Error, demos};
 
 /// How long no file must change before a build starts, because editors write a file in several steps.
 const QUIET: Duration = Duration::from_millis(15);
 /// But no longer than this after the first change, however busy the disk is.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-/// Watches as long as it lives.
+/// Sends an [`Event::Changed`] for every change to the sources of the latest build.
 pub(super) struct Watcher {
     system: RecommendedWatcher,
-    options: BuildOptions,
-    sources: Sources,
-    watched: Vec<String>,
+    sender: Sender<Event>,
+    /// Shared with the thread that receives the system's events.
+    sources: Arc<RwLock<Sources>>,
+    watches: BTreeMap<PathBuf, RecursiveMode>,
+    /// The single files that were being watched when the current build started.
+    known: BTreeSet<PathBuf>,
+    build_start: SystemTime,
+    /// The source folder of the built-in demos, unless they are embedded in the program.
+    demos: Option<PathBuf>,
 }
 
 impl Watcher {
-    /// What is watched, for people.
-    pub(super) fn watched(&self) -> String {
-        self.watched.join(", ")
+    /// Creates a watcher that watches nothing yet.
+    pub(super) fn new(options: &BuildOptions, sender: Sender<Event>) -> Result<Self, Error> {
+        let sources = Arc::new(RwLock::new(Sources::default()));
+        let (filter, changes) = (Arc::clone(&sources), sender.clone());
+        let system = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
+            // An error here means that changes may have been missed; the next save is seen all the same.
+            let Some(event) = event.ok().filter(|event| writes(event.kind)) else { return };
+            let is_structural =
+                !matches!(event.kind, EventKind::Modify(kind) if !matches!(kind, ModifyKind::Name(_)));
+            let sources = filter.read().unwrap_or_else(PoisonError::into_inner);
+            for path in event.paths.into_iter().filter(|path| sources.are_affected_by(path, is_structural)) {
+                // Nobody listens any more when the server is stopping.
+                let _ = changes.send(Event::Changed(path));
+            }
+        });
+        let workspace = (!demos::are_embedded(options)).then(|| demos::workspace(options.root()).ok());
+        Ok(Self {
+            system: system.map_err(|error| cannot_watch(&error))?,
+            sender,
+            sources,
+            watches: BTreeMap::new(),
+            known: BTreeSet::new(),
+            build_start: SystemTime::now(),
+            demos: workspace.flatten().map(|workspace| workspace.join("demos-wasm")),
+        })
+    }
+
+    fn sources(&self) -> Sources {
+        self.sources.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// The configuration file and the source folders, for a message.
+    pub(super) fn describe(&self, options: &BuildOptions) -> String {
+        let (root, sources) = (real_path(options.root()), self.sources());
+        let folders = sources.folders.iter().filter(|folder| folder.is_dir());
+        let names = folders.map(|folder| match folder.strip_prefix(&root) {
+            Ok(inside) if inside == Path::new("") => Path::new("."),
+            inside => inside.unwrap_or(folder),
+        });
+        let names = std::iter::once(options.config.as_path()).chain(names);
+        names.map(|name| name.display().to_string()).collect::<Vec<_>>().join(", ")
     }
 
     /// Whether the site has a pack or widget that is compiled from a crate.
     pub(super) fn has_crates(&self) -> bool {
-        self.sources.pack_files.iter().any(|file| file.ends_with("Cargo.toml"))
+        self.sources().has_crates
     }
 
-    /// Whether these changes may have added sources, such as a pack or one of its dependencies.
-    pub(super) fn is_outdated_by(&self, changed: &[PathBuf]) -> bool {
-        changed.iter().any(|path| {
-            *path == self.sources.config || self.sources.pack_files.iter().any(|file| file.starts_with(path))
-        })
-    }
-
-    /// Follows source folders that came, or came back, with these changes; the system lets go of one that is removed.
-    pub(super) fn follow(&mut self, changed: &[PathBuf]) {
-        for folder in self.sources.folders.iter().filter(|folder| changed.contains(folder) && folder.is_dir())
-        {
-            // What was saved is built all the same; if this fails, so will the next start, and say why.
-            let _ = self.system.watch(folder, RecursiveMode::Recursive);
+    /// Records that a build starts because of these changes.
+    pub(super) fn begin_build(&mut self, changed: &[PathBuf]) {
+        self.build_start = SystemTime::now();
+        // The system drops the watch of a removed folder, even if another folder takes its name.
+        let replaced =
+            self.watches.extract_if(.., |folder, _| changed.iter().any(|path| folder.starts_with(path)));
+        for (folder, _) in replaced {
+            let _ = self.system.unwatch(&folder);
         }
-        for path in changed {
-            self.follow_outside(path);
-        }
-        if changed.iter().any(|path| !SourcePath::new(path.to_string_lossy()).is_markdown()) {
-            self.follow_branding();
-        }
-    }
-
-    /// Follows the logo and the other files that the configuration names. They and their folders need not exist yet.
-    fn follow_branding(&mut self) {
-        let found = discover_leniently(&self.options);
-        for file in branding::watched_files(&found.config, self.options.root(), &found.folders.content) {
-            let file = std::path::absolute(&file).unwrap_or(file);
-            let nearest =
-                file.ancestors().find_map(|it| Some((it.parent()?.canonicalize().ok()?, it.file_name()?)));
-            let Some((folder, name)) = nearest else { continue };
-            if let Ok(mut outside) = self.sources.outside.lock() {
-                outside.insert(folder.join(name));
-            }
-            if !self.sources.folders.iter().any(|watched| folder.starts_with(watched)) {
-                // If this fails, the file is still read with the next save of a page.
-                let _ = self.system.watch(&folder, RecursiveMode::NonRecursive);
-            }
-        }
-    }
-
-    /// Follows what the pages at or below a path take from the project around the content.
-    fn follow_outside(&mut self, path: &Path) {
-        let sources = &self.sources;
-        let entries = WalkDir::new(path).into_iter().filter_entry(|entry| sources.covers(entry.path()));
-        let pages = entries
-            .flatten()
-            .filter(|entry| SourcePath::new(entry.file_name().to_string_lossy()).is_markdown());
-        let files: BTreeSet<PathBuf> = pages.flat_map(|page| sources.named_outside(page.path())).collect();
-        if let Ok(mut outside) = sources.outside.lock() {
-            outside.extend(files.iter().cloned());
-        }
-        for folder in files.iter().filter_map(|file| file.parent()).collect::<BTreeSet<_>>() {
-            // If this fails, the file is still read anew with the next save of a page.
-            let _ = self.system.watch(folder, RecursiveMode::NonRecursive);
-        }
-    }
-}
-
-/// Watches everything the site is made of.
-pub(super) fn start(options: &BuildOptions, sender: Sender<Event>) -> Result<Watcher, Error> {
-    let root = options.root();
-    let sources = Sources::new(options)?;
-    let cannot = |error: notify::Error| Error::Environment(format!("cannot watch for changes: {error}"));
-    let filter = sources.clone();
-    let mut system = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
-        // An error here means that changes may have been missed; the next save is seen all the same.
-        let Ok(event) = event else { return };
-        if !writes(event.kind) {
-            return;
-        }
-        for path in event.paths.into_iter().filter(|path| filter.covers(path)) {
-            // Nobody listens any more when the server is stopping.
-            let _ = sender.send(Event::Changed(path));
-        }
-    })
-    .map_err(cannot)?;
-    // The root itself, for the configuration and for folders that don't exist yet; editors replace files, so that
-    // watching a file would follow the old one.
-    system.watch(&sources.root, RecursiveMode::NonRecursive).map_err(cannot)?;
-    let mut watched = vec![options.config.display().to_string()];
-    for folder in sources.folders.iter().filter(|folder| folder.is_dir()) {
-        system.watch(folder, RecursiveMode::Recursive).map_err(cannot)?;
-        let shown =
-            root.canonicalize().ok().and_then(|root| folder.strip_prefix(root).ok().map(Path::to_path_buf));
-        watched.push(shown.unwrap_or_else(|| folder.clone()).display().to_string());
-    }
-    // A pack may be enabled before its folder exists.
-    let parents =
-        sources.pack_files.iter().filter_map(|file| file.ancestors().skip(1).find(|it| it.is_dir()));
-    // Watching a folder again would replace its recursive watch.
-    for parent in parents.filter(|parent| !sources.folders.iter().any(|folder| parent.starts_with(folder))) {
-        system.watch(parent, RecursiveMode::NonRecursive).map_err(cannot)?;
-    }
-    let content = sources.content.clone();
-    let mut watcher = Watcher { system, options: options.clone(), sources, watched };
-    watcher.follow_branding();
-    watcher.follow_outside(&content);
-    Ok(watcher)
-}
-
-/// Where the sources lie, as absolute paths.
-#[derive(Debug, Clone)]
-struct Sources {
-    root: PathBuf,
-    config: PathBuf,
-    folders: Vec<PathBuf>,
-    content: PathBuf,
-    /// Other tools' configurations, and files beyond the folders that pages have named since the start; shared with the thread that hears of changes.
-    outside: Arc<Mutex<BTreeSet<PathBuf>>>,
-    /// Compiled packs, and the manifests, lock files and build scripts of the packs that are crates.
-    pack_files: Vec<PathBuf>,
-    /// What compiling a crate writes.
-    pack_outputs: Vec<PathBuf>,
-    out: PathBuf,
-}
-
-impl Sources {
-    fn new(options: &BuildOptions) -> Result<Self, Error> {
-        let root = options.root().canonicalize().map_err(Error::io("find", options.root()))?;
-        let absolute = |path: PathBuf| match path.canonicalize() {
-            Ok(path) => path,
-            Err(_) => std::path::absolute(&path).unwrap_or(path),
+        let sources = self.sources.read().unwrap_or_else(PoisonError::into_inner);
+        let is_watched = |file: &&PathBuf| {
+            let folder = file.parent().unwrap_or(file);
+            self.watches.contains_key(folder)
+                || folder.ancestors().any(|it| self.watches.get(it) == Some(&RecursiveMode::Recursive))
         };
-        let found = discover_leniently(options);
-        let content = absolute(found.folders.content);
-        let mut folders = vec![content.clone(), root.join("templates"), root.join("static")];
-        folders.extend(found.folders.theme.map(absolute));
-        if !crate::demos::are_embedded(options)
-            && let Ok(workspace) = crate::demos::workspace(&root)
-        {
-            folders.push(workspace.join("demos-wasm"));
+        self.known = sources.entries().filter(is_watched).cloned().collect();
+    }
+
+    /// Watches what the configuration of the current build names.
+    pub(super) fn watch_project(&mut self, found: &Found, options: &BuildOptions) -> Result<(), Error> {
+        let mut sources = Sources::of(found, options, self.demos.as_deref());
+        sources.inherit_requested(&self.sources());
+        self.watch(sources)
+    }
+
+    /// Also watches the files that the current build looked for while it read the content.
+    pub(super) fn watch_files(&mut self, requested: &[PathBuf]) -> Result<(), Error> {
+        let mut sources = self.sources();
+        sources.set_requested(requested);
+        self.watch(sources)
+    }
+
+    fn watch(&mut self, sources: Sources) -> Result<(), Error> {
+        let wanted = sources.watches();
+        let unknown: Vec<_> = sources.entries().filter(|file| !self.known.contains(*file)).cloned().collect();
+        *self.sources.write().unwrap_or_else(PoisonError::into_inner) = sources;
+        for (folder, _) in self.watches.extract_if(.., |folder, mode| wanted.get(folder) != Some(&*mode)) {
+            // This fails for a folder that is gone.
+            let _ = self.system.unwatch(&folder);
         }
-        let (mut pack_files, mut pack_outputs) = (Vec::new(), Vec::new());
-        for path in found.config.packs.iter().map(|pack| absolute(root.join(&pack.path))) {
-            if path.is_dir() {
-                let sources = CrateSources::find(&path);
-                folders.extend(sources.folders());
-                pack_files.extend(sources.files().chain([path.join("Cargo.lock")]));
-                pack_outputs.extend(["target", "pack.wasm"].map(|name| path.join(name)));
-            } else {
-                pack_files.push(path);
+        let mut outcome = Ok(());
+        for (folder, mode) in wanted {
+            if self.watches.contains_key(&folder) {
+                continue;
+            }
+            match self.system.watch(&folder, mode) {
+                Ok(()) => drop(self.watches.insert(folder, mode)),
+                Err(error) if mode == RecursiveMode::Recursive => outcome = Err(cannot_watch(&error)),
+                // The files in it are still read by every build.
+                Err(_) => {}
             }
         }
-        pack_outputs.extend(widget::outputs(&found.config, options));
-        for path in widget::sources(&found.config, options).into_iter().map(absolute) {
-            pack_files.extend(Some(path.join("Cargo.toml")).filter(|manifest| manifest.is_file()));
-            if path.is_dir() { folders.push(path) } else { pack_files.push(path) }
-        }
-        let Project { layout, includes, .. } = found.config.project;
-        let mounts = layout.translations.into_iter().chain(layout.mounts).map(|mount| mount.source);
-        let (mounted_folders, mounted_files): (Vec<_>, Vec<_>) = mounts.partition(|source| source.is_dir());
-        folders.extend(mounted_folders.into_iter().chain(layout.watched).map(absolute));
-        let files = found.files.into_iter().chain(mounted_files).chain(includes.tex_macros);
-        let outside = Arc::new(Mutex::new(files.map(absolute).collect()));
-        let config = root.join(options.config.file_name().unwrap_or_default());
-        Ok(Self {
-            config,
-            folders,
-            content,
-            outside,
-            pack_files,
-            pack_outputs,
-            out: absolute(options.out_dir()),
-            root,
-        })
+        self.report_missed(unknown);
+        outcome
     }
 
-    /// The files of the project, beyond the watched folders, that a page may bring in or show. They needn't exist yet, and
-    /// one too many only costs a build.
-    fn named_outside(&self, page: &Path) -> Vec<PathBuf> {
-        let text = crate::base::text::read(page).unwrap_or_default();
-        let beside = page.parent().unwrap_or(page);
-        let included =
-            includes(&text).flat_map(|line| include_candidates(line.file, beside, &self.content, &self.root));
-        let shown = images::named_in(&text).chain(images::downloads_in(&text));
-        let words = text.split(|c: char| c.is_whitespace() || "()<>\"'#?".contains(c));
-        let above = words.filter(|word| word.contains("../")).map(|word| beside.join(linked_path("", word)));
-        let files = included
-            .chain(above)
-            // The page itself may be a symbolic link.
-            .chain(page.canonicalize())
-            .chain(shown.flat_map(|written| images::shared_files(&self.root, written)))
-            .filter_map(|file| Some(file.parent()?.canonicalize().ok()?.join(file.file_name()?)));
-        let is_known =
-            |file: &Path| self.folders.iter().chain([&self.out]).any(|folder| file.starts_with(folder));
-        files.filter(|file| file.starts_with(&self.root) && !is_known(file) && !file.is_dir()).collect()
+    /// Reports the files that were saved after the build started, but before they were watched.
+    fn report_missed(&mut self, files: Vec<PathBuf>) {
+        let unwatched = self.build_start..=SystemTime::now();
+        for file in files {
+            let modified = file.metadata().ok().filter(|it| it.is_file()).and_then(|it| it.modified().ok());
+            if modified.is_some_and(|time| unwatched.contains(&time)) {
+                let _ = self.sender.send(Event::Changed(file.clone()));
+            }
+            self.known.insert(file);
+        }
     }
+}
 
-    /// Whether a changed path is one the site is made of: not the output, nor what editors and tools leave about.
-    fn covers(&self, path: &Path) -> bool {
-        if path == self.config || self.outside.lock().is_ok_and(|outside| outside.contains(path)) {
-            return true;
-        }
-        if self.pack_files.iter().any(|file| file.starts_with(path)) {
-            return true;
-        }
-        if self.pack_outputs.iter().any(|output| path.starts_with(output)) {
-            return false;
-        }
-        let Some(folder) = self.folders.iter().find(|folder| path.starts_with(folder)) else { return false };
-        let inside = path.strip_prefix(folder).unwrap_or(path);
-        let mut demos = self.folders.iter().filter(|folder| folder.ends_with("demos-wasm"));
-        let is_compiled = demos.any(|folder| path.starts_with(folder.join("target")));
-        let is_hidden = inside.iter().enumerate().any(|(depth, part)| {
-            part.to_string_lossy().starts_with('.') && (depth > 0 || part != WELL_KNOWN)
-        });
-        // What editors write beside a file: `a.md~`, `#a.md#`, `4913`. Folders may be called so.
-        let name = inside.file_name().unwrap_or_default().to_string_lossy();
-        let left_about =
-            name.ends_with('~') || (name.starts_with('#') && name.ends_with('#')) || name == "4913";
-        !is_compiled && !is_hidden && !left_about && !path.starts_with(&self.out)
-    }
+fn cannot_watch(error: &notify::Error) -> Error {
+    Error::Environment(format!("cannot watch for changes: {error}"))
 }
 
 /// Whether a file's content or name can have changed; reading a file is an event as well.
@@ -298,81 +194,21 @@ mod tests {
     use super::*;
     use std::sync::mpsc;
 
-    fn sources() -> Sources {
-        Sources {
-            root: PathBuf::from("/book"),
-            config: PathBuf::from("/book/site.toml"),
-            folders: vec![PathBuf::from("/book/content"), PathBuf::from("/book/demos-wasm")],
-            content: PathBuf::from("/book/content"),
-            outside: Arc::default(),
-            pack_files: Vec::new(),
-            pack_outputs: Vec::new(),
-            out: PathBuf::from("/book/content/dist"),
-        }
-    }
-
     #[test]
-    fn what_pages_take_from_outside_the_content_is_watched() {
+    fn a_file_that_is_saved_before_its_watch_begins_is_reported() {
         let project = tempfile::tempdir().unwrap();
         let root = project.path().canonicalize().unwrap();
-        let save = |name: &str, text: &str| std::fs::write(root.join(name), text).unwrap();
-        for folder in ["content", "code", "art"] {
-            std::fs::create_dir(root.join(folder)).unwrap();
-        }
-        save("content/a.md", "{{#include ../code/a.rs:main}}");
+        let options = BuildOptions { config_required: false, ..BuildOptions::new(root.join("site.toml")) };
+        std::fs::create_dir(root.join("content")).unwrap();
+        std::fs::create_dir(root.join("code")).unwrap();
+        let file = root.join("code/a.rs");
+        std::fs::write(&file, "new").unwrap();
         let (sender, events) = mpsc::channel();
-        let mut watcher = start(&BuildOptions::new(root.join("site.toml")), sender).unwrap();
-        save("content/b.md", "![b](../art/b.png)");
-        watcher.follow(&[root.join("content/b.md")]);
-        for name in ["code/a.rs", "art/b.png"] {
-            save(name, "new");
-            let mut heard = std::iter::from_fn(|| events.recv_timeout(Duration::from_secs(10)).ok());
-            assert!(
-                heard.any(|event| matches!(event, Event::Changed(path) if path.ends_with(name))),
-                "{name}"
-            );
-        }
-        assert!(!watcher.sources.covers(&root.join("code/other.rs")));
-    }
-
-    #[test]
-    fn the_output_and_what_editors_leave_about_is_not_a_source() {
-        for path in [
-            "/book/site.toml",
-            "/book/content/a.md",
-            "/book/content/a/b.png",
-            "/book/content/C#/a.md",
-            "/book/content/C#",
-            "/book/content/#1/a.md",
-            "/book/content/target/a.md",
-            "/book/content/4913/a.md",
-            "/book/content/.well-known/security.txt",
-            "/book/demos-wasm/src/lib.rs",
-        ] {
-            assert!(sources().covers(Path::new(path)), "{path}");
-        }
-        for path in [
-            "/book/dist/index.html",
-            "/book/content/dist/index.html",
-            "/book/content/.a.md.swp",
-            "/book/content/a.md~",
-            "/book/content/C#/#a.md#",
-            "/book/content/4913",
-            "/book/content/a/.well-known/x",
-            "/book/content/.git/index",
-            "/book/demos-wasm/target/x",
-            "/book/README.md",
-            "/elsewhere/a.md",
-        ] {
-            assert!(!sources().covers(Path::new(path)), "{path}");
-        }
-    }
-
-    #[test]
-    fn what_the_demos_are_compiled_to_is_no_source_even_where_everything_is_content() {
-        let sources = Sources { folders: vec!["/book".into(), "/book/demos-wasm".into()], ..sources() };
-        assert!(sources.covers(Path::new("/book/demos-wasm/src/lib.rs")));
-        assert!(!sources.covers(Path::new("/book/demos-wasm/target/x")));
+        let mut watcher = Watcher::new(&options, sender).unwrap();
+        watcher.build_start -= Duration::from_secs(60);
+        watcher.watch_project(&crate::pipeline::discover::discover(&options).unwrap(), &options).unwrap();
+        watcher.watch_files(std::slice::from_ref(&file)).unwrap();
+        assert!(matches!(events.try_recv(), Ok(Event::Changed(path)) if path == file));
     }
 
     #[test]

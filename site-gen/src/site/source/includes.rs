@@ -37,9 +37,11 @@ const VALUE_MAX: usize = 1_024;
 
 impl SourceTree {
     /// Reads the files that pages include or show. They must be in the content folder or in the project at `root`.
-    pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) {
+    ///
+    /// Returns every path that was tried, whether or not it exists.
+    pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) -> Vec<PathBuf> {
         let project = &config.project;
-        let Some(sandbox) = Sandbox::new(content, root, project) else { return };
+        let Some(sandbox) = Sandbox::new(content, root, project) else { return Vec::new() };
         self.follow_links(&sandbox);
         let macros =
             project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
@@ -76,6 +78,7 @@ impl SourceTree {
                 self.included.insert(path.clone(), included);
             }
         }
+        sandbox.requested.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The `cascade` of each section that has one. Pages need its values before they are parsed.
@@ -123,6 +126,8 @@ struct Sandbox<'a> {
     project: &'a Project,
     /// Warnings for the files that could not be read, by path.
     unreadable: Mutex<BTreeMap<String, Diagnostic>>,
+    /// The paths that were tried.
+    requested: Mutex<Vec<PathBuf>>,
 }
 
 impl<'a> Sandbox<'a> {
@@ -135,6 +140,7 @@ impl<'a> Sandbox<'a> {
             content,
             project,
             unreadable: Mutex::default(),
+            requested: Mutex::default(),
         })
     }
 
@@ -188,6 +194,7 @@ impl<'a> Sandbox<'a> {
 
     /// The canonical path of a file, unless it is outside the sandbox or hidden. Hidden files may hold secrets.
     fn open(&self, place: &Path) -> Option<PathBuf> {
+        self.requested.lock().unwrap_or_else(PoisonError::into_inner).push(place.to_owned());
         let file = fs::canonicalize(place).ok()?;
         let inside = file.strip_prefix(&self.root).or_else(|_| file.strip_prefix(&self.content)).ok()?;
         (!inside.iter().any(is_hidden) && file.is_file()).then_some(file)
@@ -323,7 +330,7 @@ fn mounted_files(layout: &Layout, written: &str) -> Vec<PathBuf> {
 }
 
 /// Where an included file may be, most likely first: next to its page, in the content, or in the project.
-pub(crate) fn include_candidates(
+fn include_candidates(
     file: &str,
     beside: &Path,
     content: &Path,

@@ -13,7 +13,6 @@ use std::sync::Arc;
 
 use walkdir::{DirEntry, WalkDir};
 
-pub(crate) use includes::include_candidates;
 pub(crate) use layout::has_pages;
 pub use theme::Theme;
 pub(crate) use theme::{built_in_template, built_in_templates, is_built_in};

@@ -1,0 +1,223 @@
+//! The paths that a site is built from, and whether a change in the file system affects them.
+//!
+//! All paths here are [resolved](real_path), because that is how the system reports changes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use notify::RecursiveMode;
+
+use crate::BuildOptions;
+use crate::base::path::{is_hidden, real_path};
+use crate::demos::packs::CrateSources;
+use crate::demos::widget;
+use crate::pipeline::discover::Found;
+use crate::site::branding;
+use crate::site::source::WELL_KNOWN;
+
+/// The inputs and outputs of a build.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Sources {
+    root: PathBuf,
+    /// Folders in which every visible file is a source. They need not exist.
+    pub(super) folders: Vec<PathBuf>,
+    /// Single files that the configuration consists of or names. They need not exist.
+    configured: BTreeSet<PathBuf>,
+    /// Single files that were looked for while the content was read, such as includes. They need not exist.
+    requested: BTreeSet<PathBuf>,
+    /// What a build writes. A change there must not start another build.
+    outputs: Vec<PathBuf>,
+    out: PathBuf,
+    /// Whether the site has a pack or widget that is compiled from a crate.
+    pub(super) has_crates: bool,
+}
+
+impl Sources {
+    /// The sources that a build's configuration names. `demos` is the source folder of the built-in demos.
+    pub(super) fn of(found: &Found, options: &BuildOptions, demos: Option<&Path>) -> Self {
+        let (config, root) = (&found.config, options.root());
+        let layout = &config.project.layout;
+        let mut folders = vec![found.folders.content.clone(), root.join("templates"), root.join("static")];
+        folders.extend(found.folders.theme.iter().chain(&layout.watched).cloned());
+        folders.extend(demos.map(Path::to_path_buf));
+
+        let mut files = branding::watched_files(config, root, &found.folders.content);
+        files.extend(found.files.iter().chain(&config.project.includes.tex_macros).cloned());
+        files.push(options.config.clone());
+
+        let mut outputs = widget::outputs(config, options);
+        let mut has_crates = !outputs.is_empty();
+        outputs.extend(demos.map(|folder| folder.join("target")).into_iter().chain(options.cache.clone()));
+        // Our own messages may be redirected to a file among the sources.
+        outputs.extend(Path::new("/dev/stderr").canonicalize());
+
+        for path in config.packs.iter().map(|pack| root.join(&pack.path)) {
+            if path.is_dir() {
+                let sources = CrateSources::find(&path);
+                folders.extend(sources.folders());
+                files.extend(sources.files().chain([path.join("Cargo.lock")]));
+                outputs.extend(["target", "pack.wasm"].map(|name| path.join(name)));
+                has_crates = true;
+            } else {
+                files.push(path);
+            }
+        }
+        let mounts = layout.translations.iter().chain(&layout.mounts).map(|mount| mount.source.clone());
+        for path in widget::sources(config, options).into_iter().chain(mounts) {
+            if path.is_dir() { folders.push(path) } else { files.push(path) }
+        }
+        let out = real_path(&options.out_dir());
+        Self {
+            root: real_path(root),
+            folders: folders.iter().map(|folder| real_path(folder)).collect(),
+            configured: resolved(&files),
+            requested: BTreeSet::new(),
+            outputs: outputs.iter().map(|output| real_path(output)).collect(),
+            out,
+            has_crates,
+        }
+    }
+
+    /// Keeps the requested files of the previous build, until the current one has read the content.
+    pub(super) fn inherit_requested(&mut self, previous: &Self) {
+        self.requested.clone_from(&previous.requested);
+    }
+
+    /// Sets the files that the build looked for. Those outside the project are never read.
+    pub(super) fn set_requested(&mut self, files: &[PathBuf]) {
+        self.requested = resolved(files);
+        self.requested.retain(|file| file.starts_with(&self.root));
+    }
+
+    /// The single files and the missing folders.
+    pub(super) fn entries(&self) -> impl Iterator<Item = &PathBuf> {
+        let folders = self.folders.iter().filter(|folder| !folder.is_dir());
+        self.configured.iter().chain(&self.requested).chain(folders).filter(|path| !self.is_output(path))
+    }
+
+    /// The existing folders that must be watched to see every change. None lies inside a recursive one.
+    ///
+    /// A file is watched through its folder, because editors replace files instead of writing to them.
+    pub(super) fn watches(&self) -> BTreeMap<PathBuf, RecursiveMode> {
+        let trees: Vec<_> = self.folders.iter().filter(|folder| folder.is_dir()).collect();
+        let parents: BTreeSet<_> = self.entries().filter_map(|path| path.parent()).collect();
+        let parents = parents.into_iter().filter_map(|parent| parent.ancestors().find(|it| it.is_dir()));
+        let mut watches: BTreeMap<_, _> =
+            parents.map(|folder| (folder.to_path_buf(), RecursiveMode::NonRecursive)).collect();
+        watches.extend(trees.iter().map(|tree| ((*tree).clone(), RecursiveMode::Recursive)));
+        watches.retain(|folder, _| !trees.iter().any(|tree| folder != *tree && folder.starts_with(tree)));
+        watches
+    }
+
+    /// Whether a change to this path can affect the site. `is_structural` is true if it was created, removed or renamed.
+    pub(super) fn are_affected_by(&self, path: &Path, is_structural: bool) -> bool {
+        if self.is_output(path) {
+            return false;
+        }
+        // A missing file can appear together with the folders above it.
+        let leads_to = |source: &PathBuf| source == path || is_structural && source.starts_with(path);
+        let is_named =
+            |files: &BTreeSet<PathBuf>| files.range(path.to_path_buf()..).next().is_some_and(leads_to);
+        let mut inside = self.folders.iter().filter_map(|folder| path.strip_prefix(folder).ok());
+        is_named(&self.configured)
+            || is_named(&self.requested)
+            || self.folders.iter().any(leads_to)
+            || inside.any(is_source)
+    }
+
+    /// Whether a build itself changes this path. That includes the folders above the output folder.
+    fn is_output(&self, path: &Path) -> bool {
+        path.starts_with(&self.out)
+            || self.out.starts_with(path)
+            || self.outputs.iter().any(|output| path.starts_with(output))
+    }
+}
+
+/// Where each file is, and for a symbolic link also where it leads.
+fn resolved(files: &[PathBuf]) -> BTreeSet<PathBuf> {
+    let mut folders: BTreeMap<&Path, PathBuf> = BTreeMap::new();
+    let mut all = BTreeSet::new();
+    for file in files {
+        let (Some(folder), Some(name)) = (file.parent(), file.file_name()) else { continue };
+        let file = folders.entry(folder).or_insert_with(|| real_path(folder)).join(name);
+        all.extend(file.is_symlink().then(|| real_path(&file)));
+        all.insert(file);
+    }
+    all
+}
+
+/// Whether a path inside a source folder is neither hidden nor an editor's temporary file.
+fn is_source(inside: &Path) -> bool {
+    let is_hidden =
+        inside.iter().enumerate().any(|(depth, part)| is_hidden(part) && (depth > 0 || part != WELL_KNOWN));
+    // Editors write `a.md~`, `#a.md#` and `4913` next to a file. Only the last name counts, because folders may be named so.
+    let name = inside.file_name().unwrap_or_default().to_string_lossy();
+    let is_temporary =
+        name.ends_with('~') || (name.starts_with('#') && name.ends_with('#')) || name == "4913";
+    !is_hidden && !is_temporary
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn sources() -> Sources {
+        Sources {
+            root: "/book".into(),
+            folders: vec!["/book/content".into(), "/book/demos-wasm".into()],
+            configured: ["/book/site.toml".into()].into(),
+            requested: ["/book/code/new/a.rs".into(), "/book/content/build/dist/a.png".into()].into(),
+            outputs: vec!["/book/demos-wasm/target".into()],
+            out: "/book/content/build/dist".into(),
+            has_crates: false,
+        }
+    }
+
+    #[test]
+    fn sources_and_the_folders_that_lead_to_them_affect_the_site() {
+        for path in [
+            "/book/site.toml",
+            "/book/content/a.md",
+            "/book/content/a/b.png",
+            "/book/content/C#/a.md",
+            "/book/content/C#",
+            "/book/content/#1/a.md",
+            "/book/content/target/a.md",
+            "/book/content/4913/a.md",
+            "/book/content/.well-known/security.txt",
+            "/book/demos-wasm/src/lib.rs",
+            "/book/code",
+            "/book/code/new/a.rs",
+        ] {
+            assert!(sources().are_affected_by(Path::new(path), true), "{path}");
+        }
+    }
+
+    #[test]
+    fn outputs_and_temporary_files_do_not_affect_the_site() {
+        for path in [
+            "/book/dist/index.html",
+            "/book/content/build",
+            "/book/content/build/dist/a.png",
+            "/book/content/build/.site-gen-new-abc/index.html",
+            "/book/content/.a.md.swp",
+            "/book/content/a.md~",
+            "/book/content/C#/#a.md#",
+            "/book/content/4913",
+            "/book/content/a/.well-known/x",
+            "/book/content/.git/index",
+            "/book/demos-wasm/target/x",
+            "/book/code/other.rs",
+            "/book/README.md",
+            "/elsewhere/a.md",
+        ] {
+            assert!(!sources().are_affected_by(Path::new(path), true), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_folder_above_a_file_does_not_count_when_only_its_other_entries_changed() {
+        assert!(!sources().are_affected_by(Path::new("/book/code"), false));
+        assert!(sources().are_affected_by(Path::new("/book/code/new/a.rs"), false));
+    }
+}
