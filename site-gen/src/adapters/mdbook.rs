@@ -40,6 +40,10 @@ impl Adapter for MdBook {
         project.dialect.has_formulas = plugins.any(|(name, _)| name.contains("katex"));
         project.includes.tex_macros =
             settings.text(&["preprocessor.katex.macros", "macros"]).map(|name| site.folder.join(&name));
+        let prefixes = settings.entries("output.html.code.hidelines");
+        project.includes.hidden_lines = prefixes
+            .filter_map(|(language, prefix)| Some((language.clone(), prefix.as_str()?.to_owned())))
+            .collect();
 
         project.pages.summary_defines_pages = true;
         project.pages.not_found = settings.text(&["output.html.input-404"]);

@@ -22,6 +22,8 @@ pub(super) enum BoxKind {
     Fold(String, bool),
     /// One of several that lie on each other.
     Tab,
+    /// The tab that is selected at first.
+    SelectedTab,
     /// Every code block in it is a tab.
     CodeTabs,
     /// Nothing that can be seen: what it holds stands for itself.
@@ -252,7 +254,8 @@ pub(super) fn shortcode_inside(line: &str) -> Option<&str> {
 /// Likewise in `{{# … }}` or `{% … %}`.
 fn statement_inside(line: &str) -> Option<&str> {
     let inside = |start: &str, end: &str| line.trim().strip_prefix(start)?.strip_suffix(end);
-    inside("{{#", "}}").or_else(|| inside("{%", "%}")).filter(|inside| !inside.contains('}')).map(str::trim)
+    let directive = super::include::directive(line.trim()).and_then(|rest| rest.strip_suffix("}}"));
+    directive.or_else(|| inside("{%", "%}")).filter(|inside| !inside.contains('}')).map(str::trim)
 }
 
 fn shortcode(line: &str) -> Option<Opening<'_>> {

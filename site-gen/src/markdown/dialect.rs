@@ -151,7 +151,7 @@ impl Dialect {
             .map(|found| (found, "{% … %}"));
         if !self.has_macros {
             // What a preprocessor of mdBook fills in.
-            let name = between("{{#", "}}").filter(|name| {
+            let name = between("{{#", "}}").or_else(|| between("{{ #", "}}")).filter(|name| {
                 self.syntax().preprocessor_directives
                     && !name.contains("include")
                     && !name.contains("playground")

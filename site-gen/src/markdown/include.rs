@@ -2,6 +2,7 @@
 //! `<!--@include: x.md-->` of VitePress, `{* x.py *}` and `{!x.md!}` of others, shortcodes of Hugo's themes, and the Markdown or raw text that MDX imports.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use super::shortcode::Shortcode;
 use crate::base::path::SourcePath;
@@ -33,6 +34,8 @@ pub(crate) struct Include<'a> {
     pub(super) part: &'a str,
     /// Whether it stands for a block of code, and not only for what is in one.
     pub(super) is_block: bool,
+    /// Whether numbers in `part` are slices, as in `--8<--`: `5` is line 5 to the end, and `1:2,5:6` is two ranges.
+    has_slices: bool,
 }
 
 /// So many stretches of a file one line can bring in.
@@ -66,7 +69,7 @@ pub(crate) fn includes(text: &str) -> impl Iterator<Item = Include<'_>> {
 pub(super) fn listed(line: &str) -> Option<Include<'_>> {
     match line.strip_prefix('[') {
         Some(link) => named(link.split_once("](")?.1.strip_suffix(')')?, true),
-        None => named(line, false),
+        None => snippet(line),
     }
 }
 
@@ -90,7 +93,12 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
     }
     if let Some(shortcode) = Shortcode::at(line).filter(|shortcode| shortcode.written == line) {
         let file = shortcode.file()?.trim_start_matches('/');
-        return Some(Include { file, part: "", is_block: !SourcePath::new(file).is_markdown() });
+        return Some(Include {
+            file,
+            part: "",
+            is_block: !SourcePath::new(file).is_markdown(),
+            has_slices: false,
+        });
     }
     // codeinclude: `[Title](x.java) inside_block:name`.
     if let Some((file, part)) =
@@ -99,26 +107,22 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             .iter()
             .any(|start| part.strip_prefix(start).is_some_and(|name| name.starts_with(char::is_alphanumeric)))
     {
-        return Some(Include { file, part: part.split(' ').next()?, is_block: true });
+        return Some(Include { file, part: part.split(' ').next()?, is_block: true, has_slices: false });
     }
-    let (written, is_block) = if let Some(inside) = inside("{{#", "}}") {
-        let (name, file) = inside.split_once(' ')?;
-        match name {
-            "include" | "rustdoc_include" => (file.trim(), false),
-            "playground" => (file.trim().split(' ').next()?, true),
-            _ => return None,
-        }
-    } else if let Some(file) =
+    if let Some(inside) = directive(line) {
+        return preprocessed(inside.strip_suffix("}}").filter(|inside| !inside.contains("}}"))?);
+    }
+    let (written, is_block) = if let Some(file) =
         line.strip_prefix('-').and_then(|rest| rest.trim_start_matches('-').strip_prefix("8<-"))
     {
         let file = file.trim_start_matches('-').strip_prefix(' ').filter(|file| !file.starts_with('['))?;
-        (file.trim().trim_matches(['"', '\'']), false)
+        return snippet(file.trim().trim_matches(['"', '\'']));
     } else if let Some(file) = line.strip_prefix("<<< ") {
         (file.trim().trim_start_matches("@/").split(['{', ' ', '[']).next()?, true)
     } else if let Some(file) = inside("<!--", "-->") {
         let file = file.strip_prefix("@include:")?.trim().trim_start_matches("@/");
         if let Some((file, lines)) = file.strip_suffix('}').and_then(|file| file.split_once('{')) {
-            return Some(Include { file, part: lines, is_block: false });
+            return Some(Include { file, part: lines, is_block: false, has_slices: false });
         }
         (file, false)
     } else if let Some(file) = inside("{%", "%}") {
@@ -138,21 +142,57 @@ pub(crate) fn include(line: &str) -> Option<Include<'_>> {
             file: file.split(' ').next().filter(|file| !file.is_empty())?,
             part,
             is_block: true,
+            has_slices: false,
         });
     } else {
         let file = inside("{!", "!}")?.trim_start_matches('>').trim();
         if let Some((file, part)) = file.strip_suffix(']').and_then(|file| file.split_once('[')) {
-            return Some(Include { file, part, is_block: false });
+            return Some(Include { file, part, is_block: false, has_slices: false });
         }
         (file, false)
     };
     named(written, is_block)
 }
 
+/// The text after the opening `{{#` of a preprocessor's directive, which may have spaces before the `#`.
+pub(super) fn directive(text: &str) -> Option<&str> {
+    text.strip_prefix("{{")?.trim_start().strip_prefix('#')
+}
+
+/// The file that the inside of a directive such as `{{#include x.rs}}` names.
+fn preprocessed(inside: &str) -> Option<Include<'_>> {
+    let (name, file) = inside.trim_end().split_once(char::is_whitespace)?;
+    match name {
+        "include" | "rustdoc_include" => named(file.trim(), false),
+        "playground" => named(file.split_whitespace().next()?, true),
+        _ => None,
+    }
+}
+
+/// The unescaped `{{#include}}` directives anywhere in a text, with their ranges.
+pub(crate) fn inline_directives(text: &str) -> impl Iterator<Item = (Range<usize>, Include<'_>)> {
+    text.match_indices("{{").filter(|(at, _)| !text[..*at].ends_with('\\')).filter_map(|(at, _)| {
+        let rest = &text[at..text.floor_char_boundary(at + 2 * NAME_MAX)];
+        let inside = directive(rest)?;
+        let length = inside.find(['}', '\n']).filter(|end| inside[*end..].starts_with("}}"))?;
+        let include = preprocessed(&inside[..length]).filter(|include| !include.is_block)?;
+        Some((at..at + rest.len() - inside.len() + length + "}}".len(), include))
+    })
+}
+
+fn snippet(written: &str) -> Option<Include<'_>> {
+    Some(Include { has_slices: true, ..named(written, false)? })
+}
+
 /// A file by its name, with that of a part behind it.
 fn named(written: &str, is_block: bool) -> Option<Include<'_>> {
     let (file, part) = written.split_once([':', '#']).unwrap_or((written, ""));
-    (!file.is_empty() && !written.contains("://")).then_some(Include { file, part, is_block })
+    (!file.is_empty() && !written.contains("://")).then_some(Include {
+        file,
+        part,
+        is_block,
+        has_slices: false,
+    })
 }
 
 /// Name and file of a line `import name from "file"`.
@@ -179,6 +219,7 @@ pub(super) fn imported(written: &str) -> Option<Include<'_>> {
         file: file.trim_start_matches("@site").trim_start_matches('/'),
         part: "",
         is_block: raw.is_some(),
+        has_slices: false,
     })
 }
 
@@ -186,7 +227,8 @@ impl Include<'_> {
     /// What stands in the place of the line; none where the file has no such part.
     pub(super) fn text(&self, file: &str) -> Option<String> {
         let lines: Vec<&str> = file.lines().collect();
-        let chosen = self.stretches(&lines).or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
+        let chosen = self.slices(&lines, file.ends_with('\n')).or_else(|| self.stretches(&lines));
+        let chosen = chosen.or_else(|| Some(self.chosen(&lines)?.to_vec()))?;
         // The marks of other parts are for the tool.
         let may_have_marks = MARKS.iter().any(|(start, end)| file.contains(start) || file.contains(end));
         let is_mark = |line: &str| {
@@ -207,6 +249,28 @@ impl Include<'_> {
         let ending = self.file.rsplit_once('.').map_or("", |(_, ending)| ending);
         // To us that label asks for a demo.
         Some(fenced(if ending == "demo" { "text" } else { ending }, &text))
+    }
+
+    /// The lines of each slice, in the order written; `None` for a part of another kind.
+    ///
+    /// Negative numbers count from the end, where a final line break starts one more, empty line.
+    fn slices<'t>(&self, lines: &[&'t str], ends_with_break: bool) -> Option<Vec<&'t str>> {
+        if !self.has_slices || self.part.split(',').count() > STRETCHES_MAX {
+            return None;
+        }
+        let total = lines.len() + usize::from(ends_with_break);
+        let number = |written: &str, default: usize| match written.strip_prefix('-') {
+            Some(back) => Some((total + 1).saturating_sub(back.parse().ok()?)),
+            None if written.is_empty() => Some(default),
+            None => written.parse().ok(),
+        };
+        let mut chosen = Vec::new();
+        for slice in self.part.split(',') {
+            let (first, last) = slice.split_once(':').unwrap_or((slice, ""));
+            let range = number(first, 1)?.saturating_sub(1)..number(last, total)?.min(lines.len());
+            chosen.extend_from_slice(lines.get(range).unwrap_or_default());
+        }
+        Some(chosen)
     }
 
     /// The lines of several stretches, each once and in the order of the file; none for a part of another kind.

@@ -18,6 +18,7 @@ mod fence;
 mod foreign;
 mod front_matter;
 mod hero;
+mod hidden_lines;
 mod html;
 mod image_layout;
 mod include;
@@ -52,9 +53,10 @@ pub(crate) use embeds::ALLOWED_HOSTS;
 pub use fence::Fence;
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
+pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_harmless_address, requests_in};
 pub use include::Included;
-pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes};
+pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
 pub(crate) use marks::MARKS;
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
@@ -219,6 +221,9 @@ impl Document {
         Diagnostic::warning(rule, self.path.as_str(), message).in_place(lines.place(&self.text, span))
     }
 }
+
+/// The [`Piece::Html`] that ends the title of the tab that is selected at first. It is never written.
+pub(crate) const SELECTED_TAB: &str = "<!--selected tab-->";
 
 /// A stretch of a body, ready to be written.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

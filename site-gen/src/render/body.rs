@@ -11,7 +11,7 @@ use super::{demo, diagram, highlight, mermaid, modules, widget};
 use crate::Diagnostic;
 use crate::base::typography::Typography;
 use crate::base::words::{Words, say};
-use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, Value, WidgetFence};
+use crate::markdown::{AlertKind, Document, Fence, Link, Mark, Piece, SELECTED_TAB, Value, WidgetFence};
 use crate::site::cache::Cache;
 use crate::site::{AnchorState, Page, Site, Target, module_number, relative_url};
 
@@ -74,6 +74,29 @@ impl<'a> Sheet<'a> {
     }
 }
 
+/// An open group of tabs. Groups and tabs are counted from 1.
+struct TabGroup {
+    number: usize,
+    /// Its tabs so far.
+    count: usize,
+    selected: usize,
+}
+
+/// The tab that the author selected in the group that `pieces` are the rest of.
+fn selected_tab(pieces: &[Piece]) -> Option<usize> {
+    let (mut depth, mut count) = (0usize, 0);
+    for piece in pieces {
+        match piece {
+            Piece::TabsStart => depth += 1,
+            Piece::TabsEnd => depth = depth.checked_sub(1)?,
+            Piece::TabStart if depth == 0 => count += 1,
+            Piece::Html(html) if depth == 0 && html == SELECTED_TAB => return Some(count),
+            _ => {}
+        }
+    }
+    None
+}
+
 struct Writer<'a> {
     sheet: Sheet<'a>,
     events: Vec<Event<'a>>,
@@ -81,8 +104,7 @@ struct Writer<'a> {
     links: Vec<&'static str>,
     /// Groups of tabs so far.
     tabs: usize,
-    /// The number of each open group, and its tabs so far.
-    open_tabs: Vec<(usize, usize)>,
+    open_tabs: Vec<TabGroup>,
     tasks: usize,
     task_label_open: bool,
     /// Of the columns of the current table.
@@ -108,6 +130,7 @@ impl<'a> Writer<'a> {
     fn piece(&mut self, piece: &'a Piece, following: &'a [Piece]) -> usize {
         match piece {
             Piece::Markdown(event) => self.event(event, following),
+            Piece::Html(html) if html == SELECTED_TAB => {}
             Piece::Html(html) => self.html(html),
             Piece::HeadingStart(index) => self.heading_start(*index),
             Piece::HeadingEnd(index) => self.heading_end(*index),
@@ -141,7 +164,8 @@ impl<'a> Writer<'a> {
             Piece::TabsStart => {
                 self.close_task_label();
                 self.tabs += 1;
-                self.open_tabs.push((self.tabs, 0));
+                let selected = selected_tab(following).unwrap_or(1);
+                self.open_tabs.push(TabGroup { number: self.tabs, count: 0, selected });
                 self.block("<div class=\"tabs\">\n".to_owned());
             }
             Piece::TabStart => self.tab(),
@@ -467,9 +491,9 @@ impl<'a> Writer<'a> {
     /// A tab is chosen with a radio button, so that it needs no script.
     fn tab(&mut self) {
         let Some(open) = self.open_tabs.last_mut() else { return };
-        open.1 += 1;
-        let (group, tab) = *open;
-        let checked = if tab == 1 { " checked" } else { "" };
+        open.count += 1;
+        let (group, tab) = (open.number, open.count);
+        let checked = if tab == open.selected { " checked" } else { "" };
         self.inline(format!(
             "<input type=\"radio\" name=\"_tabs-{group}\" id=\"_tab-{group}-{tab}\"{checked}><label for=\"_tab-{group}-{tab}\">"
         ));

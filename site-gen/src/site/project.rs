@@ -153,6 +153,8 @@ pub(crate) struct IncludeRules {
     pub(crate) definitions: Vec<String>,
     /// The file with the TeX macros of all formulas. It need not exist.
     pub(crate) tex_macros: Option<PathBuf>,
+    /// The prefix that hides a line of code, by language.
+    pub(crate) hidden_lines: BTreeMap<String, String>,
     /// Trees of values that pages can show, in order of precedence.
     pub(crate) variables: Vec<Variables>,
     /// The output of the project's own shortcodes, where it is constant.

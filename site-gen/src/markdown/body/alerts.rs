@@ -76,9 +76,12 @@ impl Walker<'_> {
                 self.piece(Piece::Html("</span></summary>".to_owned()));
                 vec![Piece::Html("</details>\n".to_owned())]
             }
-            BoxKind::Tab => {
+            BoxKind::Tab | BoxKind::SelectedTab => {
                 self.tab_start();
                 self.box_title("Tab".to_owned(), title, title_at);
+                if *kind == BoxKind::SelectedTab {
+                    self.body.pieces.push(Piece::Html(crate::markdown::SELECTED_TAB.to_owned()));
+                }
                 self.piece(Piece::TabTitleEnd);
                 vec![Piece::TabEnd, Piece::TabsEnd]
             }

@@ -7,7 +7,7 @@ use pulldown_cmark::{CodeBlockKind, Event};
 use super::Walker;
 use crate::markdown::mapped_text::Stretched;
 use crate::markdown::metadata::Located;
-use crate::markdown::{Fence, Piece, Problem, attributes, fence};
+use crate::markdown::{Fence, Piece, Problem, attributes, fence, hidden_lines};
 
 impl Walker<'_> {
     pub(super) fn fence(&mut self, kind: &CodeBlockKind<'_>, inside: &[Located], span: &Range<usize>) {
@@ -17,13 +17,13 @@ impl Walker<'_> {
         };
         let mut text = Stretched::default();
         let is_rust = matches!(fence::label(info), "rust" | "rs");
+        let hiding = attributes::value(info, "hidelines")
+            .or_else(|| hidden_lines::prefix(self.values?, fence::label(info)))
+            .filter(|sign| !sign.is_empty());
         for (event, span) in inside {
             match event {
                 Event::Text(part) if is_rust => shown_rust(part, span.start, &mut text),
-                Event::Text(part)
-                    if let Some(sign) =
-                        attributes::value(info, "hidelines").filter(|sign| !sign.is_empty()) =>
-                {
+                Event::Text(part) if let Some(sign) = hiding => {
                     let shown =
                         part.split_inclusive('\n').filter(|line| !line.trim_start().starts_with(sign));
                     text.push(&shown.collect::<String>(), span.start);

@@ -129,6 +129,8 @@ pub(super) struct Walker<'a> {
     pub(super) is_mdx: bool,
     /// The site's TeX macro definitions.
     definitions: &'a str,
+    /// The page's included files, and the values that the project provides.
+    values: Option<&'a super::Included>,
     /// Created for the first formula.
     converter: Option<Converter>,
     labels: Labels,
@@ -159,6 +161,7 @@ impl<'a> Walker<'a> {
             body: Body::default(),
             html: RawHtml::default(),
             definitions: prepared.macros,
+            values: prepared.values,
             converter: None,
             labels: Labels::default(),
             slugs: Slugs::default(),

@@ -10,7 +10,7 @@ pub(super) use self::program::component;
 use self::program::{LONGEST, braces, program};
 use super::Problem;
 use super::html::{self, Token};
-use super::include::{fenced, import};
+use super::include::{directive, fenced, import};
 use super::prepare::{Prepared, code_spans};
 use super::shortcode::{self, Shortcode};
 use super::values::Filled;
@@ -90,7 +90,7 @@ impl Found<'_> {
             return self.change(0..line.trim_end().len(), String::new());
         }
         // What a browser's tab says, to mdBook, and where a column ends, to themes of Hugo.
-        if content == "<--->" || content.starts_with("{{#title ") {
+        if content == "<--->" || directive(content).is_some_and(|rest| rest.starts_with("title ")) {
             return self.change(0..line.trim_end().len(), String::new());
         }
         if content.starts_with("--8<-- [") {

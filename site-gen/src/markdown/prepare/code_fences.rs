@@ -57,6 +57,8 @@ impl Scanner<'_> {
         if content.starts_with("\\{{#") {
             self.copy(self.at + prefix.len());
             self.at += 1;
+        } else {
+            self.expand_inline_includes(end, prefix, true);
         }
         let start = self.at;
         for (at, filled) in self.prepared.filled_in(&self.prepared.source[start..end]) {

@@ -1,13 +1,12 @@
 //! Where containers (admonitions, collapsible sections and tabs) start and end. `admonitions` recognizes their opening lines.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::lines::{INDENTATION, closes_fence, column, continued, opens_fence, prefix_length};
 use super::scanner::{Scanner, State};
+use super::tabs::TabGroup;
 use super::{MARK, Marker, Prepared};
-use crate::base::javascript;
 use crate::markdown::admonitions::{self, BoxKind, End, Opening};
 use crate::markdown::shortcode::{Pane, Shortcode};
 use crate::markdown::{AlertKind, DEPTH_MAX, Problem, attributes};
@@ -42,8 +41,7 @@ pub(super) struct Open {
     has_visible_end: bool,
     /// Whether it is `:::tabs`.
     holds_tabs: bool,
-    /// The labels of its tabs, by value.
-    labels: BTreeMap<String, String>,
+    tabs: TabGroup,
     /// How the content of its tabs is interpreted.
     pub(super) pane: Pane,
 }
@@ -73,12 +71,7 @@ impl<'a> Scanner<'a> {
         let is_untitled = matches!(kind, BoxKind::Fold(..)) && title.is_empty();
         let (title, title_at, end) =
             self.summary(end).filter(|_| is_untitled).unwrap_or((title, title_at, end));
-        let label = self
-            .containers
-            .open
-            .last_mut()
-            .filter(|_| kind == BoxKind::Tab)
-            .and_then(|tabs| tabs.labels.remove(title));
+        let (kind, label) = self.as_tab(kind, title, content);
         let mut shown = label.unwrap_or_else(|| title.to_owned());
         if let Some(description) = attributes::value(content, " description")
             .filter(|text| content.starts_with("<Card") && !text.starts_with('{'))
@@ -102,10 +95,20 @@ impl<'a> Scanner<'a> {
             has_visible_end,
             place,
             holds_tabs: content.trim_start_matches([':', ' ']).starts_with("tabs"),
-            labels: labels(content),
+            tabs: TabGroup::of(content),
             pane: shortcode.map_or(Pane::Silent, |shortcode| shortcode.pane()),
         });
         true
+    }
+
+    /// Applies what the enclosing group says about a tab: whether it is selected, and its label.
+    fn as_tab(&mut self, kind: BoxKind, title: &str, content: &str) -> (BoxKind, Option<String>) {
+        if kind != BoxKind::Tab {
+            return (kind, None);
+        }
+        let mut ungrouped = TabGroup::default();
+        let group = self.containers.open.last_mut().map_or(&mut ungrouped, |open| &mut open.tabs);
+        (if group.selects(content) { BoxKind::SelectedTab } else { kind }, group.take_label(title))
     }
 
     /// Reads a `<summary>` line at offset `start`. Returns its text, the offset of the text, and where to continue.
@@ -130,6 +133,7 @@ impl<'a> Scanner<'a> {
                 ("type", name, BoxKind::Alert(..)) if let Some(look) = admonitions::look(name) => {
                     kind = BoxKind::Alert(look, admonitions::as_title(name));
                 }
+                ("select", "true" | "True", BoxKind::Tab) => kind = BoxKind::SelectedTab,
                 ("open", said, BoxKind::Fold(_, is_open)) => *is_open = said.eq_ignore_ascii_case("true"),
                 _ => {}
             }
@@ -340,13 +344,6 @@ fn id(lines: &str) -> Option<&str> {
         .split([' ', '}', ',', '"', '\''])
         .next()
         .filter(|id| !id.is_empty() && !lines.starts_with("{{"))
-}
-
-/// The labels in `<Tabs values={[{ value: "a", label: "A" }]}>`, by value.
-fn labels(tag: &str) -> BTreeMap<String, String> {
-    let values = javascript::parse(tag.split_once("values=").unwrap_or_default().1);
-    let said = |tab, key| javascript::text(tab, key).map(str::to_owned);
-    javascript::objects(&values).filter_map(|tab| said(tab, "value").zip(said(tab, "label"))).collect()
 }
 
 /// The offset of the last line that closes `:::` blocks, or 0.

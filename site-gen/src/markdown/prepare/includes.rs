@@ -153,23 +153,30 @@ impl<'a> Scanner<'a> {
             asked.map(|asked| (asked, end)).or_else(|| self.imported_component(self.at + prefix.len()));
         let Some((include, end)) = asked else { return false };
         let place = self.at + prefix.len()..end;
-        match self.included_text(&include, prefix, &place) {
-            Ok(text) => {
+        match self.text_or_report(&include, prefix, place) {
+            Some(text) => {
                 let text = text.trim_end().replace('\n', &format!("\n{}", continued(prefix)));
                 let folder = self.includes.files.get(&folder_of(include.file));
                 self.prepared.parts.extend(folder.map(|folder| (self.at, folder.as_str())));
                 self.insert(&format!("{prefix}{text}\n"));
             }
-            Err(refusal) => {
-                self.prepared.problems.push(refusal.problem(include.file, place));
-                // In a fence, the directive stays visible.
-                if self.state != State::Markdown {
-                    return false;
-                }
-            }
+            // In a fence, the directive stays visible.
+            None if self.state != State::Markdown => return false,
+            None => {}
         }
         self.at = end;
         true
+    }
+
+    /// The text that replaces the directive at `place`. If there is none, reports why.
+    pub(super) fn text_or_report(
+        &mut self,
+        include: &Include<'_>,
+        prefix: &str,
+        place: Range<usize>,
+    ) -> Option<String> {
+        let text = self.included_text(include, prefix, &place);
+        text.map_err(|refusal| self.prepared.problems.push(refusal.problem(include.file, place))).ok()
     }
 
     /// The text that replaces the directive at `place`, which is charged to the page's budget.
@@ -220,7 +227,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// The text of a file, by the name that the file being scanned uses for it.
-    fn file(&self, name: &str) -> Option<&'a String> {
+    pub(super) fn file(&self, name: &str) -> Option<&'a String> {
         self.includes.files.get(&format!("{}{name}", self.includes.scope))
     }
 

@@ -9,6 +9,7 @@ mod containers;
 mod details;
 mod html_blocks;
 mod includes;
+mod inline_includes;
 mod layout;
 mod lenient;
 mod lines;
@@ -16,6 +17,7 @@ mod mdx;
 mod scanner;
 mod shortcodes;
 mod tables;
+mod tabs;
 #[cfg(test)]
 mod tests;
 

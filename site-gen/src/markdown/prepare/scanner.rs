@@ -219,7 +219,11 @@ impl<'a> Scanner<'a> {
             return self.details_line(end, prefix);
         }
         self.layout.is_in_html |= !is_code && content.starts_with('<');
-        self.text(end, is_code && !self.layout.is_in_html);
+        let is_code = is_code && !self.layout.is_in_html;
+        self.expand_inline_includes(end, prefix, is_code);
+        if self.at < end {
+            self.text(end, is_code);
+        }
     }
 
     /// Copies a line of text, rewriting the inline syntax of other generators.

@@ -13,8 +13,8 @@ use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    ALLOWED_HOSTS, DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, includes, link_definition,
-    parse,
+    ALLOWED_HOSTS, DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, hidden_line_entries,
+    includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -59,6 +59,7 @@ impl SourceTree {
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
             included.extend(allowed.clone().map(|hosts| (ALLOWED_HOSTS.to_owned(), hosts)));
+            included.extend(hidden_line_entries(&project.includes.hidden_lines));
             (path, included, brought, shown)
         });
         let mut unreadable = sandbox.unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -219,11 +220,13 @@ impl<'a> Sandbox<'a> {
     /// Reads a page's includes recursively. Also returns the paths of those that are Markdown.
     fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
         let mut brought = Vec::new();
+        let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
         let home = self.project.layout.on_disk(&self.content, page.folder());
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
-            for include in includes(&text) {
+            let inline = inline_directives(if has_directives { &*text } else { "" });
+            for include in includes(&text).chain(inline.map(|(_, include)| include)) {
                 let name = format!("{scope}{}", include.file);
                 nested += usize::from(!scope.is_empty());
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {

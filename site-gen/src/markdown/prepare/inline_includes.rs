@@ -1,0 +1,37 @@
+//! `{{#include}}` directives that share a line with other text.
+
+use super::lines::{code_spans, continued};
+use super::scanner::{Scanner, State};
+use crate::markdown::include::inline_directives;
+
+impl Scanner<'_> {
+    /// Scans a line up to the end of its last directive, and replaces each with its file's text. The rest of the line is left unread.
+    pub(super) fn expand_inline_includes(&mut self, end: usize, prefix: &str, is_code: bool) {
+        let (start, source) = (self.at, self.prepared.source);
+        let line = &source[start..end];
+        if !self.prepared.dialect.syntax().preprocessor_directives || !line.contains("{{") {
+            return;
+        }
+        let is_text = self.state == State::Markdown;
+        let spans = if is_text { code_spans(line) } else { Vec::new() };
+        for (range, include) in inline_directives(line) {
+            // In inline code, a directive without a file is an example.
+            let span = spans.get(spans.partition_point(|span| span.end <= range.start));
+            let is_quoted = span.is_some_and(|span| span.contains(&range.start));
+            let place = start + range.start..start + range.end;
+            let is_whole_line =
+                place.start == start + prefix.len() && source[place.end..end].trim().is_empty();
+            if is_whole_line || place.start < self.at || is_quoted && self.file(include.file).is_none() {
+                continue;
+            }
+            let Some(text) = self.text_or_report(&include, prefix, place.clone()) else { continue };
+            if is_text {
+                self.text(place.start, is_code);
+            } else {
+                self.copy(place.start);
+            }
+            self.insert(&text.trim_end().replace('\n', &format!("\n{}", continued(prefix))));
+            self.at = self.at.max(place.end);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! The labels of tabs, and which tab is selected at first.
+
+use std::collections::BTreeMap;
+
+use crate::base::javascript::{self, Node};
+
+/// What a `<Tabs>` tag says about the tabs in it.
+#[derive(Default)]
+pub(super) struct TabGroup {
+    /// The labels in `values={[{ value: "a", label: "A" }]}`, by value.
+    labels: BTreeMap<String, String>,
+    default_value: Option<String>,
+}
+
+impl TabGroup {
+    /// Reads the opening line of any container.
+    pub(super) fn of(tag: &str) -> Self {
+        let values = javascript::parse(tag.split_once("values=").unwrap_or_default().1);
+        let text = |tab, key| javascript::text(tab, key).map(str::to_owned);
+        let labels =
+            javascript::objects(&values).filter_map(|tab| text(tab, "value").zip(text(tab, "label")));
+        let is_default = |tab: &&[Node]| javascript::property(tab, "default") == Some(&[name("true")][..]);
+        let marked = || text(javascript::objects(&values).find(is_default)?, "value");
+        Self { labels: labels.collect(), default_value: property(tag, "defaultValue").or_else(marked) }
+    }
+
+    /// The label of the tab with this value.
+    pub(super) fn take_label(&mut self, value: &str) -> Option<String> {
+        self.labels.remove(value)
+    }
+
+    /// Whether the tab with this opening line is selected at first.
+    pub(super) fn selects(&self, line: &str) -> bool {
+        match &self.default_value {
+            Some(value) => property(line, "value").as_ref() == Some(value),
+            None => line.starts_with("===+") || property(line, "default").is_some_and(|flag| flag == "true"),
+        }
+    }
+}
+
+fn name(word: &str) -> Node {
+    Node::Name(word.to_owned())
+}
+
+/// The literal value of a JSX property: `key="a"`, `key={'a'}` or `key={true}`. A property without a value is `true`.
+fn property(tag: &str, key: &str) -> Option<String> {
+    let (nodes, key) = (javascript::parse(tag.strip_prefix('<')?), name(key));
+    let value = match &nodes[nodes.iter().position(|node| *node == key)? + 1..] {
+        [Node::Sign('='), Node::Group('{', expression), ..] => &expression[..],
+        [Node::Sign('='), value, ..] => std::slice::from_ref(value),
+        _ => return Some("true".to_owned()),
+    };
+    match value {
+        [Node::Text(text) | Node::Name(text)] => Some(text.clone()),
+        _ => None,
+    }
+}
