@@ -1,5 +1,7 @@
 //! Languages by their tags, such as `uk` or `pt-BR`.
 
+use super::diagnostic::{Diagnostic, Rule};
+
 /// Languages that people write documentation in: their tag, and what they call themselves.
 const KNOWN: [(&str, &str); 49] = [
     ("ar", "العربية"),
@@ -90,6 +92,28 @@ pub(crate) fn declared(name: &str, said: Option<&str>) -> Option<String> {
         && first.bytes().all(|byte| byte.is_ascii_alphabetic())
         && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     (is_formed && (first != "en" || is_tag(name))).then(|| tag.to_owned())
+}
+
+/// A warning if `tag` does not have the form of a BCP 47 tag, or names a country instead of its language.
+pub(crate) fn check(tag: &str, rule: Rule, file: &str) -> Option<Diagnostic> {
+    let first = tag.split(['-', '_']).next()?.to_lowercase();
+    let country = COUNTRIES.iter().find(|(country, _)| *country == first).map(|(_, language)| *language);
+    let is_subtag =
+        |part: &str| matches!(part.len(), 1..=8) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    let is_language =
+        first == "x" || matches!(first.len(), 2 | 3) && first.bytes().all(|byte| byte.is_ascii_alphabetic());
+    if tag.is_empty() || is_language && country.is_none() && tag.split(['-', '_']).all(is_subtag) {
+        return None;
+    }
+    let start = tag.trim().split(['.', ',', ' ', '@']).next()?.trim_end_matches(['-', '_']).replace('_', "-");
+    let named = KNOWN.iter().find(|(_, name)| name.to_lowercase() == tag.to_lowercase()).map(|(tag, _)| *tag);
+    let hint = match country.or(named).or(is_tag(&start).then_some(start.as_str())) {
+        Some(meant) => format!("did you mean `{meant}`?"),
+        None => "use a tag such as `en`, `uk` or `pt-BR`".to_owned(),
+    };
+    let message =
+        format!("`{tag}` is not a valid language tag, so browsers and screen readers cannot use it");
+    Some(Diagnostic::warning(rule, file, message).hint(hint))
 }
 
 /// The language of most of some texts, where its letters give it away.

@@ -13,6 +13,7 @@ pub(crate) mod hash;
 pub(crate) mod images;
 pub(crate) mod javascript;
 pub(crate) mod language;
+pub(crate) mod lookalikes;
 pub(crate) mod minify;
 pub(crate) mod options;
 pub(crate) mod output;

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 use super::diagnostic::Diagnostic;
-use super::guard;
+use super::{guard, lookalikes};
 
 /// The format of a configuration file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
     let hint = (format == Format::Yaml).then(|| colon_hint(text, at)).flatten().unwrap_or_else(|| {
         "fix the syntax error; the site is not built until the configuration can be read".to_owned()
     });
-    Err(Box::new(problem.at(text, at..at + 1).hint(hint)))
+    Err(Box::new(lookalikes::explain(problem.at(text, at..at + 1).hint(hint), text)))
 }
 
 /// A hint for a YAML error at byte offset `at`, if its line has an unquoted colon in the value or no space after the key.

@@ -8,6 +8,7 @@ mod external_image;
 mod headings;
 mod image_alternative;
 mod long_line;
+pub(crate) mod malformed_entry;
 mod orphan_page;
 pub(crate) mod policy;
 mod portable_name;

@@ -2,20 +2,22 @@
 //! built, checked out or served from.
 
 use foldhash::HashMap;
+use unicode_normalization::UnicodeNormalization as _;
 
 use crate::Diagnostic;
-use crate::site::Site;
+use crate::site::{Page, Site};
 
 /// What Windows keeps for devices, whatever the ending.
 const DEVICES: [&str; 4] = ["con", "prn", "aux", "nul"];
 const NUMBERED_DEVICES: [&str; 2] = ["com", "lpt"];
 
+/// Files at the root that a build may generate.
+const GENERATED: [&str; 5] = ["404.html", "llms-full.txt", "llms.txt", "robots.txt", "sitemap.xml"];
+
 pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
-    let mut found = Vec::new();
-    let mut seen: HashMap<String, &str> = HashMap::default();
-    let pages = site.pages.iter().filter(|page| page.document.is_some());
-    let pages = pages.map(|page| (page.url.as_str(), page.file()));
-    for (url, file) in pages.chain(site.files.keys().map(|file| (file.as_str(), file.as_str()))) {
+    let mut found = collisions(site);
+    let pages = site.pages.iter().filter(|page| page.document.is_some()).map(Page::file);
+    for file in pages.chain(site.files.keys().map(String::as_str)) {
         let named = |message: String| Diagnostic::warning("portable-name", file, message);
         let mut names = file.split('/').enumerate();
         if let Some((depth, reason)) = names.find_map(|(depth, name)| Some((depth, unwritable(name)?))) {
@@ -25,16 +27,57 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
             let problem = named(format!("this path is not valid on Windows: {reason}")).hint(hint);
             found.push(problem.one_of(format!("files in `{path}`")));
         }
-        // Pages with the very same URL are told as that.
-        if let Some(other) = seen.insert(url.to_lowercase(), file).filter(|other| *other != file) {
-            let is_other = other.to_lowercase() == file.to_lowercase();
-            let message = format!(
-                "this name differs from `{other}` only in case, so the two collide on case-insensitive file systems"
-            );
-            found.extend(is_other.then(|| named(message).hint("rename one of them")));
+    }
+    found
+}
+
+/// A path in the output.
+#[derive(Clone, Copy)]
+struct Published<'a> {
+    url: &'a str,
+    /// The source file; `None` for a generated one.
+    file: Option<&'a str>,
+    is_folder: bool,
+}
+
+/// Reports outputs that macOS and Windows store under one name, so that one overwrites the other.
+fn collisions(site: &Site) -> Vec<Diagnostic> {
+    let pages =
+        site.pages.iter().filter(|page| !page.is_borrowed).map(|page| (page.url.as_str(), page.file()));
+    let files = site.files.keys().map(|file| (file.as_str(), file.as_str()));
+    let redirects = site.redirects.iter().map(|(url, page)| (url.as_str(), site.pages[*page].file()));
+    let written = pages.chain(files).chain(redirects).map(|(url, file)| (url, Some(file)));
+    let mut seen: HashMap<String, Published<'_>> = HashMap::default();
+    let mut found = Vec::new();
+    for (url, file) in GENERATED.into_iter().map(|url| (url, None)).chain(written) {
+        let folders =
+            url.match_indices('/').map(|(end, _)| Published { url: &url[..end], file, is_folder: true });
+        for this in folders.chain([Published { url, file, is_folder: false }]) {
+            let other = *seen.entry(folded(this.url)).or_insert(this);
+            found.extend(collision(this, other));
         }
     }
     found
+}
+
+fn collision(this: Published<'_>, other: Published<'_>) -> Option<Diagnostic> {
+    let file = this.file.filter(|_| !(this.is_folder && other.is_folder))?;
+    let difference = match other.file {
+        Some(source) if source != file && folded(source) == folded(file) => {
+            format!("this name differs from `{source}`")
+        }
+        // That is either `same-url`, or a file that replaces a generated one.
+        _ if this.url == other.url => return None,
+        Some(source) => format!("the URL `{}` differs from `{}` (of `{source}`)", this.url, other.url),
+        None => format!("the URL `{}` differs from the generated `{}`", this.url, other.url),
+    };
+    let message = format!("{difference} only in case, so the two collide on case-insensitive file systems");
+    Some(Diagnostic::warning("portable-name", file, message).hint("rename one of them"))
+}
+
+/// The form in which a case-insensitive file system compares a path.
+fn folded(path: &str) -> String {
+    if path.is_ascii() { path.to_ascii_lowercase() } else { path.to_lowercase().nfc().collect() }
 }
 
 /// Why Windows can't have a file or folder of this name.

@@ -131,6 +131,7 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
                 Some(hint) => problem.hint(hint),
                 None => problem,
             };
+            let problem = crate::base::lookalikes::explain(problem, text);
             // A pattern for new pages, which a program fills in, must not stop a whole site.
             let is_pattern = source.contains("{{");
             let severity = if is_pattern { crate::Severity::Warning } else { problem.severity };
@@ -246,6 +247,11 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn read(&mut self, mut values: Values) -> FrontMatter {
+        if let Some(tag) = values.get("lang").and_then(Value::as_str)
+            && let Some(problem) = crate::base::language::check(tag, "front-matter", self.path.as_str())
+        {
+            self.problems.push(Diagnostic { is_advice: true, ..problem.at(self.text, self.place("lang")) });
+        }
         FrontMatter {
             title: self.text(&mut values, "title").map(without_backticks),
             description: self

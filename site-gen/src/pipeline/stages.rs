@@ -137,6 +137,7 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     let (config, unread_sidebar) = config.completed_by(&documents);
     non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
+    problems.content.extend(lints::malformed_entry::check(&documents, &config));
 
     let (mut site, assembly) = Site::new(documents, tree.files, &config);
     site.dates = dates;

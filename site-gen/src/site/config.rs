@@ -16,6 +16,7 @@ use crate::base::diagnostic::alternatives;
 use crate::base::rules::RULES;
 use crate::base::typography::Typography;
 use crate::base::url::is_address;
+use crate::base::{language, lookalikes};
 use crate::markdown::Dialect;
 use crate::{BuildOptions, Diagnostic};
 
@@ -207,11 +208,16 @@ impl Config {
         let (table, problems) = DeTable::parse_recoverable(text);
         for problem in problems {
             let message = format!("invalid TOML: {}", problem.message());
-            reader.problem(problem.span().unwrap_or_default(), message);
+            reader.syntax_error(problem.span().unwrap_or_default(), message);
         }
+        let syntax_errors = reader.problems.len();
         for (key, value) in table.get_ref() {
             reader.entry(&mut config, key.get_ref(), key.span(), value);
         }
+        // On a line with a lookalike, the keys and values are only fragments.
+        let others = reader.problems.split_off(syntax_errors);
+        let others = Vec::from_iter(others.into_iter().filter(|problem| !reader.is_explained(problem)));
+        reader.problems.extend(others);
         // The parser hands out keys by name; people read from the top.
         reader.problems.sort_by(|left, right| left.order().cmp(&right.order()));
         (config, reader.problems)
@@ -242,6 +248,8 @@ impl Reader<'_> {
             "language" => {
                 config.has_language = true;
                 self.text_into(&mut config.language, key, value);
+                let invalid = language::check(&config.language, "config", self.file);
+                self.problems.extend(invalid.map(|problem| problem.at(self.text, value.span())));
             }
             "footer" => self.text_into(&mut config.footer, key, value),
             "base_url" => config.base_url = self.url(key, value),
@@ -351,6 +359,19 @@ impl Reader<'_> {
                 None
             }
         }
+    }
+
+    fn syntax_error(&mut self, place: Range<usize>, message: String) {
+        let error = self.diagnostic(place, message);
+        if !self.is_explained(&error) {
+            self.problems.push(lookalikes::explain(error, self.text));
+        }
+    }
+
+    /// Whether a syntax error on the same line has named its cause. Only those have a hint.
+    fn is_explained(&self, problem: &Diagnostic) -> bool {
+        let line = |problem: &Diagnostic| problem.place.as_ref().map(|place| place.line);
+        self.problems.iter().any(|error| error.hint.is_some() && line(error) == line(problem))
     }
 
     fn problem(&mut self, place: Range<usize>, message: String) {
