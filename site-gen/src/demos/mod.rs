@@ -5,6 +5,7 @@
 mod assets;
 mod bindings;
 mod compile;
+mod crate_files;
 mod installed;
 mod kept;
 mod pack_assets;

@@ -4,10 +4,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use toml::{Table, Value};
-use walkdir::WalkDir;
 
 use crate::Error;
 use crate::base::hash::{Key, Parts};
+use crate::demos::crate_files::{self, Selection};
 
 /// The name of the folder in which the generator keeps the engine's source.
 const ENGINE_FOLDER: &str = ".engine";
@@ -55,15 +55,16 @@ impl CrateSources {
     }
 
     /// A hash that is the same in every checkout, whatever its location and line endings.
-    pub(super) fn hash(&self) -> Result<Key, Error> {
+    pub(super) fn hash(&self, selection: Selection) -> Result<Key, Error> {
         let mut parts = Parts::default();
         for folder in &self.crates {
-            let entries = WalkDir::new(folder.join("src")).follow_links(true).sort_by_file_name().into_iter();
-            let entries = entries.filter_entry(|entry| !is_junk(&entry.file_name().to_string_lossy()));
-            let files = entries.flatten().map(walkdir::DirEntry::into_path);
-            let top = self.files().filter(|file| file.parent() == Some(folder));
-            for path in top.chain(files).filter(|path| path.is_file()) {
-                let name = path.strip_prefix(folder).unwrap_or(&path).to_string_lossy().replace('\\', "/");
+            let top = self.files().filter(|file| file.parent() == Some(folder) && file.is_file());
+            let top = top.filter_map(|path| Some((path.file_name()?.to_str()?.to_owned(), path)));
+            let is_source = |entry: &ignore::DirEntry| !is_junk(&entry.file_name().to_string_lossy());
+            let sources = crate_files::list(&folder.join("src"), selection, "lib.rs", is_source);
+            for (name, path) in
+                top.chain(sources.into_iter().map(|(name, path)| (format!("src/{name}"), path)))
+            {
                 parts
                     .add(name)
                     .add(without_carriage_returns(fs::read(&path).map_err(Error::io("read", &path))?));

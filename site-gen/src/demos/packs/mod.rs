@@ -19,6 +19,7 @@ use self::stamp::Stamp;
 use super::{sources, toolchain};
 use crate::base::catalog::{Catalog, Demo, Failure, Provider as _};
 use crate::base::hash::{Key, Parts};
+use crate::demos::crate_files::Selection;
 use crate::site::pack_config::{NAME_RULE, PackConfig, is_valid_name};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, Progress};
 
@@ -143,7 +144,7 @@ impl Loader {
         job: &mut Job<'_>,
     ) -> Result<Found, Error> {
         let sources = CrateSources::find(folder);
-        let stamp = Stamp { sources: sources.hash()?, dependencies: dependencies(folder) };
+        let stamp = Stamp { sources: sources.hash(Selection::Shared)?, dependencies: dependencies(folder) };
         let is_published = job.options.demos != DemoMode::None;
         let profile =
             if is_published && self.purpose != Purpose::Serve { Profile::Small } else { Profile::Quick };
@@ -153,7 +154,13 @@ impl Loader {
             return Ok(Ok(wasm.clone()));
         }
         let committed = fs::read(folder.join(COMMITTED)).ok();
-        let recorded = committed.as_deref().and_then(Stamp::read);
+        let mut recorded = committed.as_deref().and_then(Stamp::read);
+        if let Some(recorded) = &mut recorded
+            && recorded.sources != stamp.sources
+            && recorded.sources == sources.hash(Selection::All)?
+        {
+            recorded.sources = stamp.sources;
+        }
         let is_current = recorded.is_some_and(|recorded| recorded.sources == stamp.sources);
         // The server compiles even a current crate, so that the first edit is already incremental.
         let is_enough =

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use ignore::DirEntry;
 use serde::{Deserialize, Serialize};
-use walkdir::{DirEntry, WalkDir};
 
 use super::package::{Package, SNIPPETS, with_lf};
 use super::{PKG, hash};
@@ -12,6 +12,7 @@ use crate::Error;
 use crate::base::hash::Parts;
 use crate::base::output::MARKER;
 use crate::base::path::is_hidden;
+use crate::demos::crate_files::{self, Selection};
 use crate::site::widgets::Target;
 
 const FILE: &str = "site-gen.json";
@@ -39,7 +40,9 @@ pub(super) fn current(folder: &Path, target: Target) -> Option<Package> {
     let package = Package::read(&folder.join(PKG), STEM).ok()?;
     let is_current = package.target == target
         && hash(&package.files) == stamp.package
-        && hash_sources(folder, &stamp.other_inputs).ok()? == stamp.sources;
+        && [Selection::Shared, Selection::All].into_iter().any(|selection| {
+            hash_files(folder, &stamp.other_inputs, selection).is_ok_and(|hash| hash == stamp.sources)
+        });
     is_current.then_some(package)
 }
 
@@ -73,18 +76,17 @@ pub(super) fn save(
     Ok(())
 }
 
-/// A hash of every file that the compiler may read. It does not depend on where the crate is checked out.
+/// A hash of the files that the compiler may read, except those that Git ignores. It is the same in every checkout.
 pub(super) fn hash_sources(folder: &Path, other_inputs: &[String]) -> Result<String, Error> {
+    hash_files(folder, other_inputs, Selection::Shared)
+}
+
+fn hash_files(folder: &Path, other_inputs: &[String], selection: Selection) -> Result<String, Error> {
     let mut parts = Parts::default();
     for input in ["."].into_iter().chain(other_inputs.iter().map(String::as_str)) {
-        let root = folder.join(input);
         parts.add(input);
-        let walk = WalkDir::new(&root).follow_links(true).sort_by_file_name().into_iter();
-        // A broken link has no contents. If the crate needs it, the compiler reports that.
-        for entry in walk.filter_entry(is_source).flatten().filter(|entry| entry.file_type().is_file()) {
-            let path = entry.path();
-            parts.add(path.strip_prefix(&root).unwrap_or(path).to_string_lossy().replace('\\', "/"));
-            parts.add(with_lf(fs::read(path).map_err(Error::io("read", path))?));
+        for (name, path) in crate_files::list(&folder.join(input), selection, "Cargo.toml", is_source) {
+            parts.add(name).add(with_lf(fs::read(&path).map_err(Error::io("read", &path))?));
         }
     }
     Ok(blake3::Hash::from(parts.key()).to_hex().to_string())
@@ -98,4 +100,43 @@ fn is_source(entry: &DirEntry) -> bool {
     entry.depth() == 0
         || name == ".cargo"
         || !(is_output || is_hidden(entry.file_name()) || name.ends_with('~'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A repository with this `.gitignore`, and a crate in `widget/`.
+    fn repository(ignored: &str) -> tempfile::TempDir {
+        let root = tempfile::tempdir().unwrap();
+        for folder in [".git", "widget/src"] {
+            fs::create_dir_all(root.path().join(folder)).unwrap();
+        }
+        for (name, text) in [(".gitignore", ignored), ("widget/Cargo.toml", ""), ("widget/src/lib.rs", "")] {
+            fs::write(root.path().join(name), text).unwrap();
+        }
+        root
+    }
+
+    fn changes_hash(root: &Path, file: &str) -> bool {
+        let folder = root.join("widget");
+        let before = hash_sources(&folder, &[]).unwrap();
+        fs::write(folder.join(file), "changed").unwrap();
+        hash_sources(&folder, &[]).unwrap() != before
+    }
+
+    #[test]
+    fn a_file_that_git_ignores_is_not_a_source() {
+        let root = repository("*.log\n/widget/src/scratch.rs\n");
+        assert!(!changes_hash(root.path(), "build.log"));
+        assert!(!changes_hash(root.path(), "src/scratch.rs"));
+        assert!(changes_hash(root.path(), "src/lib.rs"));
+    }
+
+    #[test]
+    fn a_crate_that_git_ignores_as_a_whole_still_has_sources() {
+        for ignored in ["*\n", "/widget\n"] {
+            assert!(changes_hash(repository(ignored).path(), "src/lib.rs"), "{ignored}");
+        }
+    }
 }
