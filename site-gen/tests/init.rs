@@ -31,6 +31,19 @@ fn the_starter_site_ignores_its_output_and_has_no_warnings() {
 }
 
 #[test]
+fn the_workflow_reads_submodules_and_uploads_hidden_files() {
+    let site = tempfile::tempdir().unwrap();
+    stdout(run(site.path(), "init"));
+    let workflow: serde_json::Value = serde_saphyr::from_str(&read(site.path(), WORKFLOW)).unwrap();
+    let inputs = |action: &str| {
+        let mut steps = workflow["jobs"]["publish"]["steps"].as_array().unwrap().iter();
+        &steps.find(|step| step["uses"].as_str().is_some_and(|uses| uses.contains(action))).unwrap()["with"]
+    };
+    assert_eq!(inputs("checkout")["submodules"], "recursive");
+    assert_eq!(inputs("upload-pages-artifact")["include-hidden-files"], true);
+}
+
+#[test]
 fn the_next_step_names_the_new_folder() {
     let parent = tempfile::tempdir().unwrap();
     assert!(stdout(run(parent.path(), "init track")).contains("`site-gen serve --open` in `track` to"));

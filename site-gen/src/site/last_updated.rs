@@ -1,4 +1,4 @@
-//! The date of each page's last commit, from one run of `git log`.
+//! The date of each page's last commit, from one run of `git log` for the repository and each submodule.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -29,21 +29,23 @@ pub(crate) fn dates<'a>(
     let on_disk =
         |page: &SourcePath| config.project.layout.on_disk(content, page.as_str()).canonicalize().ok();
     let files: Vec<(&SourcePath, PathBuf)> = pages.filter_map(|page| Some((page, on_disk(page)?))).collect();
-    let Some(folder) = common_folder(&files) else { return Dates::new() };
-    let log = match log(folder) {
-        Ok(log) => log,
-        Err(reason) => {
-            notes.push(source.ignored(format!("pages show no `last_updated` date: {reason}")));
-            return Dates::new();
-        }
-    };
-    let commits = last_commits(&log);
     let (mut dates, mut unknown) = (Dates::new(), 0);
-    for (page, file) in &files {
-        match file.strip_prefix(folder).ok().and_then(|path| commits.get(path)) {
-            Some(Commit { is_boundary: true, .. }) => unknown += 1,
-            Some(Commit { date, .. }) => drop(dates.insert((*page).clone(), (*date).to_owned())),
-            None => {}
+    for files in by_repository(&files) {
+        let Some(folder) = common_folder(&files) else { continue };
+        let log = match log(folder) {
+            Ok(log) => log,
+            Err(reason) => {
+                notes.push(source.ignored(format!("pages show no `last_updated` date: {reason}")));
+                continue;
+            }
+        };
+        let commits = last_commits(&log);
+        for (page, file) in &files {
+            match file.strip_prefix(folder).ok().and_then(|path| commits.get(path)) {
+                Some(Commit { is_boundary: true, .. }) => unknown += 1,
+                Some(Commit { date, .. }) => drop(dates.insert((*page).clone(), (*date).to_owned())),
+                None => {}
+            }
         }
     }
     notes.extend((unknown > 0).then(|| {
@@ -54,6 +56,20 @@ pub(crate) fn dates<'a>(
         ))
     }));
     dates
+}
+
+/// Groups files by their innermost repository. The history of a submodule is not part of its parent's.
+fn by_repository<'a>(files: &[(&'a SourcePath, PathBuf)]) -> Vec<Vec<(&'a SourcePath, PathBuf)>> {
+    let mut roots = HashMap::default();
+    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (page, file) in files {
+        let root = || file.ancestors().skip(1).find(|folder| folder.join(".git").exists());
+        groups
+            .entry(*roots.entry(file.parent()).or_insert_with(root))
+            .or_default()
+            .push((*page, file.clone()));
+    }
+    groups.into_values().collect()
 }
 
 /// The innermost folder that contains all files. Translations and mounts may be outside the content folder.

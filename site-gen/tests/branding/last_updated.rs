@@ -70,6 +70,21 @@ fn a_shallow_clone_shows_only_the_dates_that_it_knows() {
 }
 
 #[test]
+fn a_page_in_a_submodule_shows_its_commit_there() {
+    let (project, module) = (repository(), Project::of(&[("part.md", "# Part\n")]));
+    for arguments in [&["init"][..], &["add", "."], &["commit", "--message", "Add"]] {
+        git(&module.path(""), "2023-06-15", arguments);
+    }
+    let origin = module.path("").display().to_string();
+    let add = ["-c", "protocol.file.allow=always", "submodule", "add", &origin, "content/shared"];
+    git(&project.path(""), "2024-05-15", &add);
+    commit(&project, "2024-05-15");
+    let site = project.generate();
+    assert_contains(site.text("shared/part/index.html"), &["<time datetime=\"2023-06-15\">"]);
+    assert_contains(site.text("guide/index.html"), &["<time datetime=\"2024-03-15\">"]);
+}
+
+#[test]
 fn a_site_outside_a_repository_builds_with_a_note() {
     let site = Project::with(ON, &[]).generate().passing_strict();
     assert_eq!(line(site.problem("not in a Git repository")), 2);

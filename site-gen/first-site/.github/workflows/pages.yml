@@ -23,14 +23,15 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # `last_updated` needs the full history.
           fetch-depth: 0
+          submodules: recursive
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - id: cache
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: ~/site-gen
           key: site-gen-${{ env.SITE_GEN_REVISION }}
@@ -59,8 +60,10 @@ jobs:
         env:
           BASE_URL: ${{ steps.pages.outputs.base_url }}
         run: ~/site-gen/bin/site-gen build --base-url "$BASE_URL/"
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+          # Otherwise `.well-known/` is left out.
+          include-hidden-files: true
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
