@@ -45,6 +45,7 @@ impl Adapter for MdBook {
             .filter_map(|(language, prefix)| Some((language.clone(), prefix.as_str()?.to_owned())))
             .collect();
 
+        project.layout.host_folders.push(site.content.clone());
         project.pages.summary_defines_pages = true;
         project.pages.not_found = settings.text(&["output.html.input-404"]);
         project.navigation.ignores_nested_summaries = false;

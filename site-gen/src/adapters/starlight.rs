@@ -38,6 +38,7 @@ impl Adapter for Starlight {
         let mut project = Project::for_tool(Syntax::default());
         scripts.read_common("starlight", &mut project);
         project.branding = branding::read(site, &scripts);
+        project.layout.host_folders.push(site.folder.join("public"));
         project.pages.underscore_partials = true;
         project.navigation.sidebar = sidebar(&scripts);
         project.navigation.groups_named_by_folder = true;

@@ -51,6 +51,7 @@ impl Adapter for VitePress {
         project.branding = branding::read(site, &own, &scripts);
         project.dialect.has_macros = true;
         project.dialect.has_components = true;
+        project.layout.host_folders.push(site.content.join("public"));
 
         project.layout.exclusions = exclusions(&scripts, diagnostics);
         project.pages.readme_beside_index = true;

@@ -25,6 +25,7 @@ macro_rules! rules {
 }
 
 rules! {
+    AbsoluteLink = "absolute-link",
     BlockedResource = "blocked-resource",
     Config = "config",
     Crash = "crash",
@@ -37,8 +38,10 @@ rules! {
     Encoding = "encoding",
     ExternalImage = "external-image",
     FrontMatter = "front-matter",
+    HostFile = "host-file",
     IgnoredSetting = "ignored-setting",
     ImageAlternative = "image-alternative",
+    LargeFile = "large-file",
     LongLine = "long-line",
     Math = "math",
     OrphanPage = "orphan-page",

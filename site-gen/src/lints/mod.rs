@@ -1,5 +1,6 @@
 //! One rule a file: `Site → Diagnostics`. Rules that only need one text are checked by the parser.
 
+pub(crate) mod absolute_link;
 mod allow_comments;
 pub(crate) mod blocked_resource;
 mod dead_anchor;
@@ -7,6 +8,7 @@ mod dead_link;
 mod external_image;
 mod headings;
 mod image_alternative;
+pub(crate) mod large_file;
 mod long_line;
 pub(crate) mod malformed_entry;
 mod orphan_page;

@@ -22,7 +22,8 @@ const ADVICE: [RuleId; 5] = [
 ];
 
 /// Rules whose notes can be caused by a change in the generator, not in the site. They never become warnings by default.
-const UPGRADE_NOTES: [RuleId; 5] = [
+const UPGRADE_NOTES: [RuleId; 6] = [
+    RuleId::AbsoluteLink,
     RuleId::BlockedResource,
     RuleId::IgnoredSetting,
     RuleId::LongLine,

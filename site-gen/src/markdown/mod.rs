@@ -54,7 +54,7 @@ pub use fence::Fence;
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use hidden_lines::hidden_line_entries;
-pub(crate) use html::{PlainText, Request, is_harmless_address, requests_in};
+pub(crate) use html::{PlainText, Request, is_harmless_address, requests_in, rewrite_attributes};
 pub use include::Included;
 pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
 pub(crate) use marks::MARKS;

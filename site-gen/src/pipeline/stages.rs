@@ -17,6 +17,7 @@ use crate::lints::policy::{self, Problems};
 use crate::markdown::{Document, Included, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
+use crate::site::host_files::HostFolders;
 use crate::site::source::{SourceTree, Theme};
 use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
@@ -66,6 +67,11 @@ pub(super) fn load(
         tree = SourceTree::read(&folders.content, &folders.not_content)?;
         tree.apply_layout(&folders.content, &config)?;
         requested = tree.include(&folders.content, options.root(), &config);
+        let own =
+            theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
+        let hosts = HostFolders { root: options.root(), content: &folders.content, own: own.collect() };
+        requested.extend(hosts.load(&config, &mut tree, &mut theme, &mut diagnostics));
+        diagnostics.extend(config.unused_url_style(&options.config));
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
         diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
@@ -141,6 +147,7 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
 
     let (mut site, assembly) = Site::new(documents, tree.files, &config);
     site.dates = dates;
+    site.url_style = config.effective_url_style();
     problems.elsewhere.append(&mut site.menus.problems);
     if folders.is_whole_project {
         site.keep_linked_files();
@@ -192,6 +199,15 @@ pub(super) fn check(
         render::unknown_tokens(&site, theme),
     ];
     problems.content.extend(found.into_iter().flatten().chain(lints::unused_not_found::check(&site, theme)));
+
+    problems.content.extend(lints::absolute_link::check(&site, config));
+    problems.content.extend(lints::large_file::in_content(&site));
+    problems.elsewhere.extend(lints::large_file::elsewhere(
+        &site,
+        config,
+        theme,
+        &options.config.display().to_string(),
+    ));
 
     problems.elsewhere.extend(crate::demos::widget::add(&mut site, theme, config, options, progress)?);
 

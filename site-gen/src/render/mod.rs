@@ -1,5 +1,6 @@
 //! `Site → Output`: every page through its template, in parallel.
 
+mod absolute_urls;
 pub mod assets;
 mod body;
 mod card;
@@ -66,6 +67,8 @@ pub(crate) fn render(
     cache: &Cache,
     destination: &dyn Destination,
 ) -> Mistakes {
+    let absolute = absolute_urls::AbsoluteUrls::new(site, config, destination);
+    let destination = absolute.as_ref().map_or(destination, |absolute| absolute as &dyn Destination);
     let bundle = live.map(|live| &live.bundle);
     let mut output = Output::default();
     let mut assets = assets::add(&theme.statics, &mut output);

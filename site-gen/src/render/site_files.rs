@@ -13,14 +13,15 @@ use crate::site::{Page, Site, relative_url};
 #[must_use]
 pub(super) fn canonical(config: &Config, page: &Page) -> Option<String> {
     let base = config.base_url.as_ref()?;
-    Some(format!("{base}{}", utf8_percent_encode(&relative_url("index.html", &page.url), CONTROLS)))
+    let url = format!("{base}{}", utf8_percent_encode(&relative_url("index.html", &page.url), CONTROLS));
+    Some(config.url_style.apply(&url).to_owned())
 }
 
 /// Where a file that isn't a page will be published; none when nobody said.
 #[must_use]
 pub(super) fn published(config: &Config, file: &str) -> Option<String> {
     let base = config.base_url.as_ref()?;
-    Some(format!("{base}{}", relative_url("index.html", file)))
+    Some(config.url_style.apply(&format!("{base}{}", relative_url("index.html", file))).to_owned())
 }
 
 /// Adds them. What the author wrote by hand stays.

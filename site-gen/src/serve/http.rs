@@ -18,6 +18,7 @@ use tokio::runtime::Runtime;
 use tokio::sync::broadcast;
 
 use super::{Answer, Changes, answer, answer::content_type};
+use crate::base::url::decoded;
 use crate::{Diagnostic, Error, Output};
 
 /// The folder in the site's root that belongs to the server. A site has no such file: it starts with an underscore
@@ -95,6 +96,8 @@ struct Shown {
     builds: u64,
     /// What is wrong with the newest sources; empty when the site is up to date.
     problems: Vec<Problem>,
+    /// The path that the pages' URLs start with, without slashes at its ends; empty if they are relative.
+    base_path: String,
 }
 
 #[derive(Debug)]
@@ -199,6 +202,11 @@ impl Server {
         self.publish(pages)
     }
 
+    /// Also serves the site under the path that its pages' URLs start with.
+    pub(super) fn set_base_path(&self, path: &str) {
+        self.shared.write(|shown| shown.base_path = decoded(path.trim_matches('/')));
+    }
+
     /// Serves the whole of a site whose pages are published already. No open page has to know.
     pub(super) fn complete(&self, output: Output) {
         self.shared.write(|shown| shown.site = Some(Arc::new(output)));
@@ -270,6 +278,7 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         let page = with_script(NOTHING_YET.as_bytes(), "", &version, &shared.mount);
         return file(StatusCode::SERVICE_UNAVAILABLE, "index.html", page);
     };
+    let path = shared.read(|shown| without_base(path, &shown.base_path));
     match answer(&site, path) {
         Answer::File { name, bytes } if name.ends_with(".html") => {
             file(StatusCode::OK, name, with_script(bytes, name, &version, &shared.mount))
@@ -284,6 +293,12 @@ async fn respond(State(shared): State<Arc<Shared>>, request: Request) -> Respons
             None => plain(StatusCode::NOT_FOUND, "page not found"),
         },
     }
+}
+
+/// An encoded path without the decoded `base`, if it starts with that.
+fn without_base<'a>(path: &'a str, base: &str) -> &'a str {
+    let length = path.match_indices('/').nth(base.matches('/').count()).map_or(path.len(), |(at, _)| at);
+    if !base.is_empty() && decoded(&path[..length]) == base { &path[length..] } else { path }
 }
 
 /// A page with the script for live reload at the end of its head. It is a file, because the pages' policy forbids

@@ -164,6 +164,7 @@ impl Session<'_> {
     /// Writes and publishes a good build; shows what is wrong with a bad one. Returns the number of pages, and what changed.
     fn build(&mut self, found: Found, options: &BuildOptions) -> Result<Option<(usize, Changes)>, Error> {
         let mut changes = Changes::default();
+        let base_path = found.config.url_prefix().unwrap_or_default().to_owned();
         let watch = |requested: &[PathBuf]| {
             // Only a source folder can fail, and `watch_project` has reported that.
             let _ = self.watcher.watch_files(requested);
@@ -171,6 +172,7 @@ impl Session<'_> {
         // First to the open pages, for which somebody waits.
         let publish = |pages, report: &BuildReport| {
             if !report.failed(options.strict) {
+                self.server.set_base_path(&base_path);
                 changes = self.server.publish_pages(pages);
             }
         };

@@ -39,6 +39,7 @@ impl Sources {
         let layout = &config.project.layout;
         let mut folders = vec![found.folders.content.clone(), root.join("templates"), root.join("static")];
         folders.extend(found.folders.theme.iter().chain(&layout.watched).cloned());
+        folders.extend(layout.host_folders.iter().map(|folder| folder.join(WELL_KNOWN)));
         folders.extend(demos.map(Path::to_path_buf));
 
         let mut files = branding::watched_files(config, root, &found.folders.content);
@@ -47,7 +48,8 @@ impl Sources {
 
         let mut outputs = widget::outputs(config, options);
         let mut has_crates = !outputs.is_empty();
-        outputs.extend(demos.map(|folder| folder.join("target")).into_iter().chain(options.cache.clone()));
+        outputs.extend(demos.map(|folder| folder.join("target")));
+        outputs.extend(options.cache.clone().filter(|cache| !real_path(root).starts_with(real_path(cache))));
         // Our own messages may be redirected to a file among the sources.
         outputs.extend(Path::new("/dev/stderr").canonicalize());
 

@@ -11,6 +11,7 @@ use super::Contents;
 use super::branding::{BrandAssets, Branding, Source};
 use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
+use super::url_style::UrlStyle;
 use crate::base::allow_list::AllowList;
 use crate::base::diagnostic::alternatives;
 use crate::base::rules::RULES;
@@ -35,6 +36,10 @@ pub struct Config {
     pub language: String,
     /// Where the site will be published, ending with `/`; none when unknown.
     pub base_url: Option<String>,
+    /// How the URLs of pages are written, if there is a base URL.
+    pub(crate) url_style: UrlStyle,
+    /// Whether files for the host, such as `robots.txt` and `_headers`, are published.
+    pub(crate) host_files: bool,
     /// Plain text at the foot of every page; may be empty.
     pub footer: String,
     /// Where a page's source can be edited: its path is appended; none when nowhere.
@@ -101,6 +106,8 @@ impl Default for Config {
             description: String::new(),
             language: "en".to_owned(),
             base_url: None,
+            url_style: UrlStyle::default(),
+            host_files: true,
             footer: String::new(),
             edit_url: None,
             one_page: false,
@@ -134,6 +141,8 @@ const KEYS: &[&str] = &[
     "description",
     "language",
     "base_url",
+    "url_style",
+    "host_files",
     "footer",
     "edit_url",
     "logo",
@@ -253,6 +262,8 @@ impl Reader<'_> {
             }
             "footer" => self.text_into(&mut config.footer, key, value),
             "base_url" => config.base_url = self.url(key, value),
+            "url_style" => config.url_style = self.url_style(value),
+            "host_files" => self.flag_into(&mut config.host_files, key, value),
             "edit_url" => config.edit_url = self.url(key, value),
             "one_page" => self.flag_into(&mut config.one_page, key, value),
             "playground" => self.flag_into(&mut config.playground, key, value),
@@ -281,6 +292,15 @@ impl Reader<'_> {
 
     fn pack_keys(&mut self) -> PackKeys<'_> {
         PackKeys { file: self.file, text: self.text, problems: &mut self.problems }
+    }
+
+    fn url_style(&mut self, value: &Value<'_>) -> UrlStyle {
+        let named = UrlStyle::NAMES.into_iter().find(|(name, _)| value.get_ref().as_str() == Some(*name));
+        if named.is_none() {
+            let names = alternatives(UrlStyle::NAMES.map(|(name, _)| name));
+            self.problem(value.span(), format!("`url_style` must be one of {names}"));
+        }
+        named.map(|(_, style)| style).unwrap_or_default()
     }
 
     fn external(&mut self, config: &mut Config, value: &Value<'_>) {

@@ -9,6 +9,7 @@ mod categories;
 pub(crate) mod config;
 mod folders;
 pub(crate) mod history;
+pub(crate) mod host_files;
 mod inferred;
 mod languages;
 pub(crate) mod last_updated;
@@ -26,6 +27,7 @@ mod time;
 mod titles;
 mod unpublished;
 mod url_conflicts;
+pub(crate) mod url_style;
 pub(crate) mod widgets;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,6 +78,8 @@ pub struct Site {
     pub(crate) dates: last_updated::Dates,
     /// The files of the widgets that pages show.
     pub(crate) widgets: widgets::Published,
+    /// How the URLs of pages are written.
+    pub(crate) url_style: url_style::UrlStyle,
     /// The navigation that the author wrote, by the folder that each language begins at.
     listed: BTreeMap<String, Vec<Listed>>,
     /// The folder that the site's own language begins at.
@@ -122,7 +126,7 @@ impl Site {
         dead.collect()
     }
 
-    /// Forgets files that no page shows or links to.
+    /// Forgets files that no page shows or links to, except those for the host.
     pub fn keep_linked_files(&mut self) {
         self.keep_linked_files_in("");
     }
@@ -131,7 +135,9 @@ impl Site {
         let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));
         linked.extend(self.menus.files());
-        self.files.retain(|path, _| !path.starts_with(folder) || linked.contains(path.as_str()));
+        self.files.retain(|path, _| {
+            !path.starts_with(folder) || linked.contains(path.as_str()) || host_files::is_host_file(path)
+        });
     }
 
     /// The date of a page's last commit, if it is known.

@@ -84,6 +84,8 @@ pub(crate) struct Layout {
     pub(crate) mounts: Vec<Mount>,
     /// Folders and files that the tool publishes unchanged. Only the files that pages link to are copied.
     pub(crate) statics: Vec<Mount>,
+    /// Folders that the tool copies to the root of the site. Files for the host, such as `robots.txt`, are read from them.
+    pub(crate) host_folders: Vec<PathBuf>,
     /// Path prefixes in imports and links that stand for folders.
     pub(crate) aliases: Vec<Mount>,
     /// Folders whose images are published as if they were in the content folder.

@@ -3,6 +3,8 @@
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
 mod dialects;
+mod host_files;
+mod hosting;
 mod messages;
 
 use std::fs;

@@ -12,6 +12,7 @@ use crate::site::project::{Absence, Project};
 /// Records that the tool publishes `static/`, and which symbolic links in it lead out of the project.
 pub(in crate::adapters) fn use_static_folder(site: &Located<'_>, project: &mut Project) {
     project.layout.owns_static = true;
+    project.layout.host_folders.push(site.folder.join("static"));
     let (folder, Ok(root)) = (site.folder.path.join("static"), site.root.path.canonicalize()) else { return };
     let files = WalkDir::new(&folder).follow_root_links(false).min_depth(1).into_iter().flatten();
     project.links.absent.extend(files.filter(walkdir::DirEntry::path_is_symlink).filter_map(|link| {

@@ -4,6 +4,7 @@ mod elements;
 mod frame;
 mod plain_text;
 mod requests;
+mod rewrite;
 mod sanitize;
 #[cfg(test)]
 mod tests;
@@ -17,6 +18,7 @@ pub(super) use self::frame::frame;
 pub(crate) use self::plain_text::PlainText;
 pub(super) use self::requests::requests;
 pub(crate) use self::requests::{Request, requests_in};
+pub(crate) use self::rewrite::rewrite_attributes;
 pub(crate) use self::sanitize::is_harmless_address;
 pub(super) use self::sanitize::{allowed_attributes, clean, has_behavior};
 pub(super) use self::tokenizer::{Tag, Token, end_tag_names, tokens, unescaped};

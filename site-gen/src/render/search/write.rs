@@ -66,7 +66,11 @@ impl Excerpts {
 pub(super) fn names(site: &Site, page: &Page) -> [String; 3] {
     let above = site.ancestors(page).last().map_or("", |index| site.pages[*index].title.as_str());
     // As an address: a name can hold what would be read as something else in one.
-    [page.title.clone(), relative_url("index.html", &page.url), above.to_owned()]
+    [
+        page.title.clone(),
+        site.url_style.apply(&relative_url("index.html", &page.url)).to_owned(),
+        above.to_owned(),
+    ]
 }
 
 /// Some neighbouring pages, whose places and texts are written. Nothing in it depends on another page.

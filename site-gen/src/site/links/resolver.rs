@@ -117,7 +117,8 @@ struct Resolver<'a, 's> {
     /// The default language. URLs may omit its folder.
     language: &'a str,
     project: &'a Project,
-    has_base_url: bool,
+    /// The path of the base URL, if there is one.
+    base_path: Option<&'a str>,
     has_markdown_copies: bool,
     named: &'a LinkIndex<'s>,
     /// How many redirects have led here.
@@ -140,7 +141,7 @@ impl<'a, 's> Resolver<'a, 's> {
             external: &config.external,
             language: &config.language,
             project: &config.project,
-            has_base_url: config.base_url.is_some(),
+            base_path: config.base_path(),
             has_markdown_copies: config.markdown_copies,
             named,
             redirects: 0,
@@ -252,7 +253,7 @@ impl<'a, 's> Resolver<'a, 's> {
     fn is_ours(&self, path: &str) -> bool {
         match path {
             "llms.txt" => true,
-            "sitemap.xml" | "robots.txt" => self.has_base_url,
+            "sitemap.xml" | "robots.txt" => self.base_path.is_some(),
             _ if !self.has_markdown_copies => false,
             "llms-full.txt" => true,
             _ => path.strip_suffix(".md").is_some_and(|stem| {
@@ -315,6 +316,7 @@ impl<'a, 's> Resolver<'a, 's> {
                 paths.push(normal(self.folder, &format!("../{written}")));
             }
         }
+        paths.extend(self.below_base_path(path).filter(|_| written.starts_with('/')));
         // VitePress may publish a folder at the root.
         if self.project.links.rewrites && written.starts_with('/') {
             paths.push(normal(self.source.folder().split('/').next().unwrap_or_default(), path));
@@ -338,6 +340,12 @@ impl<'a, 's> Resolver<'a, 's> {
             true => [translated, paths, own].concat(),
             false => [paths, translated, own].concat(),
         }
+    }
+
+    /// A path from the host's root as a path from the site's root, if it starts with the path of the base URL.
+    fn below_base_path(&self, path: &str) -> Option<String> {
+        let base = Some(linked_path("", self.base_path?)).filter(|base| !base.is_empty())?;
+        Some(normal("", format!("{path}/").strip_prefix(&format!("{base}/"))?))
     }
 
     /// The page or file at a path or URL.

@@ -1,0 +1,25 @@
+//! Changes attribute values in HTML, and leaves every other byte as it is.
+
+use super::tokenizer::{Token, tokens};
+
+/// Replaces each value for which `change(element, attribute, value)` returns a new one. Both values are escaped, as in the HTML.
+pub(crate) fn rewrite_attributes(html: &str, change: impl Fn(&str, &str, &str) -> Option<String>) -> String {
+    let mut rewritten = String::with_capacity(html.len());
+    let mut copied = 0;
+    for (token, range) in tokens(html) {
+        let Token::Open(tag) = token else { continue };
+        for (name, value) in &tag.attributes {
+            // A value is a slice of the input, unless it is missing.
+            let start = value.as_ptr().addr().wrapping_sub(html.as_ptr().addr());
+            if start >= copied
+                && range.contains(&start)
+                && let Some(new) = change(&tag.name, name, value)
+            {
+                rewritten.push_str(&html[copied..start]);
+                rewritten.push_str(&new);
+                copied = start + value.len();
+            }
+        }
+    }
+    rewritten + &html[copied..]
+}

@@ -1,0 +1,177 @@
+//! Files at the root of a site that are addressed to the host or to crawlers, such as `robots.txt` and `_headers`.
+//!
+//! They work only under their exact names, so they are published unchanged, whether or not a page links to them.
+
+use std::collections::BTreeMap;
+use std::ffi::OsStr;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use walkdir::WalkDir;
+
+use super::active_content::could_run_script;
+use super::config::Config;
+use super::source::{SourceTree, Theme, WELL_KNOWN};
+use crate::Diagnostic;
+use crate::base::path::{SourcePath, is_hidden, real_path};
+use crate::base::text::ReadError;
+
+const RULE: &str = "host-file";
+
+const HTACCESS: &str = ".htaccess";
+
+/// The files outside `.well-known/`, and what each does.
+const FILES: [(&str, &str); 5] = [
+    (HTACCESS, "configures an Apache server"),
+    ("CNAME", "sets the site's domain on GitHub Pages"),
+    ("_headers", "sets the host's response headers"),
+    ("_redirects", "sets the host's redirects"),
+    ("robots.txt", "tells crawlers what to visit, in place of a generated one"),
+];
+
+/// Whether a path from the site's root is that of a host file.
+pub(crate) fn is_host_file(url: &str) -> bool {
+    FILES.iter().any(|(name, _)| *name == url)
+        || url.split_once('/').is_some_and(|(first, _)| first == WELL_KNOWN)
+}
+
+/// Where a project may have host files.
+pub(crate) struct HostFolders<'a> {
+    pub(crate) root: &'a Path,
+    pub(crate) content: &'a Path,
+    /// The static folders of the owner's themes, in order of precedence.
+    pub(crate) own: Vec<PathBuf>,
+}
+
+impl HostFolders<'_> {
+    /// Adds the host files in static folders to the content, which takes precedence, or removes all if the owner refuses them.
+    ///
+    /// Reports each one, and returns the paths that were tried.
+    pub(crate) fn load(
+        &self,
+        config: &Config,
+        tree: &mut SourceTree,
+        theme: &mut Theme,
+        problems: &mut Vec<Diagnostic>,
+    ) -> Vec<PathBuf> {
+        // As a hashed asset, such a file would only disclose the server's configuration.
+        let Theme { statics, templates, .. } = theme;
+        statics.retain(|name, _| {
+            !is_host_file(name) || templates.values().any(|text| text.contains(&format!("\"{name}\"")))
+        });
+
+        let layout = &config.project.layout;
+        let in_content = tree.files.keys().map(SourcePath::as_str).filter(|url| is_host_file(url));
+        let mut sources: BTreeMap<_, _> =
+            in_content.map(|url| (url.to_owned(), layout.on_disk(self.content, url))).collect();
+        let mounted =
+            layout.statics.iter().filter(|mount| mount.target.is_empty()).map(|mount| &mount.source);
+        let folders: Vec<_> = self.own.iter().chain(&layout.host_folders).chain(mounted).collect();
+        let candidates: Vec<_> = folders.into_iter().flat_map(|folder| candidates(folder)).collect();
+        for (url, file) in candidates.iter().filter(|(_, file)| file.is_file()) {
+            match sources.get(url) {
+                Some(first) if real_path(first) == real_path(file) => {}
+                Some(first) => problems.push(note(
+                    file,
+                    format!("this file is not published, because `{}` takes precedence", first.display()),
+                )),
+                None => match self.read(url, file, config) {
+                    Ok(bytes) => {
+                        tree.files.insert(SourcePath::new(url), bytes);
+                        sources.insert(url.clone(), file.clone());
+                    }
+                    Err(problem) => problems.push(*problem),
+                },
+            }
+        }
+        let hidden = self.content.join(HTACCESS);
+        if hidden.is_file()
+            && !sources.contains_key(HTACCESS)
+            && !layout.host_folders.iter().any(|it| it == self.content)
+        {
+            let message = "this file is not published, because it is a hidden file in the content folder";
+            problems.push(
+                note(&hidden, message.to_owned()).hint("move it to a `static/` folder next to `site.toml`"),
+            );
+        }
+        for (url, file) in sources {
+            let path = SourcePath::new(&url);
+            if !config.host_files {
+                tree.files.remove(&path);
+                // A static folder may also be part of the content.
+                tree.files.retain(|other, _| self.content.join(other.as_str()) != file);
+                problems
+                    .push(note(&file, format!("`{url}` is not published, because `host_files` is `false`")));
+            } else if tree.files.get(&path).is_some_and(|bytes| !is_blocked(&url, bytes, config)) {
+                problems.push(published(&url, &file));
+            }
+        }
+        candidates.into_iter().map(|(_, file)| file).collect()
+    }
+
+    fn read(&self, url: &str, file: &Path, config: &Config) -> Result<Vec<u8>, Box<Diagnostic>> {
+        let name = file.display().to_string();
+        if !self.may_read(file) {
+            let message = "this file is not published because a symbolic link leads to a hidden file or out of the project";
+            return Err(Diagnostic::warning("symlink", name, message)
+                .hint("replace the link with a copy of its target")
+                .into());
+        }
+        let bytes = fs::read(file).map_err(|error| ReadError::Io(error).diagnostic(&name))?;
+        if is_blocked(url, &bytes, config) {
+            let message = "this file is not published because it could run scripts on the site's origin";
+            let hint = "to publish it, set `trust_raw_html = true` in `site.toml`";
+            // A note, because such a file was never published, and the site is correct without it.
+            return Err(Diagnostic::warning("raw-html", name, message).hint(hint).note().into());
+        }
+        Ok(bytes)
+    }
+
+    /// Whether a file is really in the project or in one of the owner's folders, and is not a hidden file that may hold secrets.
+    fn may_read(&self, file: &Path) -> bool {
+        let Ok(real) = file.canonicalize() else { return false };
+        let folders = [self.root, self.content].into_iter().chain(self.own.iter().map(PathBuf::as_path));
+        folders
+            .filter_map(|folder| folder.canonicalize().ok())
+            .any(|folder| real.strip_prefix(folder).is_ok_and(|inside| inside.iter().all(is_visible)))
+    }
+}
+
+/// The URL and the path of each host file that a static folder may have.
+fn candidates(folder: &Path) -> Vec<(String, PathBuf)> {
+    let walk = WalkDir::new(folder.join(WELL_KNOWN)).sort_by_file_name().into_iter();
+    let entries = walk.filter_entry(|entry| is_visible(entry.file_name())).flatten();
+    let well_known = entries.filter_map(|entry| {
+        let url = entry
+            .path()
+            .strip_prefix(folder)
+            .ok()?
+            .iter()
+            .map(OsStr::to_str)
+            .collect::<Option<Vec<_>>>()?
+            .join("/");
+        (is_host_file(&url) && !url.ends_with('~')).then(|| (url, entry.into_path()))
+    });
+    FILES.iter().map(|(name, _)| ((*name).to_owned(), folder.join(name))).chain(well_known).collect()
+}
+
+fn is_visible(name: &OsStr) -> bool {
+    !is_hidden(name) || name == WELL_KNOWN || name == HTACCESS
+}
+
+fn is_blocked(url: &str, bytes: &[u8], config: &Config) -> bool {
+    !config.trust_raw_html && could_run_script(SourcePath::new(url).name(), bytes)
+}
+
+fn published(url: &str, file: &Path) -> Diagnostic {
+    let effect = FILES
+        .iter()
+        .find(|(name, _)| *name == url)
+        .map_or("speaks for the whole domain", |(_, effect)| effect);
+    note(file, format!("`{url}` is published unchanged, and {effect}"))
+        .hint("to refuse such files, set `host_files = false` in `site.toml`")
+}
+
+fn note(file: &Path, message: String) -> Diagnostic {
+    Diagnostic::warning(RULE, file.display().to_string(), message).note()
+}
