@@ -12,7 +12,7 @@ fn demo(arguments: &[&str]) -> Output {
     demo_reading(arguments, "")
 }
 
-fn demo_reading(arguments: &[&str], input: &str) -> Output {
+fn demo_reading(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_demo"))
         .args(arguments)
         .stdin(Stdio::piped())
@@ -21,7 +21,7 @@ fn demo_reading(arguments: &[&str], input: &str) -> Output {
         .spawn()
         .unwrap();
     // A command that refuses its arguments reads nothing.
-    let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
+    let _ = child.stdin.take().unwrap().write_all(input.as_ref());
     child.wait_with_output().unwrap()
 }
 
@@ -34,7 +34,7 @@ fn complained(output: &Output) -> &str {
 }
 
 #[track_caller]
-fn judged(history: &str, code: i32, expected: &str) {
+fn judged(history: impl AsRef<[u8]>, code: i32, expected: &str) {
     let output = demo_reading(&["linearizable", "-"], history);
     assert_eq!(output.status.code(), Some(code), "{}{}", said(&output), complained(&output));
     let text = if code == 2 { complained(&output) } else { said(&output) };
@@ -213,11 +213,11 @@ fn what_fails_never_happened_whatever_its_error_says() {
 "#
         )
     };
-    judged(&history(r#""fail","error":["no-leader"]"#), 0, "linearizable\n");
-    judged(&history(r#""fail","error":"precondition-failed""#), 0, "linearizable\n");
-    judged(&history(r#""info","error":"timeout""#), 0, "linearizable\n");
-    judged(&history(r#""mismatch""#), 1, "the first 4 events, up to line 4 of standard input");
-    judged(&history(r#""ok""#), 1, "the first 6 events, up to line 6 of standard input");
+    judged(history(r#""fail","error":["no-leader"]"#), 0, "linearizable\n");
+    judged(history(r#""fail","error":"precondition-failed""#), 0, "linearizable\n");
+    judged(history(r#""info","error":"timeout""#), 0, "linearizable\n");
+    judged(history(r#""mismatch""#), 1, "the first 4 events, up to line 4 of standard input");
+    judged(history(r#""ok""#), 1, "the first 6 events, up to line 6 of standard input");
 }
 
 #[test]
@@ -235,7 +235,7 @@ fn the_smallest_prefix_without_an_order_is_printed() {
             "the first 4 events, up to line 4 of standard input, where the operation invoked on line 3 completes:\n{bad}"
         ),
     );
-    let output = demo_reading(&["linearizable", "-"], &format!("{bad}{more}"));
+    let output = demo_reading(&["linearizable", "-"], format!("{bad}{more}"));
     assert!(said(&output).ends_with(bad), "{}", said(&output));
 }
 
@@ -328,7 +328,7 @@ fn independent_keys_are_detected_and_can_be_overridden() {
 {"process":1,"type":"ok","f":"read","value":[0,3]}
 "#;
     judged(history, 0, "linearizable\nnote: assumed independent keys");
-    judged(&history.replace("[0,3]}", "[0,2]}"), 1, "note: the violation is on key 0");
+    judged(history.replace("[0,3]}", "[0,2]}"), 1, "note: the violation is on key 0");
     let output = demo_reading(&["linearizable", "--independent-keys", "no", "-"], history);
     assert_eq!(output.status.code(), Some(1));
 }
@@ -354,4 +354,46 @@ fn reads_of_nil_can_be_ignored_as_in_knossos() {
         |history: &str| demo_reading(&["linearizable", "--ignore-nil-reads", "-"], history).status.code();
     assert_eq!(lenient(history), Some(0));
     assert_eq!(lenient(&history.replace(":ok :read nil", ":ok :read 2")), Some(1));
+}
+
+#[test]
+fn numbers_are_equal_exactly_when_clojure_says_so() {
+    for (written, read, code) in [
+        ("3", "3N", 0),
+        ("-3N", "-3", 0),
+        ("[+1 0]", "[1N -0]", 0),
+        ("1.5M", "1.50M", 0),
+        ("3", "3M", 1),
+        ("1.5", "1.5M", 1),
+        ("3", "-3N", 1),
+    ] {
+        let history = format!(
+            "0 :invoke :write {written}\n0 :ok :write {written}\n1 :invoke :read nil\n1 :ok :read {read}\n"
+        );
+        judged(history, code, "linearizable");
+    }
+    judged(
+        "0 :invoke :write 7 3N\n0 :ok :write 7 3N\n1 :invoke :read 7 nil\n1 :ok :read 7 3\n",
+        0,
+        "linearizable",
+    );
+}
+
+#[test]
+fn invalid_bytes_are_refused_only_where_they_could_change_the_verdict() {
+    let note = "note: ignored invalid UTF-8";
+    judged(b"INFO core - Gr\xFC\xDFe\nINFO util - 0 :invoke :write 1\nINFO util - 0 :ok :write 1\n", 0, note);
+    judged(b"0 :invoke :write 1\n0 :fail :write 1 refus\xE9\n", 0, note);
+    judged(b"{:process 0 :type :invoke :f :write :value 1 :node \"Z\xFCrich\"}", 0, note);
+    judged(b"0 :invoke :write \"\xE9\"\n0 :ok :write \"\xE9\"\n", 2, ":1:19: invalid UTF-8");
+    judged(b"0 :invoke :read nil\n0 :ok :read \"\xE8\"\n", 2, ":2:14: invalid UTF-8");
+    judged(b"\x89PNG\n", 2, ":1:1: invalid UTF-8");
+}
+
+#[test]
+fn a_history_may_be_utf_16() {
+    let text = "\u{feff}0 :invoke :read nil\r\n0 :ok :read 1\r\n";
+    for unit in [u16::to_le_bytes, u16::to_be_bytes] {
+        judged(text.encode_utf16().flat_map(unit).collect::<Vec<_>>(), 1, "not linearizable");
+    }
 }

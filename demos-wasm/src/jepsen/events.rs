@@ -1,7 +1,7 @@
 //! Splits the input into events, from maps (EDN or JSON) or from lines of text.
 
 use super::Problem;
-use super::syntax::{Form, Scanner};
+use super::syntax::{Form, Scanner, integer};
 
 /// The fields that decide the verdict, in the order of [`Event`]'s.
 const FIELDS: [&str; 5] = ["process", "type", "f", "key", "value"];
@@ -141,7 +141,7 @@ impl<'a> Events<'a> {
         if matches!(stage.name(), "invoke" | "ok") {
             value = scanner.next_form()?;
             let last = scanner.input[scanner.offset..].trim();
-            if last == "nil" || is_integer(last) {
+            if last == "nil" || integer(last).is_some() {
                 key = std::mem::replace(&mut value, scanner.next_form()?);
             }
         }

@@ -65,7 +65,7 @@ impl<'a> Form<'a> {
     pub(super) fn canonical(&self) -> String {
         let body = match &self.shape {
             Shape::Atom("null") => NIL.to_owned(),
-            Shape::Atom(text) => decimal(text).unwrap_or_else(|| (*text).to_owned()),
+            Shape::Atom(text) => number(text).unwrap_or_else(|| (*text).to_owned()),
             Shape::String(text) => {
                 format!("\"{}\"", unescape(text).replace('\\', "\\\\").replace('"', "\\\""))
             }
@@ -90,6 +90,27 @@ fn sorted(forms: &[Form<'_>], size: usize) -> String {
     // A heap sorts in a tenth of the WASM code that `sort` takes.
     let groups: std::collections::BinaryHeap<String> = forms.chunks(size).map(spaced).collect();
     groups.into_sorted_vec().join(" ")
+}
+
+/// One spelling for numbers that Clojure considers equal. Integers, floats and big decimals (`1.5M`) never equal each other.
+fn number(text: &str) -> Option<String> {
+    let signed = text.strip_prefix('+').unwrap_or(text);
+    match signed.strip_suffix('M') {
+        Some(exact) => Some(decimal(exact).or_else(|| decimal(&[exact, ".0"].concat()))? + "M"),
+        None => integer(text).map(str::to_owned).or_else(|| decimal(signed)),
+    }
+}
+
+/// One spelling for `3`, `+3` and the big integer `3N`. `None` for anything but an integer.
+pub(super) fn integer(text: &str) -> Option<&str> {
+    let text = text.strip_suffix('N').unwrap_or(text);
+    let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let is_negative = text.starts_with('-') && digits != "0";
+    (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(if is_negative {
+        text
+    } else {
+        digits
+    })
 }
 
 /// One spelling for `1.50`, `1.5` and `15e-1`. `None` for anything else, including integers, which differ from decimals.

@@ -7,6 +7,8 @@ use demos::check::linearizability::{Kind, Operation, Outcome, Value, Verdict, ch
 use demos::cli::commands::Answer;
 use demos::jepsen::{self, Log, Options};
 
+use super::encoding;
+
 /// Checks a file, or standard input for `-`. Gives up on a key after `states_max` states.
 ///
 /// # Errors
@@ -19,15 +21,23 @@ pub(super) fn check_file(file: &Path, options: &Options, states_max: usize) -> R
         (file.display().to_string(), std::fs::read(file))
     };
     let bytes = bytes.map_err(|problem| format!("{name} can't be read: {problem}"))?;
-    let input = std::str::from_utf8(&bytes).map_err(|problem| {
-        let lines = bytes[..problem.valid_up_to()].split(|byte| *byte == b'\n');
-        let (line, column) = lines.fold((0, 0), |(line, _), text| (line + 1, text.len() + 1));
-        format!("{name}:{line}:{column}: invalid UTF-8; save the history as UTF-8 text")
-    })?;
-    let log = jepsen::read(input, options).map_err(|error| format!("{name}:{error}"))?;
+    let (input, has_invalid_bytes) = encoding::decode(&bytes);
+    let invalid_on = |line| encoding::error_on_line(&input, line).filter(|_| has_invalid_bytes);
+    let log = jepsen::read(&input, options)
+        .map_err(|error| format!("{name}:{}", invalid_on(error.line).unwrap_or_else(|| error.to_string())))?;
+    if has_invalid_bytes && let Some(line) = encoding::first_damaged_line(&log) {
+        // In an event that spans lines, the byte may be on a later one.
+        let error = invalid_on(line).unwrap_or_else(|| {
+            format!("{line}:1: invalid UTF-8 in this event; save the history as UTF-8 text")
+        });
+        return Err(format!("{name}:{error}"));
+    }
     let mut answer = verdict(&name, &log, states_max);
     for note in log.notes() {
         answer.text.push_str(&format!("note: {note}\n"));
+    }
+    if has_invalid_bytes {
+        answer.text.push_str("note: ignored invalid UTF-8 in text that does not affect the verdict\n");
     }
     if log.has_independent_keys() && options.independent_keys.is_none() {
         answer.text.push_str("note: pass `--independent-keys no` if the pairs are plain values\n");

@@ -6,6 +6,8 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod arguments;
 #[cfg(not(target_arch = "wasm32"))]
+mod encoding;
+#[cfg(not(target_arch = "wasm32"))]
 mod history;
 
 /// There is no command line in the browser.

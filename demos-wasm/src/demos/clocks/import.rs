@@ -25,6 +25,9 @@ use super::json::{ClockError, parse_clock};
 /// The expression that ShiViz uses when none is given, with `{` escaped, as stricter engines want it.
 pub const EXPRESSION: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})";
 
+/// The expression for GoVector's logs, in which the clock comes before the text.
+pub(super) const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>\{.*\})\n(?<event>.*)";
+
 /// The groups that an expression must have.
 pub const GROUPS: [&str; 3] = ["event", "host", "clock"];
 
@@ -58,6 +61,18 @@ pub fn header(log: &str) -> (Option<&str>, &str, u32) {
         Some((second, rest)) if second.trim().is_empty() => (Some(expression), rest, 2),
         _ => (Some(expression), rest, 1),
     }
+}
+
+/// Whether a log starts with a clock and ends with a text. [`EXPRESSION`] would lose its first event and shift every text.
+pub(super) fn is_clock_first(log: &str) -> bool {
+    let is_clock = |line: &str| {
+        let Some((before, _)) = line.split_once('{') else { return false };
+        let host = before.trim_end().rsplit(' ').next().unwrap_or_default();
+        parse_clock(line[before.len()..].trim_end())
+            .is_ok_and(|clock| clock.iter().any(|(name, _)| name == host))
+    };
+    let mut lines = log.trim().split('\n');
+    lines.next().is_some_and(is_clock) && lines.next_back().is_some_and(|line| !is_clock(line))
 }
 
 /// One match of the expression.

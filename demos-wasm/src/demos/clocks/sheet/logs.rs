@@ -2,7 +2,9 @@
 
 use super::{Drawing, said};
 use crate::demos::clocks::capture::Reading;
-use crate::demos::clocks::import::{Imported, header, import, missing_group};
+use crate::demos::clocks::import::{
+    CLOCK_FIRST, EXPRESSION, Imported, header, import, is_clock_first, missing_group,
+};
 use crate::demos::clocks::words;
 use crate::editor::{Document, Reply};
 
@@ -39,7 +41,9 @@ impl Drawing {
     fn pasted(&self) -> (&str, &str, u32) {
         let (expression, log, _) = &self.fields;
         let (own, rest, lines_before) = header(log);
-        (own.unwrap_or(expression), rest, lines_before)
+        // GoVector writes the header only into a merged log.
+        let detected = || (expression == EXPRESSION && is_clock_first(log)).then_some(CLOCK_FIRST);
+        (own.or_else(detected).unwrap_or(expression), rest, lines_before)
     }
 
     /// Begins to read the log. A short one is drawn at once.

@@ -360,6 +360,28 @@ fn a_log_is_drawn_with_its_hosts() {
 }
 
 #[test]
+fn a_log_with_the_clock_first_needs_no_header() {
+    for stamp in ["", "1700000000 "] {
+        let mut sheet = sheet("order");
+        let log = format!(
+            "{stamp}shop {{\"shop\":1}}\nasks\n{stamp}stock {{\"shop\":1, \"stock\":1}}\nlooks up\n{stamp}shop {{\"shop\":2}}\nwaits\n"
+        );
+        draw(&mut *sheet, &log);
+        says(&*sheet, "said", "2 processes, 3 events, 1 message.");
+        assert!(!part(&*sheet, "log").contains("skipped"));
+        act(&mut *sheet, &["pick:1"]);
+        says(&*sheet, "why", "b on stock, receives a message from a: looks up.");
+    }
+}
+
+#[test]
+fn a_first_text_that_holds_json_is_not_taken_for_a_clock() {
+    let mut sheet = sheet("order");
+    draw(&mut *sheet, &format!("put {{\"key\":1}}\nqueue {{\"queue\":1}}\n{TALK}done\n"));
+    says(&*sheet, "said", "4 processes, 5 events, 2 messages.");
+}
+
+#[test]
 fn lines_of_a_log_that_match_nothing_are_named_and_counted() {
     let mut sheet = sheet("order");
     draw(&mut *sheet, TALK);
