@@ -229,7 +229,7 @@ fn the_smallest_prefix_without_an_order_is_printed() {
 "#;
     let more = "{\"process\":2,\"type\":\"invoke\",\"f\":\"read\"}\r\n";
     judged(
-        &format!("{bad}{more}"),
+        format!("{bad}{more}"),
         1,
         &format!(
             "the first 4 events, up to line 4 of standard input, where the operation invoked on line 3 completes:\n{bad}"
@@ -307,7 +307,7 @@ fn jepsen_files_are_read_unconverted() {
     let text = "0\t:invoke\t:write\t1\n:nemesis\t:info\t:start\tnil\n0\t:ok\t:write\t1\n";
     judged(text, 0, "linearizable\nnote: skipped 1 nemesis entry\n");
     judged(
-        &format!("{text}1\t:invoke\t:read\tnil\n1\t:ok\t:read\tnil\n"),
+        format!("{text}1\t:invoke\t:read\tnil\n1\t:ok\t:read\tnil\n"),
         1,
         "up to line 5 of standard input",
     );

@@ -370,7 +370,8 @@ fn a_site_with_absolute_urls_is_also_served_under_its_base_path() {
     let served = Served::start(book.path());
     assert!(served.get("/").body.contains("href=\"/a/b/other\""));
     assert!(served.get("/a/b").body.contains("The start"));
-    assert!(served.get("/a/b/other").body.contains("Some text."));
+    assert!(served.get("/a/b/other").head.contains("location: /other/"));
+    assert!(served.get("/a/b/other/").body.contains("Some text."));
     assert_eq!(served.get("/a/bother").status, 404);
 }
 

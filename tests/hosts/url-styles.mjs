@@ -18,6 +18,7 @@ const CONTENT = {
   "guide/tides.md": "# Tides\n\n[Moorings](moorings.md#fees), [menu](<café menu.md>), [home](../README.md)\n\n![Chart](chart.svg)\n",
   "guide/moorings.md": "---\naliases: [/berths/]\n---\n# Moorings\n\n## Fees\n\n[Tides](tides.md)\n",
   "guide/café menu.md": "# Menu\n",
+  "guide/version-1.2.md": "# Version\n",
   "guide/chart.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="1" height="1"/>',
 };
 
@@ -93,7 +94,7 @@ for (const path of ["/", "/harbor/docs/"]) {
     test(`${style} at ${path} needs no redirect when trailingSlash is ${trailingSlash}`, async (context) => {
       const { pages, broken, redirected } = await crawl(await publish(context, { style, path, trailingSlash }));
       assert.deepEqual({ broken, redirected }, { broken: [], redirected: [] });
-      assert.deepEqual([...pages].sort(), ["Guide", "Home", "Menu", "Moorings", "Tides"]);
+      assert.deepEqual([...pages].sort(), ["Guide", "Home", "Menu", "Moorings", "Tides", "Version"]);
     });
   }
 }

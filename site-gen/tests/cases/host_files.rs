@@ -25,7 +25,7 @@ const LAYOUTS: [[&str; 4]; 6] = [
     ["docusaurus.config.js", "export default { title: 'T' };\n", "docs/index.md", "static"],
     ["astro.config.mjs", STARLIGHT, "src/content/docs/index.md", "public"],
     ["docs/.vitepress/config.js", "export default { title: 'T' };\n", "docs/index.md", "docs/public"],
-    ["book.toml", "[book]\ntitle = \"T\"\n", "src/README.md", "src"],
+    ["book.toml", "[book]\nsrc = \"src\"\n", "src/README.md", "src"],
 ];
 
 fn project([config, text, home, statics]: [&str; 4]) -> Project {

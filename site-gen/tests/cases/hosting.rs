@@ -14,7 +14,7 @@ const SVG: &str = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"1\" height=
 
 fn guide(config: &str) -> Project {
     let page = "# A\n\n[B](b.md#part) [home](../index.md) [here](#a) [out](https://example.com/index.html) ![Map](map.svg)\n\n\
-                <img alt=\"Map\" src=\"map.svg\" srcset=\"map.svg 1x, map.svg 2x\">\n\n`<a href=\"b/index.html\">`\n";
+                <picture><source srcset=\"map.svg 1x, map.svg 2x\"><img alt=\"Map\" src=\"map.svg\"></picture>\n\n`<a href=\"b/index.html\">`\n";
     Project::of(&[
         ("site.toml", config),
         ("content/index.md", "# Home\n\n[A](guide/a.md) [own](own.html)\n"),
