@@ -54,6 +54,15 @@ fn they_are_published_unchanged_each_with_a_note() {
 }
 
 #[test]
+fn the_report_does_not_call_them_omitted() {
+    let report = site_gen::diagnostic::for_people(project(LAYOUTS[0]).generate().problems(), false).concat();
+    assert!(
+        report.starts_with("note: check these before you publish:") && !report.contains("omitted"),
+        "{report}"
+    );
+}
+
+#[test]
 fn the_owner_can_refuse_them_all() {
     for layout in LAYOUTS.into_iter().chain([["site.toml", BASE, "content/index.md", "content"]]) {
         let project = project(layout);

@@ -290,11 +290,18 @@ const KINDS_LISTED: usize = 30;
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
     let diagnostics = grouping::most_common_first(diagnostics);
-    let notes = listed(diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note));
-    let mut texts = Vec::from_iter(
-        (!notes.is_empty())
-            .then(|| format!("note: some minor content was omitted or is displayed differently:{notes}")),
-    );
+    let is_about_hosting = |note: &Diagnostic| {
+        note.is(RuleId::HostFile) || note.is(RuleId::LargeFile) || note.is(RuleId::AbsoluteLink)
+    };
+    let mut texts = Vec::new();
+    for (title, is_hosting) in [
+        ("some minor content was omitted or is displayed differently", false),
+        ("check these before you publish", true),
+    ] {
+        let notes = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note);
+        let notes = listed(notes.filter(|note| is_about_hosting(note) == is_hosting));
+        texts.extend((!notes.is_empty()).then(|| format!("note: {title}:{notes}")));
+    }
     for (severity, shown) in SHOWN {
         let mut by_rule: BTreeMap<&str, Vec<&Diagnostic>> = BTreeMap::new();
         for diagnostic in diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity) {
