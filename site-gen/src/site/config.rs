@@ -11,11 +11,13 @@ use super::Contents;
 use super::branding::{BrandAssets, Branding, Source};
 use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
+use super::url_style::UrlStyle;
 use crate::base::allow_list::AllowList;
 use crate::base::diagnostic::alternatives;
 use crate::base::rules::RULES;
 use crate::base::typography::Typography;
 use crate::base::url::is_address;
+use crate::base::{language, lookalikes};
 use crate::markdown::Dialect;
 use crate::{BuildOptions, Diagnostic};
 
@@ -34,6 +36,10 @@ pub struct Config {
     pub language: String,
     /// Where the site will be published, ending with `/`; none when unknown.
     pub base_url: Option<String>,
+    /// How the URLs of pages are written, if there is a base URL.
+    pub(crate) url_style: UrlStyle,
+    /// Whether files for the host, such as `robots.txt` and `_headers`, are published.
+    pub(crate) host_files: bool,
     /// Plain text at the foot of every page; may be empty.
     pub footer: String,
     /// Where a page's source can be edited: its path is appended; none when nowhere.
@@ -100,6 +106,8 @@ impl Default for Config {
             description: String::new(),
             language: "en".to_owned(),
             base_url: None,
+            url_style: UrlStyle::default(),
+            host_files: true,
             footer: String::new(),
             edit_url: None,
             one_page: false,
@@ -133,6 +141,8 @@ const KEYS: &[&str] = &[
     "description",
     "language",
     "base_url",
+    "url_style",
+    "host_files",
     "footer",
     "edit_url",
     "logo",
@@ -207,11 +217,16 @@ impl Config {
         let (table, problems) = DeTable::parse_recoverable(text);
         for problem in problems {
             let message = format!("invalid TOML: {}", problem.message());
-            reader.problem(problem.span().unwrap_or_default(), message);
+            reader.syntax_error(problem.span().unwrap_or_default(), message);
         }
+        let syntax_errors = reader.problems.len();
         for (key, value) in table.get_ref() {
             reader.entry(&mut config, key.get_ref(), key.span(), value);
         }
+        // On a line with a lookalike, the keys and values are only fragments.
+        let others = reader.problems.split_off(syntax_errors);
+        let others = Vec::from_iter(others.into_iter().filter(|problem| !reader.is_explained(problem)));
+        reader.problems.extend(others);
         // The parser hands out keys by name; people read from the top.
         reader.problems.sort_by(|left, right| left.order().cmp(&right.order()));
         (config, reader.problems)
@@ -242,9 +257,13 @@ impl Reader<'_> {
             "language" => {
                 config.has_language = true;
                 self.text_into(&mut config.language, key, value);
+                let invalid = language::check(&config.language, "config", self.file);
+                self.problems.extend(invalid.map(|problem| problem.at(self.text, value.span())));
             }
             "footer" => self.text_into(&mut config.footer, key, value),
             "base_url" => config.base_url = self.url(key, value),
+            "url_style" => config.url_style = self.url_style(value),
+            "host_files" => self.flag_into(&mut config.host_files, key, value),
             "edit_url" => config.edit_url = self.url(key, value),
             "one_page" => self.flag_into(&mut config.one_page, key, value),
             "playground" => self.flag_into(&mut config.playground, key, value),
@@ -273,6 +292,15 @@ impl Reader<'_> {
 
     fn pack_keys(&mut self) -> PackKeys<'_> {
         PackKeys { file: self.file, text: self.text, problems: &mut self.problems }
+    }
+
+    fn url_style(&mut self, value: &Value<'_>) -> UrlStyle {
+        let named = UrlStyle::NAMES.into_iter().find(|(name, _)| value.get_ref().as_str() == Some(*name));
+        if named.is_none() {
+            let names = alternatives(UrlStyle::NAMES.map(|(name, _)| name));
+            self.problem(value.span(), format!("`url_style` must be one of {names}"));
+        }
+        named.map(|(_, style)| style).unwrap_or_default()
     }
 
     fn external(&mut self, config: &mut Config, value: &Value<'_>) {
@@ -351,6 +379,19 @@ impl Reader<'_> {
                 None
             }
         }
+    }
+
+    fn syntax_error(&mut self, place: Range<usize>, message: String) {
+        let error = self.diagnostic(place, message);
+        if !self.is_explained(&error) {
+            self.problems.push(lookalikes::explain(error, self.text));
+        }
+    }
+
+    /// Whether a syntax error on the same line has named its cause. Only those have a hint.
+    fn is_explained(&self, problem: &Diagnostic) -> bool {
+        let line = |problem: &Diagnostic| problem.place.as_ref().map(|place| place.line);
+        self.problems.iter().any(|error| error.hint.is_some() && line(error) == line(problem))
     }
 
     fn problem(&mut self, place: Range<usize>, message: String) {

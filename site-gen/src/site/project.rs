@@ -84,6 +84,8 @@ pub(crate) struct Layout {
     pub(crate) mounts: Vec<Mount>,
     /// Folders and files that the tool publishes unchanged. Only the files that pages link to are copied.
     pub(crate) statics: Vec<Mount>,
+    /// Folders that the tool copies to the root of the site. Files for the host, such as `robots.txt`, are read from them.
+    pub(crate) host_folders: Vec<PathBuf>,
     /// Path prefixes in imports and links that stand for folders.
     pub(crate) aliases: Vec<Mount>,
     /// Folders whose images are published as if they were in the content folder.
@@ -153,6 +155,8 @@ pub(crate) struct IncludeRules {
     pub(crate) definitions: Vec<String>,
     /// The file with the TeX macros of all formulas. It need not exist.
     pub(crate) tex_macros: Option<PathBuf>,
+    /// The prefix that hides a line of code, by language.
+    pub(crate) hidden_lines: BTreeMap<String, String>,
     /// Trees of values that pages can show, in order of precedence.
     pub(crate) variables: Vec<Variables>,
     /// The output of the project's own shortcodes, where it is constant.
