@@ -526,9 +526,10 @@ mod tests {
         let (one, other) = (around.path().join("one"), around.path().join("other"));
         fs::create_dir(&one).unwrap();
         fs::create_dir(&other).unwrap();
-        if !exchanged_at_once(&one, &other) {
-            return;
-        }
+        assert!(
+            exchanged_at_once(&one, &other),
+            "the temporary folder's file system can't exchange two folders"
+        );
         let done = AtomicBool::new(false);
         std::thread::scope(|scope| {
             let reader = scope.spawn(|| {
