@@ -5,6 +5,7 @@
 step_packages() {
   install_debian_packages
   install_node
+  install_npm_packages tests/hosts
   install_npm_packages tests/html
   install_npm_packages tests/lighthouse
 }
@@ -148,6 +149,11 @@ step_browser() {
       .map(({ name }) => `--test=${name}`).join(" ")')
   read -ra targets <<<"$targets"
   cargo_test_tier "${targets[@]}" --
+}
+
+# Serve a site as hosts do that strip `index.html` or the trailing slash.
+step_hosts() {
+  node tests/hosts/url-styles.mjs "$target/debug/site-gen"
 }
 
 # Validate the HTML of the book and of every Markdown fixture.
