@@ -1,6 +1,7 @@
 //! The stages of a build, in order. Each takes the result of the one before.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use super::BuildReport;
@@ -16,6 +17,7 @@ use crate::lints::policy::{self, Problems};
 use crate::markdown::{Document, Included, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
+use crate::site::host_files::HostFolders;
 use crate::site::source::{SourceTree, Theme};
 use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
@@ -37,6 +39,8 @@ pub(super) struct Context {
 pub(super) struct Inputs {
     pub(super) context: Context,
     pub(super) tree: SourceTree,
+    /// The single files that were looked for, such as includes, whether or not they exist.
+    pub(super) requested: Vec<PathBuf>,
 }
 
 /// Reads the theme, the content, the files that pages include, and the demo packs.
@@ -54,6 +58,7 @@ pub(super) fn load(
     let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
     let mut theme = Theme::read_all(&theme_folders)?;
     let (mut tree, mut dates) = (SourceTree::default(), last_updated::Dates::new());
+    let mut requested = Vec::new();
     if is_incomplete {
         // No page is read, and `[rules]` cannot turn these errors into warnings.
         config = Config::default();
@@ -61,7 +66,12 @@ pub(super) fn load(
     } else {
         tree = SourceTree::read(&folders.content, &folders.not_content)?;
         tree.apply_layout(&folders.content, &config)?;
-        tree.include(&folders.content, options.root(), &config);
+        requested = tree.include(&folders.content, options.root(), &config);
+        let own =
+            theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
+        let hosts = HostFolders { root: options.root(), content: &folders.content, own: own.collect() };
+        requested.extend(hosts.load(&config, &mut tree, &mut theme, &mut diagnostics));
+        diagnostics.extend(config.unused_url_style(&options.config));
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
         diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
@@ -71,7 +81,11 @@ pub(super) fn load(
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
     let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
     let allowing = lints::silencing(&tree.pages);
-    Ok(Inputs { context: Context { config, folders, theme, demos, problems, dates, allowing }, tree })
+    Ok(Inputs {
+        context: Context { config, folders, theme, demos, problems, dates, allowing },
+        tree,
+        requested,
+    })
 }
 
 /// The pages as documents.
@@ -84,7 +98,7 @@ pub(super) struct Parsed {
 
 /// Parses all pages in parallel. A panic costs one page, and is reported.
 pub(super) fn parse(
-    Inputs { mut context, mut tree }: Inputs,
+    Inputs { mut context, mut tree, .. }: Inputs,
     progress: &dyn Progress,
     cache: &Cache,
 ) -> Parsed {
@@ -129,9 +143,11 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     let (config, unread_sidebar) = config.completed_by(&documents);
     non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
+    problems.content.extend(lints::malformed_entry::check(&documents, &config));
 
     let (mut site, assembly) = Site::new(documents, tree.files, &config);
     site.dates = dates;
+    site.url_style = config.effective_url_style();
     problems.elsewhere.append(&mut site.menus.problems);
     if folders.is_whole_project {
         site.keep_linked_files();
@@ -183,6 +199,15 @@ pub(super) fn check(
         render::unknown_tokens(&site, theme),
     ];
     problems.content.extend(found.into_iter().flatten().chain(lints::unused_not_found::check(&site, theme)));
+
+    problems.content.extend(lints::absolute_link::check(&site, config));
+    problems.content.extend(lints::large_file::in_content(&site));
+    problems.elsewhere.extend(lints::large_file::elsewhere(
+        &site,
+        config,
+        theme,
+        &options.config.display().to_string(),
+    ));
 
     problems.elsewhere.extend(crate::demos::widget::add(&mut site, theme, config, options, progress)?);
 

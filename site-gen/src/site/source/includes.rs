@@ -13,8 +13,8 @@ use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    ALLOWED_HOSTS, DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, includes, link_definition,
-    parse,
+    ALLOWED_HOSTS, DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, hidden_line_entries,
+    includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -37,9 +37,11 @@ const VALUE_MAX: usize = 1_024;
 
 impl SourceTree {
     /// Reads the files that pages include or show. They must be in the content folder or in the project at `root`.
-    pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) {
+    ///
+    /// Returns every path that was tried, whether or not it exists.
+    pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) -> Vec<PathBuf> {
         let project = &config.project;
-        let Some(sandbox) = Sandbox::new(content, root, project) else { return };
+        let Some(sandbox) = Sandbox::new(content, root, project) else { return Vec::new() };
         self.follow_links(&sandbox);
         let macros =
             project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
@@ -57,6 +59,7 @@ impl SourceTree {
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
             included.extend(allowed.clone().map(|hosts| (ALLOWED_HOSTS.to_owned(), hosts)));
+            included.extend(hidden_line_entries(&project.includes.hidden_lines));
             (path, included, brought, shown)
         });
         let mut unreadable = sandbox.unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -76,6 +79,7 @@ impl SourceTree {
                 self.included.insert(path.clone(), included);
             }
         }
+        sandbox.requested.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The `cascade` of each section that has one. Pages need its values before they are parsed.
@@ -123,6 +127,8 @@ struct Sandbox<'a> {
     project: &'a Project,
     /// Warnings for the files that could not be read, by path.
     unreadable: Mutex<BTreeMap<String, Diagnostic>>,
+    /// The paths that were tried.
+    requested: Mutex<Vec<PathBuf>>,
 }
 
 impl<'a> Sandbox<'a> {
@@ -135,6 +141,7 @@ impl<'a> Sandbox<'a> {
             content,
             project,
             unreadable: Mutex::default(),
+            requested: Mutex::default(),
         })
     }
 
@@ -188,6 +195,7 @@ impl<'a> Sandbox<'a> {
 
     /// The canonical path of a file, unless it is outside the sandbox or hidden. Hidden files may hold secrets.
     fn open(&self, place: &Path) -> Option<PathBuf> {
+        self.requested.lock().unwrap_or_else(PoisonError::into_inner).push(place.to_owned());
         let file = fs::canonicalize(place).ok()?;
         let inside = file.strip_prefix(&self.root).or_else(|_| file.strip_prefix(&self.content)).ok()?;
         (!inside.iter().any(is_hidden) && file.is_file()).then_some(file)
@@ -212,11 +220,13 @@ impl<'a> Sandbox<'a> {
     /// Reads a page's includes recursively. Also returns the paths of those that are Markdown.
     fn included(&self, page: &SourcePath, text: &str) -> (Included, Vec<SourcePath>) {
         let mut brought = Vec::new();
+        let has_directives = self.project.dialect.syntax().preprocessor_directives;
         let (mut included, mut bytes, mut nested) = (Included::new(), 0, 0);
         let home = self.project.layout.on_disk(&self.content, page.folder());
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
-            for include in includes(&text) {
+            let inline = inline_directives(if has_directives { &*text } else { "" });
+            for include in includes(&text).chain(inline.map(|(_, include)| include)) {
                 let name = format!("{scope}{}", include.file);
                 nested += usize::from(!scope.is_empty());
                 if included.contains_key(&name) || bytes > ALL_INCLUDED_MAX || nested > NESTED_MAX {
@@ -323,7 +333,7 @@ fn mounted_files(layout: &Layout, written: &str) -> Vec<PathBuf> {
 }
 
 /// Where an included file may be, most likely first: next to its page, in the content, or in the project.
-pub(crate) fn include_candidates(
+fn include_candidates(
     file: &str,
     beside: &Path,
     content: &Path,

@@ -1,0 +1,630 @@
+//! Where things stand: what lies over what, what a phone shows at once, what the contents mark, and what is cut.
+
+use std::collections::BTreeSet;
+
+use demos::conformance::depth;
+use demos::figure::REGISTRY;
+use serde_json::Value;
+use site_gen::serve::{Mount, Server};
+use whole_site_tests::browser::{Browser, in_browser};
+use whole_site_tests::{book, served};
+
+/// A window's size: a phone's, or a desk's.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Screen {
+    Phone,
+    Desk,
+}
+
+async fn take(browser: &Browser, screen: Screen) {
+    match screen {
+        Screen::Phone => browser.become_phone(390, 844).await,
+        Screen::Desk => browser.resize(1_440, 900).await,
+    }
+}
+
+fn serve() -> Server {
+    served(book(), Mount::untouched("docs/v1"))
+}
+
+/// Opens a page, and brings its demo to life if it has one of this kind.
+async fn open(browser: &Browser, url: &str, demo: &str) {
+    browser.open(url).await;
+    browser.until("document.fonts.status === 'loaded'").await;
+    if demo.is_empty() {
+        return;
+    }
+    let figure = format!("document.querySelector('figure[data-demo={demo}]')");
+    browser.script(&format!("{figure}.scrollIntoView({{ behavior: 'instant' }})")).await;
+    browser.until(&format!("{figure}.dataset.live === 'true'")).await;
+}
+
+async fn open_alone(browser: &Browser, server: &Server, demo: &str) {
+    open(browser, &format!("{}embed/{demo}/index.html", server.url()), demo).await;
+}
+
+/// Presses what has this command, wherever it is.
+async fn press(browser: &Browser, command: &str) {
+    let event = "new MouseEvent('click', { bubbles: true })";
+    browser
+        .script(&format!("document.querySelector('[data-do=\"{command}\"]').dispatchEvent({event})"))
+        .await;
+}
+
+async fn numbers(browser: &Browser, script: &str) -> Vec<f64> {
+    serde_json::from_value(browser.script(script).await).unwrap()
+}
+
+#[test]
+fn the_report_of_a_search_is_a_line_and_no_dialog() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            open_alone(&browser, &server, "raft-election").await;
+            browser.open_lab().await;
+            press(&browser, "find:commit-rule").await;
+            browser.until("document.querySelector('.story .quest')").await;
+            let measured = numbers(
+                &browser,
+                "const report = document.querySelector('.story .quest');
+                 const style = getComputedStyle(report);
+                 return [report.getBoundingClientRect().height, parseFloat(style.marginTop), parseFloat(style.borderTopWidth)]",
+            )
+            .await;
+            assert!(
+                measured[0] < 110.0 && measured[1] < 1.0 && measured[2] < 1.0,
+                "{screen:?}: {measured:?}"
+            );
+        });
+    }
+}
+
+#[test]
+fn nothing_of_a_drawing_slides_over_the_header() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            let page = format!("{}module-5.1-what-makes-systems-distributed/index.html", server.url());
+            open(&browser, &page, "clocks").await;
+            let over = browser
+                .script(
+                    "const names = document.querySelector('.layers > .names');
+                     const header = document.querySelector('.site-header').getBoundingClientRect();
+                     scrollBy({ top: names.getBoundingClientRect().top - header.top + 10, behavior: 'instant' });
+                     const { left, width, top, bottom } = names.getBoundingClientRect();
+                     if (top > header.top || bottom < header.bottom) return 'the names are not there';
+                     // What is over all lets a pointer through.
+                     document.querySelectorAll('.layers *').forEach((part) => (part.style.pointerEvents = 'auto'));
+                     return document.elementFromPoint(left + width / 2, header.top + header.height / 2).closest('.site-header') ? '' : 'the names are over it'",
+                )
+                .await;
+            assert_eq!(over, "", "{screen:?}");
+        });
+    }
+}
+
+/// Parts of a demo that aren't whole in the window, or lie under another.
+fn hidden(parts: &str) -> String {
+    format!(
+        "return [...document.querySelectorAll('{parts}')].filter((part) => {{
+           const {{ left, right, top, bottom }} = part.getBoundingClientRect();
+           const x = (left + right) / 2;
+           const isCovered = [top + 3, bottom - 3].some((y) => {{
+             const seen = document.elementFromPoint(x, y);
+             return !seen || !(part.contains(seen) || seen.contains(part));
+           }});
+           return top < 0 || bottom > innerHeight + 1 || isCovered;
+         }}).map((part) => part.getAttribute('class') ?? part.textContent)"
+    )
+}
+
+#[test]
+fn question_picture_and_main_button_are_in_the_window_together_at_rest() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            for demo in ["raft-election", "raft-log", "raft-membership", "version-vectors", "crdt"] {
+                open_alone(&browser, &server, demo).await;
+                let seen = hidden(".ask .question, .demo-scene, .bar .main, .answers button");
+                assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}: {demo}");
+                let height =
+                    numbers(&browser, "return [document.querySelector('.demo-stage').offsetHeight]").await;
+                // On a phone it counts that they are seen together, whatever their height.
+                assert!(
+                    screen == Screen::Phone || height[0] <= 700.0,
+                    "{screen:?}: {demo} is {height:?} high"
+                );
+            }
+        });
+    }
+}
+
+#[test]
+fn on_a_phone_every_module_has_its_first_question_and_the_choices_on_the_first_screen() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        for page in
+            book().files.keys().filter(|name| name.starts_with("module-") && name.ends_with("index.html"))
+        {
+            open(&browser, &format!("{}{page}", server.url()), "").await;
+            browser
+                .until("document.querySelector('.prose > figure:first-of-type[data-live] .answers')")
+                .await;
+            let seen =
+                hidden("h1, .prose > figure:first-of-type :is(.ask .question, .demo-scene, .answers button)");
+            assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{page}");
+        }
+    });
+}
+
+#[test]
+fn on_a_phone_answers_do_not_float_above_their_question_with_the_lab_open() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        open(&browser, &format!("{}module-5.3-eventual-consistency/index.html", server.url()), "").await;
+        browser.until("document.querySelector('figure[data-live] .answers')").await;
+        browser.open_lab().await;
+        let position =
+            "return getComputedStyle(document.querySelector('figure[data-live] .strip > .bar')).position";
+        assert_eq!(browser.script(position).await, "static");
+    });
+}
+
+#[test]
+fn the_lab_shows_scene_timeline_and_state_together_with_one_set_of_playback_controls() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Desk).await;
+        for demo in ["raft-election", "raft-log", "lock", "version-vectors"] {
+            open_alone(&browser, &server, demo).await;
+            press(&browser, "lab").await;
+            let to_answer = "for (let step = 0; step < 900 && !document.querySelector('.story .answer'); step++)
+                  document.querySelector('[data-do=next]').click();
+                const box = (part) => document.querySelector(part).getBoundingClientRect();
+                const count = (command) => document.querySelectorAll(`[data-do=${command}]`).length;
+                return [Math.max(box('.chart').bottom, box('.demo-state').bottom) - box('.demo-scene').top, count('play'), count('seek')]";
+            let measured = numbers(&browser, to_answer).await;
+            // In a chapter, the header takes 60 of the 900 pixels.
+            assert!(measured[0] <= 840.0 && measured[1..] == [1.0, 1.0], "{demo}: {measured:?}");
+        }
+    });
+}
+
+#[test]
+fn on_a_phone_both_text_editors_are_in_view_with_the_scene() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        open_alone(&browser, &server, "crdt-text").await;
+        assert_eq!(browser.script("return document.querySelectorAll('.editor').length").await, 2);
+        assert_eq!(browser.script(&hidden(".demo-scene, .editor")).await, serde_json::json!([]));
+    });
+}
+
+#[test]
+fn on_a_desk_the_bar_stays_where_it_is_at_a_long_verdict() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Desk).await;
+        for demo in ["uncertain-call", "cap", "replication"] {
+            open_alone(&browser, &server, demo).await;
+            press(&browser, "choose:0").await;
+            let to_verdict = "const main = document.querySelector('.bar .main');
+                const top = () => main.getBoundingClientRect().top + scrollY;
+                const before = top();
+                for (let step = 0; step < 900 && !document.querySelector('.verdict'); step++)
+                  main.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+                return document.querySelector('.offers') && Math.round(top() - before)";
+            assert_eq!(browser.script(to_verdict).await, 0, "{demo}");
+        }
+    });
+}
+
+#[test]
+fn every_pause_and_the_answer_of_a_guided_run_are_whole_in_the_window() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            open_alone(&browser, &server, "raft-election").await;
+            press(&browser, "select:3").await;
+            let mut pauses = 0;
+            while browser.script("return !document.querySelector('.verdict')").await == true {
+                assert!(pauses < 9, "no end of it");
+                pauses += 1;
+                let to_next = "for (let step = 0; step < 900 && !document.querySelector('.verdict'); step++) {
+                    const was = document.querySelector('.note')?.textContent;
+                    document.querySelector('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+                    if (document.querySelector('.note')?.textContent !== was) break;
+                  }";
+                browser.script(to_next).await;
+                let seen = hidden(".story :is(.note, .verdict, .answer), .bar .main");
+                assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}, pause {pauses}");
+            }
+        });
+    }
+}
+
+#[test]
+fn every_link_of_a_page_lands_at_its_target_with_all_demos_awake() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            browser.prefer("prefers-reduced-motion", "reduce").await;
+            let page = format!("{}module-5.2-consensus-and-coordination/index.html", server.url());
+            open(&browser, &page, "").await;
+            let ids = browser
+                .script("return [...document.querySelectorAll('#_toc a')].map((link) => link.hash.slice(1))")
+                .await;
+            let ids: Vec<String> = serde_json::from_value(ids).unwrap();
+            for id in ids {
+                browser.script(&format!("location.hash = {id:?}")).await;
+                // Where a reader arrives, what is near comes alive, and must not push the target away.
+                let off = "const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+                    const near = () => [...document.querySelectorAll('figure[data-demo]')].filter((figure) => {
+                      const { top, bottom } = figure.getBoundingClientRect();
+                      return figure.checkVisibility() && bottom > -200 && top < innerHeight + 200 && figure.dataset.live !== 'true';
+                    });
+                    for (let frame = 0; frame < 300 && near().length; frame++) await new Promise(requestAnimationFrame);
+                    const wanted = parseFloat(getComputedStyle(target).scrollMarginTop) + parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop || 0);
+                    const isLast = scrollY + innerHeight >= document.documentElement.scrollHeight - 2;
+                    return isLast ? 0 : Math.abs(target.getBoundingClientRect().top - (wanted || 0))";
+                let off = browser.script_async(off).await;
+                assert!(off.as_f64().unwrap() <= 10.0, "{screen:?}: {id} is off by {off}");
+            }
+        });
+    }
+}
+
+/// What the contents mark as current.
+const MARKED: &str = "document.querySelector('#_toc [aria-current]')?.hash.slice(1)";
+
+#[test]
+fn the_contents_mark_what_was_jumped_to_and_follow_the_reader_on() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            // Jumps, and no way there on which the next jump would be overtaken.
+            browser.prefer("prefers-reduced-motion", "reduce").await;
+            open(&browser, &format!("{}glossary/index.html#lease", server.url()), "").await;
+            browser.until(&format!("scrollY > 500 && {MARKED} === 'lease'")).await;
+            // All of them, one after the other, the last too, which can't come to the top.
+            let ids = browser
+                .script("return [...document.querySelectorAll('#_toc a')].map((link) => link.hash.slice(1))")
+                .await;
+            let ids: Vec<String> = serde_json::from_value(ids).unwrap();
+            assert!(ids.len() > 20);
+            for id in ids {
+                browser.script(&format!("location.hash = {id:?}")).await;
+                browser.until(&format!("{MARKED} === {id:?}")).await;
+            }
+            // And who scrolls on is followed.
+            browser.script("location.hash = 'lease'").await;
+            browser.until(&format!("{MARKED} === 'lease'")).await;
+            browser.script("scrollBy(0, innerHeight)").await;
+            browser.until(&format!("{MARKED} !== 'lease'")).await;
+        });
+    }
+}
+
+#[test]
+fn the_contents_open_where_the_reader_is_on_a_phone() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        open(&browser, &format!("{}glossary/index.html#quorum", server.url()), "").await;
+        browser.until(&format!("{MARKED} === 'quorum'")).await;
+        browser.script("document.querySelector('.toc-button').click()").await;
+        browser
+            .until(
+                "(() => {
+                   const [box, here] = ['#_toc', '#_toc [aria-current]'].map((part) => document.querySelector(part).getBoundingClientRect());
+                   return box.height > 100 && here.top >= box.top && here.bottom <= box.bottom;
+                 })()",
+            )
+            .await;
+    });
+}
+
+#[test]
+fn the_button_that_copies_covers_no_code_on_a_phone() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        for page in ["module-5.1-what-makes-systems-distributed", "module-5.2-consensus-and-coordination"] {
+            open(&browser, &format!("{}{page}/index.html", server.url()), "").await;
+            let covered = browser
+                .script(
+                    "document.querySelectorAll('details').forEach((fold) => { fold.open = true; });
+                     return [...document.querySelectorAll('.code')].map((box) => {
+                       const button = box.querySelector('.copy');
+                       const range = document.createRange();
+                       range.selectNodeContents(box.querySelector('pre'));
+                       const over = button.firstChild.getBoundingClientRect().bottom - range.getBoundingClientRect().top;
+                       return { over, pressed: button.getBoundingClientRect().width };
+                     })",
+                )
+                .await;
+            assert!(!covered.as_array().unwrap().is_empty(), "{page}");
+            for code in covered.as_array().unwrap() {
+                assert!(code["over"].as_f64().unwrap() <= 1.0, "{page}: {code}");
+                assert!(code["pressed"].as_f64().unwrap() >= 43.5, "{page}: {code}");
+            }
+        }
+    });
+}
+
+#[test]
+fn two_runs_stand_next_to_each_other_on_a_desk_and_one_above_the_other_on_a_phone() {
+    for screen in [Screen::Phone, Screen::Desk] {
+        in_browser(|browser| async move {
+            let server = serve();
+            take(&browser, screen).await;
+            for demo in ["crdt-text", "raft-election"] {
+                open_alone(&browser, &server, demo).await;
+                browser.open_lab().await;
+                browser.script("document.querySelector('[data-do^=\"beside:\"]').click()").await;
+                browser.until("document.querySelector('.other')").await;
+                let places = numbers(
+                    &browser,
+                        "const box = (part) => document.querySelector(part).getBoundingClientRect();
+                         const [here, there, story] = ['.picture > .demo-scene', '.other > .demo-scene', '.story'].map(box);
+                         return [there.left - here.left, there.left - here.right, there.top - here.top,
+                                 there.top - here.bottom, there.width - here.width, story.top - here.bottom]",
+                )
+                .await;
+                let &[indented, gap, lower, below, wider, story] = places.as_slice() else {
+                    panic!("{places:?}")
+                };
+                let stands_well = match screen {
+                    Screen::Desk => gap >= 0.0 && lower.abs() < 2.0 && story >= 0.0,
+                    Screen::Phone => indented.abs() < 2.0 && below >= 0.0,
+                };
+                assert!(stands_well && wider.abs() < 2.0, "{demo}, {screen:?}: {places:?}");
+            }
+        });
+    }
+}
+
+/// What a colour is in the end, whatever it is called.
+async fn colour(browser: &Browser, selector: &str, property: &str) -> Value {
+    browser.script(&format!("return getComputedStyle(document.querySelector('{selector}')).{property}")).await
+}
+
+#[test]
+fn the_switches_of_all_links_are_seen_on_a_phone_and_what_is_up_is_green() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        open_alone(&browser, &server, "raft-election").await;
+        browser.open_lab().await;
+        press(&browser, "cut:1:2").await;
+        browser.until("document.querySelector('.network .switch.off')").await;
+        let [scrolls, out] =
+            numbers(
+                &browser,
+                "const box = document.querySelector('.network .scroll');
+                 const edge = box.getBoundingClientRect().right;
+                 const out = [...box.querySelectorAll('.switch')].filter((one) => one.getBoundingClientRect().right > edge + 1);
+                 return [box.scrollWidth - box.clientWidth, out.length]",
+            )
+            .await[..]
+        else {
+            panic!("two numbers")
+        };
+        assert!(scrolls <= 0.0 && out < 1.0, "{scrolls} px are cut, with {out} switches");
+        // The lamps of properties that hold have the same colour.
+        let green = colour(&browser, ".lamp", "color").await;
+        for property in ["color", "borderTopColor"] {
+            assert_eq!(colour(&browser, ".switch:not(.off)", property).await, green);
+        }
+        assert_ne!(colour(&browser, ".switch.off", "backgroundColor").await, green);
+    });
+}
+
+#[test]
+fn the_words_beside_the_picture_are_whole_on_a_tablet() {
+    in_browser(|browser| async move {
+        let server = serve();
+        browser.become_phone(820, 1_180).await;
+        open_alone(&browser, &server, "crdt").await;
+        let beyond = "const words = document.querySelector('.story'); return [words.scrollHeight - words.clientHeight, words.clientHeight]";
+        let measured = numbers(&browser, beyond).await;
+        assert!(measured[0] <= 1.0 && measured[1] > 90.0, "the answers: {measured:?}");
+    });
+}
+
+#[test]
+fn what_can_be_pressed_never_touches_its_neighbour_in_a_panel() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Desk).await;
+        for (demo, one, other) in [
+            ("raft-election", "[data-do=share] ~ [data-do=download]", ".share [data-do=share]"),
+            ("clocks", ".log [data-do=draw]", ".log [data-do=expression]"),
+        ] {
+            open_alone(&browser, &server, demo).await;
+            browser.open_lab().await;
+            let gap = numbers(
+                &browser,
+                &format!(
+                    "const [a, b] = ['{one}', '{other}'].map((part) => document.querySelector(':is(.lab, .foot) ' + part).getBoundingClientRect());
+                     return [Math.max(a.left - b.right, a.top - b.bottom)]"
+                ),
+            )
+            .await;
+            assert!(gap[0] >= 4.0, "{demo}: {gap:?}");
+        }
+    });
+}
+
+#[test]
+fn a_demo_on_paper_can_be_read_and_holds_nothing_to_press() {
+    in_browser(|browser| async move {
+        let server = serve();
+        // The text's width on A4.
+        browser.resize(640, 900).await;
+        browser.become_paper().await;
+        for (page, demo) in [
+            ("module-5.1-what-makes-systems-distributed", "clocks"),
+            ("module-5.2-consensus-and-coordination", "raft-election"),
+        ] {
+            open(&browser, &format!("{}{page}/index.html", server.url()), demo).await;
+            let [least, told, shown] = numbers(
+                &browser,
+                &format!(
+                    "const figure = document.querySelector('figure[data-demo={demo}]');
+                     const texts = [...figure.querySelectorAll('svg text')].filter((text) => text.textContent);
+                     const sizes = texts.map((text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a);
+                     const story = parseFloat(getComputedStyle(figure.querySelector('.demo-story li, .demo-story')).fontSize);
+                     const body = parseFloat(getComputedStyle(document.querySelector('.prose')).fontSize);
+                     const pressed = [...figure.querySelectorAll('button, select, input, .hint')].filter((one) => one.checkVisibility());
+                     return [Math.min(99, ...sizes), story / body, pressed.length]"
+                ),
+            )
+            .await[..]
+            else {
+                panic!("three numbers")
+            };
+            // 6.5 points are 8.7 pixels.
+            assert!(
+                least >= 8.7 && told <= 1.0 && shown < 1.0,
+                "{demo}: {least} px, {told}, {shown} to press"
+            );
+        }
+    });
+}
+
+/// Kinds of demos that a page shows with a question of their own.
+const KINDS: &str =
+    "return [...document.querySelectorAll('figure[data-demo]:not([data-predict], [data-settings*=\"do=\"])')]
+  .filter((figure) => figure.checkVisibility()).map((figure) => figure.dataset.demo)";
+
+/// Answers the question of `figure`, plays it with half of its picture below the window, goes on to the verdict, and says where the picture wasn't
+/// between the header and the playback bar, and whether the page moved after the reader had scrolled.
+const PLAYED: &str = "
+  const part = (name) => figure.querySelector('.demo-shell > ' + name);
+  const [picture, bar] = [part(':is(.picture, .layers)'), part('.strip > .bar')];
+  const frames = async (count) => { while (count--) await new Promise(requestAnimationFrame); };
+  const cover = () => {
+    const { top, height } = picture.getBoundingClientRect();
+    scrollBy({ top: top + height / 2 - innerHeight + bar.offsetHeight, behavior: 'instant' });
+  };
+  const press = (selector) => figure.querySelector(selector)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  const key = (key) => part('.strip').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+  const wrong = [];
+  const look = async (when) => {
+    await frames(3);
+    const header = document.querySelector('.site-header').getBoundingClientRect().bottom;
+    const [{ top, bottom }, foot] = [picture.getBoundingClientRect(), Math.min(innerHeight, bar.getBoundingClientRect().top)];
+    // What is too high for the room begins at its top.
+    const isSeen = top >= header - 2 && (bottom <= foot + 2 || (top <= header + 2 && foot - top >= 250));
+    if (!isSeen) wrong.push(`${when}: ${[header, top, bottom, foot].map(Math.round)}`);
+  };
+  const note = () => figure.querySelector('.story .note')?.textContent;
+  const isOver = () => figure.querySelector('.story :is(.verdict, .answer)');
+  // The answers are below the picture, so a reader has scrolled to them.
+  (figure.querySelector('.answers') ?? picture).scrollIntoView({ block: 'end', behavior: 'instant' });
+  scrollBy({ top: bar.offsetHeight, behavior: 'instant' });
+  if (press('.answers button, .choosing [data-do^=\"select:\"]')) await look('answered');
+  if (!isOver()) {
+    cover();
+    press('[data-key=main]');
+  }
+  for (let step = 0; step < 3000 && !isOver(); step++) {
+    const was = note();
+    if (picture.matches('.picture')) key('ArrowRight');
+    if (picture.matches('.layers') || step % 50 === 0) await frames(1);
+    if (note() !== was) await look(note());
+  }
+  if (!isOver()) wrong.push('no end of it');
+  await look('the verdict');
+  document.body.dispatchEvent(new WheelEvent('wheel', { bubbles: true }));
+  cover();
+  await frames(2);
+  const place = scrollY;
+  if (picture.matches('.picture')) key('ArrowLeft');
+  await frames(3);
+  if (Math.abs(scrollY - place) > 2) wrong.push(`moved by ${scrollY - place} under the reader`);
+  return wrong;";
+
+#[test]
+fn on_a_phone_no_word_about_a_picture_hides_it() {
+    in_browser(|browser| async move {
+        let server = serve();
+        take(&browser, Screen::Phone).await;
+        browser.prefer("prefers-reduced-motion", "reduce").await;
+        let mut left: BTreeSet<&str> = depth(
+            BTreeSet::from(["raft-election", "clocks"]),
+            REGISTRY.iter().map(|entry| entry.info().id).collect(),
+        );
+        let pages = book().files.keys().filter(|name| name.ends_with("index.html"));
+        for page in pages.filter(|name| !name.starts_with("embed/")) {
+            if left.is_empty() {
+                break;
+            }
+            open(&browser, &format!("{}{page}", server.url()), "").await;
+            // Some are in folds.
+            browser
+                .script(
+                    "document.querySelectorAll('details:has(figure)').forEach((fold) => (fold.open = true))",
+                )
+                .await;
+            let kinds: BTreeSet<String> = serde_json::from_value(browser.script(KINDS).await).unwrap();
+            for kind in kinds.iter().filter(|kind| left.remove(kind.as_str())) {
+                let figure = format!(
+                    "[...document.querySelectorAll('figure[data-demo={kind}]:not([data-predict], [data-settings*=\"do=\"])')]
+                       .find((figure) => figure.checkVisibility())"
+                );
+                browser.script(&format!("{figure}.scrollIntoView({{ behavior: 'instant' }})")).await;
+                browser.until(&format!("{figure}.dataset.live === 'true'")).await;
+                let wrong = browser.script_async(&format!("const figure = {figure};{PLAYED}")).await;
+                assert_eq!(wrong, serde_json::json!([]), "{page}: {kind}");
+            }
+        }
+        assert!(left.is_empty(), "no page shows {left:?}");
+    });
+}
+
+#[test]
+fn long_names_break_in_navigation_contents_and_breadcrumbs() {
+    let folder = tempfile::tempdir().unwrap();
+    let (name, words) = ("a_long_identifier".repeat(4), "A title of many words ".repeat(4));
+    std::fs::create_dir_all(folder.path().join("content/a")).unwrap();
+    let pages = [
+        ("site.toml", String::new()),
+        ("content/README.md", format!("# {words}")),
+        ("content/a/README.md", "# A".to_owned()),
+        (
+            "content/a/b.md",
+            format!(
+                "# {name}\n\n## {name}\n\n=== \"A\"\n\n    {}\n\n=== \"B\"\n\n    ## Hidden",
+                words.repeat(99)
+            ),
+        ),
+    ];
+    pages.iter().for_each(|(file, text)| std::fs::write(folder.path().join(file), text).unwrap());
+    let options = site_gen::BuildOptions::new(folder.path().join("site.toml"));
+    let server =
+        served(&site_gen::generate(&options, &site_gen::Silent).unwrap().output, Mount::untouched(""));
+    in_browser(|browser| async move {
+        browser.resize(1_440, 900).await;
+        browser.open(&format!("{}a/b/index.html", server.url())).await;
+        let fits = "return ['.toc', '.site-nav'].map((part) => document.querySelector(part))
+            .map((part) => part.clientWidth > 0 && part.scrollWidth <= part.clientWidth)";
+        assert_eq!(browser.script(fits).await, serde_json::json!([true, true]));
+        let marked = browser.script("return document.querySelector('.toc [aria-current]')?.hash").await;
+        assert_ne!(marked, "#hidden", "a heading in a tab that isn't shown");
+        browser.become_phone(390, 844).await;
+        let below = "const link = document.querySelector('.breadcrumbs a');
+            return link.parentElement.offsetHeight - link.offsetHeight";
+        assert_eq!(browser.script(below).await, 0, "the slash stands on a line of its own");
+    });
+}
