@@ -2,61 +2,61 @@
 
 use demos::figure::{Figure, OptionKind, Settings, find_run};
 use demos::lesson::Solution;
-use demos::shell::Shell;
+use demos::player::Player;
 
 use crate::selected;
 
-fn open(figure: &'static dyn Figure, scenario: &str) -> Shell {
+fn open(figure: &'static dyn Figure, scenario: &str) -> Player {
     let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
-    Shell::new(figure, "f", settings, None).unwrap()
+    Player::new(figure, "f", settings, None).unwrap()
 }
 
-fn election() -> Shell {
+fn election() -> Player {
     open(find_run("raft-election").unwrap(), "leader-crash")
 }
 
-fn text(shell: &Shell, region: &str) -> String {
-    shell.region(region).into_string()
+fn text(player: &Player, region: &str) -> String {
+    player.region(region).into_string()
 }
 
-fn play_to_next_pause(shell: &mut Shell) {
-    shell.handle("play", "");
-    shell.advance(3_600_000_000);
+fn play_to_next_pause(player: &mut Player) {
+    player.handle("play", "");
+    player.advance(3_600_000_000);
 }
 
-fn slider(shell: &Shell, attribute: &str) -> usize {
-    let bar = text(shell, "bar");
+fn slider(player: &Player, attribute: &str) -> usize {
+    let bar = text(player, "bar");
     let input = bar.split_once("type=\"range\"").unwrap().1;
     input.split_once(&format!(" {attribute}=\"")).unwrap().1.split('"').next().unwrap().parse().unwrap()
 }
 
 #[test]
 fn a_guided_run_counts_its_steps_and_the_slider_shows_what_is_left() {
-    let mut shell = election();
+    let mut player = election();
     let mut counters = Vec::new();
     loop {
-        play_to_next_pause(&mut shell);
-        let story = text(&shell, "story");
+        play_to_next_pause(&mut player);
+        let story = text(&player, "story");
         let Some((_, counter)) = story.split_once("<p class=\"step\">") else { break };
         counters.push(counter.split('<').next().unwrap().to_owned());
-        assert!(slider(&shell, "value") < slider(&shell, "max"));
+        assert!(slider(&player, "value") < slider(&player, "max"));
     }
     // The last step shows the answer instead of a counter.
     let total = counters.len() + 1;
     assert!(total >= 3);
     assert_eq!(counters, (1..total).map(|step| format!("Step {step} of {total}")).collect::<Vec<_>>());
-    assert_eq!(slider(&shell, "value"), slider(&shell, "max"));
+    assert_eq!(slider(&player, "value"), slider(&player, "max"));
 }
 
 #[test]
 fn a_note_gives_way_to_the_next_important_event() {
-    let mut shell = election();
-    play_to_next_pause(&mut shell);
+    let mut player = election();
+    play_to_next_pause(&mut player);
     let mut kinds = Vec::new();
-    while text(&shell, "story").contains("class=\"step\"") {
-        let story = text(&shell, "story");
+    while text(&player, "story").contains("class=\"step\"") {
+        let story = text(&player, "story");
         kinds.push((story.contains("class=\"note\""), story.contains("class=\"said\"")));
-        shell.handle("next", "");
+        player.handle("next", "");
     }
     assert!(kinds.contains(&(true, false)) && kinds.contains(&(false, true)));
     assert!(!kinds.contains(&(true, true)), "an old note is shown next to a newer event");
@@ -75,13 +75,13 @@ fn every_action_starts_the_clock_except_in_missions_and_the_lab() {
         let mut lab = election();
         lab.handle("lab", "");
         let mission = open(find_run("raft-election").unwrap(), "two-leaders");
-        for (mut shell, starts) in [(election(), true), (lab, false), (mission, false)] {
-            let before = shell.position();
+        for (mut player, starts) in [(election(), true), (lab, false), (mission, false)] {
+            let before = player.position();
             for command in commands {
-                shell.handle(command, "");
+                player.handle(command, "");
             }
-            assert!(shell.position() > before, "{commands:?} did nothing");
-            assert_eq!(shell.is_playing(), starts, "{commands:?}");
+            assert!(player.position() > before, "{commands:?} did nothing");
+            assert_eq!(player.is_playing(), starts, "{commands:?}");
         }
     }
 }
@@ -106,55 +106,55 @@ fn a_mission_has_a_button_for_each_fault_in_its_solution() {
 
 #[test]
 fn selecting_a_message_offers_to_drop_it() {
-    let mut shell = election();
-    while !text(&shell, "picture").contains("data-do=\"message:") {
-        shell.handle("next", "");
+    let mut player = election();
+    while !text(&player, "picture").contains("data-do=\"message:") {
+        player.handle("next", "");
     }
-    let message = shell.newest_message().unwrap();
-    shell.handle(&format!("message:{message}"), "");
-    assert!(text(&shell, "tools").contains(&format!("data-do=\"drop:{message}\"")));
+    let message = player.newest_message().unwrap();
+    player.handle(&format!("message:{message}"), "");
+    assert!(text(&player, "tools").contains(&format!("data-do=\"drop:{message}\"")));
 }
 
 #[test]
 fn the_lab_has_one_play_button_and_one_slider() {
-    let mut shell = election();
-    shell.handle("lab", "");
-    let page: String = demos::shell::REGIONS.iter().map(|region| text(&shell, region.name)).collect();
+    let mut player = election();
+    player.handle("lab", "");
+    let page: String = demos::player::REGIONS.iter().map(|region| text(&player, region.name)).collect();
     for command in ["play", "seek", "next", "speed"] {
         assert_eq!(page.matches(&format!("data-do=\"{command}\"")).count(), 1, "{command}");
     }
 }
 
-fn run_commands(shell: &mut Shell, commands: &[&str]) {
+fn run_commands(player: &mut Player, commands: &[&str]) {
     for command in commands {
-        shell.handle(command, "");
+        player.handle(command, "");
     }
 }
 
 /// The commands of the messages that a region offers.
-fn messages(shell: &Shell, region: &str) -> Vec<String> {
-    let html = text(shell, region);
+fn messages(player: &Player, region: &str) -> Vec<String> {
+    let html = text(player, region);
     let ids = html.split("data-do=\"message:").skip(1).map(|rest| rest.split('"').next().unwrap());
     ids.map(|id| format!("message:{id}")).collect()
 }
 
-fn double_charge() -> Shell {
+fn double_charge() -> Player {
     let figure = find_run("uncertain-call").unwrap();
     open(figure, figure.missions()[0].id)
 }
 
 #[test]
 fn playback_pauses_at_each_message_while_a_message_tool_is_selected() {
-    let by_playing: fn(&mut Shell) = play_to_next_pause;
-    for advance in [by_playing, |shell| run_commands(shell, &["pass"])] {
-        let mut shell = double_charge();
-        shell.handle("tool:drop", "");
-        advance(&mut shell);
-        let listed = messages(&shell, "tools");
-        assert!(!shell.is_playing() && listed.len() == 1, "{}", text(&shell, "tools"));
-        shell.handle(&listed[0], "");
-        play_to_next_pause(&mut shell);
-        assert!(text(&shell, "story").contains("Mission complete"), "{}", text(&shell, "story"));
+    let by_playing: fn(&mut Player) = play_to_next_pause;
+    for advance in [by_playing, |player| run_commands(player, &["pass"])] {
+        let mut player = double_charge();
+        player.handle("tool:drop", "");
+        advance(&mut player);
+        let listed = messages(&player, "tools");
+        assert!(!player.is_playing() && listed.len() == 1, "{}", text(&player, "tools"));
+        player.handle(&listed[0], "");
+        play_to_next_pause(&mut player);
+        assert!(text(&player, "story").contains("Mission complete"), "{}", text(&player, "story"));
     }
 }
 
@@ -162,15 +162,15 @@ fn playback_pauses_at_each_message_while_a_message_tool_is_selected() {
 fn every_mission_can_be_stepped_and_lists_only_the_messages_that_are_drawn() {
     for figure in selected().filter_map(|entry| entry.run()) {
         for mission in figure.missions() {
-            let mut shell = open(figure, mission.id);
-            assert!(text(&shell, "bar").contains("data-do=\"step\""), "{}", mission.id);
-            shell.handle("tool:drop", "");
+            let mut player = open(figure, mission.id);
+            assert!(text(&player, "bar").contains("data-do=\"step\""), "{}", mission.id);
+            player.handle("tool:drop", "");
             for _ in 0..12 {
-                let (before, can_step) = (shell.position(), text(&shell, "bar").contains("\"step\">"));
-                shell.handle("step", "");
-                assert!(!can_step || shell.position() == before + 1, "{}", mission.id);
-                let drawn = messages(&shell, "picture");
-                for listed in messages(&shell, "tools") {
+                let (before, can_step) = (player.position(), text(&player, "bar").contains("\"step\">"));
+                player.handle("step", "");
+                assert!(!can_step || player.position() == before + 1, "{}", mission.id);
+                let drawn = messages(&player, "picture");
+                for listed in messages(&player, "tools") {
                     assert!(drawn.contains(&listed), "{}: {listed} is not drawn", mission.id);
                 }
             }
@@ -188,31 +188,31 @@ fn a_refused_action_says_why() {
         (&["isolate:1"], "The partition also cuts S1 off from C1 and C2."),
     ];
     for (commands, reason) in cases {
-        let mut shell = Shell::new(find_run("raft-log").unwrap(), "f", Settings::default(), None).unwrap();
-        run_commands(&mut shell, commands);
-        assert!(text(&shell, "story").contains(reason), "{commands:?}: {}", text(&shell, "story"));
+        let mut player = Player::new(find_run("raft-log").unwrap(), "f", Settings::default(), None).unwrap();
+        run_commands(&mut player, commands);
+        assert!(text(&player, "story").contains(reason), "{commands:?}: {}", text(&player, "story"));
     }
 }
 
 #[test]
 fn a_request_for_the_wrong_node_names_the_right_ones() {
-    let mut shell = Shell::new(find_run("cap").unwrap(), "f", Settings::default(), None).unwrap();
-    shell.handle("lab", "");
-    let tools = text(&shell, "tools");
+    let mut player = Player::new(find_run("cap").unwrap(), "f", Settings::default(), None).unwrap();
+    player.handle("lab", "");
+    let tools = text(&player, "tools");
     let request = tools.split_once("\"tool:ask:").unwrap().1.split('"').next().unwrap();
-    run_commands(&mut shell, &[&format!("tool:ask:{request}"), "select:1"]);
-    let story = text(&shell, "story");
+    run_commands(&mut player, &[&format!("tool:ask:{request}"), "select:1"]);
+    let story = text(&player, "story");
     assert!(story.contains("Server 1 isn’t a client. Select Ann or Ben."), "{story}");
 }
 
 #[test]
 fn a_request_that_a_partition_blocks_is_explained_until_the_network_heals() {
-    let mut shell = Shell::new(find_run("cap").unwrap(), "f", Settings::default(), None).unwrap();
-    run_commands(&mut shell, &["lab", "isolate:1", "write:65"]);
+    let mut player = Player::new(find_run("cap").unwrap(), "f", Settings::default(), None).unwrap();
+    run_commands(&mut player, &["lab", "isolate:1", "write:65"]);
     let reason = "Ann can’t reach Server 1 because a partition separates them.";
-    assert!(text(&shell, "story").contains(reason), "{}", text(&shell, "story"));
-    shell.handle("heal", "");
-    assert!(!text(&shell, "story").contains(reason));
+    assert!(text(&player, "story").contains(reason), "{}", text(&player, "story"));
+    player.handle("heal", "");
+    assert!(!text(&player, "story").contains(reason));
 }
 
 #[test]
@@ -220,10 +220,10 @@ fn several_violations_are_one_statement() {
     let mut seen = 0;
     for figure in selected().filter_map(|entry| entry.run()) {
         for scenario in figure.scenarios() {
-            let mut shell = open(figure, scenario.id);
-            run_commands(&mut shell, &["next"]);
-            shell.handle("seek", &slider(&shell, "max").to_string());
-            let story = text(&shell, "story");
+            let mut player = open(figure, scenario.id);
+            run_commands(&mut player, &["next"]);
+            player.handle("seek", &slider(&player, "max").to_string());
+            let story = text(&player, "story");
             assert!(
                 story.matches("The invariant").count() + story.matches(" violated:").count() <= 1,
                 "{}: {story}",
@@ -238,9 +238,9 @@ fn several_violations_are_one_statement() {
 #[test]
 fn every_option_and_choice_has_a_label_and_the_lab_shows_it() {
     for figure in selected().filter_map(|entry| entry.run()).filter(|figure| figure.info().id != "token") {
-        let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
-        shell.handle("lab", "");
-        let lab = ["settings", "rules", "head"].map(|region| text(&shell, region)).concat();
+        let mut player = Player::new(figure, "f", Settings::default(), None).unwrap();
+        player.handle("lab", "");
+        let lab = ["settings", "rules", "head"].map(|region| text(&player, region)).concat();
         for spec in figure.options() {
             let what = format!("{}: {}", figure.info().id, spec.name);
             let label = figure.labels().iter().find(|label| label.option == spec.name).expect(&what);
@@ -255,24 +255,26 @@ fn every_option_and_choice_has_a_label_and_the_lab_shows_it() {
 
 #[test]
 fn the_key_opens_on_request_and_is_not_in_the_static_preview() {
-    let mut shell = election();
-    assert!(text(&shell, "bar").contains("data-do=\"legend\"") && !text(&shell, "tools").contains("symbols"));
-    shell.handle("legend", "");
+    let mut player = election();
+    assert!(
+        text(&player, "bar").contains("data-do=\"legend\"") && !text(&player, "tools").contains("symbols")
+    );
+    player.handle("legend", "");
     for meaning in ["Symbols shared by all demos", "Node that acted last", "Lost message", "Rejection"] {
-        assert!(text(&shell, "tools").contains(meaning), "{meaning}");
+        assert!(text(&player, "tools").contains(meaning), "{meaning}");
     }
     let entry = demos::figure::find("raft-election").unwrap();
-    let preview = demos::shell::still(entry, &Settings::default(), None, None, None).unwrap();
+    let preview = demos::player::preview(entry, &Settings::default(), None, None, None).unwrap();
     assert!(!preview.stage.contains(">Key<"));
 }
 
 #[test]
 fn the_arcs_of_a_crowded_tier_fade_while_idle_and_none_crosses_a_wall() {
     let last_frame = |id| {
-        let mut shell = Shell::new(find_run(id).unwrap(), "f", Settings::default(), None).unwrap();
-        shell.handle("next", "");
-        shell.handle("seek", &slider(&shell, "max").to_string());
-        text(&shell, "picture")
+        let mut player = Player::new(find_run(id).unwrap(), "f", Settings::default(), None).unwrap();
+        player.handle("next", "");
+        player.handle("seek", &slider(&player, "max").to_string());
+        text(&player, "picture")
     };
     assert!(last_frame("raft-membership").contains("wire faint"));
     let cap = last_frame("cap");
@@ -280,13 +282,120 @@ fn the_arcs_of_a_crowded_tier_fade_while_idle_and_none_crosses_a_wall() {
     assert_eq!(cap.matches(">lost: ").count(), 1);
 }
 
+/// The commands of the toolbar's buttons, in order.
+fn toolbar(player: &Player) -> Vec<String> {
+    let tools = text(player, "tools");
+    let toolbar = tools.split_once("class=\"toolbar\"").unwrap().1.split("class=\"actions\"").next().unwrap();
+    toolbar.split("data-do=\"").skip(1).map(|rest| rest.split('"').next().unwrap().to_owned()).collect()
+}
+
 #[test]
-fn heal_appears_after_wait_and_does_not_take_its_place() {
-    let figure = find_run("raft-election").unwrap();
-    let mut shell = election();
-    shell.handle(&format!("mission:{}", figure.missions()[0].id), "");
-    shell.key("1");
-    shell.key("i");
-    let tools = text(&shell, "tools");
-    assert!(tools.find(">Wait 1 s<").unwrap() < tools.find(">Heal<").unwrap(), "{tools}");
+fn a_mission_keeps_the_same_tools_while_its_solution_plays() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        for mission in figure.missions() {
+            let mut player = open(figure, mission.id);
+            let tools = toolbar(&player);
+            player.handle("show", "");
+            for _ in 0..20 {
+                player.advance(1_000_000);
+                assert_eq!(toolbar(&player), tools, "{}", mission.id);
+            }
+        }
+    }
+}
+
+#[test]
+fn an_unknown_command_is_reported_and_changes_nothing() {
+    let mut player = election();
+    let link = player.fragment();
+    for command in ["explode:1", "crash:first"] {
+        player.handle(command, "");
+        assert!(text(&player, "story").contains(&format!("understand the command “{command}”")));
+        assert_eq!(player.fragment(), link);
+    }
+}
+
+fn finish(player: &mut Player) {
+    while !text(player, "bar").contains(">Replay<") {
+        play_to_next_pause(player);
+    }
+}
+
+#[test]
+fn the_verdict_follows_the_note_that_explains_it() {
+    let (mut skipped, mut predicted) = (election(), election());
+    run_commands(&mut predicted, &["choose:0"]);
+    finish(&mut skipped);
+    finish(&mut predicted);
+    let (skipped, story) = (text(&skipped, "story"), text(&predicted, "story"));
+    let note = skipped.split_once("<p class=\"note\">").unwrap().1.split("</p>").next().unwrap();
+    assert!(story.find(note).unwrap() < story.find("class=\"verdict").unwrap(), "{story}");
+}
+
+#[test]
+fn a_finished_run_suggests_an_experiment_and_offers_missions() {
+    let mut player = election();
+    finish(&mut player);
+    let story = text(&player, "story");
+    assert!(story.contains("class=\"try\"") && story.contains("data-do=\"mission:"), "{story}");
+}
+
+#[test]
+fn every_preview_has_a_free_play_button() {
+    for entry in selected().filter(|entry| entry.run().is_some()) {
+        let preview = demos::player::preview(entry, &Settings::default(), None, None, None).unwrap();
+        assert!(preview.stage.contains(">Free play<"), "{}", entry.info().id);
+    }
+}
+
+#[test]
+fn free_play_opens_from_a_link_and_is_part_of_its_own_link() {
+    let mut player = election();
+    assert!(player.restore("demo:f:free") && player.is_playing());
+    run_commands(&mut player, &["crash:2", "play"]);
+    let mut other = election();
+    assert!(other.restore(&player.fragment()));
+    assert_eq!((other.fragment(), toolbar(&other)), (player.fragment(), toolbar(&player)));
+    other.handle("guided-run", "");
+    assert!(text(&other, "ask").contains("Predict"));
+}
+
+#[test]
+fn the_main_option_restarts_free_play_with_every_value() {
+    let figure = find_run("crdt").unwrap();
+    let OptionKind::Choice { values } =
+        figure.options().iter().find(|spec| spec.name == "type").unwrap().kind
+    else {
+        panic!("the type is not a choice")
+    };
+    let mut player = Player::new(figure, "f", Settings::default(), None).unwrap();
+    run_commands(&mut player, &["free-play", "play"]);
+    for value in values {
+        player.handle("vary:type", value);
+        let link = player.fragment();
+        assert!(link.contains(&format!(";type={value};")) && link.ends_with(";free"), "{link}");
+        assert!(text(&player, "bar").contains(">Play<"), "the run is no longer paused");
+    }
+}
+
+#[test]
+fn free_play_can_drop_the_next_message_and_then_continues() {
+    let mut player = election();
+    run_commands(&mut player, &["free-play", "tool:drop"]);
+    player.advance(60_000_000);
+    let listed = messages(&player, "tools");
+    assert!(!player.is_playing() && !listed.is_empty());
+    player.handle(&listed[0], "");
+    assert!(
+        player.is_playing() && player.fragment().contains(&format!("d{};", &listed[0]["message:".len()..]))
+    );
+}
+
+#[test]
+fn more_does_not_repeat_the_toolbar() {
+    let mut player = election();
+    run_commands(&mut player, &["free-play", "select:1", "more"]);
+    let tools = text(&player, "tools");
+    assert!(tools.contains("\"power:1\"") && !tools.contains("\"crash:1\""), "{tools}");
+    assert!(!tools.contains("\"write:1\""), "{tools}");
 }

@@ -4,8 +4,8 @@
 
 use demos::conformance::depth;
 use demos::figure::{Figure, OptionSpec, Settings, find_run};
+use demos::player::{Player, parse_settings};
 use demos::run::DemoRun;
-use demos::shell::{Shell, parse_settings};
 use demos::sim::{Record, Tick, Weight};
 use demos::view::Html;
 
@@ -24,16 +24,16 @@ struct Pair {
     figure: &'static dyn Figure,
     option: &'static OptionSpec,
     settings: Settings,
-    shell: Shell,
+    player: Player,
 }
 
 impl Pair {
     /// None where the guided run can't be played with another value.
     fn open(figure: &'static dyn Figure, option: &'static OptionSpec, scenario: &str) -> Option<Self> {
         let settings = Settings { seed: 7, scenario: Some(scenario.to_owned()), options: Vec::new() };
-        let mut shell = Shell::new(figure, "f", settings.clone(), None).unwrap();
-        shell.handle("beside", option.name);
-        beside(&shell).is_some().then_some(Self { figure, option, settings, shell })
+        let mut player = Player::new(figure, "f", settings.clone(), None).unwrap();
+        player.handle("beside", option.name);
+        beside(&player).is_some().then_some(Self { figure, option, settings, player })
     }
 
     /// One for every option of every demo, in its guided runs by turns.
@@ -52,35 +52,35 @@ impl Pair {
 
     /// The run beside it, opened by itself.
     fn other(&self) -> DemoRun {
-        let option = beside(&self.shell).unwrap().replace(':', "=");
+        let option = beside(&self.player).unwrap().replace(':', "=");
         let settings = Settings { options: parse_settings(&option).options, ..self.settings.clone() };
         self.figure.open(&settings).unwrap()
     }
 
     fn told(&self) -> String {
-        self.shell.region("compare").into_string()
+        self.player.region("compare").into_string()
     }
 
     fn name(&self) -> String {
-        format!("{}, {}: {}", self.figure.info().id, self.option.name, self.shell.fragment())
+        format!("{}, {}: {}", self.figure.info().id, self.option.name, self.player.fragment())
     }
 }
 
 /// What a link says of the run beside the one that is shown.
-fn beside(shell: &Shell) -> Option<String> {
-    shell.fragment().split(';').find_map(|field| Some(field.strip_prefix("beside=")?.to_owned()))
+fn beside(player: &Player) -> Option<String> {
+    player.fragment().split(';').find_map(|field| Some(field.strip_prefix("beside=")?.to_owned()))
 }
 
-fn notice(shell: &Shell) -> String {
-    let story = shell.region("story").into_string();
+fn notice(player: &Player) -> String {
+    let story = player.region("story").into_string();
     let said = story.split_once("role=\"status\">").and_then(|(_, rest)| rest.split('<').next());
     said.unwrap_or_default().to_owned()
 }
 
-fn raft(settings: Settings) -> Shell {
-    let mut shell = Shell::new(find_run("raft-election").unwrap(), "f", settings, None).unwrap();
-    shell.handle("lab", "");
-    shell
+fn raft(settings: Settings) -> Player {
+    let mut player = Player::new(find_run("raft-election").unwrap(), "f", settings, None).unwrap();
+    player.handle("lab", "");
+    player
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
         let mut here = pair.figure.open(&pair.settings).unwrap();
         let mut there = pair.other();
         for _ in 0..depth(3, 10) {
-            let (position, cursor) = (pair.shell.position(), pair.shell.cursor());
+            let (position, cursor) = (pair.player.position(), pair.player.cursor());
             here.seek(position);
             there.seek(position);
             let is_like =
@@ -106,7 +106,7 @@ fn beside_a_run_stands_what_the_engine_plays_with_the_same_seed_and_the_other_va
             there.picture(cursor.max(there.now().0 * 1_000), None, false, &mut picture);
             let picture = picture.named(pair.figure.names()).into_string();
             assert!(pair.told().contains(&picture), "{}", pair.name());
-            pair.shell.handle("next", "");
+            pair.player.handle("next", "");
         }
     }
 }
@@ -148,27 +148,27 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let certain = end.min(known_before(&there)).saturating_sub(2 * NEAR);
         let at = firsts.into_iter().flatten().map(|first| first.at).min().filter(|at| at.0 < certain);
         let Some(at) = at else {
-            // The shell looks further than this test.
+            // The player looks further than this test.
             let looked_at = here.records().iter().filter(|record| record.at.0 < certain).count();
-            let is_later = pair.told().contains("They diverge") && pair.shell.position() >= looked_at;
+            let is_later = pair.told().contains("They diverge") && pair.player.position() >= looked_at;
             let is_same =
-                pair.told().contains("No significant difference") && pair.shell.position() == opening;
+                pair.told().contains("No significant difference") && pair.player.position() == opening;
             assert!(is_later || is_same, "{}: {}", pair.name(), pair.told());
             continue;
         };
         differing.push(pair.figure.info().id);
         let before = here.records().iter().filter(|record| record.at < at).count();
-        assert_eq!(pair.shell.position(), before, "{}: {at}, {}", pair.name(), pair.told());
+        assert_eq!(pair.player.position(), before, "{}: {at}, {}", pair.name(), pair.told());
         assert!(pair.told().contains(&format!("They diverge at {at}.")), "{}: {}", pair.name(), pair.told());
         // Until it has happened, or nothing more happens here.
-        while pair.shell.cursor() < at.0 * 1_000 {
-            let position = pair.shell.position();
-            pair.shell.handle("next", "");
-            if pair.shell.position() == position {
+        while pair.player.cursor() < at.0 * 1_000 {
+            let position = pair.player.position();
+            pair.player.handle("next", "");
+            if pair.player.position() == position {
                 break;
             }
         }
-        if pair.shell.cursor() < at.0 * 1_000 {
+        if pair.player.cursor() < at.0 * 1_000 {
             continue;
         }
         let told = pair.told();
@@ -191,54 +191,54 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
 
 #[test]
 fn an_option_goes_beside_any_value_of_its_own_and_undo_takes_it_away() {
-    let mut shell = raft(Settings { seed: 7, ..Settings::default() });
-    let before = shell.fragment();
-    shell.handle("beside", "nodes");
+    let mut player = raft(Settings { seed: 7, ..Settings::default() });
+    let before = player.fragment();
+    player.handle("beside", "nodes");
     // A press of an arrow key in its field is a step, and no value is in the way: not even the one that this run has.
     for nodes in ["3", "4", "5", "6", "7"] {
-        shell.handle("beside:nodes", nodes);
-        assert_eq!(beside(&shell), Some(format!("nodes:{nodes}")), "{}", notice(&shell));
-        assert_eq!(shell.region("compare").as_str().matches("class=\"node").count().to_string(), nodes);
+        player.handle("beside:nodes", nodes);
+        assert_eq!(beside(&player), Some(format!("nodes:{nodes}")), "{}", notice(&player));
+        assert_eq!(player.region("compare").as_str().matches("class=\"node").count().to_string(), nodes);
         let field = format!("value=\"{nodes}\" data-do=\"beside:nodes\">");
-        assert!(shell.region("head").as_str().contains(&field), "{}", shell.region("head").as_str());
+        assert!(player.region("head").as_str().contains(&field), "{}", player.region("head").as_str());
     }
     for (value, why) in [("99", "out of range"), ("many", "must be an integer"), ("", "must be an integer")] {
-        shell.handle("beside:nodes", value);
-        assert!(notice(&shell).contains(why), "{value}: {}", notice(&shell));
-        assert_eq!(beside(&shell).as_deref(), Some("nodes:7"));
+        player.handle("beside:nodes", value);
+        assert!(notice(&player).contains(why), "{value}: {}", notice(&player));
+        assert_eq!(beside(&player).as_deref(), Some("nodes:7"));
     }
-    shell.handle("undo", "");
-    assert_eq!(shell.fragment(), before, "where the reader was before the first of them");
+    player.handle("undo", "");
+    assert_eq!(player.fragment(), before, "where the reader was before the first of them");
 }
 
 #[test]
 fn undo_takes_back_what_was_done_to_both_runs_first() {
-    let mut shell = raft(Settings { seed: 7, ..Settings::default() });
-    shell.handle("crash:1", "");
-    let before = shell.fragment();
+    let mut player = raft(Settings { seed: 7, ..Settings::default() });
+    player.handle("crash:1", "");
+    let before = player.fragment();
     // Nothing is written, so nothing differs, and the reader stays where they are.
-    shell.handle("beside", "commit-rule");
-    shell.handle("crash:2", "");
-    assert!(shell.fragment().contains("c2"), "{}", shell.fragment());
-    shell.handle("undo", "");
-    assert!(beside(&shell).is_some() && !shell.fragment().contains("c2"), "{}", shell.fragment());
-    shell.handle("undo", "");
-    assert_eq!(shell.fragment(), before);
-    shell.handle("undo", "");
-    assert!(!shell.fragment().contains("c1"), "{}", shell.fragment());
+    player.handle("beside", "commit-rule");
+    player.handle("crash:2", "");
+    assert!(player.fragment().contains("c2"), "{}", player.fragment());
+    player.handle("undo", "");
+    assert!(beside(&player).is_some() && !player.fragment().contains("c2"), "{}", player.fragment());
+    player.handle("undo", "");
+    assert_eq!(player.fragment(), before);
+    player.handle("undo", "");
+    assert!(!player.fragment().contains("c1"), "{}", player.fragment());
 }
 
 #[test]
 fn what_is_beside_a_run_stays_beside_the_next_one() {
-    let mut shell = raft(Settings { seed: 7, ..Settings::default() });
-    shell.handle("beside", "nodes");
-    shell.handle("beside:nodes", "3");
-    shell.handle("new-seed", "");
-    assert_eq!(beside(&shell).as_deref(), Some("nodes:3"), "another seed for both");
-    shell.handle("option:nodes", "3");
-    assert_eq!(beside(&shell).as_deref(), Some("nodes:5"), "the two change places");
-    shell.handle("beside", "");
-    assert_eq!((beside(&shell), shell.region("compare").as_str()), (None, ""));
+    let mut player = raft(Settings { seed: 7, ..Settings::default() });
+    player.handle("beside", "nodes");
+    player.handle("beside:nodes", "3");
+    player.handle("new-seed", "");
+    assert_eq!(beside(&player).as_deref(), Some("nodes:3"), "another seed for both");
+    player.handle("option:nodes", "3");
+    assert_eq!(beside(&player).as_deref(), Some("nodes:5"), "the two change places");
+    player.handle("beside", "");
+    assert_eq!((beside(&player), player.region("compare").as_str()), (None, ""));
 }
 
 #[test]
@@ -258,20 +258,47 @@ fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing(
         ("beside=nodes:3;scenario=figure-8", "can't be played with"),
         ("beside=nodes:3;at=99999999999;v=3", "too long to replay"),
     ] {
-        let mut shell = raft(Settings { seed: 7, ..Settings::default() });
-        shell.handle("beside", "nodes");
-        let before = (shell.fragment(), shell.region("compare"));
-        assert!(!shell.restore(&format!("demo:f:seed=1;{link}")), "{link}");
-        assert!(notice(&shell).contains(why), "{link}: {}", notice(&shell));
-        assert!(!shell.region("story").as_str().contains("<b>"), "{link}");
-        assert_eq!((shell.fragment(), shell.region("compare")), before, "{link}");
+        let mut player = raft(Settings { seed: 7, ..Settings::default() });
+        player.handle("beside", "nodes");
+        let before = (player.fragment(), player.region("compare"));
+        assert!(!player.restore(&format!("demo:f:seed=1;{link}")), "{link}");
+        assert!(notice(&player).contains(why), "{link}: {}", notice(&player));
+        assert!(!player.region("story").as_str().contains("<b>"), "{link}");
+        assert_eq!((player.fragment(), player.region("compare")), before, "{link}");
     }
     // The first of two counts, and a run has an end, however far the link wants to go.
-    let mut shell = raft(Settings::default());
+    let mut player = raft(Settings::default());
     let link = format!("demo:f:seed=1;beside=nodes:3;beside=nodes:99;v={version};at=9999;do=5.9.c9,x,7.9.c1");
-    assert!(shell.restore(&link), "{}", notice(&shell));
-    assert_eq!(beside(&shell).as_deref(), Some("nodes:3"));
+    assert!(player.restore(&link), "{}", notice(&player));
+    assert_eq!(beside(&player).as_deref(), Some("nodes:3"));
     // A link without one takes away what was there.
-    assert!(shell.restore("demo:f:seed=1"));
-    assert_eq!(beside(&shell), None);
+    assert!(player.restore("demo:f:seed=1"));
+    assert_eq!(beside(&player), None);
+}
+
+#[test]
+fn a_divergence_is_described_by_two_different_sentences() {
+    for figure in selected().filter_map(|entry| entry.run()) {
+        for scenario in figure.scenarios() {
+            for mut pair in
+                figure.options().iter().filter_map(|option| Pair::open(figure, option, scenario.id))
+            {
+                pair.player.handle("pass", "");
+                let told = pair.told();
+                let Some((_, differs)) = told.split_once("The runs diverge at") else { continue };
+                let sentences: Vec<_> =
+                    differs.split("<span>").skip(1).map(|rest| rest.split('<').next()).collect();
+                assert_ne!(sentences[0], sentences[1], "{}", pair.name());
+            }
+        }
+    }
+}
+
+#[test]
+fn runs_whose_timers_differ_are_not_said_to_match() {
+    let mut player = raft(Settings { seed: 7, ..Settings::default() });
+    player.handle("beside", "timeout");
+    player.handle("goto:5", "");
+    let told = player.region("compare").into_string();
+    assert!(told.contains("differ only in timers") && !told.contains("match so far"), "{told}");
 }

@@ -20,10 +20,12 @@ pub mod options;
 pub mod order;
 pub mod pack;
 pub mod page;
+pub mod player;
 pub mod prelude;
 pub mod run;
 pub mod scene;
 pub mod settings;
+#[doc(hidden)]
 pub mod shell;
 pub mod sim;
 pub mod view;

@@ -1,4 +1,4 @@
-//! The page's side: finds an element, opens a shell, carries input to it and regions from it. Only for wasm32.
+//! The page's side: finds an element, opens a player, carries input to it and regions from it. Only for wasm32.
 //!
 //! `patch.js` beside this file is its other half: it turns a region's HTML into the fewest changes of the document, and
 //! an event into a command, `sheet.js` what drawings need. `site-gen` puts them into the same file as the glue.
@@ -15,9 +15,9 @@ mod live;
 mod page;
 
 #[cfg(feature = "sheets")]
-use demos::shell::open_editor as open;
+use demos::player::open_editor as open;
 #[cfg(feature = "runs")]
-use demos::shell::open_run as open;
+use demos::player::open_run as open;
 
 #[cfg(feature = "calls")]
 use demos::demos::members::calls as family;
@@ -62,7 +62,7 @@ pub fn mount(figure: Element) -> Result<(), JsValue> {
     live::mount(figure)
 }
 
-/// The first `events` steps of a run, as [`demos::shell::trace`] gives them natively.
+/// The first `events` steps of a run, as [`demos::player::trace`] gives them natively.
 ///
 /// # Errors
 /// A message when there is no such demo or the settings are not valid.
@@ -70,6 +70,6 @@ pub fn mount(figure: Element) -> Result<(), JsValue> {
 #[wasm_bindgen]
 pub fn trace(id: &str, settings: &str, events: u32) -> Result<String, JsValue> {
     let figure = family::DEMOS.iter().find(|figure| figure.info().id == id).ok_or("no such demo")?;
-    demos::shell::trace(*figure, &demos::shell::parse_settings(settings), events as usize)
+    demos::player::trace(*figure, &demos::player::parse_settings(settings), events as usize)
         .map_err(|problem| JsValue::from(problem.message))
 }

@@ -204,7 +204,7 @@ function demoDrag({ type, target, buttons, clientX: x, clientY: y }) {
   if (type === "pointerdown") {
     demoDropped = false;
     const chip = target.closest("[data-drag]:enabled");
-    const ring = !target.closest(".node, .message, .button") && target.closest(":is(.demo-ring, .demo-scene)[role=group]");
+    const ring = !target.closest(".node, .message, .button") && target.closest(":is(.demo-ring, .demo-scene, .demo-drawing)[role=group]");
     demoDragged = (chip || ring) && { chip, ring, x, y };
     // A line goes on outside; captured, what is under the pointer wouldn't be clicked. Touch would keep sending to where it began.
     if (demoDragged && !target.closest("[data-do]")) ring.setPointerCapture?.(arguments[0].pointerId);
@@ -253,6 +253,7 @@ function demoWish(event) {
     clearTimeout(demoNoting);
     return "restore " + demoHash();
   }
+  if (type === "arrange") return "arrangement " + event.detail;
   if (type.startsWith("pointer")) return (demoIsSheet ? demoPull(event) : null) ?? demoDrag(event);
   if (type === "scroll") return demoIsSheet ? demoSeen(target) : "";
   const control = target.closest("[data-do]");
@@ -386,6 +387,7 @@ function demoSolved(figure, solved) {
 
 // Brings what was asked for into the window, and no further than needed; at once, so that `demoWatch` finds it there.
 function demoLook(root) {
+  if (root.matches(".player")) return demoFitPlayer(root, "instant");
   root.firstElementChild.scrollIntoView({ block: "nearest", behavior: "instant" });
 }
 
@@ -413,10 +415,51 @@ function demoScroll(root, top, behavior) {
   if (Math.abs(top) >= 1) (root.closest(".full") ?? window).scrollBy({ top, behavior });
 }
 
-// On a phone the words and the controls are below the picture, and the playback bar stays at the bottom of the window. This scrolls
+/**
+ * Scrolls as little as possible to show the scene, the panel and the playback bar together, and hides the site's header if it is in
+ * the way. If they still don't fit, the controls come first, except while the reader is only watching.
+ * @param {HTMLElement} root
+ * @param {ScrollBehavior} behavior
+ */
+function demoFitPlayer(root, behavior) {
+  const bar = root.querySelector(".strip > .bar");
+  const { top } = root.getBoundingClientRect();
+  const isSticky = getComputedStyle(bar).position === "sticky";
+  // A sticky bar is not in its own row, so the row is measured.
+  const rows = getComputedStyle(root).gridTemplateRows.split("[after]")[0].match(/[\d.]+(?=px)/g);
+  const height = rows.reduce((sum, row) => sum + Number(row), 0);
+  const isTall = height > innerHeight - demoHeaderHeight(root);
+  demoHideHeader(isTall);
+  const [toTop, toBottom] = [top - (isTall ? 0 : demoHeaderHeight(root)), top + height - innerHeight];
+  const nearest = Math.min(Math.max(0, toBottom), toTop);
+  demoScroll(root, isSticky ? nearest : Math.max(nearest, toBottom), behavior);
+}
+
+/**
+ * Tells the player which arrangement of a drawing its container shows, now and whenever that changes. Editors and the players of
+ * earlier packs have no arrangements, and are never told.
+ * @param {HTMLElement} root
+ */
+function demoArrange(root) {
+  const picture = root.querySelector(":scope.player > .picture");
+  if (!picture) return;
+  let shown;
+  const report = () => {
+    // The same condition as in drawing.css.
+    const isWide = picture.clientWidth >= 44 * parseFloat(getComputedStyle(document.documentElement).fontSize);
+    const detail = isWide ? "wide" : "narrow";
+    if (detail === shown) return;
+    shown = detail;
+    root.dispatchEvent(new CustomEvent("arrange", { detail }));
+  };
+  new ResizeObserver(() => requestAnimationFrame(report)).observe(picture);
+}
+
+// For editors and earlier packs. On a phone the words and the controls are below the picture, and the playback bar stays at the bottom of the window. This scrolls
 // so that everything from `first` down is between the header and the bar, and hides the header if that takes its room. If it still
 // doesn't fit, answers, tools and missions come before the top of the picture, which comes before the end of the narration.
 function demoFit(root, first, behavior) {
+  if (root.matches(".player")) return demoFitPlayer(root, behavior);
   if (getComputedStyle(root).display !== "flex") return;
   const strip = root.querySelector(":scope > .strip");
   const bar = strip.querySelector(":scope > .bar");
@@ -451,14 +494,15 @@ function demoWatch(root) {
   let first = picture;
   const follow = () => demoWatched === root && demoFit(root, first, behavior());
   const sizes = new ResizeObserver(() => requestAnimationFrame(follow));
-  [picture, ...strip.children].forEach((part) => sizes.observe(part));
+  if (!root.matches(".player")) [picture, ...strip.children].forEach((part) => sizes.observe(part));
   // Before the demo hears of it, and what was pressed may be gone.
   root.addEventListener("click", ({ target }) => {
     const command = target.closest("[data-do]")?.dataset.do ?? "";
     // A new run starts with its question or task in view.
     first = /^(mission:|again|reset)/.test(command) ? ask : picture;
     demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
-    requestAnimationFrame(follow);
+    // The page stays still under a reader who is using the Lab.
+    if (!root.matches(".player[data-lab=open]")) requestAnimationFrame(follow);
     if (command === "lab") requestAnimationFrame(() => root.dataset.lab && demoFitLab(root, behavior()));
   }, true);
   // The same listener twice is one. A touch that turns into scrolling is canceled.
@@ -502,17 +546,20 @@ function demoAnnounce(root) {
 function demoMarkRun(settings) {
   const links = [...document.querySelectorAll(".playground-demo > nav a[href^='#demo:']")];
   const scenarioOf = (text) => /[:;]scenario=([^;]*)/.exec(text)?.[1];
-  const current = links.find((link) => scenarioOf(link.hash) === scenarioOf(settings)) ?? links[0];
+  const isFree = (text) => /[:;]free$/.test(text);
+  const runs = links.filter((link) => isFree(link.hash) === isFree(settings));
+  const current = runs.find((link) => scenarioOf(link.hash) === scenarioOf(settings)) ?? runs[0];
   for (const link of links) demoSet(link, "aria-current", link === current ? "true" : undefined);
 }
 
 // A presentation clicker sends Page Down and Page Up. In full screen and in the playground they press the main button and Back,
-// wherever the focus is. Missions and the Lab have no Back button, and there the keys scroll as usual.
+// wherever the focus is. In missions, free play and the Lab, the keys scroll as usual.
 function demoClicker(root) {
   addEventListener("keydown", (event) => {
     const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event;
     if (!/^Page(Up|Down)$/.test(key) || ctrlKey || metaKey || altKey || shiftKey) return;
     if (!root.closest(".full, .playground-demo") || target.matches?.("input:not([type=range]), select, textarea")) return;
+    if (root.dataset.lab) return;
     const back = root.querySelector(".strip > .bar [data-do=back]");
     const button = key === "PageUp" ? back : root.querySelector(".strip > .bar .main[data-do=play]");
     if (!back || !button || button.disabled) return;
@@ -523,12 +570,13 @@ function demoClicker(root) {
 
 function demoListen(root, call) {
   const kinds =
-    "click input beforeinput change keydown pointerdown pointermove pointerup pointercancel compositionstart compositionend";
+    "click input beforeinput change keydown pointerdown pointermove pointerup pointercancel compositionstart compositionend arrange";
   for (const kind of kinds.split(" "))
     root.addEventListener(kind, call);
   // It doesn't bubble.
   root.addEventListener("scroll", call, true);
   addEventListener("hashchange", call);
+  demoArrange(root);
   demoWatch(root);
   demoAnnounce(root);
   demoMarkRun("");

@@ -5,7 +5,8 @@
 
 /**
  * Returns a function that finds the live counterpart of an element in the preview, which has no commands to match by. The match is
- * by position among the buttons with the same label, or among the shapes of the same class.
+ * by position among the buttons with the same label, or among the visible shapes of the same class. A preview also holds a
+ * hidden arrangement of its drawing.
  * @param {Element} element
  * @returns {() => Element | undefined}
  */
@@ -19,7 +20,7 @@ function liveCounterpart(element) {
   const peers = () =>
     isButton
       ? [...region.querySelectorAll("button")].filter((button) => label(button).startsWith(name))
-      : [...region.getElementsByClassName(kind)];
+      : [...region.getElementsByClassName(kind)].filter((shape) => shape.getClientRects().length > 0);
   const before = peers();
   return () => (peers().length === before.length ? peers()[before.indexOf(element)] : undefined);
 }

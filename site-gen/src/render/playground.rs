@@ -97,15 +97,27 @@ fn used_demos<'a>(site: &'a Site, home: &str) -> Vec<UsedDemo<'a>> {
     demos
 }
 
-/// The picture of a demo's static preview, without its question and controls.
+/// The first sentence of a summary. The rest is usually caveats, which the demo's own page shows.
+pub(super) fn first_sentence(summary: &str) -> &str {
+    let mut ends = summary.match_indices(". ").map(|(at, _)| at + 1);
+    ends.find(|end| summary[end + 1..].starts_with(char::is_uppercase)).map_or(summary, |end| &summary[..end])
+}
+
+/// The picture of a demo's turning point, without its question and controls.
 pub(super) fn picture(demo: &Demo) -> String {
-    // Any failure has been reported before rendering.
-    let Ok(still) = demo.provider().preview(&Request::new(demo.id())) else { return String::new() };
+    let opening = Request::new(demo.id());
+    let mut thumbnail = opening.clone();
+    thumbnail.is_thumbnail = true;
+    let scenarios = &demo.manifest().scenarios;
+    thumbnail.settings.scenario = scenarios.iter().find(|run| !run.is_superseded).map(|run| run.id.clone());
+    // A failure to preview the opening has been reported before rendering.
+    let preview = demo.provider().preview(&thumbnail).or_else(|_| demo.provider().preview(&opening));
+    let Ok(preview) = preview else { return String::new() };
     let (class, region) = match demo.manifest().is_editor {
         false => ("demo-shell", "<div class=\"picture\""),
         true => ("demo-shell sheet", "<div class=\"layers\""),
     };
-    format!("<div class=\"{class}\">{}</div>", div(&still.stage, region).unwrap_or_default())
+    format!("<div class=\"{class}\">{}</div>", div(&preview.stage, region).unwrap_or_default())
 }
 
 /// The `div` element that begins with `start`. The engine escapes `<` in text, so every `<div` is a tag.
@@ -121,6 +133,21 @@ fn div<'a>(html: &'a str, start: &str) -> Option<&'a str> {
 mod tests {
     use super::*;
     use crate::base::catalog::Catalog;
+
+    #[test]
+    fn a_simulation_is_not_pictured_at_its_opening() {
+        for demo in Catalog::built_in().demos().iter().filter(|demo| !demo.manifest().is_editor) {
+            let opening = demo.provider().preview(&Request::new(demo.id())).unwrap().stage;
+            let opening = div(&opening, "<div class=\"picture\"").unwrap();
+            assert!(!picture(demo).contains(opening), "{}", demo.id());
+        }
+    }
+
+    #[test]
+    fn a_card_shows_the_first_sentence_of_the_summary() {
+        assert_eq!(first_sentence("Crash a node. Leases are shortened."), "Crash a node.");
+        assert_eq!(first_sentence("Compare Fugue vs. others."), "Compare Fugue vs. others.");
+    }
 
     #[test]
     fn every_demo_has_a_picture_without_the_playback_controls() {

@@ -1,11 +1,11 @@
 //! Checks of guided runs.
 
 use super::Outcome;
-use super::playing::wait;
-use super::runner::{each_scenario, ensure, player, rejected};
+use super::playing::{commands, wait};
+use super::runner::{each_scenario, each_simulation, ensure, player, rejected};
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
-use crate::shell::pace;
+use crate::player::{Player, pace, preview};
 
 /// Longer than playback takes from one pause to the next.
 const SECONDS_PER_STRETCH: u64 = 120;
@@ -45,6 +45,64 @@ pub fn guided_runs_finish_and_pause_at_every_note(demos: &[DemoEntry]) -> Outcom
                 shell.position()
             );
         }
+        Ok(())
+    })
+}
+
+/// A scenario's conclusion is shown with the options that it was written for, and with no others.
+pub fn conclusions_are_omitted_when_options_change(demos: &[DemoEntry]) -> Outcome {
+    each_scenario(demos, |figure, settings| {
+        let Some(original) = pace::guided(figure, &settings) else { return Ok(()) };
+        // Whether the player and the preview's story show a conclusion; `None` if the run can't be played to its end.
+        let shown = |settings: Settings| {
+            let end = pace::guided(figure, &settings)?.position();
+            let story = preview(DemoEntry::Run(figure), &settings, None, None, None).ok()?.story;
+            let mut player = player(figure, settings).ok()?;
+            player.handle("seek", &end.to_string());
+            Some([player.region("story").as_str(), &story].map(|html| html.contains("class=\"answer\"")))
+        };
+        ensure!(
+            original.lesson().0.is_empty() || shown(settings.clone()) == Some([true; 2]),
+            "the conclusion is not shown at the end of the guided run"
+        );
+        for spec in figure.options() {
+            let Some(value) = spec.kind.others(original.values().get(spec.name)).into_iter().next() else {
+                continue;
+            };
+            let changed =
+                Settings { options: vec![(spec.name.to_owned(), value.clone())], ..settings.clone() };
+            ensure!(
+                shown(changed).is_none_or(|shown| shown == [false; 2]),
+                "the conclusion is shown with `{} = {value}`, although it was written for another value",
+                spec.name
+            );
+        }
+        Ok(())
+    })
+}
+
+/// Free play opens with its clock running. Its tools don't come and go, and they leave a paused run paused.
+pub fn free_play_keeps_its_controls_and_respects_pause(demos: &[DemoEntry]) -> Outcome {
+    each_simulation(demos, |figure| {
+        ensure!(
+            figure.main_option().is_none_or(|name| figure.options().iter().any(|spec| spec.name == name)),
+            "`Demo::MAIN_OPTION` is not one of the demo's options\nhelp: use a name from `Demo::OPTIONS`."
+        );
+        let mut player = player(figure, Settings::default())?;
+        player.handle("free-play", "");
+        ensure!(player.region("bar").as_str().contains(">Pause<"), "free play opens with its clock stopped");
+        let tools = |player: &Player| {
+            let is_tool = |command: &String| command.starts_with("tool:") || command == "heal";
+            commands(player).into_iter().filter(is_tool).collect::<Vec<_>>()
+        };
+        let (offered, start) = (tools(&player), player.position());
+        player.handle("play", "");
+        for command in ["tool:cut", "select:1", "tool:crash", "select:1", "heal", "restart:1"] {
+            player.handle(command, "");
+            ensure!(!player.is_playing(), "`{command}` resumes a paused run");
+            ensure!(tools(&player) == offered, "the tools change after `{command}`");
+        }
+        ensure!(player.position() > start, "the tools have no effect");
         Ok(())
     })
 }

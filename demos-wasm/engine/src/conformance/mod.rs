@@ -73,6 +73,8 @@ macro_rules! conformance {
             disabling_a_rule_breaks_an_invariant
             progress_resumes_after_faults
             guided_runs_finish_and_pause_at_every_note
+            conclusions_are_omitted_when_options_change
+            free_play_keeps_its_controls_and_respects_pause
             mission_solutions_complete_their_missions
             missions_are_not_completed_by_waiting
             mission_solutions_need_no_lab

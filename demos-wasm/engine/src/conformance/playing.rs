@@ -1,48 +1,48 @@
 //! Operates the player as a reader would. The tests of the built-in demos use this too; it is not a stable interface.
 
-use crate::shell::{REGIONS, Shell};
+use crate::player::{Player, REGIONS};
 use crate::sim::Generator;
 
 /// Opens the Lab with all of its tools.
-pub fn in_lab(mut shell: Shell) -> Shell {
-    shell.handle("lab", "");
-    shell.handle("more", "");
+pub fn in_lab(mut player: Player) -> Player {
+    player.handle("lab", "");
+    player.handle("more", "");
     shell
 }
 
 /// The HTML of all regions.
-pub fn seen(shell: &Shell) -> String {
+pub fn seen(player: &Player) -> String {
     REGIONS
         .iter()
-        .map(|region| format!("{}: {}\n", region.name, shell.region(region.name).as_str()))
+        .map(|region| format!("{}: {}\n", region.name, player.region(region.name).as_str()))
         .collect()
 }
 
 /// The HTML that depends only on the position, and not on how much of the future is known.
-pub fn state(shell: &Shell) -> String {
+pub fn state(player: &Player) -> String {
     let wanted = ["picture", "state", "now", "lamps", "story"];
     // The groups before the table are a partition that the reader has not applied yet.
-    let network = shell.region("network").into_string();
+    let network = player.region("network").into_string();
     let links = network.split_once("<table").map_or("", |(_, table)| table);
-    wanted.map(|name| shell.region(name).into_string()).concat() + links
+    wanted.map(|name| player.region(name).into_string()).concat() + links
 }
 
 /// The player's message about itself, such as why a link was rejected.
-pub fn notice(shell: &Shell) -> String {
-    let story = shell.region("story").into_string();
+pub fn notice(player: &Player) -> String {
+    let story = player.region("story").into_string();
     let notice = story.split_once("role=\"status\">").and_then(|(_, rest)| rest.split('<').next());
     notice.unwrap_or_default().to_owned()
 }
 
 /// The commands of all controls.
-pub fn commands(shell: &Shell) -> Vec<String> {
-    let html = seen(shell);
+pub fn commands(player: &Player) -> Vec<String> {
+    let html = seen(player);
     html.split(" data-do=\"").skip(1).filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
 }
 
 /// The first command of a control that starts with this prefix.
-pub fn action(shell: &Shell, prefix: &str) -> Option<String> {
-    commands(shell).into_iter().find(|command| command.starts_with(prefix))
+pub fn action(player: &Player, prefix: &str) -> Option<String> {
+    commands(player).into_iter().find(|command| command.starts_with(prefix))
 }
 
 /// The text around the first difference, on two lines. `None` if the texts are equal.
@@ -56,19 +56,20 @@ pub fn difference(expected: &str, found: &str) -> Option<String> {
 }
 
 /// Lets real time pass.
-pub fn wait(shell: &mut Shell, seconds: u64) {
+pub fn wait(player: &mut Player, seconds: u64) {
     for _ in 0..seconds * 10 {
-        shell.advance(100_000);
+        player.advance(100_000);
     }
 }
 
 /// Takes `count` actions that a reader could take, chosen by `seed`, and plays for a moment after each.
-pub fn play_at_random(shell: &mut Shell, seed: u64, count: usize) {
+pub fn play_at_random(player: &mut Player, seed: u64, count: usize) {
     let mut generator = Generator::new(seed);
     for _ in 0..count {
         let a = generator.within(&(1..=5));
         let b = generator.within(&(1..=5));
-        let message = shell.newest_message().map_or(0, |id| id.saturating_sub(u32::try_from(a).unwrap_or(0)));
+        let message =
+            player.newest_message().map_or(0, |id| id.saturating_sub(u32::try_from(a).unwrap_or(0)));
         let command = match generator.within(&(0..=30)) {
             0 => format!("toggle:{a}"),
             1 => format!("write:{a}"),
@@ -87,36 +88,36 @@ pub fn play_at_random(shell: &mut Shell, seed: u64, count: usize) {
             14 => format!("power:{a}"),
             15 => format!("trouble:{a}:{b}:{}", b % 4),
             16 => {
-                shell.handle(&format!("rate:{a}"), &(b * 50).to_string());
+                player.handle(&format!("rate:{a}"), &(b * 50).to_string());
                 continue;
             }
             17 => {
-                shell.handle(&format!("split:{}", b % 4), "");
-                action(shell, "partition:").unwrap_or_default()
+                player.handle(&format!("split:{}", b % 4), "");
+                action(player, "partition:").unwrap_or_default()
             }
             18 => "branch:0".to_owned(),
             19 => format!("flush:{a}"),
             20 => format!("hold:{message}"),
             21 => if a < 4 { "release" } else { "hold" }.to_owned(),
             22 => format!("swap:{message}:{}", message.saturating_sub(1)),
-            23 if b == 1 => random_request(shell, a, &mut generator),
-            24 | 25 if b == 1 => random_request(shell, 64 + a, &mut generator),
+            23 if b == 1 => random_request(player, a, &mut generator),
+            24 | 25 if b == 1 => random_request(player, 64 + a, &mut generator),
             _ => "next".to_owned(),
         };
-        shell.handle(&command, "");
-        shell.handle("play", "");
-        shell.advance(generator.within(&(0..=400_000)));
-        if shell.is_playing() {
-            shell.handle("play", "");
+        player.handle(&command, "");
+        player.handle("play", "");
+        player.advance(generator.within(&(0..=400_000)));
+        if player.is_playing() {
+            player.handle("play", "");
         }
     }
 }
 
 /// The command of one of a node's request buttons; empty if it has none.
-fn random_request(shell: &mut Shell, node: u64, generator: &mut Generator) -> String {
-    shell.handle("deselect", "");
-    shell.handle(&format!("select:{node}"), "");
-    let tools = shell.region("tools").into_string();
+fn random_request(player: &mut Player, node: u64, generator: &mut Generator) -> String {
+    player.handle("deselect", "");
+    player.handle(&format!("select:{node}"), "");
+    let tools = player.region("tools").into_string();
     let requests: Vec<&str> =
         tools.split("data-do=\"").filter(|button| button.starts_with("write:")).collect();
     let request = requests.get(below(generator, requests.len()));

@@ -4,7 +4,7 @@ use super::Outcome;
 use super::runner::{each_demo, each_scenario, ensure, rejected, settings_for, within};
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
-use crate::shell::still;
+use crate::player::preview;
 
 const ONLY_WHEN_LIVE: &str =
     "help: where the demo writes its own HTML, make it interactive only if `live` is true.";
@@ -13,7 +13,7 @@ const ONLY_WHEN_LIVE: &str =
 pub fn previews_are_inert(demos: &[DemoEntry]) -> Outcome {
     each_demo(demos, |demo| {
         let check = |settings: &Settings| {
-            let preview = still(demo, settings, None, None, None).map_err(rejected)?;
+            let preview = preview(demo, settings, None, None, None).map_err(rejected)?;
             ensure!(
                 preview.stage.contains("<svg"),
                 "the preview has no picture\nhelp: implement `Demo::scene`."
@@ -63,7 +63,7 @@ fn check_stage(stage: &str, is_simulation: bool) -> Outcome {
 /// The preview of each scenario draws every node once.
 pub fn previews_show_every_node(demos: &[DemoEntry]) -> Outcome {
     each_scenario(demos, |figure, settings| {
-        let preview = still(DemoEntry::Run(figure), &settings, None, None, None).map_err(rejected)?;
+        let preview = preview(DemoEntry::Run(figure), &settings, None, None, None).map_err(rejected)?;
         let nodes = figure.open(&settings).map_err(rejected)?.roster().len();
         let drawn = preview.stage.matches("class=\"node").count();
         ensure!(

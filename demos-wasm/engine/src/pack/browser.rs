@@ -7,7 +7,7 @@ use std::cell::RefCell;
 
 use crate::editor::DemoEntry;
 use crate::page::{FigureFacts, Host, LiveDemo};
-use crate::shell;
+use crate::player;
 
 thread_local! {
     /// The mounted demos, by the handle that `page.mount` returned. They live as long as the page.
@@ -85,7 +85,7 @@ pub(super) fn answer(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String
             let facts = FigureFacts::parse(facts);
             let entry = demos.iter().find(|entry| entry.info().id == facts.demo);
             let entry = entry.ok_or_else(|| format!("this pack has no demo `{}`", facts.demo))?;
-            let widget = shell::open(*entry, facts.element_id, facts.settings(), facts.predict)
+            let widget = player::open(*entry, facts.element_id, facts.settings(), facts.predict)
                 .map_err(|problem| problem.message)?;
             mounted.push(LiveDemo::new(widget, &facts, Recorder::default()));
             Ok(vec![(mounted.len() - 1).to_string()])

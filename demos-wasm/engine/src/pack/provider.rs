@@ -5,8 +5,8 @@
 pub use super::provider_wire::Message;
 use crate::editor::DemoEntry;
 use crate::figure::{OptionKind, OptionSpec, Settings, SettingsError};
-use crate::shell::share::{SavedRun, saved_run};
-use crate::shell::{self, COMPARISON_KEY, LinkError, Still, pace};
+use crate::player::share::{SavedRun, saved_run};
+use crate::player::{self, COMPARISON_KEY, LinkError, Preview, pace};
 
 /// The description of a demo.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -22,6 +22,8 @@ pub struct Manifest {
     pub source: String,
     /// Whether readers edit it instead of playing it.
     pub is_editor: bool,
+    /// Whether its player has free play. Editors and packs built with an earlier engine don't.
+    pub has_free_play: bool,
     /// Its options.
     pub options: Vec<OptionManifest>,
     /// Its guided runs. The first is the default.
@@ -80,6 +82,8 @@ pub struct ScenarioManifest {
     pub id: String,
     /// The title.
     pub title: String,
+    /// Whether a better run has replaced it. It is then not listed, but links and pages can still open it.
+    pub is_superseded: bool,
     /// The questions that a fence can select with `ask`.
     pub questions: Vec<Titled>,
 }
@@ -110,6 +114,8 @@ pub struct Request {
     pub run: Option<String>,
     /// The fence's `compare`, as written.
     pub compare: Option<String>,
+    /// Whether [`preview`] should show the run's turning point instead of its opening. Earlier packs ignore this.
+    pub is_thumbnail: bool,
 }
 
 impl Request {
@@ -150,6 +156,7 @@ pub fn manifest(entry: DemoEntry) -> Manifest {
     let scenarios = entry.scenarios().into_iter().map(|scenario| ScenarioManifest {
         id: scenario.id.to_owned(),
         title: scenario.title.to_owned(),
+        is_superseded: entry.run().is_some_and(|figure| figure.superseded_runs().contains(&scenario.id)),
         questions: scenario.questions.iter().map(|question| titled(question.id, question.text)).collect(),
     });
     Manifest {
@@ -158,6 +165,7 @@ pub fn manifest(entry: DemoEntry) -> Manifest {
         summary: info.summary.to_owned(),
         source: info.source.to_owned(),
         is_editor: entry.sheet().is_some(),
+        has_free_play: entry.run().is_some(),
         options: entry.options().iter().map(option_manifest).collect(),
         scenarios: scenarios.collect(),
         missions: entry.missions().iter().map(|mission| titled(mission.id, mission.title)).collect(),
@@ -186,7 +194,7 @@ pub fn validate(entry: DemoEntry, request: &Request) -> Validation {
         Validation { errors: settings_errors(entry, &request.settings), ..Validation::default() };
     let Some(figure) = entry.run() else { return validation };
     if let Some(wanted) = request.compare.as_deref().filter(|_| validation.errors.is_empty()) {
-        match shell::comparison(figure, &request.settings, wanted) {
+        match player::comparison(figure, &request.settings, wanted) {
             Ok(value) => validation.comparison = Some(value),
             Err(error) => validation.errors.push(SettingsError { key: "compare".to_owned(), ..error }),
         }
@@ -215,9 +223,12 @@ fn settings_errors(entry: DemoEntry, settings: &Settings) -> Vec<SettingsError> 
 ///
 /// # Errors
 /// If the settings are invalid.
-pub fn preview(entry: DemoEntry, request: &Request) -> Result<Still, String> {
+pub fn preview(entry: DemoEntry, request: &Request) -> Result<Preview, String> {
     let Request { settings, ask, predict, run, .. } = request;
-    shell::still(entry, settings, ask.as_deref(), predict.as_deref(), run.as_deref())
+    if request.is_thumbnail {
+        return player::thumbnail(entry, settings).map_err(|error| error.message);
+    }
+    player::preview(entry, settings, ask.as_deref(), predict.as_deref(), run.as_deref())
         .map_err(|error| error.message)
 }
 
@@ -233,8 +244,8 @@ pub fn duration(entry: DemoEntry, request: &Request) -> Option<u64> {
 /// Updates the link to a saved run that was recorded with another version of the demo.
 pub fn migrate(entry: DemoEntry, request: &Request) -> Migration {
     match entry.run().zip(request.run.as_deref()) {
-        Some((figure, link)) if shell::run_of_link(figure, link) == Err(LinkError::Outdated) => {
-            shell::renewed_link(figure, link).map_or(Migration::Failed, Migration::Renewed)
+        Some((figure, link)) if player::run_of_link(figure, link) == Err(LinkError::Outdated) => {
+            player::migrate_link(figure, link).map_or(Migration::Failed, Migration::Renewed)
         }
         _ => Migration::Unchanged,
     }

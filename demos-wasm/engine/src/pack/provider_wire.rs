@@ -8,8 +8,8 @@ use super::provider::{
     Manifest, Migration, OptionManifest, OptionValues, Request, ScenarioManifest, Titled, Validation,
 };
 use crate::figure::{SettingsError, Value};
-use crate::shell::Still;
-use crate::shell::share::{Replay, SavedRun};
+use crate::player::Preview;
+use crate::player::share::{Replay, SavedRun};
 
 /// Data that is sent to or from a pack.
 pub trait Message: Sized {
@@ -83,6 +83,7 @@ impl Message for Request {
         }
         writer.put_some("ask", self.ask.as_deref()).put_some("predict", self.predict.as_deref());
         writer.put_some("run", self.run.as_deref()).put_some("compare", self.compare.as_deref());
+        writer.put_some("thumbnail", self.is_thumbnail.then_some("true"));
         writer.0
     }
 
@@ -104,6 +105,7 @@ impl Message for Request {
                 "ask" => request.ask = Some(value.to_owned()),
                 "predict" => request.predict = Some(value.to_owned()),
                 "run" => request.run = Some(value.to_owned()),
+                "thumbnail" => request.is_thumbnail = parsed(name, value)?,
                 "compare" => request.compare = Some(value.to_owned()),
                 _ => {}
             }
@@ -118,11 +120,13 @@ impl Message for Vec<Manifest> {
         for demo in self {
             writer.put("demo", &demo.id).put("title", &demo.title).put("summary", &demo.summary);
             writer.put("source", &demo.source).put("editor", &demo.is_editor.to_string());
+            writer.put("free-play", &demo.has_free_play.to_string());
             for option in &demo.options {
                 write_option(&mut writer, option);
             }
             for scenario in &demo.scenarios {
                 writer.put("scenario", &scenario.id).put("scenario.title", &scenario.title);
+                writer.put("scenario.superseded", &scenario.is_superseded.to_string());
                 for question in &scenario.questions {
                     writer.put("question", &question.id).put("question.text", &question.title);
                 }
@@ -174,6 +178,7 @@ fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(
         "summary" => demo.summary = text,
         "source" => demo.source = text,
         "editor" => demo.is_editor = parsed(name, value)?,
+        "free-play" => demo.has_free_play = parsed(name, value)?,
         "option" => demo.options.push(OptionManifest { name: text, ..OptionManifest::default() }),
         "option.unit" => last(&mut demo.options, name)?.unit = text,
         "option.summary" => last(&mut demo.options, name)?.summary = text,
@@ -192,6 +197,7 @@ fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(
         },
         "scenario" => demo.scenarios.push(ScenarioManifest { id: text, ..ScenarioManifest::default() }),
         "scenario.title" => last(&mut demo.scenarios, name)?.title = text,
+        "scenario.superseded" => last(&mut demo.scenarios, name)?.is_superseded = parsed(name, value)?,
         "question" => {
             last(&mut demo.scenarios, name)?.questions.push(Titled { id: text, ..Titled::default() })
         }
@@ -248,7 +254,7 @@ impl Message for Validation {
     }
 }
 
-impl Message for Still {
+impl Message for Preview {
     fn to_fields(&self) -> Vec<String> {
         let mut writer = Writer::default();
         writer.put("stage", &self.stage).put("story", &self.story).put("summary", &self.summary);

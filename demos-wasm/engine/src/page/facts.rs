@@ -1,7 +1,7 @@
 //! What the page knows about a figure before its demo starts.
 
 use crate::figure::{Settings, Value};
-use crate::shell::{COMPARISON_KEY, parse_settings};
+use crate::player::{COMPARISON_KEY, parse_settings};
 
 /// The attributes of a `figure[data-demo]`.
 #[derive(Debug, Clone, Copy)]

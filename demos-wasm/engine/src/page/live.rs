@@ -1,7 +1,8 @@
 //! The event loop of one demo.
 
 use super::{FigureFacts, Host};
-use crate::shell::{PageRequest, Widget};
+use crate::player::{PageRequest, Widget};
+use crate::scene::Arrangement;
 use crate::view::Html;
 
 /// Frames between two checks of whether the demo is in the viewport.
@@ -57,6 +58,15 @@ impl<H: Host> LiveDemo<H> {
         match command {
             "" => {}
             "restore" => self.restore(value),
+            // The reader did nothing, so the URL stays as it is.
+            "arrangement" => {
+                self.widget.set_arrangement(if value == "wide" {
+                    Arrangement::Wide
+                } else {
+                    Arrangement::Narrow
+                });
+                self.show(false);
+            }
             "key" => {
                 let Some(request) = self.widget.key(value) else { return false };
                 self.fulfill(request);
@@ -167,6 +177,9 @@ impl<H: Host> LiveDemo<H> {
         }
         if everything {
             self.host.set_shell_attribute("data-lab", if self.widget.is_lab() { "open" } else { "" });
+            if let Some(phase) = self.widget.phase() {
+                self.host.set_shell_attribute("data-phase", phase);
+            }
             self.host.set_solved(&self.widget.solved());
             self.host.set_figure_attribute("data-position", &self.widget.position().to_string());
         }

@@ -38,7 +38,7 @@ impl Shared<'_> {
                 self.cache.block(&["demo picture", &demo.entry.key()], || playground::picture(demo.entry));
             Card {
                 title: &info.title,
-                summary: &info.summary,
+                summary: playground::first_sentence(&info.summary),
                 url: relative_url(&page.url, &playground.demo_url(demo)),
                 picture: picture.to_string(),
                 lessons: lessons(&page.url, demo),
@@ -71,13 +71,15 @@ impl Shared<'_> {
         let (url, info) = (playground.demo_url(demo), demo.entry.manifest());
         let language = self.site.language(&self.site.pages[playground.home_page]);
         let run = |id: &str| format!("#demo:{}:scenario={id}", info.id);
-        let scenarios = info.scenarios.iter().map(|it| LinkTo { title: &it.title, url: run(&it.id) });
+        let listed = info.scenarios.iter().filter(|it| !it.is_superseded);
+        let scenarios = listed.map(|it| LinkTo { title: &it.title, url: run(&it.id) });
         let missions = info.missions.iter().map(|it| LinkTo { title: &it.title, url: run(&it.id) });
 
         let mut context = self.demo(&url, demo.entry, language);
         context.insert("url", &url);
         context.insert("summary", &info.summary);
         context.insert("overview", &relative_url(&url, &playground.url()));
+        context.insert("free_play", &info.has_free_play.then(|| format!("#demo:{}:free", info.id)));
         context.insert("scenarios", &scenarios.collect::<Vec<_>>());
         context.insert("missions", &missions.collect::<Vec<_>>());
         context.insert("lessons", &lessons(&url, demo));

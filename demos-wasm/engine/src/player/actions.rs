@@ -1,0 +1,169 @@
+//! Applies the reader's faults, requests and edits to the run.
+
+use super::Player;
+use super::command::{Action, Edit};
+use crate::figure::Typing;
+use crate::scene::Arrangement;
+use crate::sim::{Groups, Intervention, NodeId, Tick};
+use crate::view::geometry::Point;
+
+/// A ready-made partition: its name, and a function from a server's index and the number of servers to its group.
+type Preset = (&'static str, fn(usize, usize) -> usize);
+
+pub(super) const PRESETS: [Preset; 4] = [
+    ("Majority and minority", |position, servers| usize::from(position > servers / 2)),
+    ("Odd and even", |position, _| position % 2),
+    ("Three groups", |position, servers| position * 3 / servers.max(1)),
+    ("One group", |_, _| 0),
+];
+
+impl Player {
+    pub(super) fn act(&mut self, action: Action) {
+        match action {
+            Action::Intervene(what) => self.intervene(what),
+            Action::CrashOrRestart(id) if id.index() < self.run.nodes() => self.crash_or_restart(id),
+            Action::CrashOrRestart(_) => {}
+            Action::Isolate(id) => self.isolate(id),
+            Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
+            Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
+            Action::Slash(ends) => self.slash(ends),
+            Action::Request(id, request) => self.request(id, request),
+            Action::PickTool(tool) => self.pick_tool(tool),
+            Action::PickNode(id) => self.pick_node(id),
+            Action::PickMessage(id) => self.pick_message(id),
+        }
+    }
+
+    /// Applies an intervention, or explains why it was refused.
+    pub(super) fn intervene(&mut self, what: Intervention) {
+        if !self.try_intervene(what) {
+            self.say(&self.refusal(what));
+        }
+    }
+
+    /// The first intervention in a guided run cancels its remaining cues.
+    fn try_intervene(&mut self, what: Intervention) -> bool {
+        let at = Tick(self.playback.cursor / 1_000);
+        if self.run.is_guided() {
+            if !self.run.can(at, what) {
+                return false;
+            }
+            self.run.intervene(at, Intervention::TakeOver);
+        }
+        let is_applied = self.run.intervene(at, what);
+        if is_applied {
+            self.playback.cursor = self.playback.cursor.max(self.run.now().0 * 1_000);
+            self.input.event = None;
+        }
+        is_applied
+    }
+
+    pub(super) fn crash_or_restart(&mut self, id: NodeId) {
+        self.intervene(if self.run.is_up(id) { Intervention::Crash(id) } else { Intervention::Restart(id) });
+    }
+
+    pub(super) fn isolate(&mut self, id: NodeId) {
+        self.intervene(Intervention::Partition(Groups::alone(self.run.roster().position(id))));
+        self.warn_of_isolation(id);
+    }
+
+    pub(super) fn both_ways(&mut self, change: fn(NodeId, NodeId) -> Intervention, a: NodeId, b: NodeId) {
+        self.intervene(change(a, b));
+        self.intervene(change(b, a));
+    }
+
+    /// Partitions the cluster if the line divides it in two, and otherwise cuts the links that it crosses.
+    fn slash(&mut self, ends: [Point; 2]) {
+        let arrangement = self.page.arrangement.unwrap_or(Arrangement::Narrow);
+        let cut = self.run.cut(arrangement, self.playback.cursor, ends);
+        self.input.tool = None;
+        if cut.is_whole {
+            let sides = cut.sides.iter().enumerate();
+            let groups =
+                sides.fold(Groups::default(), |groups, (position, side)| groups.with(position, *side));
+            return self.intervene(Intervention::Partition(groups));
+        }
+        for (a, b) in cut.crossed {
+            self.both_ways(Intervention::Cut, a, b);
+        }
+    }
+
+    pub(super) fn assign_group(&mut self, position: usize, group: Option<u8>) {
+        let next = (self.input.groups.of(position) + 1) % Groups::COUNT;
+        self.input.groups = self.input.groups.with(position, group.unwrap_or(next));
+    }
+
+    pub(super) fn apply_preset(&mut self, preset: usize) {
+        let Some((_, group_of)) = PRESETS.get(preset) else { return };
+        let servers = self.run.nodes();
+        self.input.groups = (0..servers).fold(Groups::default(), |groups, position| {
+            groups.with(position, u8::try_from(group_of(position, servers)).unwrap_or(0))
+        });
+    }
+
+    /// Whether there is an action or a comparison to undo. Entering free play is not an action.
+    pub(super) fn can_undo(&self) -> bool {
+        self.can_undo_comparison()
+            || self.run.deeds().iter().any(|action| action.what != Intervention::TakeOver)
+    }
+
+    /// Reverts the reader's last action, and pauses.
+    pub(super) fn undo(&mut self) {
+        if self.can_undo_comparison() {
+            return self.undo_comparison();
+        }
+        let count = self.run.deeds().len();
+        self.input.undo_points.retain(|point| *point < count);
+        let kept = self.input.undo_points.pop().or(count.checked_sub(1)).filter(|_| self.can_undo());
+        let Some(kept) = kept else { return self.say("There is nothing to undo.") };
+        let at = self.run.deeds()[kept].at;
+        self.playback.is_playing = false;
+        self.run.undo(kept);
+        self.playback.cursor = at.max(self.run.now()).0 * 1_000;
+        self.pause_free_play();
+    }
+
+    /// Handles input from a text box. `is_new` says whether another command has come since the last typing in it.
+    pub(super) fn edit(&mut self, id: NodeId, edit: Edit<'_>, is_new: bool) {
+        if !self.run.roster().has(id) {
+            return;
+        }
+        let typing = match edit {
+            Edit::Type { text, caret } => {
+                self.input.typist = Some(id);
+                Typing::Value { value: text, caret, is_new }
+            }
+            Edit::Undo => Typing::Undo,
+            Edit::Redo => Typing::Redo,
+            Edit::Rejoin => return self.rejoin(id),
+        };
+        let (requests, notice) = self.run.typed(id, typing);
+        for request in requests {
+            if !self.try_intervene(Intervention::Request(id, request)) {
+                return self.say(&self.refusal(Intervention::Request(id, request)));
+            }
+        }
+        self.say(notice);
+        if !self.is_isolated(id) && !self.run.scheduler().is_by_hand() {
+            self.play_until_quiet();
+        }
+    }
+
+    /// Restores a node's links, and fires every node's timer so that they synchronize at once.
+    fn rejoin(&mut self, id: NodeId) {
+        for other in self.nodes().filter(|other| *other != id) {
+            self.both_ways(Intervention::Mend, id, other);
+        }
+        for other in self.nodes() {
+            if self.run.is_up(other) {
+                self.intervene(Intervention::Hurry(other, None));
+            }
+        }
+        self.play_until_quiet();
+    }
+
+    /// Whether a node can reach no other node.
+    pub(super) fn is_isolated(&self, id: NodeId) -> bool {
+        self.nodes().all(|other| other == id || !self.run.links().get(id, other).up)
+    }
+}

@@ -1,0 +1,140 @@
+//! What a mission took, and what is said to somebody else who takes it on.
+
+use std::cmp::Ordering;
+use std::fmt;
+
+use super::Player;
+use super::share::{actions_in, settings_text};
+use crate::lesson::Solution;
+use crate::sim::{Intervention, TimedIntervention};
+
+/// What is counted.
+const KINDS: [(&str, &str); 3] = [("crash", "crashes"), ("partition", "partitions"), ("request", "requests")];
+
+/// How often each of [`KINDS`] was done to a run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) struct Tally([usize; KINDS.len()]);
+
+impl Tally {
+    /// Of all that was done to a run.
+    pub(super) fn of(deeds: &[TimedIntervention]) -> Self {
+        let mut tally = Self::default();
+        for deed in deeds {
+            let kind = match deed.what {
+                Intervention::Crash(_) | Intervention::PowerFailure(_) => 0,
+                Intervention::Partition(_) => 1,
+                // A link that is cut both ways is one cut.
+                Intervention::Cut(from, to) if from < to => 1,
+                Intervention::Request(..) => 2,
+                _ => continue,
+            };
+            tally.0[kind] += 1;
+        }
+        tally
+    }
+
+    /// All of them together.
+    fn total(self) -> usize {
+        self.0.iter().sum()
+    }
+
+    /// As a link has it: `2-0-1` for two crashes and a request.
+    pub(super) fn code(self) -> String {
+        self.0.map(|count| count.to_string()).join("-")
+    }
+
+    /// What a link has; none where it can't be that.
+    pub(super) fn read(code: &str) -> Option<Self> {
+        let mut counts = code.split('-').map(|count| count.parse::<u8>().ok().map(usize::from));
+        let tally = Self([counts.next()??, counts.next()??, counts.next()??]);
+        counts.next().is_none().then_some(tally)
+    }
+}
+
+/// `one partition and two crashes`; empty where nothing of it was done.
+impl fmt::Display for Tally {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kinds = KINDS.into_iter().zip(self.0).filter(|(_, count)| *count > 0);
+        let told: Vec<String> = kinds.map(|((one, more), count)| counted(count, one, more)).collect();
+        match &told[..] {
+            [] => Ok(()),
+            [one] => formatter.write_str(one),
+            [rest @ .., last] => write!(formatter, "{} and {last}", rest.join(", ")),
+        }
+    }
+}
+
+/// `one crash`, `two crashes`, `11 crashes`.
+fn counted(count: usize, one: &str, more: &str) -> String {
+    const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+    let noun = if count == 1 { one } else { more };
+    match count.checked_sub(1).and_then(|place| WORDS.get(place)) {
+        Some(word) => format!("{word} {noun}"),
+        None => format!("{count} {noun}"),
+    }
+}
+
+impl Player {
+    /// What the reader did in this run.
+    pub(super) fn tally(&self) -> Tally {
+        Tally::of(self.run.deeds())
+    }
+
+    /// A link to the beginning of the mission that says what it took here, and not how it was done; as a URL fragment without `#`.
+    /// It says nothing of who has only watched.
+    pub fn challenge(&self) -> String {
+        let (settings, mission) = (settings_text(&self.settings), self.run.scenario());
+        let beat =
+            if self.matches_solution() { String::new() } else { format!(";beat={}", self.tally().code()) };
+        format!("demo:{}:{settings};scenario={mission}{beat}", self.page.element_id)
+    }
+
+    /// Whether all that was done to the run is what “Show me” does.
+    pub(super) fn matches_solution(&self) -> bool {
+        let solution = self.run.mission().map(|mission| mission.solution);
+        matches!(solution, Some(Solution::Run(state)) if actions_in(state) == self.run.deeds())
+    }
+
+    /// What whoever sent such a link says to the reader.
+    pub(super) fn dare(&self) -> Option<String> {
+        let rival = self.rival()?;
+        Some(match rival.total() {
+            0 => "“I completed this mission. Can you?”".to_owned(),
+            1 => format!("“I needed {rival}. Can you match that?”"),
+            _ => format!("“I needed {rival}. Can you do it with fewer?”"),
+        })
+    }
+
+    /// How the reader did against whoever sent the link.
+    pub(super) fn result_against_rival(&self) -> &'static str {
+        let rival = self.rival().map_or(0, Tally::total);
+        match self.tally().total().cmp(&rival) {
+            _ if rival == 0 => "",
+            Ordering::Less => " You needed fewer actions than your challenger.",
+            Ordering::Equal => " You tied with your challenger.",
+            Ordering::Greater => " Your challenger needed fewer actions.",
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tally_is_told_in_words_and_reads_as_it_was_written() {
+        for (counts, words) in [
+            ([0, 0, 0], ""),
+            ([1, 0, 0], "one crash"),
+            ([0, 2, 0], "two partitions"),
+            ([2, 1, 0], "two crashes and one partition"),
+            ([10, 1, 3], "10 crashes, one partition and three requests"),
+        ] {
+            assert_eq!(Tally(counts).to_string(), words);
+            assert_eq!(Tally::read(&Tally(counts).code()), Some(Tally(counts)));
+        }
+        for code in ["", "1", "1-2", "1-2-3-4", "a-b-c", "1-2--3", "999-0-0"] {
+            assert_eq!(Tally::read(code), None, "{code}");
+        }
+    }
+}

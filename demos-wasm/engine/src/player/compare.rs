@@ -1,0 +1,397 @@
+//! Two runs side by side: the same seed and the same actions, with another value of one option.
+
+use super::command::{Compare, Side};
+use super::share::parse_value;
+use super::{PageRequest, Player};
+use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
+use crate::invariant::broken_promise;
+use crate::run::DemoRun;
+use crate::sim::{Record, Tick, TimedIntervention, Weight};
+
+/// So many steps beyond the reader's position, at least, a difference is looked for.
+const AHEAD: usize = 2_000;
+/// Steps between two looks whether there is one.
+const LOOK_EVERY: usize = 200;
+/// Once two runs differ in anything, their delays do, too. What comes so much earlier or later, in milliseconds, is still the
+/// same.
+const LEEWAY: u64 = 100;
+/// How many steps are compared to decide whether the two pictures are identical.
+const RECENT_STEPS: usize = 64;
+
+/// The run beside the reader's, and where the two part.
+pub(super) struct Comparison {
+    pub(super) option: &'static OptionSpec,
+    /// The run that is shown where only one fits.
+    pub(super) shown: Side,
+    other: Follower,
+    /// The reader's run once more, played ahead to find a difference.
+    ahead: DemoRun,
+    /// How many of its steps were looked at.
+    looked_at: usize,
+    /// Up to this time both do the same in all that matters.
+    agreed: Tick,
+    pub(super) difference: Option<Difference>,
+    /// Where the reader was before; none where it wasn't they who put the two beside each other, or not in this run.
+    came_from: Option<Place>,
+}
+
+/// A place in the run, and what was done to it.
+struct Place {
+    deeds: Vec<TimedIntervention>,
+    position: usize,
+    /// The time shown, in microseconds.
+    cursor: u64,
+}
+
+/// Where two runs first differ in something that matters.
+pub(super) struct Difference {
+    pub(super) at: Tick,
+    /// Steps of the reader's run before that.
+    pub(super) position: usize,
+    /// What each of them does then that the other doesn't, in words.
+    pub(super) here: String,
+    pub(super) there: String,
+}
+
+/// A run in which is done what is done in another.
+struct Follower {
+    run: DemoRun,
+    /// What was done in the first run as far as this one has followed.
+    followed: Vec<TimedIntervention>,
+    /// How many events are the same in both, from the first on.
+    same: usize,
+}
+
+impl Follower {
+    /// Goes to a time of the first run, in microseconds, doing what was done there up to its position.
+    fn follow(&mut self, first: &DemoRun, time: u64) {
+        if !first.deeds().starts_with(&self.followed) {
+            // Something was undone: begin again.
+            self.run.replay(Vec::new());
+            self.followed.clear();
+            self.same = 0;
+        }
+        self.same = self.same.min(first.records().len());
+        let done = first.deeds().partition_point(|deed| deed.step < first.position());
+        for deed in first.deeds()[..done].iter().skip(self.followed.len()) {
+            self.go_along(first, deed.step, deed.at.0 * 1_000);
+            // What can't be done here, such as losing a message that was never sent, isn't.
+            self.run.intervene(deed.at, deed.what);
+            self.same = self.same.min(deed.step);
+            self.followed.push(*deed);
+        }
+        self.go_along(first, first.position(), time);
+    }
+
+    /// Goes to a time. Of what happens at that very moment, no more has happened than in the first run at this position, as long as
+    /// both are the same.
+    fn go_along(&mut self, first: &DemoRun, position: usize, time: u64) {
+        if self.count_same(first) == self.run.records().len() {
+            // Only playing on can show whether it stays like that.
+            self.run.seek(position);
+        }
+        let is_same = self.count_same(first) >= position;
+        let has_happened = |at: Tick| at.0 * 1_000 < time || !is_same && at.0 * 1_000 == time;
+        let known = self.run.records().partition_point(|record| has_happened(record.at));
+        self.run.seek(if is_same { known.max(position) } else { known });
+        while self.run.next_at().is_some_and(has_happened) && self.run.forward() {}
+    }
+
+    fn count_same(&mut self, first: &DemoRun) -> usize {
+        let (ours, theirs) = (self.run.records(), first.records());
+        while let (Some(our), Some(their)) = (ours.get(self.same), theirs.get(self.same))
+            && (our.at, our.node, &our.sentence) == (their.at, their.node, &their.sentence)
+        {
+            self.same += 1;
+        }
+        self.same
+    }
+}
+
+impl Comparison {
+    /// # Errors
+    /// Where the demo can't be played with the value.
+    fn open(
+        figure: &dyn Figure,
+        settings: &Settings,
+        option: &'static OptionSpec,
+        value: Value,
+    ) -> Result<Self, SettingsError> {
+        let ahead = figure.open(settings)?;
+        let mut settings = settings.clone();
+        settings.options.retain(|(name, _)| name != option.name);
+        settings.options.push((option.name.to_owned(), value));
+        let other = Follower { run: figure.open(&settings)?, followed: Vec::new(), same: 0 };
+        let agreed = opened_at(&ahead);
+        Ok(Self {
+            option,
+            shown: Side::First,
+            other,
+            ahead,
+            looked_at: 0,
+            agreed,
+            difference: None,
+            came_from: None,
+        })
+    }
+
+    /// Opens what a link's `beside=nodes:3` names.
+    ///
+    /// # Errors
+    /// As [`Comparison::open`], and where it names no option or no value.
+    pub(super) fn read(figure: &dyn Figure, settings: &Settings, text: &str) -> Result<Self, SettingsError> {
+        let Some((name, value)) = text.split_once(':') else {
+            return Err(SettingsError {
+                key: "beside".to_owned(),
+                message: format!("the comparison `beside={text}` is missing a value"),
+                hint: Some("specify an option and its value, such as `beside=nodes:3`".to_owned()),
+            });
+        };
+        let option = figure.options().iter().find(|spec| spec.name == name);
+        let option = option.ok_or_else(|| SettingsError::no_option(name, figure.options()))?;
+        Self::open(figure, settings, option, parse_value(value))
+    }
+
+    pub(super) fn second_run(&self) -> &DemoRun {
+        &self.other.run
+    }
+
+    /// Whether the reader opened it, and not the author or a link.
+    pub(super) fn is_readers(&self) -> bool {
+        self.came_from.is_some()
+    }
+
+    /// Whether the recent steps of both runs are identical, including routine ones and the timers that they set.
+    pub(super) fn is_identical(&self, first: &DemoRun) -> bool {
+        let (second, end) = (&self.other.run, first.position());
+        let recent = end.saturating_sub(RECENT_STEPS)..end;
+        let is_same = |(a, b): (&Record, &Record)| (a.at, a.due, &a.sentence) == (b.at, b.due, &b.sentence);
+        second.position() == end
+            && first.records()[recent.clone()].iter().zip(&second.records()[recent]).all(is_same)
+    }
+
+    /// Brings the second run to the first one's time, in microseconds.
+    pub(super) fn follow(&mut self, first: &DemoRun, cursor: u64) {
+        self.look_ahead(first);
+        self.other.follow(first, cursor);
+    }
+
+    /// The option's value in the second run.
+    pub(super) fn value(&self) -> i64 {
+        self.other.run.values().get(self.option.name)
+    }
+
+    /// Plays both runs ahead until it is known where they part, or that they don't for a good while.
+    fn look_ahead(&mut self, first: &DemoRun) {
+        // What is done well after a difference changes nothing about it.
+        let end = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * LEEWAY);
+        let before = |run: &DemoRun| run.deeds().partition_point(|deed| deed.at.0 <= end);
+        if first.deeds()[..before(first)] != self.ahead.deeds()[..before(&self.ahead)] {
+            self.ahead.replay(first.deeds().to_vec());
+            (self.looked_at, self.agreed, self.difference) = (0, opened_at(&self.ahead), None);
+        }
+        // In large steps, so that a link to this place leads to the same answer as the way here.
+        let end = (first.position() / AHEAD + 2) * AHEAD;
+        while self.difference.is_none() && self.looked_at < end {
+            self.look_on();
+        }
+    }
+
+    /// Looks for a difference in the next steps.
+    fn look_on(&mut self) {
+        self.looked_at += LOOK_EVERY;
+        let (here, there) = (&mut self.ahead, &mut self.other);
+        here.seek(self.looked_at);
+        there.follow(here, here.now().0 * 1_000);
+        let there = &mut there.run;
+        if here.next_at().is_none() {
+            // It goes on alone.
+            there.seek(there.records().len() + LOOK_EVERY);
+        }
+        let (ours, theirs) = (here.records(), there.records());
+        let (our, their) = (only_in(ours, theirs, self.agreed), only_in(theirs, ours, self.agreed));
+        // Whether an event has its like in the other run shows a little later, and then the same of that.
+        let certain = known_before(here).min(known_before(there)).saturating_sub(2 * LEEWAY);
+        let first = our.iter().chain(&their).map(|record| record.at).min();
+        if let Some(at) = first.filter(|at| at.0 < certain) {
+            self.difference = Some(Difference {
+                at,
+                position: ours.partition_point(|record| record.at < at),
+                here: told(here, our, at),
+                there: told(there, their, at),
+            });
+        } else {
+            self.agreed = self.agreed.max(Tick(certain.saturating_sub(1)));
+        }
+    }
+}
+
+/// When the picture was reached that a run opens with. What led to it isn't shown.
+fn opened_at(run: &DemoRun) -> Tick {
+    let last = run.opening().checked_sub(1).and_then(|step| run.records().get(step));
+    last.map_or(Tick(0), |record| record.at)
+}
+
+/// Before this time, in milliseconds, all events of a run are known.
+fn known_before(run: &DemoRun) -> u64 {
+    run.next_at().map_or(u64::MAX, |next| next.0)
+}
+
+/// The first event of a run after `since` that matters and that hasn't its like in another run.
+fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
+    let has_like = |our: &Record| {
+        let first = theirs.partition_point(|their| their.at.0 + LEEWAY < our.at.0);
+        let mut near = theirs[first..].iter().take_while(|their| their.at.0 <= our.at.0 + LEEWAY);
+        near.any(|their| {
+            (their.node, &their.sentence, their.violation.is_some())
+                == (our.node, &our.sentence, our.violation.is_some())
+        })
+    };
+    let first = ours.partition_point(|our| our.at <= since);
+    ours[first..].iter().find(|our| our.weight == Weight::Important && !has_like(our))
+}
+
+/// What a run does where two differ, given the first event that only it has.
+fn told(run: &DemoRun, event: Option<&Record>, at: Tick) -> String {
+    // What it does only later isn't the difference yet.
+    let Some(event) = event.filter(|event| event.at.0 <= at.0 + LEEWAY) else {
+        return "Nothing comparable happens.".to_owned();
+    };
+    match &event.violation {
+        Some(broken) => {
+            format!("{} {}", event.sentence, broken_promise(run.verdicts()[broken.invariant].name, None))
+        }
+        None => event.sentence.clone(),
+    }
+}
+
+/// The key under which links and a fence's settings name the second run, as in `beside=fencing:false`.
+pub const COMPARISON_KEY: &str = "beside";
+
+/// Resolves a fence's `compare` value to the value of [`COMPARISON_KEY`].
+///
+/// `wanted` is the name of a flag, which is flipped in the second run, or `option=value`.
+///
+/// # Errors
+/// If the option is unknown, the scenario can't be played with the value, or both runs would be the same.
+pub fn comparison(figure: &dyn Figure, settings: &Settings, wanted: &str) -> Result<String, SettingsError> {
+    let error = |message, hint: &str| SettingsError {
+        key: "compare".to_owned(),
+        message,
+        hint: Some(hint.to_owned()),
+    };
+    let (name, value) =
+        wanted.split_once('=').map_or((wanted, None), |(name, value)| (name.trim(), Some(value.trim())));
+    let option = figure.options().iter().find(|spec| spec.name == name);
+    let option = option.ok_or_else(|| SettingsError::no_option(name, figure.options()))?;
+    let own = figure.open(settings)?.values().get(name);
+    let value = match (value, option.kind) {
+        (Some(value), _) => parse_value(value),
+        (None, OptionKind::Flag { .. }) => Value::Flag(own == 0),
+        (None, _) => {
+            return Err(error(
+                format!("`{name}` is not a flag"),
+                &format!("write `compare = \"{name}=VALUE\"`"),
+            ));
+        }
+    };
+    if Comparison::open(figure, settings, option, value.clone())?.value() == own {
+        return Err(error(format!("both runs would have `{name} = {value}`"), "compare with another value"));
+    }
+    Ok(format!("{name}:{value}"))
+}
+
+/// Separates the comparison that a fence asks for from the demo's own settings.
+pub(super) fn split_comparison(mut settings: Settings) -> (Settings, Option<String>) {
+    let comparison = settings.options.extract_if(.., |(name, _)| name == COMPARISON_KEY).last();
+    (settings, comparison.map(|(_, value)| value.to_string()))
+}
+
+impl Player {
+    pub(super) fn compare(&mut self, compare: Compare<'_>) -> PageRequest {
+        let (name, value) = match compare {
+            Compare::Option(name) => (name, None),
+            Compare::Value { name, value } => (name, Some(value)),
+            Compare::Show(side) => {
+                self.comparison.iter_mut().for_each(|comparison| comparison.shown = side);
+                return PageRequest::None;
+            }
+            Compare::Close => {
+                self.comparison = None;
+                return PageRequest::None;
+            }
+        };
+        let Some(option) = self.figure.options().iter().find(|spec| spec.name == name) else {
+            self.refuse(&SettingsError::no_option(name, self.figure.options()));
+            return PageRequest::None;
+        };
+        // A flag has only one other value.
+        let is_flag = matches!(option.kind, OptionKind::Flag { .. });
+        let candidates = match value {
+            Some(value) if !is_flag => vec![parse_value(value)],
+            _ => option.kind.others(self.run.values().get(name)),
+        };
+        for candidate in candidates {
+            match self.open_comparison(option, candidate) {
+                Ok(()) => break,
+                Err(problem) => self.refuse(&problem),
+            }
+        }
+        // A reader who has chosen only the option goes on to its value.
+        if value.is_none() && !is_flag { PageRequest::None } else { PageRequest::Look }
+    }
+
+    /// Opens a second run in which an option has another value. Except in free play, both go to where they diverge.
+    fn open_comparison(&mut self, option: &'static OptionSpec, value: Value) -> Result<(), SettingsError> {
+        let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
+        next.look_ahead(&self.run);
+        next.shown = Side::Second;
+        // After several values, Undo returns to the position before the first.
+        let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
+        next.came_from = previous.and_then(|comparison| comparison.came_from).or_else(|| {
+            let deeds = self.run.deeds().to_vec();
+            Some(Place { deeds, position: self.run.position(), cursor: self.playback.cursor })
+        });
+        if let Some(found) = next.difference.as_ref().filter(|_| self.panels.lab || !self.is_free()) {
+            self.seek(found.position);
+        }
+        self.comparison = Some(next);
+        self.notice.clear();
+        Ok(())
+    }
+
+    /// Applies the comparison of the previous run, which had the values `was`, to this run.
+    pub(super) fn carry_over_comparison(&mut self, compare: &Comparison, was: &Values) {
+        let (option, there) = (compare.option, compare.value());
+        // Where this run now has the value that was beside it, the two change places.
+        let is_taken = self.run.values().get(option.name) == there;
+        let value = option.kind.value(if is_taken { was.get(option.name) } else { there });
+        match Comparison::open(self.figure, &self.settings, option, value) {
+            Ok(compare) => self.comparison = Some(compare),
+            Err(problem) => self.refuse(&problem),
+        }
+    }
+
+    /// Whether opening the comparison was the reader's last action.
+    pub(super) fn can_undo_comparison(&self) -> bool {
+        let came_from = self.comparison.as_ref().and_then(|compare| compare.came_from.as_ref());
+        came_from.is_some_and(|place| place.deeds.starts_with(self.run.deeds()))
+    }
+
+    /// Closes the comparison, and returns to the position at which it was opened.
+    pub(super) fn undo_comparison(&mut self) {
+        let place = self.comparison.take().and_then(|compare| compare.came_from);
+        // The reader may have moved to another branch since.
+        if let Some(place) = place.filter(|place| place.deeds == self.run.deeds()) {
+            self.seek(place.position);
+            self.show_time(place.cursor);
+        }
+    }
+
+    /// The comparison's field in a link, for [`Comparison::read`]. Empty if there is no comparison.
+    pub(super) fn comparison_field(&self) -> String {
+        self.comparison.as_ref().map_or(String::new(), |compare| {
+            format!(";beside={}:{}", compare.option.name, compare.option.kind.value(compare.value()))
+        })
+    }
+}

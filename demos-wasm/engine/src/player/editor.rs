@@ -1,0 +1,587 @@
+//! The player of an editor: its question or mission, undo, announcements, keys, sharing, and its Lab.
+
+use super::regions::controls::{button, choice, mark_buttons, marked, mission_buttons};
+use super::share::{TOO_LARGE, linked_states, settings_text, share_panel};
+use super::{PageRequest, Part, Place, Widget, parse_settings};
+use crate::editor::{DemoEntry, Document, Editor, Opening, Reply, prepare};
+use crate::figure::{Settings, SettingsError};
+use crate::lesson::{Choice, Choices, MissionInfo, Solution, Standing};
+use crate::put;
+use crate::view::{Flag, Html};
+
+/// So long each step is seen of what shows how a mission is done, in microseconds.
+const STEP: u64 = 1_500_000;
+
+/// A sheet on a page.
+pub(super) struct EditorPlayer {
+    sheet: &'static dyn Editor,
+    element_id: String,
+    home: String,
+    predict: Option<String>,
+    /// Place of the opening that the author embedded.
+    embedded: usize,
+    settings: Settings,
+    opening: (usize, Opening),
+    paper: Box<dyn Document>,
+    said: String,
+    /// The answer that the reader has chosen, and whether it was right then.
+    choice: Option<(usize, bool)>,
+    /// Whether they wanted to see what happens without an answer.
+    is_skipped: bool,
+    /// Ids of missions that the reader has done, here or earlier.
+    solved: Vec<String>,
+    /// What is still to be shown of how the mission is done, see [`Opening::mission`].
+    to_show: &'static str,
+    /// Steps shown, and since when the last one is seen, in microseconds.
+    shown: (usize, u64),
+    /// Whether “Show solution” has done the mission.
+    is_shown: bool,
+    lab: bool,
+    help: bool,
+    pub(super) live: bool,
+}
+
+impl EditorPlayer {
+    /// # Errors
+    /// As [`DemoEntry::validate`](crate::editor::DemoEntry::validate).
+    pub(super) fn new(
+        sheet: &'static dyn Editor,
+        element_id: &str,
+        settings: Settings,
+        predict: Option<&str>,
+    ) -> Result<Self, SettingsError> {
+        let (place, opening, values) = prepare(sheet, &settings)?;
+        let mut player = Self {
+            sheet,
+            element_id: element_id.to_owned(),
+            home: String::new(),
+            predict: predict.map(str::to_owned),
+            embedded: place,
+            paper: sheet.open(place, settings.seed, &values),
+            settings,
+            opening: (place, opening),
+            said: String::new(),
+            choice: None,
+            is_skipped: false,
+            solved: Vec::new(),
+            to_show: "",
+            shown: (0, 0),
+            is_shown: false,
+            lab: false,
+            help: false,
+            live: true,
+        };
+        player.expect_answer();
+        Ok(player)
+    }
+
+    /// The drawing.
+    pub(super) fn paper(&self) -> &dyn Document {
+        &*self.paper
+    }
+
+    /// What is asked about it, and found out.
+    pub(super) fn opening(&self) -> &Opening {
+        &self.opening.1
+    }
+
+    /// What the author of the page asks in the place of the sheet's own question.
+    fn authors(&self) -> Option<&str> {
+        self.predict.as_deref().filter(|_| self.opening.0 == self.embedded)
+    }
+
+    /// What can be answered; nothing where an author asks, because nobody can judge that.
+    fn choices(&self) -> Option<Choices> {
+        let question = self.opening.1.info.questions.first().filter(|_| self.authors().is_none());
+        question.map(|question| question.choices)
+    }
+
+    /// An answer in words; none for one that there isn't.
+    fn answer(&self, place: usize) -> Option<String> {
+        match self.choices()? {
+            Choices::Answers(answers) | Choices::Line(answers) => {
+                answers.get(place).map(|answer| (*answer).to_owned())
+            }
+            Choices::Marks(things) => (place < 1 << things.len()).then(|| marked(things, place)),
+            Choices::Percent => (place <= 100).then(|| format!("{place}%")),
+            Choices::Server { .. } => None,
+        }
+    }
+
+    /// Where nothing can be answered, nothing is held back.
+    fn expect_answer(&mut self) {
+        if self.choices().is_none() {
+            self.paper.reveal();
+        }
+    }
+
+    /// Opens the drawing that settings name.
+    fn reopen(&mut self, settings: Settings) {
+        match prepare(self.sheet, &settings) {
+            Ok((place, opening, values)) => {
+                let paper = self.sheet.open(place, settings.seed, &values);
+                self.lay(paper, (place, opening), settings);
+            }
+            Err(problem) => self.said = problem.notice(),
+        }
+    }
+
+    /// Puts another drawing on the desk, whose question hasn't been answered yet.
+    fn lay(&mut self, paper: Box<dyn Document>, opening: (usize, Opening), settings: Settings) {
+        self.paper = paper;
+        self.opening = opening;
+        self.settings = settings;
+        (self.choice, self.is_skipped) = (None, false);
+        self.said = self.paper.describe();
+        self.expect_answer();
+    }
+
+    fn carry_out(&mut self, command: &str, value: &str) -> PageRequest {
+        let mut words = command.split(':');
+        let mut word = || words.next().unwrap_or_default();
+        let (verb, first, second) = (word(), word(), word());
+        match verb {
+            "undo" => self.said = self.paper.undo().unwrap_or_else(|| "There is nothing to undo.".to_owned()),
+            "redo" => self.said = self.paper.redo().unwrap_or_else(|| "There is nothing to redo.".to_owned()),
+            "scenario" => self.reopen(Settings { scenario: Some(value.to_owned()), ..Settings::default() }),
+            "mission" => {
+                self.reopen(Settings { scenario: Some(first.to_owned()), ..Settings::default() });
+                return PageRequest::Look;
+            }
+            "show" if first.is_empty() => {
+                self.show_solution();
+                return PageRequest::Look;
+            }
+            "reset" => self.reopen(self.settings.clone()),
+            "choose" => self.choose(first.parse().ok()),
+            "play" if self.choices().is_some() => {
+                (self.choice, self.is_skipped) = (None, true);
+                self.paper.reveal();
+                self.paper.play(None);
+            }
+            "lab" => self.lab = !self.lab,
+            // It stands there.
+            "help" => (self.help, self.lab) = (!self.help || !self.lab, true),
+            "share" if self.paper.text().is_none() => TOO_LARGE.clone_into(&mut self.said),
+            "share" => return PageRequest::CopyLink,
+            "download" => return PageRequest::Download,
+            "import" => {
+                self.said.clear();
+                if !linked_states(value, &mut |state| self.take_over(state)) && self.said.is_empty() {
+                    "The pasted text isn’t a link to this demo. It must contain “#demo:”."
+                        .clone_into(&mut self.said);
+                }
+            }
+            _ => {
+                let reply = self.paper.command([verb, first, second], value);
+                self.hear(reply);
+            }
+        }
+        PageRequest::None
+    }
+
+    fn hear(&mut self, reply: Reply) {
+        if let Reply::Said(sentence) = reply {
+            self.said = sentence;
+        }
+    }
+
+    fn choose(&mut self, answer: Option<usize>) {
+        let answer = answer.filter(|place| self.answer(*place).is_some());
+        if answer.is_some() {
+            self.paper.reveal();
+            self.paper.play(answer);
+        }
+        self.choice =
+            answer.map(|place| (place, self.paper.judge(place).right == Some(Choice::Answer(place))));
+    }
+
+    /// Begins the mission anew, and does what it takes, one thing after the other; or says why nobody can.
+    fn show_solution(&mut self) {
+        match self.opening.1.mission.map(|mission| mission.solution) {
+            Some(Solution::Run(steps)) => {
+                self.reopen(self.settings.clone());
+                (self.to_show, self.shown) = (steps, (0, 0));
+            }
+            Some(Solution::Nobody(why)) => why.clone_into(&mut self.said),
+            None => {}
+        }
+    }
+
+    /// Shows the next step once the one before was seen.
+    fn show_on(&mut self, elapsed: u64) {
+        self.shown.1 += elapsed;
+        if self.shown.1 < STEP || self.to_show.is_empty() {
+            return;
+        }
+        let (step, rest) = self.to_show.split_once(';').unwrap_or((self.to_show, ""));
+        (self.to_show, self.shown) = (rest, (self.shown.0 + 1, 0));
+        let (command, value) = step.split_once(' ').unwrap_or((step, ""));
+        self.carry_out(command, value);
+        self.is_shown = true;
+    }
+
+    /// The mission, and how near the drawing is to what it asks for.
+    fn mission(&self) -> Option<(MissionInfo, Standing)> {
+        self.opening.1.mission.zip(self.paper.standing())
+    }
+
+    /// Remembers a mission that the reader has done, and not only watched.
+    fn note_solved(&mut self) {
+        self.is_shown &= matches!(self.mission(), Some((_, Standing::Done { .. })));
+        if let Some((MissionInfo { id, .. }, Standing::Done { .. })) = self.mission()
+            && !self.is_shown
+            && !self.solved.iter().any(|known| known == id)
+        {
+            self.solved.push(id.to_owned());
+        }
+    }
+
+    /// What a link holds; none when the drawing is too large for one.
+    fn state(&self) -> Option<String> {
+        let drawing = self.paper.text()?;
+        let mut text = settings_text(&self.settings);
+        for piece in [";scenario=", self.opening.1.info.id, ";", &drawing] {
+            text.push_str(piece);
+        }
+        Some(text)
+    }
+
+    fn take_over(&mut self, state: &str) -> bool {
+        let mut settings = parse_settings(state);
+        // Names of one letter are the drawing's. A link without any leads to the opening as it is.
+        let written = settings.options.len();
+        settings.options.retain(|(name, _)| name.len() > 1);
+        let has_drawing = settings.options.len() < written;
+        let field = |name: &str| {
+            let is_it = |part: &str| {
+                part.split_once('=').filter(|(key, _)| *key == name).map(|(_, it)| it.to_owned())
+            };
+            state.split(';').find_map(is_it)
+        };
+        let (place, opening, values) = match prepare(self.sheet, &settings) {
+            Ok(prepared) => prepared,
+            Err(problem) => {
+                self.said = problem.notice();
+                return false;
+            }
+        };
+        let mut paper = self.sheet.open(place, settings.seed, &values);
+        if has_drawing && !paper.restore(&field) {
+            "The diagram in this link is damaged and can’t be opened.".clone_into(&mut self.said);
+            return false;
+        }
+        self.lay(paper, (place, opening), settings);
+        true
+    }
+
+    /// What is asked, or to be done.
+    fn ask(&self, html: &mut Html) {
+        if !self.paper.is_opening() {
+            return put!(
+                html,
+                "<p class=\"kicker\">Your version</p><p class=\"question\">{}</p>",
+                self.paper.describe()
+            );
+        }
+        let opening = self.opening();
+        if let Some(mission) = opening.mission {
+            return put!(
+                html,
+                "<p class=\"kicker\">Mission</p><p class=\"question\">{}</p><p class=\"hint\">{}</p>",
+                mission.title,
+                mission.task
+            );
+        }
+        put!(html, "<p class=\"kicker\">");
+        match self.choice.and_then(|(place, _)| self.answer(place)) {
+            Some(answer) => put!(html, "Your prediction: {}", answer),
+            None => put!(html, "Predict"),
+        }
+        let text = self.authors().or(opening.info.questions.first().map(|question| question.text));
+        put!(
+            html,
+            "</p><p class=\"question\" data-about=\"{}\">{}</p>",
+            opening.about,
+            text.unwrap_or_default()
+        );
+    }
+
+    /// The answers and what became of the one that was chosen; or how near the reader is to what the mission asks for.
+    fn story(&self, html: &mut Html) {
+        if !self.paper.is_opening() {
+            return;
+        }
+        self.answer_buttons(html);
+        let mut is_over = self.authors().is_some();
+        put!(html, "<div class=\"told\" aria-live=\"polite\">");
+        match self.mission() {
+            Some((_, Standing::Open(told))) => put!(html, "<p class=\"note\">{}</p>", told),
+            Some((_, Standing::Done { because, .. })) => {
+                is_over = true;
+                put!(
+                    html,
+                    "<p class=\"verdict is-right\"><strong>Mission complete.</strong> {}</p>",
+                    because
+                );
+            }
+            None => is_over |= self.verdict(html),
+        }
+        put!(html, "</div>");
+        let missions = DemoEntry::Editor(self.sheet).missions();
+        if is_over && !missions.is_empty() {
+            mission_buttons(html, missions, &self.solved, self.live);
+        }
+    }
+
+    fn answer_buttons(&self, html: &mut Html) {
+        if let Some(Choices::Marks(things)) = self.choices().filter(|_| self.paper.awaits_change()) {
+            mark_buttons(html, "Answers", things, self.choice.map(|(marks, _)| marks), self.live);
+        }
+        let Some(Choices::Answers(answers) | Choices::Line(answers)) = self.choices() else { return };
+        put!(html, "<div class=\"answers\" role=\"group\" aria-label=\"Answers\">");
+        for (place, answer) in answers.iter().enumerate() {
+            let chosen = self.choice.filter(|(chosen, _)| *chosen == place);
+            // The mark follows the drawing, which the reader may have edited since answering.
+            let (class, sign) = match chosen.and_then(|_| self.paper.judge(place).right) {
+                Some(right) if right == Choice::Answer(place) => ("right", "✓ "),
+                Some(_) => ("wrong", "✗ "),
+                None => ("", ""),
+            };
+            put!(
+                html,
+                "<button type=\"button\" class=\"{}\" data-do=\"choose:{}\" aria-pressed=\"{}\"{}>{}{}</button>",
+                class,
+                place,
+                chosen.is_some(),
+                Flag("disabled", !self.live),
+                sign,
+                answer
+            );
+        }
+        put!(html, "</div>");
+    }
+
+    /// Judges the answer by the drawing as it is now, which may have changed since; who gave none reads what there was to find out.
+    /// False before that, or where what comes of it is still to be seen.
+    fn verdict(&self, html: &mut Html) -> bool {
+        if self.paper.is_playing() || self.paper.awaits_change() {
+            return false;
+        }
+        // Marks are made before the change that they are about.
+        let is_marks = matches!(self.choices(), Some(Choices::Marks(_)));
+        let now_try = self.opening().now_try;
+        let Some((place, was_right)) = self.choice else {
+            if self.is_skipped || is_marks {
+                put!(html, "<p class=\"answer\">{}</p>", self.opening().answer);
+                put!(html, "<p class=\"try\"><strong>Try it:</strong> {}</p>", now_try);
+            }
+            return self.is_skipped || is_marks;
+        };
+        let judgement = self.paper.judge(place);
+        let is_right = judgement.right == Some(Choice::Answer(place));
+        if judgement.right.is_none() || (is_right != was_right && !is_marks) {
+            let lead = match judgement.right {
+                None => "After your edit, none of the answers is correct.",
+                Some(_) if is_right => "After your edit, your answer is correct.",
+                Some(_) => "After your edit, your answer is no longer correct.",
+            };
+            put!(html, "<p class=\"verdict\"><strong>{}</strong> {}</p>", lead, judgement.because);
+            return true;
+        }
+        put!(
+            html,
+            "<p class=\"verdict {}\"><strong>{}</strong> {}</p><p class=\"try\"><strong>Try it:</strong> {}</p>",
+            if is_right { "is-right" } else { "is-wrong" },
+            if is_right { "Correct." } else { "Not quite." },
+            judgement.because,
+            now_try
+        );
+        true
+    }
+
+    /// The few tools that are always at hand, and the lab.
+    fn bar(&self, html: &mut Html) {
+        self.paper.write("bar", self.live, html);
+        button(html, self.live && self.paper.past().0, &"undo", &"Undo");
+        match self.mission() {
+            Some((_, Standing::Open(_))) => button(html, self.live, &"show", &"Show solution"),
+            Some((_, Standing::Done { .. })) => button(html, self.live, &"share", &"Share"),
+            None => {}
+        }
+        put!(
+            html,
+            "<button type=\"button\" class=\"last\" data-do=\"lab\" aria-expanded=\"{}\"{}>Lab</button>",
+            self.lab,
+            Flag("disabled", !self.live)
+        );
+    }
+
+    fn head(&self, html: &mut Html) {
+        put!(
+            html,
+            "<div class=\"head\"><p class=\"title\">{}</p><label class=\"pick\"><span>Example</span>\
+             <select data-do=\"scenario\"{}>",
+            self.sheet.info().title,
+            Flag("disabled", !self.live)
+        );
+        for (place, opening) in self.sheet.openings().iter().enumerate() {
+            choice(html, &opening.info.id, place == self.opening.0, opening.info.title);
+        }
+        put!(html, "</select></label>");
+        button(html, self.live && self.paper.past().1, &"redo", &"Redo");
+        button(html, self.live, &"reset", &"Reset");
+        button(html, self.live, &"share", &"Share");
+        put!(html, "</div>");
+    }
+
+    fn keys(&self, html: &mut Html) {
+        put!(
+            html,
+            "<div class=\"help\"><button type=\"button\" data-do=\"help\"{} aria-expanded=\"{}\">{}</button>",
+            Flag("disabled", !self.live),
+            self.help,
+            if self.help { "Hide shortcuts" } else { "Keyboard shortcuts" }
+        );
+        if self.help {
+            put!(html, "<dl>");
+            for key in self.sheet.layout().keys {
+                if !key.meaning.is_empty() {
+                    put!(html, "<div><dt><kbd>{}</kbd></dt><dd>{}</dd></div>", key.shown, key.meaning);
+                }
+            }
+            put!(html, "</dl>");
+        }
+        put!(html, "</div>");
+    }
+}
+
+impl Widget for EditorPlayer {
+    fn part(&self, place: usize) -> Option<Part> {
+        let layout = self.sheet.layout();
+        let groups: [(&[&'static str], Place); 8] = [
+            (&["ask"], Place::Front),
+            (layout.layers, Place::Drawing),
+            (&["story", "said"], Place::Strip),
+            (layout.front, Place::Strip),
+            (&["bar"], Place::Strip),
+            (&["head"], Place::Lab),
+            (layout.lab, Place::Lab),
+            (&["share", "help"], Place::Lab),
+        ];
+        let mut rest = place;
+        for (names, place) in groups {
+            match names.get(rest) {
+                Some(name) => {
+                    let moves = place == Place::Drawing && self.paper.is_playing();
+                    return Some(Part { name, moves, place });
+                }
+                None => rest -= names.len(),
+            }
+        }
+        None
+    }
+
+    fn write(&self, name: &str, html: &mut Html) {
+        let part = (0..).map_while(|place| self.part(place)).find(|part| part.name == name);
+        match name {
+            _ if part.is_none_or(|part| part.place == Place::Lab && !self.lab) => {}
+            "ask" => self.ask(html),
+            "story" => self.story(html),
+            // What was said last.
+            "said" => put!(html, "<p class=\"demo-now\" aria-live=\"polite\">{}</p>", self.said),
+            "bar" => self.bar(html),
+            "head" => self.head(html),
+            "share" => {
+                share_panel(html, self.live, &self.home, self.sheet.info(), self.state().as_deref());
+            }
+            "help" => self.keys(html),
+            _ => self.paper.write(name, self.live, html),
+        }
+    }
+
+    fn handle(&mut self, command: &str, value: &str) -> PageRequest {
+        // Whoever does something themselves has seen enough.
+        if command != "lab" {
+            self.to_show = "";
+        }
+        let request = self.carry_out(command, value);
+        self.note_solved();
+        request
+    }
+
+    fn key(&mut self, key: &str) -> Option<PageRequest> {
+        let lower = key.to_ascii_lowercase();
+        let command = self.sheet.layout().keys.iter().find(|known| known.key == lower)?.command;
+        Some(self.handle(command, ""))
+    }
+
+    fn say(&mut self, notice: &str) {
+        notice.clone_into(&mut self.said);
+    }
+
+    fn fragment(&self) -> String {
+        let mut text = String::new();
+        if let Some(state) = self.state() {
+            for piece in ["demo:", &self.element_id, ":", &state] {
+                text.push_str(piece);
+            }
+        }
+        text
+    }
+
+    fn restore(&mut self, fragment: &str) -> bool {
+        let state = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
+        state.is_some_and(|(element, state)| element == self.element_id && self.take_over(state))
+    }
+
+    fn export(&self) -> String {
+        let (mut text, fragment) = (self.sheet.info().title.to_owned(), self.fragment());
+        let sign = if fragment.is_empty() { "\n" } else { "\n#" };
+        for piece in [sign, &fragment, "\n"] {
+            text.push_str(piece);
+        }
+        for sentence in self.paper.story() {
+            text.push_str(&sentence);
+            text.push('\n');
+        }
+        text
+    }
+
+    fn set_home(&mut self, home: String) {
+        self.home = home;
+    }
+
+    fn solved(&self) -> String {
+        self.solved.join(" ")
+    }
+
+    fn set_solved(&mut self, missions: &str) {
+        self.solved = missions.split(' ').filter(|id| !id.is_empty()).map(str::to_owned).collect();
+    }
+
+    fn is_lab(&self) -> bool {
+        self.lab
+    }
+
+    fn position(&self) -> usize {
+        self.shown.0
+    }
+
+    fn is_busy(&self) -> bool {
+        !self.to_show.is_empty() || self.paper.is_playing()
+    }
+
+    fn advance(&mut self, elapsed: u64) {
+        self.show_on(elapsed);
+        let reply = self.paper.advance(elapsed);
+        self.hear(reply);
+    }
+
+    fn stride(&mut self, elapsed: u64) {
+        self.show_on(elapsed);
+        // To its end at once.
+        let reply = self.paper.advance(u64::MAX);
+        self.hear(reply);
+    }
+}

@@ -1,0 +1,282 @@
+//! The player: playback, faults, lessons and sharing, as a state machine without access to the DOM.
+//!
+//! Its input is elapsed time and short commands such as `crash:3`, which are the values of `data-do` attributes. Its output is the
+//! HTML of a fixed list of [regions](REGIONS). A [preview](preview()) renders the same regions at build time.
+
+mod actions;
+mod challenge;
+mod command;
+mod compare;
+mod dispatch;
+mod editor;
+mod mode;
+mod outline;
+pub mod pace;
+mod playback;
+mod preview;
+mod refusals;
+mod regions;
+mod runs;
+mod search;
+pub mod share;
+mod tools;
+mod widget;
+
+pub use compare::{COMPARISON_KEY, comparison};
+pub(crate) use preview::thumbnail;
+pub use preview::{Preview, preview};
+pub use regions::{Place, REGIONS, Region};
+pub use share::{
+    LinkError, parse_settings, renewed_link as migrate_link, run_of_link, sound_settings, trace,
+};
+pub use widget::{Part, Widget, open, open_editor, open_run};
+
+use std::cell::OnceCell;
+
+use crate::explore::CounterexampleSearch;
+use crate::figure::{Figure, OptionLabel, Settings, SettingsError};
+use crate::run::DemoRun;
+use crate::scene::Arrangement;
+use crate::sim::{Groups, MessageId, NodeId, Record};
+use compare::Comparison;
+use mode::Mode;
+use outline::Outline;
+use playback::Playback;
+use runs::StoredRun;
+use tools::Tool;
+
+/// What the reader has selected in the scene.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Selection {
+    /// Nothing.
+    #[default]
+    None,
+    /// A node.
+    Node(NodeId),
+    /// The link between two nodes.
+    Link(NodeId, NodeId),
+    /// A message in flight.
+    Message(MessageId),
+}
+
+/// What the page must do after a command, because the player can't.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PageRequest {
+    /// Only update the regions.
+    None,
+    /// Copy the link to this run.
+    CopyLink,
+    /// Copy a link that challenges another reader to this mission.
+    CopyChallenge,
+    /// Offer the run as a file.
+    Download,
+    /// Scroll the scene into view.
+    Look,
+}
+
+/// The figure that contains the player.
+#[derive(Default)]
+struct Embedding {
+    element_id: String,
+    /// The URL of the page that shows this demo alone.
+    home: String,
+    /// The scenario that the author embedded.
+    scenario: &'static str,
+    /// The id of the question that the author chose.
+    question: String,
+    /// The author's own question.
+    predict: Option<String>,
+    /// False in a static preview.
+    is_live: bool,
+    /// Both arrangements are drawn until the page reports which one it shows.
+    arrangement: Option<Arrangement>,
+}
+
+/// What the reader is pointing at or about to do.
+#[derive(Default)]
+struct Input {
+    selection: Selection,
+    /// The step that is selected in the timeline.
+    event: Option<usize>,
+    /// The tool that is waiting for a target.
+    tool: Option<Tool>,
+    /// The node whose text box received the previous command.
+    typist: Option<NodeId>,
+    /// The partition that is being prepared in the Lab.
+    groups: Groups,
+    /// The number of interventions before each of the reader's actions.
+    undo_points: Vec<usize>,
+}
+
+/// Which optional panels are open.
+#[derive(Default)]
+struct Panels {
+    more: bool,
+    lab: bool,
+    help: bool,
+    legend: bool,
+}
+
+/// One simulated demo on a page.
+pub struct Player {
+    figure: &'static dyn Figure,
+    page: Embedding,
+    settings: Settings,
+    run: DemoRun,
+    /// Computed on first use, because it plays a copy of the run.
+    outline: OnceCell<Outline>,
+    mode: Mode,
+    playback: Playback,
+    input: Input,
+    panels: Panels,
+    /// A second run, which can accompany any mode.
+    comparison: Option<Comparison>,
+    /// A search for a counterexample, and the rule that it disables.
+    search: Option<(&'static str, CounterexampleSearch)>,
+    /// Runs that were replaced, oldest first.
+    earlier_runs: Vec<StoredRun>,
+    /// The ids of the missions that the reader has completed.
+    solved: Vec<String>,
+    notice: String,
+}
+
+impl Player {
+    /// Opens a demo for the element `element_id`. `predict` replaces the scenario's own question. The options may include
+    /// [`COMPARISON_KEY`].
+    ///
+    /// # Errors
+    /// As [`Figure::validate`].
+    pub fn new(
+        figure: &'static dyn Figure,
+        element_id: &str,
+        settings: Settings,
+        predict: Option<&str>,
+    ) -> Result<Self, SettingsError> {
+        let (settings, comparison) = compare::split_comparison(settings);
+        let comparison = comparison.map(|text| Comparison::read(figure, &settings, &text)).transpose()?;
+        let run = figure.open(&settings)?;
+        let mut player = Self {
+            figure,
+            page: Embedding {
+                element_id: element_id.to_owned(),
+                scenario: run.scenario(),
+                predict: predict.map(str::to_owned),
+                is_live: true,
+                ..Embedding::default()
+            },
+            settings,
+            mode: Mode::initial(&run),
+            run,
+            outline: OnceCell::new(),
+            playback: Playback::default(),
+            input: Input::default(),
+            panels: Panels::default(),
+            comparison,
+            search: None,
+            earlier_runs: Vec::new(),
+            solved: Vec::new(),
+            notice: String::new(),
+        };
+        player.playback.cursor = player.opening_cursor();
+        if player.comparison.is_some() {
+            player.synchronize();
+        }
+        Ok(player)
+    }
+
+    /// Sets the URL of the page that shows this demo alone, which readers can embed.
+    pub fn set_home(&mut self, home: String) {
+        self.page.home = home;
+    }
+
+    /// Whether simulated time is passing.
+    pub fn is_playing(&self) -> bool {
+        self.playback.is_playing
+    }
+
+    /// Whether it needs animation frames, for playback or for a search.
+    pub fn is_busy(&self) -> bool {
+        self.playback.is_playing || self.is_searching()
+    }
+
+    /// The number of steps taken.
+    pub fn position(&self) -> usize {
+        self.run.position()
+    }
+
+    /// The simulated time that is shown, in microseconds.
+    pub fn cursor(&self) -> u64 {
+        self.playback.cursor
+    }
+
+    /// The id of the latest message sent, if any.
+    pub fn newest_message(&self) -> Option<u32> {
+        let sent = self.run.flights().iter().filter(|flight| flight.sent_by < self.run.position()).count();
+        u32::try_from(sent).ok()?.checked_sub(1)
+    }
+
+    /// Chooses another of the scenario's questions. An unknown id is ignored.
+    pub fn ask(&mut self, question: &str) {
+        if self.run.questions().iter().any(|known| known.id == question) {
+            question.clone_into(&mut self.page.question);
+        }
+    }
+
+    /// Sets the ids of the missions that the reader has completed, separated by spaces.
+    pub fn set_solved(&mut self, missions: &str) {
+        self.solved = missions.split(' ').filter(|id| !id.is_empty()).map(str::to_owned).collect();
+    }
+
+    /// The ids of the completed missions, separated by spaces.
+    pub fn solved(&self) -> String {
+        self.solved.join(" ")
+    }
+
+    /// Whether the Lab is open.
+    pub fn is_lab(&self) -> bool {
+        self.panels.lab
+    }
+
+    /// Shows a notice about the player itself.
+    pub fn say(&mut self, notice: &str) {
+        notice.clone_into(&mut self.notice);
+    }
+
+    /// The servers, then the clients.
+    fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+        self.run.roster().ids()
+    }
+
+    fn selected_node(&self) -> Option<NodeId> {
+        if let Selection::Node(id) = self.input.selection { Some(id) } else { None }
+    }
+
+    /// The step that led to the position.
+    fn last_record(&self) -> Option<&Record> {
+        self.run.records().get(self.run.position().checked_sub(1)?)
+    }
+
+    /// What readers see in place of an option's name.
+    fn label(&self, option: &str) -> String {
+        OptionLabel::of_option(self.figure.labels(), option)
+    }
+
+    /// Updates everything that depends on the position.
+    fn synchronize(&mut self) {
+        let (roster, sent) = (self.run.roster(), self.run.flights().len());
+        let exists = match self.input.selection {
+            Selection::None => true,
+            Selection::Node(id) => roster.has(id),
+            Selection::Link(a, b) => roster.has(a) && roster.has(b),
+            Selection::Message(message) => message.index() < sent,
+        };
+        if !exists {
+            self.input.selection = Selection::None;
+        }
+        self.judge();
+        self.record_solved_mission();
+        if let Some(comparison) = &mut self.comparison {
+            comparison.follow(&self.run, self.playback.cursor);
+        }
+    }
+}

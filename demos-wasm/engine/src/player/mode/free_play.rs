@@ -1,0 +1,61 @@
+//! Free play: a running cluster without cues, questions or a goal.
+
+use super::Mode;
+use crate::figure::{OptionKind, OptionSpec, Settings};
+use crate::player::{Player, Selection};
+use crate::sim::{Intervention, Tick};
+
+pub(in crate::player) struct FreePlay {
+    /// The guided run to return to.
+    pub(in crate::player) guided: Settings,
+}
+
+impl Player {
+    /// Takes over the run at its position. A mission or a recorded run gives way to a new one.
+    pub(in crate::player) fn enter_free_play(&mut self) {
+        if self.run.mission().is_some() {
+            self.reopen(Settings::default());
+        } else if self.is_recorded() {
+            self.reopen(self.settings.clone());
+        }
+        if self.run.position() < self.run.opening() {
+            self.seek(self.run.opening());
+        }
+        self.start_free_play(self.guided_settings(), false);
+    }
+
+    /// Starts free play again from the opening. If the scenario rejects the options, another one that accepts them is used.
+    pub(in crate::player) fn restart_free_play(&mut self, settings: Settings) {
+        let others = self.figure.scenarios().into_iter();
+        let others = others.map(|other| Settings { scenario: Some(other.id.to_owned()), ..settings.clone() });
+        let mut candidates = [settings.clone()].into_iter().chain(others);
+        let playable = candidates.find(|candidate| self.figure.validate(candidate).is_ok());
+        let (guided, is_paused) = (self.guided_settings(), self.playback.is_paused);
+        if self.reopen(playable.unwrap_or(settings)) {
+            self.start_free_play(guided, is_paused);
+        }
+    }
+
+    fn start_free_play(&mut self, guided: Settings, is_paused: bool) {
+        if !self.is_free() {
+            self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
+        }
+        self.mode = Mode::FreePlay(FreePlay { guided });
+        (self.input.selection, self.input.tool) = (Selection::None, None);
+        self.playback.is_paused = is_paused;
+        self.resume();
+    }
+
+    pub(in crate::player) fn guided_settings(&self) -> Settings {
+        if let Mode::FreePlay(free) = &self.mode { free.guided.clone() } else { self.settings.clone() }
+    }
+
+    /// The option that free play offers: the demo's choice, or else its first safety rule, or else its first enumerated option.
+    pub(in crate::player) fn main_option(&self) -> Option<&'static OptionSpec> {
+        let options = || self.figure.options().iter();
+        (options().find(|spec| Some(spec.name) == self.figure.main_option()))
+            .or_else(|| options().find(|spec| spec.is_rule()))
+            .or_else(|| options().find(|spec| matches!(spec.kind, OptionKind::Choice { .. })))
+            .or_else(|| options().next())
+    }
+}

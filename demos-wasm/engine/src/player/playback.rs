@@ -1,0 +1,355 @@
+//! Moves through a run. During playback, a second copy of the run stays ahead, so that [`pace`](super::pace) knows what comes next.
+
+use super::command::Transport;
+use super::mode::Phase;
+use super::pace::{Beat, Score, Show, is_stop};
+use super::tools::Tool;
+use super::{Player, Selection};
+use crate::run::DemoRun;
+use crate::sim::TimedIntervention;
+use crate::sim::history::STEPS_MAX;
+
+/// The speeds, in quarters of the normal one, and their labels.
+pub(super) const SPEEDS: [(u64, &str); 6] =
+    [(1, "¼×"), (2, "½×"), (4, "1×"), (8, "2×"), (16, "4×"), (32, "8×")];
+/// The index of 1× in [`SPEEDS`].
+const NORMAL_SPEED: usize = 2;
+/// How many steps are planned ahead in a guided run, which pauses by itself.
+const GUIDED_AHEAD: usize = 3_000;
+/// How many steps are planned ahead in a run that may never pause.
+const OWN_AHEAD: usize = 160;
+/// How far the time shown may be ahead of the last step in an idle cluster, in microseconds.
+const IDLE_MAX: u64 = 60_000_000;
+/// The simulated time that the Wait button skips, in microseconds.
+const WAIT: u64 = 1_000_000;
+
+pub(super) struct Playback {
+    pub(super) is_playing: bool,
+    /// Whether the reader has paused. Actions then leave the clock stopped.
+    pub(super) is_paused: bool,
+    /// Whether playback stops as soon as no message is in flight.
+    until_quiet: bool,
+    /// An index into [`SPEEDS`].
+    pub(super) speed: usize,
+    /// The simulated time shown, in microseconds. It is between the last step and the next.
+    pub(super) cursor: u64,
+    /// The position that the Step button last led to. The narration describes that step, even if it is routine.
+    pub(super) stepped_to: Option<usize>,
+    pub(super) director: Director,
+}
+
+impl Default for Playback {
+    fn default() -> Self {
+        Self {
+            is_playing: false,
+            is_paused: false,
+            until_quiet: false,
+            speed: NORMAL_SPEED,
+            cursor: 0,
+            stepped_to: None,
+            director: Director::default(),
+        }
+    }
+}
+
+/// The planned beats, and the progress through them.
+#[derive(Default)]
+pub(super) struct Director {
+    /// The copy of the run that is ahead.
+    scout: Option<DemoRun>,
+    beats: Vec<Beat>,
+    /// The index of the current beat.
+    beat: usize,
+    /// The time spent in the current beat, in real microseconds at 1×.
+    spent: u64,
+    /// The position and the number of actions for which the plan is valid.
+    made_for: (usize, usize),
+}
+
+impl Director {
+    /// The current beat, if the run is playing.
+    pub(super) fn beat(&self) -> Option<&Beat> {
+        self.beats.get(self.beat)
+    }
+}
+
+impl Player {
+    pub(super) fn transport(&mut self, transport: Transport) {
+        let (speed, fastest) = (self.playback.speed, SPEEDS.len() - 1);
+        match transport {
+            Transport::PlayOrPause => return self.play_or_pause(),
+            Transport::Suspend => return self.playback.is_playing = false,
+            Transport::Speed(speed) => return self.playback.speed = speed.min(fastest),
+            Transport::Faster => return self.playback.speed = (speed + 1).min(fastest),
+            Transport::Slower => return self.playback.speed = speed.saturating_sub(1),
+            Transport::Back => self.back(),
+            Transport::Pass => self.pass(),
+            Transport::Next => self.step(),
+            Transport::Step => {
+                self.step();
+                self.playback.stepped_to = Some(self.run.position());
+                self.stop_in_flight();
+            }
+            Transport::Previous => self.seek(self.run.position().saturating_sub(1)),
+            Transport::Seek(position) => self.seek(position),
+            Transport::End => self.seek(self.run.records().len()),
+            Transport::Branch(branch) => {
+                self.run.switch(branch);
+                self.input.event = None;
+                self.seek(self.run.position());
+            }
+        }
+        self.pause_free_play();
+    }
+
+    /// Whether the clock is running, as the reader sees it. An idle cluster in free play is running, although it needs no frames.
+    pub(super) fn is_running(&self) -> bool {
+        let is_idle = self.is_free() && !self.panels.lab && self.run.next_at().is_none();
+        self.playback.is_playing || is_idle && !self.playback.is_paused
+    }
+
+    fn play_or_pause(&mut self) {
+        self.playback.is_paused = self.is_running();
+        self.playback.is_playing = !self.playback.is_paused && self.run.next_at().is_some();
+        self.playback.until_quiet = false;
+        // A message tool stays selected, so that playback stops at the next message.
+        self.input.tool = self.input.tool.filter(|tool| tool.targets_messages());
+        if self.phase() == Phase::Asking {
+            self.input.selection = Selection::None;
+        }
+    }
+
+    /// Keeps the clock stopped in free play until the reader selects Play.
+    pub(super) fn pause_free_play(&mut self) {
+        self.playback.is_paused |= self.is_free();
+    }
+
+    /// Starts the clock after an action, unless the reader has paused. Missions and the Lab need exact timing, so they never do.
+    pub(super) fn resume(&mut self) {
+        if self.playback.is_paused || self.panels.lab || self.run.mission().is_some() {
+            return;
+        }
+        let has_target =
+            self.input.tool.is_some_and(Tool::targets_messages) && !self.selectable_messages().is_empty();
+        self.playback.is_playing = !has_target && self.run.next_at().is_some();
+        self.playback.until_quiet = false;
+        if has_target && self.playback.cursor == self.run.now().0 * 1_000 {
+            self.stop_in_flight();
+        }
+    }
+
+    pub(super) fn play_until_quiet(&mut self) {
+        self.playback.until_quiet |= !self.playback.is_playing;
+        self.playback.is_playing = !self.is_quiet();
+    }
+
+    fn is_quiet(&self) -> bool {
+        self.run.cluster().flights().is_empty()
+    }
+
+    /// A time between the opening's last step and the next one, when messages are in flight and timers are running.
+    pub(super) fn opening_cursor(&self) -> u64 {
+        let now = self.run.now().0 * 1_000;
+        let next = self.run.next_at().map_or(now, |tick| tick.0 * 1_000);
+        now + (next - now) * 6 / 10
+    }
+
+    /// Shows this time, in microseconds, or the nearest one between the last step and the next.
+    pub(super) fn show_time(&mut self, wanted: u64) {
+        let earliest = self.run.now().0 * 1_000;
+        // The reader may have waited in an idle cluster.
+        let latest = self.run.next_at().map_or(earliest + IDLE_MAX, |next| next.0 * 1_000).max(earliest);
+        self.playback.cursor = wanted.clamp(earliest, latest);
+    }
+
+    fn step(&mut self) {
+        self.playback.is_playing = false;
+        if self.run.forward() {
+            self.playback.cursor = self.run.now().0 * 1_000;
+        }
+    }
+
+    pub(super) fn seek(&mut self, position: usize) {
+        self.playback.is_playing = false;
+        self.run.seek(position.min(STEPS_MAX));
+        self.playback.cursor = self.run.now().0 * 1_000;
+    }
+
+    /// Returns to the previous note or action, or to the opening.
+    fn back(&mut self) {
+        let position = self.run.position().min(self.run.records().len());
+        let opening = self.run.opening();
+        let deeds = self.run.deeds();
+        let is_mark = |step: usize| {
+            self.run.records()[step].note.is_some() || deeds.iter().any(|deed| deed.step == step + 1)
+        };
+        let before = (opening..position.saturating_sub(1)).rev().find(|step| is_mark(*step));
+        self.seek(before.map_or(opening, |step| step + 1));
+        if self.run.position() == opening {
+            self.playback.cursor = self.opening_cursor();
+        }
+    }
+
+    /// Advances by one simulated second, or to the next note, violation or completed mission.
+    fn pass(&mut self) {
+        self.playback.is_playing = false;
+        let end = self.playback.cursor + WAIT;
+        while self.run.next_at().is_some_and(|next| next.0 * 1_000 <= end) {
+            if !self.forward_unless_intercepted() {
+                return;
+            }
+            self.playback.cursor = self.playback.cursor.max(self.run.now().0 * 1_000);
+            let record = &self.run.records()[self.run.position() - 1];
+            if record.solves || record.violation.is_some() || record.note.is_some() {
+                return;
+            }
+        }
+        self.playback.cursor = end;
+    }
+
+    /// Takes one step. Returns `false` if there is none, or if the step sent a message that the current tool can act on; playback has
+    /// then stopped with that message in flight.
+    fn forward_unless_intercepted(&mut self) -> bool {
+        let sent = self.run.cluster().messages_sent();
+        if !self.run.forward() {
+            return false;
+        }
+        let is_intercepted = self.input.tool.is_some_and(Tool::targets_messages)
+            && self.run.cluster().messages_sent() > sent
+            && self.selectable_messages().iter().any(|(id, ..)| id.0 >= sent);
+        if is_intercepted {
+            self.playback.is_playing = false;
+            self.stop_in_flight();
+        }
+        !is_intercepted
+    }
+
+    /// Moves the time shown a little past the last step, so that new messages have left their senders.
+    fn stop_in_flight(&mut self) {
+        let now = self.run.now().0 * 1_000;
+        let next = self.run.next_at().map_or(now, |tick| tick.0 * 1_000);
+        let is_quiet = self.is_quiet();
+        self.playback.cursor = if is_quiet { now } else { now + (next - now) / 3 };
+    }
+
+    /// Advances playback by this much real time, in microseconds.
+    pub fn advance(&mut self, elapsed: u64) {
+        self.play_on(elapsed, false);
+    }
+
+    /// As [`Player::advance`], for readers who prefer reduced motion: each beat is shown as one frame.
+    pub fn stride(&mut self, elapsed: u64) {
+        self.play_on(elapsed, true);
+    }
+
+    fn play_on(&mut self, elapsed: u64, is_discrete: bool) {
+        self.advance_search();
+        let mut left = elapsed * SPEEDS[self.playback.speed].0 / SPEEDS[NORMAL_SPEED].0;
+        while self.playback.is_playing {
+            if self.playback.director.beat().is_none() || self.playback.director.made_for != self.present() {
+                self.plan();
+            }
+            let Some(mut beat) = self.playback.director.beat().copied() else {
+                self.playback.is_playing = false;
+                break;
+            };
+            // A reader who types is waiting for the text to arrive, so nothing is held.
+            if self.playback.until_quiet && matches!(beat.show, Show::Hold(_)) {
+                beat.lasts = self.playback.director.spent;
+            }
+            self.reach(beat.position);
+            if !self.playback.is_playing {
+                break;
+            }
+            let spent = (self.playback.director.spent + left).min(beat.lasts);
+            left -= spent - self.playback.director.spent;
+            self.playback.director.spent = spent;
+            self.playback.cursor = match beat.show {
+                // Past the middle, so that messages are visibly in flight.
+                Show::Flow if is_discrete => beat.at(beat.lasts * 6 / 10),
+                _ => beat.at(spent),
+            };
+            if beat.show == Show::Skip {
+                // Stop at the next beat, because more steps may follow at the same instant.
+                let next = self.playback.director.beats.get(self.playback.director.beat + 1);
+                let end = next.map_or(usize::MAX, |next| next.position);
+                while self.run.position() < end
+                    && self.run.next_at().is_some_and(|next| next.0 * 1_000 <= self.playback.cursor)
+                    && self.forward_unless_intercepted()
+                {}
+                if !self.playback.is_playing {
+                    break;
+                }
+            }
+            let is_over = spent == beat.lasts;
+            if is_over {
+                self.playback.cursor = beat.to;
+                self.playback.director.beat += 1;
+                self.playback.director.spent = 0;
+            }
+            self.playback.director.made_for = self.present();
+            if is_over && self.has_stopped() {
+                self.playback.is_playing = false;
+                self.pause_free_play();
+            } else if self.playback.until_quiet && self.is_quiet() {
+                self.playback.is_playing = false;
+            }
+            if !is_over {
+                break;
+            }
+        }
+        if !self.playback.is_playing {
+            self.playback.director.beats.clear();
+        }
+        self.synchronize();
+    }
+
+    fn present(&self) -> (usize, usize) {
+        (self.run.position(), self.run.deeds().len())
+    }
+
+    fn reach(&mut self, position: usize) {
+        while self.run.position() < position && self.forward_unless_intercepted() {}
+    }
+
+    /// Whether playback stops at the last step.
+    fn has_stopped(&self) -> bool {
+        self.last_record().is_some_and(|record| {
+            is_stop(record, !self.is_recorded()) && self.playback.cursor == record.at.0 * 1_000
+        })
+    }
+
+    /// Plans the beats up to the next stop.
+    fn plan(&mut self) {
+        let position = self.run.position();
+        let is_opening = position == self.run.opening();
+        let deeds: Vec<TimedIntervention> = self.run.deeds().to_vec();
+        let scout = match self.playback.director.scout.take() {
+            Some(scout) => Some(scout),
+            None => self.figure.open(&self.settings).ok(),
+        };
+        let Some(mut scout) = scout else { return };
+        if scout.deeds() != deeds {
+            scout.replay(deeds);
+        }
+        scout.seek(scout.position().max(position));
+        let ahead = if self.run.is_guided() { GUIDED_AHEAD } else { OWN_AHEAD };
+        let is_told = !self.is_recorded();
+        let is_known =
+            |scout: &DemoRun| scout.records().iter().skip(position).any(|record| is_stop(record, is_told));
+        if !is_known(&scout) {
+            scout.seek(scout.records().len());
+            while scout.position() < position + ahead && scout.forward() {
+                if scout.records().last().is_some_and(|record| is_stop(record, is_told)) {
+                    break;
+                }
+            }
+        }
+        let score = Score { records: scout.records(), flights: scout.flights(), is_told, is_opening };
+        self.playback.director.beats = score.plan(position, self.playback.cursor);
+        self.playback.director.beat = 0;
+        self.playback.director.spent = 0;
+        self.playback.director.scout = Some(scout);
+        self.playback.director.made_for = self.present();
+    }
+}

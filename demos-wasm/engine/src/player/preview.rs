@@ -1,0 +1,167 @@
+//! The static preview, which a page shows before its script has loaded, or without one.
+
+use super::editor::EditorPlayer;
+use super::outline::{pauses, play_to_end};
+use super::{Place, Player, Widget};
+use crate::editor::{DemoEntry, Editor};
+use crate::figure::{Settings, SettingsError};
+use crate::invariant::broken_promise;
+use crate::put;
+use crate::view::Html;
+use inert::inert;
+
+mod inert;
+
+/// A static preview of a demo.
+#[derive(Debug, Clone)]
+pub struct Preview {
+    /// The HTML inside `<div class="demo-stage">`: the first frame as inline SVG, and disabled controls.
+    pub stage: String,
+    /// The HTML of the scenario's story, an ordered list of sentences.
+    pub story: String,
+    /// A description of the first frame, for screen readers, feeds and search.
+    pub summary: String,
+}
+
+/// Renders the first frame and the story.
+///
+/// `ask` is the id of one of the demo's questions, `predict` is the author's own question, and `run` is the result of
+/// [`run_of_link`](super::run_of_link).
+///
+/// # Errors
+/// As [`DemoEntry::validate`].
+pub fn preview(
+    entry: DemoEntry,
+    settings: &Settings,
+    ask: Option<&str>,
+    predict: Option<&str>,
+    run: Option<&str>,
+) -> Result<Preview, SettingsError> {
+    let figure = match entry {
+        DemoEntry::Run(figure) => figure,
+        DemoEntry::Editor(editor) => return Ok(of_editor(&static_editor(editor, settings, predict)?)),
+    };
+    let mut player = Player::new(figure, "", settings.clone(), predict)?;
+    if let Some(run) = run {
+        player.restore(&format!("run::{run}"));
+    }
+    player.ask(ask.unwrap_or_default());
+    player.page.is_live = false;
+    let (stage, summary) = (stage(&player), player.run.describe());
+    Ok(Preview { stage, story: story(player).named(figure.names()).into_string(), summary })
+}
+
+/// A preview of the turning point: the first violation of the guided run, or else its last note. An editor shows its result.
+pub(crate) fn thumbnail(entry: DemoEntry, settings: &Settings) -> Result<Preview, SettingsError> {
+    let figure = match entry {
+        DemoEntry::Run(figure) => figure,
+        DemoEntry::Editor(editor) => {
+            let mut editor = static_editor(editor, settings, None)?;
+            editor.handle("play", "");
+            editor.stride(0);
+            return Ok(of_editor(&editor));
+        }
+    };
+    let mut player = Player::new(figure, "", settings.clone(), None)?;
+    player.page.is_live = false;
+    play_to_end(&mut player.run);
+    let last = pauses(&player.run).last().copied().unwrap_or(player.run.opening());
+    let violation = player.run.records()[..last].iter().position(|record| record.violation.is_some());
+    player.seek(violation.map_or(last, |step| step + 1));
+    Ok(Preview { stage: stage(&player), story: String::new(), summary: player.run.describe() })
+}
+
+fn static_editor(
+    editor: &'static dyn Editor,
+    settings: &Settings,
+    predict: Option<&str>,
+) -> Result<EditorPlayer, SettingsError> {
+    let mut editor = EditorPlayer::new(editor, "", settings.clone(), predict)?;
+    editor.live = false;
+    Ok(editor)
+}
+
+fn of_editor(editor: &EditorPlayer) -> Preview {
+    let opening = editor.opening();
+    let question = opening.info.questions.first().map(|question| question.text);
+    let mut story = Html::new();
+    put!(story, "<p class=\"question\">{}</p><ol>", question.unwrap_or_default());
+    for sentence in editor.paper().story() {
+        put!(story, "<li>{}</li>", sentence);
+    }
+    put!(story, "</ol><p class=\"answer\">{}</p>", opening.answer);
+    Preview { stage: stage(editor), story: story.into_string(), summary: editor.paper().describe() }
+}
+
+/// The regions in which a simulated demo writes its own HTML. The player writes the others without commands in a preview.
+const DRAWN_BY_DEMO: [&str; 3] = ["picture", "compare", "bench"];
+
+/// The element that contains all regions, in reading order. The page finds them by `data-region`.
+fn stage(widget: &dyn Widget) -> String {
+    let mut stage = match widget.phase() {
+        Some(phase) => format!("<div class=\"demo-shell player\" data-phase=\"{phase}\">"),
+        None => "<div class=\"demo-shell sheet\">".to_owned(),
+    };
+    let mut place = Place::Front;
+    for part in (0..).map_while(|index| widget.part(index)) {
+        if part.place != place {
+            stage.push_str(if place == Place::Front { "" } else { "</div>" });
+            place = part.place;
+            stage.push_str(match place {
+                Place::Front => "",
+                Place::Drawing => {
+                    "<div class=\"layers\" role=\"group\" aria-label=\"Diagram\" tabindex=\"0\">"
+                }
+                Place::Strip => "<div class=\"strip\">",
+                Place::Lab => "<div class=\"lab\">",
+            });
+        }
+        let mut html = Html::new();
+        widget.write(part.name, &mut html);
+        let is_demos = widget.phase().is_none() || DRAWN_BY_DEMO.contains(&part.name);
+        let html = if is_demos { inert(html.as_str()) } else { html.into_string() };
+        stage.push_str(&format!("<div class=\"{0}\" data-region=\"{0}\">{html}</div>", part.name));
+    }
+    stage
+        + "</div><button type=\"button\" class=\"fullscreen\" aria-label=\"Full screen\" title=\"Full screen\" aria-pressed=\"false\" disabled>\
+         <svg viewBox=\"0 0 24 24\" aria-hidden=\"true\"><path d=\"M4 4h6v2H6v4H4zm10 0h6v6h-2V6h-4zM4 14h2v4h4v2H4zm14 0h2v6h-6v-2h4z\"/></svg>\
+         </button></div>"
+}
+
+/// The question, the steps and the conclusion, as text.
+fn story(mut player: Player) -> Html {
+    let question = player.page.predict.as_deref().or(player.question().map(|question| question.text));
+    let mut html = Html::new();
+    put!(html, "<p class=\"question\">{}</p><ol>", question.unwrap_or_default());
+    if player.is_recorded() {
+        recorded_steps(&player, &mut html);
+        return html;
+    }
+    play_to_end(&mut player.run);
+    for record in &player.run.records()[player.run.opening()..] {
+        if let Some(note) = &record.note {
+            put!(html, "<li><span class=\"at\">{}</span> {}</li>", record.at, note);
+        }
+    }
+    put!(html, "</ol>");
+    if player.changed_options().is_empty() {
+        put!(html, "<p class=\"answer\">{}</p>", player.run.lesson().0);
+    }
+    html
+}
+
+/// Every step of a recorded run, up to its first violation.
+fn recorded_steps(player: &Player, html: &mut Html) {
+    for record in &player.run.records()[player.run.opening()..] {
+        put!(html, "<li><span class=\"at\">{}</span> {}</li>", record.at, record.sentence);
+        if let Some(violation) = &record.violation {
+            let name = player.run.verdicts()[violation.invariant].name;
+            return put!(
+                html,
+                "</ol><p class=\"answer\">{}</p>",
+                broken_promise(name, Some(&violation.evidence))
+            );
+        }
+    }
+    put!(html, "</ol>");
+}

@@ -1,0 +1,86 @@
+//! Reduces HTML that a demo wrote itself to what a preview needs. A demo may write the same markup whether or not it is live.
+
+/// Removes commands, tooltips, and the content of closed `details` elements.
+pub(super) fn inert(html: &str) -> String {
+    without_live_attributes(&closed(html))
+}
+
+/// Empties the closed `details` elements.
+fn closed(stage: &str) -> String {
+    let mut kept = String::with_capacity(stage.len());
+    let mut rest = stage;
+    while let Some((before, after)) = rest.split_once("</summary>") {
+        kept.push_str(before);
+        kept.push_str("</summary>");
+        let is_open = before.rfind("<details").is_some_and(|tag| {
+            before[tag..].split_once('>').is_some_and(|(tag, _)| tag.split(' ').any(|word| word == "open"))
+        });
+        let end = if is_open { 0 } else { after.find("</details>").unwrap_or(0) };
+        rest = &after[end..];
+    }
+    kept + rest
+}
+
+/// The attributes that only a live demo reads. `data-key` is removed only from shapes, so that controls keep their focus.
+const LIVE: [&str; 4] = [" data-do=\"", " data-key=\"", " data-pull=\"", " data-at=\""];
+
+/// The elements that shapes are made of.
+const MARKS: [&str; 2] = ["g", "line"];
+
+/// Removes the [`LIVE`] attributes and `title` elements. Quotes are escaped in text, so only real attributes match.
+fn without_live_attributes(stage: &str) -> String {
+    let mut kept = String::with_capacity(stage.len());
+    let mut rest = stage;
+    while let Some((before, after)) = rest.split_once(" data-") {
+        kept.push_str(before);
+        let attribute = &rest[before.len()..];
+        let is_mark = || {
+            kept.rsplit('<')
+                .next()
+                .and_then(|tag| tag.split(' ').next())
+                .is_some_and(|name| MARKS.contains(&name))
+        };
+        let value = LIVE.iter().find_map(|name| attribute.strip_prefix(name));
+        let value = value.filter(|_| !attribute.starts_with(LIVE[1]) || is_mark());
+        rest = match value.and_then(|value| value.split_once('"')) {
+            Some((_, behind)) => behind,
+            None => {
+                kept.push_str(" data-");
+                after
+            }
+        };
+    }
+    let told = kept + rest;
+    let mut kept = String::with_capacity(told.len());
+    for (place, piece) in told.split("<title>").enumerate() {
+        let behind = piece.split_once("</title>").filter(|_| place > 0);
+        kept.push_str(behind.map_or(piece, |(_, behind)| behind));
+    }
+    kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_closed_is_left_out_and_what_is_open_stays() {
+        let (shut, open) =
+            ("<details class=\"a\"><summary>s</summary>", "<details class=\"b\" open><summary>t</summary>");
+        let stage = format!("<p>1</p>{shut}<i>2</i></details><p>3</p>{open}4</details>{shut}5</details>");
+        assert_eq!(
+            closed(&stage),
+            format!("<p>1</p>{shut}</details><p>3</p>{open}4</details>{shut}</details>")
+        );
+    }
+
+    #[test]
+    fn what_only_a_live_demo_reads_is_left_out() {
+        let stage = "<g class=\"a\" data-key=\"S1&quot;\" data-do=\"pick:1\" x=\"1\"><title>S1 &lt;</title></g>\
+                     <line data-key=\"1\" x1=\"2\"/><p data-key=\"b\" data-at=\"\"> data-do= </p>";
+        assert_eq!(
+            inert(stage),
+            "<g class=\"a\" x=\"1\"></g><line x1=\"2\"/><p data-key=\"b\"> data-do= </p>"
+        );
+    }
+}

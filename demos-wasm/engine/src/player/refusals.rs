@@ -1,0 +1,89 @@
+//! Explains why an action was refused, or why a request didn't arrive.
+
+use super::Player;
+use crate::names::listed;
+use crate::sim::{CommandId, Intervention, NodeId};
+
+impl Player {
+    /// Why the run refused an intervention.
+    pub(super) fn refusal(&self, what: Intervention) -> String {
+        let node = what.nodes().0.filter(|id| self.run.roster().has(*id));
+        let is_down = node.is_some_and(|id| !self.run.is_up(id));
+        let is_paused = node.is_some_and(|id| self.run.is_paused(id));
+        match (what, node) {
+            (
+                Intervention::Drop(id)
+                | Intervention::Deliver(id)
+                | Intervention::Duplicate(id)
+                | Intervention::Hold(Some(id))
+                | Intervention::Release(Some(id)),
+                _,
+            ) => match self.run.cluster().flight(id) {
+                None => "That message is no longer in flight.".to_owned(),
+                Some((_, to)) if self.run.is_paused(to) => format!("{to} is paused. Resume it first."),
+                Some((_, to)) if !self.run.is_up(to) => format!("{to} has crashed. Restart it first."),
+                Some(_) => "That action would have no effect on this message.".to_owned(),
+            },
+            (Intervention::Restart(_), Some(id)) => format!("{id} is already running."),
+            (Intervention::Resume(_), Some(id)) => format!("{id} isn’t paused."),
+            (Intervention::Wipe(_), Some(id)) if !is_down && !id.is_client() => {
+                format!("Crash {id} before you wipe its disk.")
+            }
+            (_, Some(id)) if is_down => format!("{id} has crashed. Restart it first."),
+            (_, Some(id)) if is_paused => format!("{id} is paused. Resume it first."),
+            (Intervention::Hurry(..), Some(id)) if self.run.cluster().timers(id).is_empty() => {
+                format!("{id} has no timer running.")
+            }
+            (Intervention::Request(_, request), Some(id)) if !self.nodes_accepting(request).contains(&id) => {
+                self.wrong_node(id, request)
+            }
+            _ => "That action would have no effect right now.".to_owned(),
+        }
+    }
+
+    /// Says that a request belongs to other nodes, and names them.
+    pub(super) fn wrong_node(&self, id: NodeId, request: CommandId) -> String {
+        let able = self.nodes_accepting(request);
+        let labels = able.first().map(|able| self.run.asks(*able)).unwrap_or_default();
+        let Some((_, label)) = labels.iter().find(|(known, _)| *known == request) else {
+            return "No node can handle that request in its current state.".to_owned();
+        };
+        let names = listed(able.iter().map(NodeId::to_string).collect(), "or");
+        if !id.is_client() && able.iter().all(|id| id.is_client()) {
+            format!("“{label}” is a client’s request, and {id} isn’t a client. Select {names}.")
+        } else {
+            format!("“{label}” is available only on {names}, not on {id}.")
+        }
+    }
+
+    /// Warns that isolating a server has also separated it from the clients.
+    pub(super) fn warn_of_isolation(&mut self, id: NodeId) {
+        if !self.run.roster().has(id) {
+            return;
+        }
+        let is_cut_off = |other: &NodeId| other.is_client() && !self.run.links().get(*other, id).up;
+        let clients: Vec<String> = self.nodes().filter(is_cut_off).map(|id| id.to_string()).collect();
+        if !id.is_client() && !clients.is_empty() && self.notice.is_empty() {
+            self.say(&format!("The partition also cuts {id} off from {}.", listed(clients, "and")));
+        }
+    }
+
+    /// Explains the loss of the latest request, as long as the link that it needs is cut.
+    pub(super) fn blocked_request(&self) -> Option<String> {
+        let position = self.run.position();
+        let mut past = self.run.deeds().iter().rev().filter(|action| action.step < position);
+        let (step, client) = past.find_map(|action| match action.what {
+            Intervention::Request(id, _) if id.is_client() => Some((action.step, id)),
+            _ => None,
+        })?;
+        let flights = self.run.flights();
+        let sent = &flights[..flights.partition_point(|flight| flight.sent_by < position)];
+        let recent = || sent.iter().rev().take_while(|flight| flight.sent_by >= step);
+        let last = recent().find(|flight| flight.from == client)?;
+        // A client that sends to several nodes at once may still succeed.
+        let is_blocked = recent()
+            .filter(|flight| flight.sent_by == last.sent_by)
+            .all(|flight| flight.lost && !self.run.links().get(flight.from, flight.to).up);
+        is_blocked.then(|| format!("{client} can’t reach {} because a partition separates them.", last.to))
+    }
+}

@@ -1,0 +1,110 @@
+//! The second run of a comparison, and how it differs from the first.
+
+use super::controls::{Button, field, value_label};
+use super::story::{latest_event, paragraph, violations};
+use crate::figure::{OptionKind, OptionSpec};
+use crate::player::Player;
+use crate::player::command::Side;
+use crate::player::compare::Comparison;
+use crate::player::mode::Phase;
+use crate::put;
+use crate::run::DemoRun;
+use crate::view::Html;
+
+/// The value that the compared option has in a run.
+fn value_in(player: &Player, option: &OptionSpec, run: &DemoRun) -> String {
+    value_label(player, option, run.values().get(option.name))
+}
+
+/// Says which run a picture shows.
+pub(super) fn caption(player: &Player, option: &OptionSpec, run: &DemoRun, html: &mut Html) {
+    put!(
+        html,
+        "<p class=\"which\">{}: <strong>{}</strong></p>",
+        player.label(option.name),
+        value_in(player, option, run)
+    );
+}
+
+pub(super) fn second_run(player: &Player, html: &mut Html) {
+    let Some(comparison) = &player.comparison else { return };
+    let (option, run) = (comparison.option, comparison.second_run());
+    put!(
+        html,
+        "<section class=\"other{}\" role=\"group\" aria-label=\"Second run. {}: {}\">",
+        if comparison.shown == Side::Second { " shown" } else { "" },
+        player.label(option.name),
+        value_in(player, option, run)
+    );
+    caption(player, option, run, html);
+    let selected = player.selected_node().filter(|id| run.roster().has(*id));
+    // Its last event may be a little later than the first run's time.
+    run.picture(player.playback.cursor.max(run.now().0 * 1_000), selected, false, html);
+    put!(html, "</section><div class=\"outcome\">");
+    violations(run, player.panels.lab, html);
+    if let Some(event) = latest_event(run) {
+        paragraph(player, "said", &event.sentence, html);
+    }
+    // Before the reader has answered, the difference would give the outcome away.
+    if player.phase() != Phase::Asking || player.panels.lab || comparison.is_readers() {
+        difference(player, comparison, html);
+    }
+    put!(html, "</div>");
+}
+
+fn difference(player: &Player, comparison: &Comparison, html: &mut Html) {
+    put!(html, "<p class=\"differs\" role=\"status\">");
+    let value = |run| value_in(player, comparison.option, run);
+    match &comparison.difference {
+        None if player.is_free() && !player.panels.lab => {
+            put!(html, "No significant difference yet. Your faults and requests apply to both runs.");
+        }
+        None => put!(html, "No significant difference was found between the two runs."),
+        Some(found) if player.playback.cursor < found.at.0 * 1_000 => {
+            let so_far = match comparison.is_identical(&player.run) {
+                true => "The two runs match so far.",
+                false => "So far, the runs differ only in timers and routine messages.",
+            };
+            put!(html, "{} They diverge at {}.", so_far, found.at);
+        }
+        Some(found) => put!(
+            html,
+            "The runs diverge at {}. <b>First run ({}):</b> <span>{}</span> <b>Second run ({}):</b> <span>{}</span>",
+            found.at,
+            value(&player.run),
+            found.here,
+            value(comparison.second_run()),
+            found.there
+        ),
+    }
+    put!(html, "</p>");
+    if let Some(found) =
+        comparison.difference.as_ref().filter(|found| found.position != player.run.position())
+    {
+        Button::new(&format!("goto:{}", found.position), "Go to the divergence")
+            .write(player.page.is_live, html);
+    }
+}
+
+/// The controls of an open comparison: a switch for screens that fit only one run, and the second run's value.
+pub(super) fn controls(player: &Player, comparison: &Comparison, html: &mut Html) {
+    let option = comparison.option;
+    put!(
+        html,
+        "<div class=\"sides\" role=\"group\" aria-label=\"Run to show\"><span>{}</span>",
+        player.label(option.name)
+    );
+    for (side, command, run) in
+        [(Side::First, "side:1", &player.run), (Side::Second, "side:2", comparison.second_run())]
+    {
+        let label = value_in(player, option, run);
+        Button { pressed: Some(comparison.shown == side), ..Button::new(command, &label) }
+            .write(player.page.is_live, html);
+    }
+    put!(html, "</div>");
+    if player.page.is_live && !player.panels.lab && !matches!(option.kind, OptionKind::Flag { .. }) {
+        put!(html, "<label class=\"option second\"><span>Second run</span>");
+        field(player, html, option, comparison.value(), "beside");
+        put!(html, "</label>");
+    }
+}

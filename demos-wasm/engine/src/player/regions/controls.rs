@@ -1,0 +1,205 @@
+//! Buttons and fields that several regions use.
+
+use std::fmt::Display;
+
+use crate::figure::{OptionKind, OptionLabel, OptionSpec, Value};
+use crate::lesson::MissionInfo;
+use crate::names::capital;
+use crate::player::Player;
+use crate::put;
+use crate::view::{Flag, Html};
+
+/// How many missions are offered at a time.
+const OFFERED: usize = 3;
+
+/// A button that sends a command. Empty fields are omitted.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Button<'a> {
+    pub(super) command: &'a str,
+    pub(super) label: &'a str,
+    pub(super) class: &'a str,
+    /// Keeps the element, and its focus, when its command changes.
+    pub(super) key: &'a str,
+    pub(super) title: &'a str,
+    /// An SVG path, 24 units square.
+    pub(super) icon: &'a str,
+    /// Text after the label, for screen readers only.
+    pub(super) spoken: &'a str,
+    pub(super) pressed: Option<bool>,
+    pub(super) expanded: Option<bool>,
+    pub(super) is_disabled: bool,
+}
+
+impl<'a> Button<'a> {
+    pub(super) fn new(command: &'a str, label: &'a str) -> Self {
+        Self { command, label, ..Self::default() }
+    }
+
+    /// In a preview, the button is disabled and has no command.
+    pub(super) fn write(self, is_live: bool, html: &mut Html) {
+        let state = |state: Option<bool>| state.map_or("", |is_on| if is_on { "true" } else { "false" });
+        put!(html, "<button type=\"button\"");
+        for (name, value) in [
+            ("class", self.class),
+            ("data-key", self.key),
+            ("data-do", if is_live { self.command } else { "" }),
+            ("title", self.title),
+            ("aria-pressed", state(self.pressed)),
+            ("aria-expanded", state(self.expanded)),
+        ] {
+            if !value.is_empty() {
+                put!(html, " {}=\"{}\"", name, value);
+            }
+        }
+        put!(html, "{}>", Flag("disabled", self.is_disabled || !is_live));
+        if self.icon.is_empty() {
+            put!(html, "{}", self.label);
+        } else {
+            put!(
+                html,
+                "<svg class=\"icon\" viewBox=\"0 0 24 24\" aria-hidden=\"true\"><path d=\"{}\"/></svg><span>{}</span>",
+                self.icon,
+                self.label
+            );
+        }
+        if !self.spoken.is_empty() {
+            put!(html, "<span class=\"visually-hidden\"> {}</span>", self.spoken);
+        }
+        put!(html, "</button>");
+    }
+}
+
+/// A plain button of the Lab or of an editor.
+pub(in crate::player) fn button(
+    html: &mut Html,
+    is_enabled: bool,
+    command: &dyn Display,
+    label: &dyn Display,
+) {
+    let disabled = Flag("disabled", !is_enabled);
+    put!(html, "<button type=\"button\" data-do=\"{}\"{}>{}</button>", command, disabled, label);
+}
+
+/// An option of a `select` element.
+pub(in crate::player) fn choice(html: &mut Html, value: &dyn Display, is_chosen: bool, label: &str) {
+    put!(html, "<option value=\"{}\"{}>{}</option>", value, Flag("selected", is_chosen), label);
+}
+
+/// The `disabled` attribute of a control in a preview.
+pub(super) fn disabled(player: &Player) -> Flag {
+    Flag("disabled", !player.page.is_live)
+}
+
+/// A button for each pair of a verb and a label, all with the same argument.
+pub(super) fn offer(player: &Player, html: &mut Html, object: &dyn Display, offers: &[(&str, &str)]) {
+    for (verb, label) in offers {
+        button(html, player.page.is_live, &format!("{verb}:{object}"), label);
+    }
+}
+
+/// An option's label, field and summary.
+pub(super) fn setting(player: &Player, html: &mut Html, spec: &OptionSpec) {
+    put!(html, "<label class=\"setting\"><span class=\"name\">{}", player.label(spec.name));
+    if !spec.unit.is_empty() {
+        put!(html, " ({})", spec.unit);
+    }
+    put!(html, "</span>");
+    field(player, html, spec, player.run.values().get(spec.name), "option");
+    put!(html, "<span class=\"meaning\">{}</span></label>", capital(spec.summary.to_owned()));
+}
+
+/// A field for an option's value, which sends the command `verb:NAME`.
+pub(super) fn field(player: &Player, html: &mut Html, spec: &OptionSpec, value: i64, verb: &str) {
+    let inert = disabled(player);
+    match spec.kind {
+        OptionKind::Integer { min, max, .. } => put!(
+            html,
+            "<input type=\"number\" min=\"{}\" max=\"{}\" value=\"{}\" data-do=\"{}:{}\"{}>",
+            min,
+            max,
+            value,
+            verb,
+            spec.name,
+            inert
+        ),
+        OptionKind::Flag { .. } => put!(
+            html,
+            "<input type=\"checkbox\" data-do=\"{}:{}\"{}{}>",
+            verb,
+            spec.name,
+            Flag("checked", value != 0),
+            inert
+        ),
+        OptionKind::Choice { values } => {
+            put!(html, "<select data-do=\"{}:{}\"{}>", verb, spec.name, inert);
+            for (place, name) in values.iter().enumerate() {
+                choice(
+                    html,
+                    name,
+                    usize::try_from(value) == Ok(place),
+                    OptionLabel::of_choice(player.figure.labels(), spec.name, place).unwrap_or(name),
+                );
+            }
+            put!(html, "</select>");
+        }
+    }
+}
+
+/// An option's value as readers see it, such as `on` or `300 ms`.
+pub(super) fn value_label(player: &Player, option: &OptionSpec, value: i64) -> String {
+    let place = usize::try_from(value).unwrap_or(usize::MAX);
+    if let Some(label) = OptionLabel::of_choice(player.figure.labels(), option.name, place) {
+        return label.to_owned();
+    }
+    match option.kind.value(value) {
+        Value::Flag(on) => if on { "on" } else { "off" }.to_owned(),
+        Value::Integer(number) if !option.unit.is_empty() => format!("{number} {}", option.unit),
+        value => format!("{value}"),
+    }
+}
+
+/// Buttons for a few missions, starting with those that are not completed.
+pub(in crate::player) fn mission_buttons(
+    html: &mut Html,
+    missions: Vec<MissionInfo>,
+    solved: &[String],
+    live: bool,
+) {
+    let is_solved = |mission: &MissionInfo| solved.iter().any(|id| id == mission.id);
+    let (done, open): (Vec<_>, Vec<_>) = missions.into_iter().partition(is_solved);
+    put!(html, "<div class=\"offers\">");
+    for mission in open.iter().chain(&done).take(OFFERED) {
+        let command = format!("mission:{}", mission.id);
+        let label = format!("{}{}", mission.title, if is_solved(mission) { " ✓" } else { "" });
+        Button { title: mission.task, ..Button::new(&command, &label) }.write(live, html);
+    }
+    put!(html, "</div>");
+}
+
+/// A toggle for each item that can be marked, and one for none. Each sends the answer that pressing it produces.
+pub(in crate::player) fn mark_buttons(
+    html: &mut Html,
+    question: &str,
+    items: &[&str],
+    marks: Option<usize>,
+    live: bool,
+) {
+    put!(html, "<div class=\"answers several\" role=\"group\" aria-label=\"{}\">", question);
+    let current = marks.unwrap_or(0);
+    for index in 0..=items.len() {
+        let (label, answer, is_on) = match items.get(index) {
+            Some(item) => (*item, current ^ 1 << index, current >> index & 1 == 1),
+            None => ("None", 0, marks == Some(0)),
+        };
+        let (command, key) = (format!("choose:{answer}"), index.to_string());
+        Button { key: &key, pressed: Some(is_on), ..Button::new(&command, label) }.write(live, html);
+    }
+    put!(html, "</div>");
+}
+
+/// The marked items, as a list.
+pub(in crate::player) fn marked(things: &[&str], marks: usize) -> String {
+    let places = (0..things.len()).filter(|place| marks >> place & 1 == 1);
+    let things: Vec<&str> = places.map(|place| things[place]).collect();
+    if things.is_empty() { "None".to_owned() } else { things.join(", ") }
+}

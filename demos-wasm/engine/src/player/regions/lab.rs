@@ -1,0 +1,290 @@
+//! The panels of the Lab.
+
+use super::controls::{button, choice, disabled, field, setting};
+use crate::figure::OptionKind;
+use crate::names::capital;
+use crate::player::Player;
+use crate::player::share::share_panel;
+use crate::put;
+use crate::view::diagram::{Diagram, Relation, relations};
+use crate::view::{Flag, Html, ring};
+
+/// How many events the log lists.
+const EVENTS_SHOWN: usize = 60;
+
+pub(super) fn timeline(player: &Player, html: &mut Html) {
+    let names = if player.figure.names().is_empty() { "" } else { " named" };
+    put!(html, "<div class=\"chart{}\"><ul aria-hidden=\"true\">", names);
+    let scheduler = player.run.scheduler();
+    for id in player.nodes() {
+        let fault = ring::fault(scheduler.clock(id), scheduler.now());
+        put!(html, "<li>{}<small>{}</small></li>", id, fault);
+    }
+    put!(
+        html,
+        "</ul><div class=\"run\" role=\"group\" aria-label=\"Timeline\"{}>",
+        Flag("tabindex=0", player.page.is_live)
+    );
+    let diagram = Diagram {
+        roster: player.run.roster(),
+        records: player.run.records(),
+        flights: player.run.flights(),
+        position: player.run.position(),
+        cursor: player.playback.cursor,
+        selected: player.input.event,
+        live: player.page.is_live,
+    };
+    diagram.draw(html);
+    put!(html, "</div></div>");
+}
+
+/// The last event, and how the selected event relates to the others.
+pub(super) fn now(player: &Player, html: &mut Html) {
+    let records = player.run.records();
+    let last = player.last_record();
+    put!(
+        html,
+        "<div class=\"now\"><p class=\"demo-now\" aria-live=\"{}\">{}</p>",
+        if player.playback.is_playing { "off" } else { "polite" },
+        last.map_or("Nothing has happened yet.", |record| &record.sentence)
+    );
+    if let Some((step, record)) = player.input.event.and_then(|step| Some((step, records.get(step)?))) {
+        let related = relations(records, player.run.flights(), player.input.event);
+        let count = |wanted: Relation| related.iter().filter(|relation| **relation == wanted).count();
+        put!(
+            html,
+            "<p class=\"why\">Event {} at {} ms: {} Of the other events, {} happened before this one, {} after it, \
+                 and {} concurrently.",
+            step + 1,
+            record.at.0,
+            record.sentence,
+            count(Relation::Before),
+            count(Relation::After),
+            count(Relation::Concurrent)
+        );
+        button(html, player.page.is_live, &format!("goto:{}", step + 1), &"Go to this event");
+        button(html, player.page.is_live, &format!("event:{step}"), &"Deselect");
+        put!(html, "</p>");
+    }
+    put!(html, "</div>");
+}
+
+pub(super) fn invariants(player: &Player, html: &mut Html) {
+    put!(html, "<ul class=\"lamps\" aria-label=\"Safety properties, checked after every event\">");
+    for verdict in player.run.verdicts() {
+        let (class, sign, state) = match (&verdict.broken, &verdict.undecided) {
+            (Some(_), _) => ("lamp broken", "✗", "is violated"),
+            (None, Some(_)) => ("lamp undecided", "?", "is undecided"),
+            (None, None) => ("lamp", "✓", "holds"),
+        };
+        let why = verdict.undecided.filter(|_| verdict.broken.is_none());
+        let why = why.map(|why| format!(": undecided ({why})")).unwrap_or_default();
+        put!(
+            html,
+            "<li class=\"{}\" title=\"{} ({})\"><span class=\"verdict\" aria-hidden=\"true\">{}</span>\
+                 <span>{}{}</span><span class=\"visually-hidden\"> {}: {}</span></li>",
+            class,
+            verdict.meaning,
+            verdict.source,
+            sign,
+            verdict.name,
+            why,
+            state,
+            verdict.meaning
+        );
+    }
+    put!(html, "</ul>");
+}
+
+/// The branches and runs that the reader can return to.
+pub(super) fn branches(player: &Player, html: &mut Html) {
+    let branches = player.run.branches().iter().map(|branch| (branch.length, branch.deeds.len()));
+    return_buttons(player, html, "Earlier branches", "branch", branches.collect());
+    let left = player.earlier_runs.iter().map(|left| (left.run.records().len(), left.run.deeds().len()));
+    return_buttons(player, html, "Earlier runs", "return", left.collect());
+}
+
+/// A button for each pair of a number of events and a number of actions.
+fn return_buttons(player: &Player, html: &mut Html, what: &str, verb: &str, ways: Vec<(usize, usize)>) {
+    if ways.is_empty() {
+        return;
+    }
+    put!(html, "<p class=\"branches\">{}: ", what);
+    for (place, (events, deeds)) in ways.into_iter().enumerate() {
+        button(
+            html,
+            player.page.is_live,
+            &format!("{verb}:{place}"),
+            &format!("{events} events, {deeds} caused by you"),
+        );
+    }
+    put!(html, "</p>");
+}
+
+pub(super) fn scenario(player: &Player, html: &mut Html) {
+    put!(
+        html,
+        "<details class=\"scenario\"><summary>Scenario, seed, and comparison</summary><div class=\"head\">\
+             <label class=\"pick\"><span>Scenario</span><select data-do=\"scenario\"{}>",
+        disabled(player)
+    );
+    let is_listed = |id| id == player.run.scenario() || !player.figure.superseded_runs().contains(&id);
+    for scenario in player.figure.scenarios().into_iter().filter(|scenario| is_listed(scenario.id)) {
+        choice(html, &scenario.id, scenario.id == player.run.scenario(), scenario.title);
+    }
+    put!(
+        html,
+        "</select></label><label class=\"pick seed\"><span>Seed</span>\
+             <input type=\"number\" data-do=\"seed\" min=\"0\" value=\"{}\"{}></label>",
+        player.settings.seed,
+        disabled(player)
+    );
+    comparison_fields(player, html);
+    for (command, label) in [("new-seed", "New seed"), ("reset", "Reset")] {
+        button(html, player.page.is_live, &command, &label);
+    }
+    put!(html, "</div></details>");
+}
+
+/// The fields for the option to compare and its second value.
+fn comparison_fields(player: &Player, html: &mut Html) {
+    let chosen = player.comparison.as_ref();
+    put!(
+        html,
+        "<label class=\"pick\"><span>Option to compare</span><select data-do=\"beside\"{}>",
+        disabled(player)
+    );
+    choice(html, &"", chosen.is_none(), "None");
+    for spec in player.figure.options() {
+        choice(
+            html,
+            &spec.name,
+            chosen.is_some_and(|it| it.option.name == spec.name),
+            &player.label(spec.name),
+        );
+    }
+    put!(html, "</select></label>");
+    // A flag has only one other value.
+    if let Some(compare) = chosen.filter(|it| !matches!(it.option.kind, OptionKind::Flag { .. })) {
+        put!(html, "<label class=\"pick seed\"><span>Second value</span>");
+        field(player, html, compare.option, compare.value(), "beside");
+        put!(html, "</label>");
+    }
+}
+
+pub(super) fn events(player: &Player, html: &mut Html) {
+    put!(html, "<details class=\"events\"><summary>Event log</summary><ol tabindex=\"-1\">");
+    let position = player.run.position().min(player.run.records().len());
+    for step in (position.saturating_sub(EVENTS_SHOWN)..position).rev() {
+        let record = &player.run.records()[step];
+        let number = step + 1;
+        put!(
+            html,
+            "<li value=\"{}\" class=\"{}\" data-key=\"{}\"><button type=\"button\" data-do=\"goto:{}\"{}>\
+                 <span class=\"at\">{} ms</span> <span>{}</span></button></li>",
+            number,
+            if number == position { "current" } else { "" },
+            number,
+            number,
+            disabled(player),
+            record.at.0,
+            record.sentence
+        );
+    }
+    put!(html, "</ol></details>");
+}
+
+pub(super) fn rules(player: &Player, html: &mut Html) {
+    if !player.figure.options().iter().any(|spec| matches!(spec.kind, OptionKind::Flag { .. })) {
+        return;
+    }
+    put!(html, "<details class=\"rules\"><summary>Protocol rules</summary><ul>");
+    for spec in player.figure.options() {
+        if !matches!(spec.kind, OptionKind::Flag { .. }) {
+            continue;
+        }
+        put!(
+            html,
+            "<li data-key=\"{}\"><label><input type=\"checkbox\" data-do=\"option:{}\"{}{}> \
+                 <strong>{}</strong> <span>{}</span></label>",
+            spec.name,
+            spec.name,
+            Flag("checked", player.run.values().is_on(spec.name)),
+            disabled(player),
+            player.label(spec.name),
+            capital(spec.summary.to_owned())
+        );
+        button(html, player.page.is_live, &format!("beside:{}", spec.name), &"Side by side");
+        if matches!(spec.kind, OptionKind::Flag { default: true }) {
+            button(html, player.page.is_live, &format!("find:{}", spec.name), &"Find a counterexample");
+        }
+        put!(html, "</li>");
+    }
+    put!(html, "</ul></details>");
+}
+
+pub(super) fn share(player: &Player, html: &mut Html) {
+    share_panel(
+        html,
+        player.page.is_live,
+        &player.page.home,
+        player.figure.info(),
+        player.state().as_deref(),
+    );
+}
+
+pub(super) fn settings(player: &Player, html: &mut Html) {
+    put!(
+        html,
+        "<details class=\"settings\"><summary>Settings (changing one restarts the run)</summary>\
+             <div class=\"fields\">"
+    );
+    for spec in player.figure.options() {
+        // Flags are listed under “Protocol rules”.
+        if matches!(spec.kind, OptionKind::Flag { .. }) {
+            continue;
+        }
+        setting(player, html, spec);
+    }
+    put!(html, "</div></details>");
+}
+
+pub(super) fn help(player: &Player, html: &mut Html) {
+    put!(
+        html,
+        "<div class=\"help\"><button type=\"button\" data-do=\"help\"{} aria-expanded=\"{}\">{}</button>",
+        disabled(player),
+        player.panels.help,
+        if player.panels.help {
+            "Hide shortcuts and timeline symbols"
+        } else {
+            "Shortcuts and timeline symbols"
+        }
+    );
+    if player.panels.help {
+        put!(
+            html,
+            "<dl>\
+                 <div><dt><kbd>Space</kbd></dt><dd>play or pause</dd></div>\
+                 <div><dt><kbd>← →</kbd></dt><dd>go to the previous or next event</dd></div>\
+                 <div><dt><kbd>Home End</kbd></dt><dd>go to the first or latest event</dd></div>\
+                 <div><dt><kbd>PgDn PgUp</kbd></dt><dd>continue or go back, in full screen or the playground with the Lab closed</dd></div>\
+                 <div><dt><kbd>1 … 9</kbd></dt><dd>select a server</dd></div>\
+                 <div><dt><kbd>C</kbd></dt><dd>crash or restart the selected server</dd></div>\
+                 <div><dt><kbd>W</kbd></dt><dd>send the default request to the selected server</dd></div>\
+                 <div><dt><kbd>T</kbd></dt><dd>force a timeout on the selected server</dd></div>\
+                 <div><dt><kbd>I</kbd></dt><dd>isolate the selected server</dd></div>\
+                 <div><dt><kbd>H</kbd></dt><dd>heal all links</dd></div>\
+                 <div><dt><kbd>+ −</kbd></dt><dd>play faster or slower</dd></div>\
+                 <div><dt><kbd>R N</kbd></dt><dd>reset the run, or restart it with a new seed</dd></div>\
+                 <div><dt><kbd>?</kbd></dt><dd>show or hide this list</dd></div>\
+                 <div><dt>●</dt><dd>a message arrives</dd></div>\
+                 <div><dt>■</dt><dd>a node receives a request</dd></div>\
+                 <div><dt>▲</dt><dd>a timer fires</dd></div>\
+                 <div><dt>✕</dt><dd>a node crashes, or a message is lost</dd></div>\
+                 <div><dt>Drag</dt><dd>draw a line across the scene to cut links</dd></div>\
+                 </dl>"
+        );
+    }
+    put!(html, "</div>");
+}

@@ -1,0 +1,74 @@
+//! The messages in flight as cards, with one row per receiver, in order of arrival.
+//!
+//! Dragging a card onto another swaps them, and dragging it onto its receiver delivers it.
+
+use super::controls::disabled;
+use crate::player::{Player, Selection};
+use crate::put;
+use crate::sim::MessageId;
+use crate::view::Html;
+
+/// The other drop targets: a command's verb, and a label.
+const PLACES: [(&str, &str); 3] = [("hold", "Delay"), ("duplicate", "Duplicate"), ("drop", "Drop")];
+
+pub(super) fn messages(player: &Player, html: &mut Html) {
+    if !player.figure.cards() {
+        return;
+    }
+    let by_hand = player.run.scheduler().is_by_hand();
+    put!(
+        html,
+        "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div \
+             class=\"post\"><button type=\"button\" data-do=\"{}\" aria-pressed=\"{}\"{}>Deliver \
+             manually</button><p class=\"hint\">Select a message to act on it. Drag a message onto another \
+             to swap their order, or onto its receiver to deliver it.</p>",
+        if by_hand { "release" } else { "hold" },
+        by_hand,
+        disabled(player)
+    );
+    for (verb, label) in PLACES {
+        put!(html, "<span class=\"place\" data-drop=\"{}\" aria-hidden=\"true\">{}</span>", verb, label);
+    }
+    put!(html, "</div><ul class=\"inboxes\">");
+    for to in player.nodes() {
+        put!(
+            html,
+            "<li class=\"inbox\" data-key=\"{}\"><span class=\"to\" data-drop=\"deliver\">to {}</span>\
+                 <ol aria-label=\"In flight to {}\">",
+            to,
+            to,
+            to
+        );
+        for message in player.run.scheduler().arrivals(to) {
+            message_card(player, html, message);
+        }
+        put!(html, "</ol></li>");
+    }
+    put!(html, "</ul></section>");
+}
+
+fn message_card(player: &Player, html: &mut Html, message: MessageId) {
+    let cluster = player.run.cluster();
+    let (Some((from, to)), Some(words)) = (cluster.flight(message), cluster.tell(message)) else {
+        return;
+    };
+    let class = player.run.flights().get(message.index()).map_or("", |flight| flight.mark.class);
+    let is_held = player.run.scheduler().is_held(message);
+    put!(
+        html,
+        "<li data-key=\"{}\"><button type=\"button\" class=\"parcel {}{}\" data-drag data-drop=\"{}\" \
+             data-do=\"message:{}\" aria-pressed=\"{}\"{}><span class=\"from\">{}<span class=\"visually-hidden\"> to {}</span>\
+             {}</span> {}</button></li>",
+        message.0,
+        class,
+        if is_held { " held" } else { "" },
+        message.0,
+        message.0,
+        player.input.selection == Selection::Message(message),
+        disabled(player),
+        from,
+        to,
+        if is_held { ", delayed" } else { "" },
+        words
+    );
+}

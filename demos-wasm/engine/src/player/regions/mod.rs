@@ -1,0 +1,95 @@
+//! The regions of the player. Each is a function from the player's state to HTML.
+
+mod bar;
+mod comparison;
+pub(super) mod controls;
+mod lab;
+mod legend;
+mod messages;
+mod network;
+mod prompt;
+mod scene;
+mod selection;
+mod story;
+mod toolbar;
+
+use super::Player;
+use crate::view::Html;
+
+impl Player {
+    /// The HTML of a region. It is empty for a name that isn't in [`REGIONS`].
+    pub fn region(&self, name: &str) -> Html {
+        let mut html = Html::new();
+        if let Some(region) = REGIONS.iter().find(|region| region.name == name) {
+            region.write(self, &mut html);
+        }
+        html
+    }
+}
+
+/// The group of regions that a region belongs to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Place {
+    /// The question and the scene.
+    Front,
+    /// A layer of an editor's drawing. The layers overlap in one scrolling box.
+    Drawing,
+    /// The narration and the controls.
+    Strip,
+    /// Shown only while the Lab is open.
+    Lab,
+}
+
+/// A part of the player that is updated as a whole.
+pub struct Region {
+    /// The value of its `data-region` attribute.
+    pub name: &'static str,
+    /// Whether it changes with every frame.
+    pub moves: bool,
+    /// Its group.
+    pub place: Place,
+    write: fn(&Player, &mut Html),
+}
+
+impl Region {
+    const fn new(name: &'static str, place: Place, write: fn(&Player, &mut Html)) -> Self {
+        Self { name, moves: false, place, write }
+    }
+
+    const fn moving(name: &'static str, place: Place, write: fn(&Player, &mut Html)) -> Self {
+        Self { name, moves: true, place, write }
+    }
+
+    /// Writes the region. A region of the Lab is empty while the Lab is closed.
+    pub fn write(&self, player: &Player, html: &mut Html) {
+        if self.place != Place::Lab || player.panels.lab {
+            let mut written = Html::new();
+            (self.write)(player, &mut written);
+            html.add(&written.named(player.figure.names()));
+        }
+    }
+}
+
+/// The regions, in reading order.
+pub const REGIONS: &[Region] = &[
+    Region::new("ask", Place::Front, prompt::prompt),
+    Region::moving("picture", Place::Front, scene::picture),
+    Region::moving("compare", Place::Front, comparison::second_run),
+    Region::new("bench", Place::Front, scene::bench),
+    Region::new("story", Place::Strip, story::story),
+    Region::new("tools", Place::Strip, toolbar::tools),
+    Region::moving("bar", Place::Strip, bar::bar),
+    Region::moving("timeline", Place::Lab, lab::timeline),
+    Region::new("state", Place::Lab, |player, html| player.run.state(html)),
+    Region::new("now", Place::Lab, lab::now),
+    Region::new("lamps", Place::Lab, lab::invariants),
+    Region::new("branches", Place::Lab, lab::branches),
+    Region::new("messages", Place::Lab, messages::messages),
+    Region::new("head", Place::Lab, lab::scenario),
+    Region::new("events", Place::Lab, lab::events),
+    Region::moving("rules", Place::Lab, lab::rules),
+    Region::new("network", Place::Lab, network::network),
+    Region::new("share", Place::Lab, lab::share),
+    Region::new("settings", Place::Lab, lab::settings),
+    Region::new("help", Place::Lab, lab::help),
+];

@@ -1,0 +1,82 @@
+//! The scene, with the marks that the player adds to it.
+
+use super::comparison::caption;
+use crate::lesson::{Choice, Choices, Standing};
+use crate::player::Player;
+use crate::player::pace::Show;
+use crate::sim::{EventKind, Weight};
+use crate::view::Html;
+use crate::view::ring::{Overlay, Pennant, Speech};
+
+pub(super) fn picture(player: &Player, html: &mut Html) {
+    if let Some(comparison) = &player.comparison {
+        caption(player, comparison.option, &player.run, html);
+    }
+    let (cursor, selected, overlay) = (player.playback.cursor, player.selected_node(), overlay(player));
+    match player.page.arrangement {
+        Some(arrangement) => player.run.live_picture(arrangement, cursor, selected, &overlay, html),
+        None => player.run.picture_with(cursor, selected, player.page.is_live, &overlay, html),
+    }
+}
+
+pub(super) fn bench(player: &Player, html: &mut Html) {
+    player.run.bench(player.playback.cursor, player.selected_node(), player.page.is_live, html);
+}
+
+fn overlay(player: &Player) -> Overlay {
+    let mut overlay = Overlay { is_choosing: player.page.is_live && player.is_choosing(), ..Overlay::NONE };
+    if !player.is_free() {
+        overlay.pennants = pennants(player);
+    }
+    if let Some(Standing::Done { evidence, .. }) = player.run.standing() {
+        overlay.evidence = evidence;
+    }
+    let is_playing = player.playback.is_playing;
+    let skip = player.playback.director.beat().filter(|beat| is_playing && beat.show == Show::Skip);
+    overlay.passing = skip.map(|beat| (beat.to - beat.from) / 1_000);
+    // A callout must not cover the evidence.
+    overlay.speech = speech(player).filter(|_| is_playing || overlay.evidence.is_empty());
+    overlay
+}
+
+/// Marks the server that the reader predicted, and the right one.
+fn pennants(player: &Player) -> Vec<Pennant> {
+    let (prediction, verdict) = (player.prediction(), player.verdict());
+    let right = verdict.and_then(|judgement| judgement.right);
+    let mut pennants = Vec::new();
+    if let Some(Choice::Server(node)) = prediction {
+        let class = match verdict {
+            None => "mine",
+            Some(_) if right == prediction => "right",
+            Some(_) => "wrong",
+        };
+        pennants.push(Pennant { node, class, text: "your choice" });
+    }
+    if let Some(Choice::Server(node)) = right.filter(|_| right != prediction)
+        && let Some(Choices::Server { flag, .. }) = player.question().map(|question| question.choices)
+    {
+        pennants.push(Pennant { node, class: "right", text: flag });
+    }
+    pennants
+}
+
+/// A callout for an important event, until time moves on.
+fn speech(player: &Player) -> Option<Speech> {
+    let step = player.run.position().checked_sub(1).filter(|step| *step >= player.run.opening())?;
+    let record = player.run.records().get(step)?;
+    // The narration already covers a step that has a note.
+    let is_explained = record.note.is_some() && !player.is_recorded();
+    if record.weight == Weight::Routine
+        || record.sentence.is_empty()
+        || is_explained
+        || player.playback.cursor != record.at.0 * 1_000
+    {
+        return None;
+    }
+    let cause = match record.happening {
+        EventKind::Arrival(message) => player.run.flights().get(message.index()),
+        _ => None,
+    };
+    let cause = cause.map(|flight| (flight.from, flight.mark.clone()));
+    Some(Speech { node: record.node, text: record.sentence.clone(), cause })
+}

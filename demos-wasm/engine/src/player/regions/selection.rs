@@ -1,0 +1,206 @@
+//! The actions for the selected node, link or message, beyond those in the toolbar.
+
+use super::controls::{button, choice, disabled, offer};
+use super::toolbar::offered_faults;
+use crate::player::tools::Tool;
+use crate::player::{Player, Selection};
+use crate::put;
+use crate::sim::{CommandId, Intervention, MessageId, NodeId, Trouble};
+use crate::view::{Flag, Html};
+
+/// How many messages in flight get a button.
+const MESSAGES_LISTED: usize = 8;
+/// Outside the Lab, a node with more requests than this offers them in a menu.
+const REQUEST_BUTTONS_MAX: usize = 2;
+/// The rates that a clock can be set to, in percent.
+const RATES: [u16; 5] = [50, 90, 100, 110, 200];
+/// The offsets that can be added to a clock, in milliseconds, and their labels.
+const SKEWS: [(&str, &str); 4] =
+    [("-300", "Clock −300 ms"), ("-30", "−30 ms"), ("30", "+30 ms"), ("300", "+300 ms")];
+
+pub(super) fn actions(player: &Player, html: &mut Html) {
+    if player.input.tool.is_some_and(Tool::targets_messages) {
+        // In the scene, messages are small, they move, and a keyboard can't reach them.
+        put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Messages in flight\">");
+        message_buttons(player, html);
+        return put!(html, "</div>");
+    }
+    if !is_open(player) {
+        return;
+    }
+    put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"More actions\">");
+    match player.input.selection {
+        Selection::Node(id) => node_actions(player, html, id),
+        Selection::Link(a, b) => link_actions(player, html, a, b),
+        Selection::Message(message) => message_actions(player, html, message),
+        Selection::None => {
+            put!(html, "<p class=\"hint\">Select a node, a link, or a message to act on it.</p>");
+            for id in player.nodes() {
+                button(html, true, &format!("select:{}", id.code()), &id);
+            }
+            if !player.playback.is_playing {
+                message_buttons(player, html);
+            }
+        }
+    }
+    if player.input.selection != Selection::None {
+        button(html, true, &"deselect", &"Done");
+    }
+    put!(html, "</div>");
+}
+
+/// Links and messages have no other controls, and a mission may need a node's clock or disk.
+fn is_open(player: &Player) -> bool {
+    let is_rare =
+        |what| matches!(what, Intervention::Rate(..) | Intervention::Skew(..) | Intervention::Wipe(_));
+    player.panels.more
+        || match player.input.selection {
+            Selection::None => false,
+            Selection::Node(_) => player.solution().iter().any(|action| is_rare(action.what)),
+            Selection::Link(..) | Selection::Message(_) => true,
+        }
+}
+
+fn message_buttons(player: &Player, html: &mut Html) {
+    let messages = player.selectable_messages();
+    for (id, from, to) in &messages[messages.len().saturating_sub(MESSAGES_LISTED)..] {
+        let label = player.run.flights().get(id.index()).map_or("", |flight| &flight.mark.label);
+        let colon = if label.is_empty() { "" } else { ": " };
+        button(html, true, &format!("message:{}", id.0), &format!("{from} → {to}{colon}{label}"));
+    }
+}
+
+/// Only the Lab repeats the actions that the toolbar has.
+fn node_actions(player: &Player, html: &mut Html, id: NodeId) {
+    let has_unsynced = player.run.cluster().has_unsynced_writes(id);
+    let warning = if has_unsynced { " has unsynced writes that a power failure would lose" } else { "" };
+    put!(html, "<p class=\"hint\"><strong>{}</strong>{}</p>", id, warning);
+    let (is_up, is_paused) = (player.run.is_up(id), player.run.is_paused(id));
+    node_requests(player, html, id, is_up && !is_paused);
+    let in_toolbar = if player.panels.lab { Vec::new() } else { offered_faults(player) };
+    for (tool, verb, label, is_enabled) in [
+        if is_up { (Tool::Crash, "crash", "Crash", true) } else { (Tool::Crash, "restart", "Restart", true) },
+        (Tool::Power, "power", "Power failure", is_up),
+        if is_paused {
+            (Tool::Pause, "resume", "Resume node", true)
+        } else {
+            (Tool::Pause, "pause", "Pause node", is_up)
+        },
+        (Tool::Hurry, "hurry", "Force timeout", is_up && !is_paused),
+        (Tool::Cut, "isolate", "Isolate", true),
+    ] {
+        if in_toolbar.iter().all(|fault| fault.tool != tool) {
+            button(html, is_enabled, &format!("{verb}:{}", id.code()), &label);
+        }
+    }
+    // A client that forgot its serial numbers would get old responses to new requests.
+    button(html, !is_up && !id.is_client(), &format!("wipe:{}", id.code()), &"Wipe disk");
+    put!(html, "<label class=\"rate\">Clock rate <select data-do=\"rate:{}\">", id.code());
+    for percent in RATES {
+        choice(html, &percent, percent == player.run.scheduler().clock(id).rate(), &format!("{percent}%"));
+    }
+    put!(html, "</select></label><span class=\"row\" role=\"group\" aria-label=\"Adjust the clock\">");
+    for (offset, label) in SKEWS {
+        button(html, true, &format!("skew:{}:{offset}", id.code()), &label);
+    }
+    put!(html, "</span>");
+}
+
+fn node_requests(player: &Player, html: &mut Html, id: NodeId, is_enabled: bool) {
+    let mut requests = player.run.asks(id);
+    let in_toolbar =
+        |request: CommandId| player.outline().requests.iter().any(|(known, _)| *known == request);
+    requests.retain(|(request, _)| player.panels.lab || !in_toolbar(*request));
+    if player.panels.lab || requests.len() <= REQUEST_BUTTONS_MAX {
+        for (request, label) in requests {
+            let word = if request == CommandId::USUAL { String::new() } else { format!(":{request}") };
+            button(html, is_enabled, &format!("write:{}{word}", id.code()), &label);
+        }
+        return;
+    }
+    put!(
+        html,
+        "<select data-do=\"send:{}\" aria-label=\"Other requests\"{}><option selected disabled>Other requests…</option>",
+        id.code(),
+        Flag("disabled", !is_enabled)
+    );
+    for (request, label) in requests {
+        choice(html, &request, false, &label);
+    }
+    put!(html, "</select>");
+}
+
+fn link_actions(player: &Player, html: &mut Html, a: NodeId, b: NodeId) {
+    let links = player.run.links();
+    put!(html, "<p class=\"hint\"><strong>{} – {}</strong></p>", a, b);
+    let both = if links.get(a, b).up || links.get(b, a).up {
+        ("cut-both", "Cut link")
+    } else {
+        ("mend-both", "Restore link")
+    };
+    offer(player, html, &format!("{}:{}", a.code(), b.code()), &[both]);
+    for (from, to) in [(a, b), (b, a)] {
+        let link = links.get(from, to);
+        put!(
+            html,
+            "<div class=\"direction\" role=\"group\" aria-label=\"{} to {}\"><span>{} → {}</span>",
+            from,
+            to,
+            from,
+            to
+        );
+        put!(
+            html,
+            "<button type=\"button\" data-do=\"{}:{}:{}\"{} aria-pressed=\"{}\">cut</button>",
+            if link.up { "cut" } else { "mend" },
+            from.code(),
+            to.code(),
+            disabled(player),
+            !link.up
+        );
+        for (place, trouble) in Trouble::ALL.into_iter().enumerate() {
+            put!(
+                html,
+                "<button type=\"button\" data-do=\"trouble:{}:{}:{}\"{} aria-pressed=\"{}\">{}</button>",
+                from.code(),
+                to.code(),
+                place,
+                disabled(player),
+                link.has(trouble),
+                trouble.name()
+            );
+        }
+        put!(html, "</div>");
+    }
+}
+
+fn message_actions(player: &Player, html: &mut Html, message: MessageId) {
+    let Some(words) = player.run.message(message) else {
+        return put!(html, "<p class=\"hint\">That message is no longer in flight.</p>");
+    };
+    put!(html, "<p class=\"hint\"><strong>{}</strong></p>", words);
+    let offers = [("drop", "Drop"), ("deliver", "Deliver now"), ("duplicate", "Duplicate")];
+    offer(player, html, &message.0, &offers);
+    order_actions(player, html, message);
+}
+
+/// Delays a message, or moves it in its receiver's queue.
+fn order_actions(player: &Player, html: &mut Html, message: MessageId) {
+    let held =
+        if player.run.scheduler().is_held(message) { ("release", "Release") } else { ("hold", "Delay") };
+    offer(player, html, &message.0, &[held]);
+    let Some((_, to)) = player.run.cluster().flight(message) else { return };
+    let row = player.run.scheduler().arrivals(to);
+    let Some(place) = row.iter().position(|&id| id == message) else { return };
+    for (label, neighbour) in [("Move earlier", place.checked_sub(1)), ("Move later", Some(place + 1))] {
+        let neighbour = neighbour.and_then(|place| row.get(place));
+        put!(
+            html,
+            "<button type=\"button\" data-do=\"swap:{}:{}\"{}>{}</button>",
+            message.0,
+            neighbour.map_or(message.0, |id| id.0),
+            Flag("disabled", neighbour.is_none() || !player.page.is_live),
+            label
+        );
+    }
+}

@@ -1,0 +1,284 @@
+//! The narration, the answers, the verdict and the conclusion.
+
+use super::controls::{Button, button, mark_buttons, mission_buttons, value_label};
+use crate::explore::Phase as SearchPhase;
+use crate::invariant::{broken_promise, in_sentence};
+use crate::lesson::{Choice, Choices, MissionInfo, QuestionInfo, Solution, Standing};
+use crate::names::{capital, listed};
+use crate::player::Player;
+use crate::player::challenge::Tally;
+use crate::player::mode::Phase;
+use crate::put;
+use crate::run::DemoRun;
+use crate::sim::history::Violation;
+use crate::sim::{Record, Weight};
+use crate::view::Html;
+
+/// An impossible mission explains itself after this many actions, or once an invariant is violated.
+const TRIES: usize = 6;
+
+pub(super) fn story(player: &Player, html: &mut Html) {
+    let (phase, is_complete) = (player.phase(), player.is_mission_complete());
+    put!(html, "<div class=\"told\" aria-live=\"polite\">");
+    if !player.notice.is_empty() {
+        put!(html, "<p class=\"notice\" role=\"status\">{}</p>", player.notice);
+    }
+    let can_act = matches!(phase, Phase::Answered | Phase::Free | Phase::Mission) && !is_complete;
+    if let Some(reason) = player.blocked_request().filter(|_| can_act) {
+        put!(html, "<p class=\"blocked\">{}</p>", reason);
+    }
+    if player.is_searching() || player.disabled_rule().is_none() {
+        search_report(player, html);
+    }
+    if phase == Phase::Guided {
+        step_counter(player, html);
+    }
+    if !is_complete {
+        // A guided run explains a violation in its notes.
+        violations(&player.run, !matches!(phase, Phase::Guided | Phase::Answered), html);
+    }
+    mission_status(player, html);
+    if !is_complete {
+        narration(player, html);
+    }
+    if phase == Phase::Answered {
+        verdict(player, html);
+    }
+    put!(html, "</div>");
+    if phase == Phase::Asking {
+        answers(player, html);
+    } else if phase == Phase::Answered || is_complete {
+        put!(html, "<div class=\"after\">");
+        conclusion(player, html);
+        missions(player, html);
+        put!(html, "</div>");
+    }
+    if let Some(mission) = mission_without_rule(player) {
+        put!(html, "<div class=\"offers\">");
+        let command = format!("mission:{}", mission.id);
+        Button { title: mission.task, ..Button::new(&command, "Find it yourself") }
+            .write(player.page.is_live, html);
+        put!(html, "</div>");
+    }
+}
+
+/// Writes a paragraph in which the actors' names have their colors.
+pub(super) fn paragraph(player: &Player, class: &str, text: &str, html: &mut Html) {
+    let (names, text) = (player.figure.names(), player.figure.names().put(text.to_owned()));
+    let mut actors = Vec::new();
+    for &(id, color) in player.figure.colors() {
+        actors.extend([(capital(names.of(id)), color), (names.of(id), color)]);
+    }
+    put!(html, "<p class=\"{}\">", class);
+    let (mut written, mut is_in_word) = (0, false);
+    for (start, letter) in text.char_indices() {
+        let is_word_start =
+            !std::mem::replace(&mut is_in_word, letter.is_ascii_alphanumeric()) && start >= written;
+        let is_here = |name: &str| {
+            let rest = text[start..].strip_prefix(name);
+            rest.is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_alphanumeric()))
+        };
+        let here = actors.iter().filter(|(name, _)| is_word_start && is_here(name));
+        if let Some((name, color)) = here.max_by_key(|(name, _)| name.len()) {
+            put!(html, "{}<span class=\"actor {}\">{}</span>", text[written..start], color.class(), name);
+            written = start + name.len();
+        }
+    }
+    put!(html, "{}</p>", text[written..]);
+}
+
+/// The latest step of a run, since its opening, that is worth a reader's attention.
+pub(super) fn latest_event(run: &DemoRun) -> Option<&Record> {
+    let past = run.records().get(run.opening()..run.position())?;
+    past.iter().rfind(|record| {
+        record.note.is_some() || record.weight == Weight::Important && !record.sentence.is_empty()
+    })
+}
+
+/// Writes “Step 2 of 5” during a guided run.
+fn step_counter(player: &Player, html: &mut Html) {
+    let pauses = &player.outline().pauses;
+    let is_at_note = latest_event(&player.run).is_some_and(|record| record.note.is_some());
+    let step = pauses.partition_point(|pause| *pause <= player.run.position()) + usize::from(!is_at_note);
+    if !pauses.is_empty() {
+        put!(html, "<p class=\"step\">Step {} of {}</p>", step.clamp(1, pauses.len()), pauses.len());
+    }
+}
+
+/// Writes the scenario's note, or the latest event once something has happened since the note. The words therefore never describe an
+/// earlier picture.
+fn narration(player: &Player, html: &mut Html) {
+    let is_stepped = player.playback.stepped_to == Some(player.run.position());
+    let Some(record) = player.last_record().filter(|_| is_stepped).or_else(|| latest_event(&player.run))
+    else {
+        return;
+    };
+    match &record.note {
+        Some(note) if matches!(player.phase(), Phase::Guided | Phase::Answered) => {
+            paragraph(player, "note", note, html)
+        }
+        // The Lab has a line of its own for every event.
+        _ if player.panels.lab => {}
+        _ => paragraph(player, "said", &record.sentence, html),
+    }
+}
+
+fn answers(player: &Player, html: &mut Html) {
+    let Some(QuestionInfo { text, choices, .. }) = player.question() else { return };
+    let chosen = if let Some(Choice::Answer(index)) = player.prediction() { Some(index) } else { None };
+    let (class, answers) = match choices {
+        Choices::Answers(answers) => ("answers", answers),
+        Choices::Line(answers) => ("answers scale", answers),
+        Choices::Marks(items) => return mark_buttons(html, text, items, chosen, player.page.is_live),
+        Choices::Server { .. } | Choices::Percent => return,
+    };
+    put!(html, "<div class=\"{}\" role=\"group\" aria-label=\"{}\">", class, text);
+    for (index, answer) in answers.iter().enumerate() {
+        let command = format!("choose:{index}");
+        Button { pressed: Some(chosen == Some(index)), ..Button::new(&command, answer) }
+            .write(player.page.is_live, html);
+    }
+    put!(html, "</div>");
+}
+
+fn verdict(player: &Player, html: &mut Html) {
+    let Some(judgement) = player.verdict() else { return };
+    let is_right = judgement.right == player.prediction();
+    let (class, word) = if is_right { ("is-right", "Correct.") } else { ("is-wrong", "Not quite.") };
+    put!(html, "<p class=\"verdict {}\"><strong>{}</strong> {}</p>", class, word, judgement.because);
+}
+
+/// The scenario's conclusion and its suggestion, or the reason that they don't apply.
+fn conclusion(player: &Player, html: &mut Html) {
+    let changes = player.changed_options().iter().map(|spec| {
+        format!(
+            "“{}” set to {}",
+            player.label(spec.name),
+            value_label(player, spec, player.run.values().get(spec.name))
+        )
+    });
+    let changes: Vec<String> = changes.collect();
+    if !changes.is_empty() {
+        return put!(html, "<p class=\"changed\">This run was played with {}.</p>", listed(changes, "and"));
+    }
+    let (answer, now_try) = player.run.lesson();
+    if player.run.mission().is_some() {
+        return;
+    }
+    if !answer.is_empty() {
+        paragraph(player, "answer", &answer, html);
+    }
+    if !now_try.is_empty() {
+        put!(html, "<p class=\"try\"><strong>Try it:</strong> {}</p>", now_try);
+    }
+}
+
+fn missions(player: &Player, html: &mut Html) {
+    let missions = player.figure.missions();
+    if !missions.is_empty() {
+        mission_buttons(html, missions, &player.solved, player.page.is_live);
+    }
+}
+
+/// How close the reader is to the mission's goal.
+fn mission_status(player: &Player, html: &mut Html) {
+    match player.run.standing() {
+        Some(Standing::Done { because, .. }) => {
+            let tally = player.tally();
+            let with = if tally == Tally::default() { "" } else { " with " };
+            put!(
+                html,
+                "<p class=\"verdict is-right\"><strong>Mission complete{}{}.</strong> {}{}</p>",
+                with,
+                tally,
+                because,
+                player.result_against_rival()
+            );
+        }
+        Some(Standing::Open(told)) => paragraph(player, "note", &told, html),
+        None => {}
+    }
+    let has_failed = !player.run.cluster().violations().is_empty() || player.run.deeds().len() >= TRIES;
+    if let (true, Some(Solution::Nobody(why))) =
+        (player.is_solution_shown() || has_failed, player.run.mission().map(|mission| mission.solution))
+    {
+        put!(html, "<p class=\"answer\"><strong>This mission is impossible.</strong> {}</p>", why);
+    }
+}
+
+/// The mission that disables the same rule as the recorded run.
+fn mission_without_rule(player: &Player) -> Option<MissionInfo> {
+    let is_off = |name: &str| player.run.values().find(name) == Some(0);
+    let mut rules = player.figure.options().iter().filter(|spec| spec.is_rule() && is_off(spec.name));
+    let rule = rules.next().filter(|_| player.is_recorded())?;
+    player.figure.missions().into_iter().find(|mission| mission.options.contains(&(rule.name, 0)))
+}
+
+/// Writes the invariants that a run has violated so far, in that order, as one statement.
+pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
+    let (violations, verdicts) = (run.cluster().violations(), run.verdicts());
+    let name = |violation: &Violation| verdicts[violation.invariant].name;
+    if violations.is_empty() {
+        return;
+    }
+    put!(html, "<p class=\"violation\" role=\"alert\">");
+    if let [only] = violations {
+        put!(html, "{}", broken_promise(name(only), with_evidence.then_some(&*only.evidence)));
+    } else if with_evidence {
+        put!(html, "Invariants violated:");
+        for violation in violations {
+            put!(html, " <span><b>{}:</b> {}.</span>", name(violation), capital(violation.evidence.clone()));
+        }
+    } else {
+        let names =
+            violations.iter().map(|violation| format!("“{}”", in_sentence(name(violation)))).collect();
+        put!(html, "The invariants {} are violated.", listed(names, "and"));
+    }
+    put!(html, "</p>");
+}
+
+fn search_report(player: &Player, html: &mut Html) {
+    let Some((rule, search)) = &player.search else { return };
+    let progress = search.progress();
+    put!(html, "<p class=\"quest\" role=\"status\">Without the rule “{}”: ", player.label(rule));
+    let states = counted(progress.states, "state");
+    let schedules = counted(progress.schedules, "schedule");
+    match progress.phase {
+        SearchPhase::Searching => {
+            put!(html, "checked {} in {} so far…", states, schedules)
+        }
+        SearchPhase::Shrinking => put!(html, "found a counterexample; minimizing it…"),
+        SearchPhase::Found => put!(html, "found a counterexample after checking {}.", states),
+        SearchPhase::Nothing => put!(html, "found no violation in {}.", schedules),
+        SearchPhase::Stopped => put!(html, "stopped after checking {}, with no violation found.", states),
+    }
+    if !search.is_over() {
+        button(html, player.page.is_live, &"stop", &"Stop");
+    }
+    put!(html, "</p>");
+}
+
+/// `1 state`, `12,345 states`.
+fn counted(count: u64, what: &str) -> String {
+    format!("{} {what}{}", grouped(count), if count == 1 { "" } else { "s" })
+}
+
+fn grouped(number: u64) -> String {
+    if number < 1_000 {
+        return format!("{number}");
+    }
+    let (rest, before) = (number % 1_000, grouped(number / 1_000));
+    format!("{before},{}{}{}", rest / 100, rest / 10 % 10, rest % 10)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_a_search_has_seen_is_counted_as_people_write_it() {
+        let counted = [0, 1, 999, 1_000, 12_045, 3_000_009].map(|count| counted(count, "state"));
+        let told = ["0 states", "1 state", "999 states", "1,000 states", "12,045 states", "3,000,009 states"];
+        assert_eq!(counted, told);
+    }
+}

@@ -1,0 +1,89 @@
+//! Searches for a run that violates an invariant when one rule is disabled.
+
+use super::Player;
+use super::mode::Mode;
+use crate::explore::{Counterexample, CounterexampleSearch, Hint};
+use crate::figure::{OptionKind, Settings, Value};
+
+/// The search gives up after this many schedules.
+const SCHEDULES_MAX: u64 = 100_000;
+/// How many events are searched per frame, which takes a few milliseconds.
+const EVENTS_PER_FRAME: usize = 1_500;
+
+impl Player {
+    /// Starts a search with this rule disabled.
+    pub(super) fn find_without(&mut self, rule: &str) {
+        let Some(spec) = self.figure.options().iter().find(|spec| spec.name == rule) else { return };
+        // The search uses the default scenario and keeps the reader's enumerated options, unless a hint says that the rule needs
+        // others. Among several hints, the first one that is closest to the reader's options wins.
+        let values = self.run.values();
+        let likeness = |hint: &&Hint| {
+            hint.options.iter().filter(|(name, value)| values.find(name) == Some(*value)).count()
+        };
+        let hints = self.figure.hints().iter().filter(|hint| hint.rule == rule);
+        let hinted = hints.rev().max_by_key(likeness).map_or(&[][..], |hint| hint.options);
+        let mut options = vec![(rule.to_owned(), Value::Flag(false))];
+        for spec in self.figure.options() {
+            if let OptionKind::Choice { .. } = spec.kind {
+                let known = hinted.iter().find(|(name, _)| *name == spec.name);
+                let value = known.map_or(values.get(spec.name), |(_, value)| *value);
+                options.push((spec.name.to_owned(), spec.kind.value(value)));
+            }
+        }
+        let settings = Settings { options, ..Settings::default() };
+        self.playback.is_playing = false;
+        let search = CounterexampleSearch::hunt(self.figure, settings, rule, SCHEDULES_MAX);
+        self.search = search.ok().map(|search| (spec.name, search));
+    }
+
+    pub(super) fn is_searching(&self) -> bool {
+        self.search.as_ref().is_some_and(|(_, search)| !search.is_over())
+    }
+
+    pub(super) fn stop_search(&mut self) {
+        if let Some((_, search)) = &mut self.search {
+            search.stop();
+        }
+        self.show_found();
+    }
+
+    /// Searches for the duration of one frame, and shows the result if there is one.
+    pub(super) fn advance_search(&mut self) {
+        if !self.is_searching() {
+            return;
+        }
+        if let Some((_, search)) = &mut self.search {
+            search.advance(EVENTS_PER_FRAME);
+        }
+        if !self.is_searching() {
+            self.show_found();
+        }
+    }
+
+    fn show_found(&mut self) {
+        if let Some(found) = self.search.as_ref().and_then(|(_, search)| search.found()).cloned() {
+            self.show_counterexample(found);
+            // Play it from the start, since its scenario has no notes for it.
+            self.run.seek(self.run.roster().len());
+            self.playback.cursor = self.run.now().0 * 1_000;
+            self.playback.is_playing = true;
+            self.synchronize();
+        }
+    }
+
+    /// Opens a counterexample, at the event that breaks the invariant.
+    pub fn show_counterexample(&mut self, found: Counterexample) {
+        self.reopen(found.settings);
+        self.run.replay(found.deeds);
+        self.run.seek(found.events);
+        self.playback.cursor = self.run.now().0 * 1_000;
+        self.mode = Mode::Recorded;
+        self.synchronize();
+    }
+
+    /// The disabled rule, if the current run is a counterexample that a search found.
+    pub(super) fn disabled_rule(&self) -> Option<&'static str> {
+        let (rule, _) = self.search.as_ref().filter(|_| self.is_recorded())?;
+        (!self.run.values().is_on(rule)).then_some(*rule)
+    }
+}

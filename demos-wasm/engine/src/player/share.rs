@@ -1,0 +1,294 @@
+//! A run as text: in a link, and as a trace.
+
+mod legacy;
+mod replay;
+mod saved;
+
+pub use replay::Replay;
+pub use saved::{LinkError, SavedRun, renewed_link, run_of_link, saved_run};
+
+use super::challenge::Tally;
+use super::compare::Comparison;
+use super::mode::{FreePlay, Mode};
+use super::regions::controls::button;
+use super::{Player, StoredRun};
+use crate::figure::{Figure, Info, Settings, SettingsError, Value};
+use crate::put;
+use crate::sim::Tick;
+use crate::sim::history::TimedIntervention;
+use crate::view::{Flag, Html};
+use replay::{Refusal, Replayed};
+
+/// The longest run that a link can hold, in steps: a page plays it before it does anything else.
+const LINKED_MAX: usize = 20_000;
+/// An action counts as this many steps, because a pending request slows down every later step.
+const STEPS_PER_ACTION: usize = 20;
+
+/// The field of a link that opens free play. It has no value, so it can't be mistaken for an option.
+const FREE_PLAY: &str = "free";
+
+/// Said where a run or a drawing has no link.
+pub(super) const TOO_LARGE: &str =
+    "There is too much data to fit in a link. Use “Download as text” in the Lab instead.";
+
+/// Reads `seed=7;nodes=5;scenario=split-vote`: what an element's `data-settings` and a shared link hold. Parts that don't
+/// read are left to [`Figure::validate`] or skipped.
+pub fn parse_settings(text: &str) -> Settings {
+    let mut settings = Settings::default();
+    for (key, value) in text.split(';').filter_map(|part| part.split_once('=')) {
+        match key {
+            "seed" => settings.seed = value.parse().unwrap_or(0),
+            "scenario" => settings.scenario = Some(value.to_owned()),
+            "v" | "fp" | "at" | "t" | "do" | "beat" | "beside" => {}
+            _ => settings.options.push((key.to_owned(), parse_value(value))),
+        }
+    }
+    settings
+}
+
+/// The same settings with every rule in force, and whatever else the demo's invariants need to hold.
+pub fn sound_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
+    let rules = figure.options().iter().filter(|option| option.is_rule());
+    let mut settings = settings.clone();
+    settings.options.extend(rules.map(|rule| (rule.name.to_owned(), Value::Flag(true))));
+    let needed = figure.sound().iter().map(|(name, value)| ((*name).to_owned(), parse_value(value)));
+    settings.options.extend(needed);
+    settings
+}
+
+pub(super) fn parse_value(text: &str) -> Value {
+    match (text, text.parse::<i64>().ok()) {
+        ("true", _) => Value::Flag(true),
+        ("false", _) => Value::Flag(false),
+        (_, Some(number)) => Value::Integer(number),
+        (_, None) => Value::Text(text.to_owned()),
+    }
+}
+
+/// What a field of a link's state holds.
+pub(super) fn field<'state>(state: &'state str, name: &str) -> Option<&'state str> {
+    state.split(';').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
+}
+
+/// What was done to the run of a link’s state.
+pub(super) fn actions_in(state: &str) -> Vec<TimedIntervention> {
+    field(state, "do").map(parse_actions).unwrap_or_default()
+}
+
+/// Reads deeds. One without step and time is the next step after the one before it, at the same time.
+pub(super) fn parse_actions(text: &str) -> Vec<TimedIntervention> {
+    let mut deeds: Vec<TimedIntervention> = Vec::new();
+    for text in text.split(',') {
+        deeds.extend(parse_action(text, deeds.last()));
+    }
+    deeds
+}
+
+fn parse_action(text: &str, last: Option<&TimedIntervention>) -> Option<TimedIntervention> {
+    let (step, at, what) = match text.split_once('.') {
+        Some((step, rest)) => {
+            let (at, what) = rest.split_once('.')?;
+            (step.parse().ok()?, Tick(at.parse().ok()?), what)
+        }
+        None => (last?.step.checked_add(1)?, last?.at, text),
+    };
+    Some(TimedIntervention { step, at, what: what.parse().ok()? })
+}
+
+/// Writes actions as [`parse_actions`] reads them.
+fn actions_text(actions: &[TimedIntervention]) -> String {
+    let mut text = String::new();
+    let mut last: Option<&TimedIntervention> = None;
+    for action in actions {
+        text.push_str(if last.is_none() { "" } else { "," });
+        if last.is_none_or(|last| (last.step + 1, last.at) != (action.step, action.at)) {
+            text.push_str(&format!("{}.{}.", action.step, action.at.0));
+        }
+        text.push_str(&format!("{}", action.what));
+        last = Some(action);
+    }
+    text
+}
+
+/// Whether a run is too long for a link, up to this position and with what was done to it.
+fn is_too_long(position: usize, deeds: &[TimedIntervention]) -> bool {
+    let end = deeds.iter().map(|deed| deed.step).fold(position, usize::max);
+    end.saturating_add(STEPS_PER_ACTION * deeds.len()) > LINKED_MAX
+}
+
+impl Player {
+    /// The run as a URL fragment without `#`: demo, seed, options, what the reader did, position. Only characters that a
+    /// fragment may hold as they are. Empty where the run is too long for a link.
+    pub fn fragment(&self) -> String {
+        self.state().map_or_else(String::new, |state| format!("demo:{}:{state}", self.page.element_id))
+    }
+
+    /// What a link holds; none when the run is too long for one.
+    pub(super) fn state(&self) -> Option<String> {
+        if is_too_long(self.run.position(), self.run.deeds()) {
+            return None;
+        }
+        let mut text = settings_text(&self.settings);
+        text.push_str(&self.comparison_field());
+        text.push_str(&format!(";scenario={};v={}", self.run.scenario(), self.figure.version()));
+        // The fingerprint comes before the actions, so that it reveals a link whose end was cut off.
+        let fingerprint = replay::fingerprint(&self.run);
+        text.push_str(&format!(";fp={fingerprint};at={};t={}", self.run.position(), self.playback.cursor));
+        if !self.run.deeds().is_empty() {
+            text.push_str(";do=");
+            text.push_str(&actions_text(self.run.deeds()));
+        }
+        if let Some(rival) = self.rival() {
+            text.push_str(&format!(";beat={}", rival.code()));
+        }
+        if let Mode::FreePlay(_) = self.mode {
+            text.push_str(&format!(";{FREE_PLAY}"));
+        }
+        Some(text)
+    }
+
+    /// Opens the run in a shared link, with a notice unless it is the [same run](Replay) that was shared.
+    ///
+    /// Returns `false` and keeps the current run if the link is for another element or is invalid; a notice explains an invalid link.
+    /// The prefix `run:` instead of `demo:` marks the run that the author saved in the page.
+    pub fn restore(&mut self, fragment: &str) -> bool {
+        let given = fragment.strip_prefix("run:");
+        let link = given.or_else(|| fragment.strip_prefix("demo:")).and_then(|rest| rest.split_once(':'));
+        let author = self.is_recorded().then(|| self.settings.clone());
+        let link = link.filter(|(element, _)| *element == self.page.element_id);
+        let Some(replay) = link.and_then(|(_, state)| self.open_link(state)) else { return false };
+        // A position in the author's run is still in that run.
+        let is_authors = given.is_some() || author.is_some_and(|settings| settings == self.settings);
+        if is_authors && replay != Replay::Guided && !matches!(self.mode, Mode::FreePlay(_)) {
+            self.mode = Mode::Recorded;
+        }
+        true
+    }
+
+    /// Goes to the run of a link or a trace that a reader has pasted, from whatever page it is.
+    pub(super) fn import(&mut self, text: &str) {
+        if !linked_states(text, &mut |state| self.load_link(state)) && self.notice.is_empty() {
+            self.say("The pasted text isn’t a link or trace from this demo. It must contain “#demo:”.");
+        }
+    }
+
+    /// The run as text: the piece of a link that brings it back, and an event a line as [`trace`] writes it, with what was
+    /// done to the cluster marked by a star.
+    pub fn export(&self) -> String {
+        let link =
+            self.state().map_or_else(String::new, |state| format!("#demo:{}:{state}", self.page.element_id));
+        let mut text = format!("{}\n{link}\n", self.figure.info().title);
+        for (step, record) in self.run.records().iter().enumerate() {
+            let mark = if self.run.deeds().iter().any(|deed| deed.step == step) { '*' } else { ' ' };
+            text.push_str(&format!("{mark} {}\t{}\n", record.at.0, record.sentence));
+        }
+        text
+    }
+
+    /// Opens the run in a link's state. Returns `false` if the link is refused.
+    pub(super) fn load_link(&mut self, state: &str) -> bool {
+        self.open_link(state).is_some()
+    }
+
+    /// Opens the run in a link's state at its position, or at the scenario's opening if it has none.
+    fn open_link(&mut self, state: &str) -> Option<Replay> {
+        let opened = replay::replay(self.figure, state).and_then(|opened| {
+            let beside =
+                field(state, "beside").map(|text| Comparison::read(self.figure, &opened.settings, text));
+            match beside.transpose() {
+                Ok(beside) => Ok((opened, beside)),
+                // The notice already says that the demo has changed.
+                Err(_) if matches!(opened.replay, Replay::Changed | Replay::Guided) => Ok((opened, None)),
+                Err(problem) => Err(Refusal::Settings(problem)),
+            }
+        });
+        let (Replayed { run, settings, replay }, beside) = match opened {
+            Ok(opened) => opened,
+            Err(refusal) => {
+                match refusal {
+                    Refusal::Settings(problem) => self.refuse(&problem),
+                    Refusal::TooLong => self.say("The run in this link is too long to replay in a browser."),
+                }
+                return None;
+            }
+        };
+        // The link's comparison replaces the current one, even if the link has none.
+        self.comparison = None;
+        self.begin(StoredRun { run, settings, is_recorded: false });
+        self.comparison = beside;
+        if replay == Replay::Guided {
+            self.playback.cursor = self.opening_cursor();
+        } else {
+            if let Mode::Mission(mission) = &mut self.mode {
+                mission.rival = field(state, "beat").and_then(Tally::read);
+            }
+            self.show_time(field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0));
+        }
+        if state.split(';').any(|field| field == FREE_PLAY) {
+            if self.run.deeds().is_empty() {
+                self.enter_free_play();
+            } else if self.run.mission().is_none() {
+                self.mode = Mode::FreePlay(FreePlay { guided: self.settings.clone() });
+            }
+        }
+        self.synchronize();
+        if replay != Replay::Same {
+            self.say(replay.notice(replay::is_old(self.figure, state)));
+        }
+        Some(replay)
+    }
+}
+
+/// `seed=7;nodes=5`: the seed, and the options that were set.
+pub(super) fn settings_text(settings: &Settings) -> String {
+    let mut text = format!("seed={}", settings.seed);
+    for (name, value) in &settings.options {
+        text.push_str(&format!(";{name}={value}"));
+    }
+    text
+}
+
+/// Offers what follows `#demo:…:` in each word of a text, until one is taken. False when none is.
+pub(super) fn linked_states(text: &str, take: &mut dyn FnMut(&str) -> bool) -> bool {
+    // By blanks and single characters only: looking for a longer text brings in 5 KB for the page.
+    text.split_ascii_whitespace().any(|word| {
+        let fragment = word.split_once('#').map_or(word, |(_, fragment)| fragment);
+        let state = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
+        state.is_some_and(|(_, state)| take(state))
+    })
+}
+
+/// Links, a frame for another page, and a place to paste; `state` is what a link holds, none where it holds too little.
+pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, state: Option<&str>) {
+    put!(html, "<details class=\"share\"><summary>Share, embed, or import</summary>");
+    for (command, label) in [("share", "Copy link"), ("download", "Download as text")] {
+        button(html, live, &command, &label);
+    }
+    let frame = state.map_or(TOO_LARGE.to_owned(), |state| format!(
+        "<iframe src=\"{home}#demo:{}:{state}\" title=\"{}\" width=\"100%\" height=\"1100\" loading=\"lazy\" allow=\"clipboard-write\"></iframe>",
+        info.id, info.title
+    ));
+    let inert = Flag("disabled", !live);
+    put!(
+        html,
+        "<label>HTML to embed this demo in your page<textarea readonly rows=\"4\"{}>{}</textarea></label><label>Paste a link \
+         or trace to open it<textarea rows=\"4\" data-do=\"import\"{}></textarea></label></details>",
+        inert,
+        frame,
+        inert
+    );
+}
+
+/// The first `events` steps of a run, one a line: time in milliseconds, a tab, a sentence. The same natively and in WASM.
+///
+/// # Errors
+/// As [`Figure::validate`].
+pub fn trace(figure: &dyn Figure, settings: &Settings, events: usize) -> Result<String, SettingsError> {
+    let mut run = figure.open(settings)?;
+    run.seek(events);
+    let mut text = String::new();
+    for record in run.records().iter().take(events) {
+        text.push_str(&format!("{}\t{}\n", record.at.0, record.sentence));
+    }
+    Ok(text)
+}

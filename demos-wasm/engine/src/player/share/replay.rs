@@ -1,0 +1,157 @@
+//! Replays the run in a link on the current version of its demo, and decides whether it is still the same run.
+
+use super::{actions_text, field, is_too_long, legacy, parse_actions, parse_settings};
+use crate::figure::{Figure, Settings, SettingsError};
+use crate::run::DemoRun;
+use crate::sim::Intervention;
+use crate::sim::history::TimedIntervention;
+
+/// How the run in a link plays on the current version of its demo.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Replay {
+    /// It is the run that was shared.
+    Same,
+    /// All of its actions apply, but the protocol has changed, so the outcome may differ.
+    Changed,
+    /// Its actions or settings no longer apply, so the guided run plays instead.
+    Guided,
+    /// The link is from the current version, but some of its actions can't be read or applied. The rest of the run plays.
+    Incomplete,
+}
+
+impl Replay {
+    /// The notice for the reader; empty for [`Replay::Same`]. `is_old` says whether the link is from another version.
+    pub(super) fn notice(self, is_old: bool) -> &'static str {
+        match self {
+            Self::Same => "",
+            Self::Changed if !is_old => {
+                "This run may differ from the one that was shared. Either the link was edited or truncated, or the protocol has changed."
+            }
+            Self::Changed => {
+                "The protocol has changed since this run was saved. The same actions are replayed on the current version, so \
+                 the outcome may differ."
+            }
+            Self::Guided => {
+                "This run is from another version of the demo, and its actions no longer apply. The guided run is shown instead."
+            }
+            Self::Incomplete => "This link is incomplete or damaged, so only part of the run is shown.",
+        }
+    }
+}
+
+/// Why a link opens no run at all.
+pub(super) enum Refusal {
+    Settings(SettingsError),
+    TooLong,
+}
+
+/// The run that a link opens, at the link's position.
+pub(super) struct Replayed {
+    pub(super) run: DemoRun,
+    pub(super) settings: Settings,
+    pub(super) replay: Replay,
+}
+
+/// Whether the link holds a run from another version. Seed, scenario and options alone mean the same in every version.
+pub(super) fn is_old(figure: &dyn Figure, state: &str) -> bool {
+    ["at", "t", "do"].into_iter().any(|name| field(state, name).is_some())
+        && version(state) != Some(figure.version())
+}
+
+fn version(state: &str) -> Option<u32> {
+    field(state, "v").map(|text| text.parse().unwrap_or(0))
+}
+
+/// The `fp` field of a link: eight hexadecimal digits for the events, then eight for the states.
+///
+/// It covers the run up to its position or its last action, whichever is later.
+pub(super) fn fingerprint(run: &DemoRun) -> String {
+    let steps = run.deeds().last().map_or(0, |action| action.step + 1).max(run.position());
+    let fingerprint = run.fingerprint(steps);
+    format!("{:016x}", fingerprint.events << 32 | fingerprint.states >> 32)
+}
+
+/// Opens the run in a link's state.
+pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refusal> {
+    let is_old = is_old(figure, state);
+    let is_unversioned = is_old && version(state).is_none();
+    let mut settings = parse_settings(state);
+    if is_unversioned {
+        legacy::restore_defaults(figure.info().id, &mut settings);
+    }
+    let mut run = match figure.open(&settings) {
+        Ok(run) => run,
+        Err(_) if is_old => return guided(figure, state),
+        Err(problem) => return Err(Refusal::Settings(problem)),
+    };
+    let written = field(state, "do").unwrap_or_default();
+    let mut actions = parse_actions(written);
+    let position = field(state, "at").and_then(|it| it.parse().ok()).unwrap_or_else(|| run.opening());
+    if is_too_long(position, &actions) {
+        return Err(Refusal::TooLong);
+    }
+    if is_unversioned {
+        actions.retain_mut(|action| translate(figure, &run, action));
+    }
+    run.replay(actions);
+    run.seek(position);
+    let is_whole = run.deeds().len() == written.split(',').filter(|action| !action.is_empty()).count();
+    let replay = match (is_whole, is_old) {
+        (false, true) => return guided(figure, state),
+        (false, false) => Replay::Incomplete,
+        (true, _) if is_same(figure, state, &run) => Replay::Same,
+        (true, _) => Replay::Changed,
+    };
+    Ok(Replayed { run, settings, replay })
+}
+
+/// Rewrites a request from a link without a version. Returns `false` if it no longer exists.
+fn translate(figure: &dyn Figure, run: &DemoRun, action: &mut TimedIntervention) -> bool {
+    let Intervention::Request(_, command) = &mut action.what else { return true };
+    legacy::command(figure.info().id, run.values(), *command).map(|word| *command = word).is_some()
+}
+
+fn is_same(figure: &dyn Figure, state: &str, run: &DemoRun) -> bool {
+    match (field(state, "fp"), is_old(figure, state)) {
+        (Some(linked), true) => linked == fingerprint(run),
+        // The state half also changes when a protocol's types are refactored, which needs no new version.
+        (Some(linked), false) => linked.get(..8) == fingerprint(run).get(..8),
+        (None, true) => legacy::is_equivalent(figure.info().id, run, version(state), figure.version()),
+        (None, false) => true,
+    }
+}
+
+/// The guided run, with those of the link's settings that the demo still accepts.
+pub(super) fn guided(figure: &dyn Figure, state: &str) -> Result<Replayed, Refusal> {
+    let mut settings = parse_settings(state);
+    if figure.validate(&settings).is_err() {
+        let options = std::mem::take(&mut settings.options);
+        if figure.validate(&settings).is_err() {
+            settings.scenario = None;
+        }
+        for option in options {
+            settings.options.push(option);
+            if figure.validate(&settings).is_err() {
+                settings.options.pop();
+            }
+        }
+    }
+    let run = figure.open(&settings).map_err(Refusal::Settings)?;
+    Ok(Replayed { run, settings, replay: Replay::Guided })
+}
+
+impl Replayed {
+    /// A state without a position that opens this run again, with the same notice.
+    pub(super) fn state(&self, figure: &dyn Figure) -> String {
+        // Any version but the current one brings the notice back, and `none` is not an action.
+        let other = u32::from(figure.version() == 0);
+        let (version, actions) = match self.replay {
+            Replay::Same | Replay::Incomplete => (figure.version(), actions_text(self.run.deeds())),
+            Replay::Changed => (other, actions_text(self.run.deeds())),
+            Replay::Guided => (other, "none".to_owned()),
+        };
+        let settings = super::settings_text(&self.settings);
+        format!("{settings};scenario={};v={version};do={actions}", self.run.scenario())
+    }
+}

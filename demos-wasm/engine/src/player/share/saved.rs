@@ -1,0 +1,93 @@
+//! Runs that authors save in their pages as links.
+
+use super::replay::{Replay, guided, is_old, replay};
+use super::{linked_states, parse_settings};
+use crate::explore::CounterexampleSearch;
+use crate::figure::{Figure, Settings, Value};
+use crate::player::Player;
+
+/// How many schedules are searched for a new counterexample.
+const SCHEDULES_MAX: u64 = 10_000;
+
+/// Why a link does not play as it was saved.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LinkError {
+    /// The text holds no run of this demo, or one that can't be played.
+    Unplayable,
+    /// The protocol has changed since the link was made; [`renewed_link`] updates it.
+    Outdated,
+}
+
+/// A saved run, prepared for a page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SavedRun {
+    /// Seed, options, scenario, version and actions, as [`preview`](crate::player::preview()) and the player take them.
+    pub state: String,
+    /// How it plays on the current version; never [`Replay::Incomplete`].
+    pub replay: Replay,
+}
+
+/// Reads the saved run in `text`. A run from another version of the demo always yields something to play.
+///
+/// Returns `None` if `text` holds no link, or a link from the current version that can't be played in full.
+pub fn saved_run(figure: &dyn Figure, text: &str) -> Option<SavedRun> {
+    let mut saved = None;
+    linked_states(text, &mut |state| {
+        let fallback = || is_old(figure, state).then(|| guided(figure, state).ok()).flatten();
+        let opened =
+            replay(figure, state).ok().or_else(fallback).filter(|it| it.replay != Replay::Incomplete);
+        saved = opened.map(|opened| SavedRun { state: opened.state(figure), replay: opened.replay });
+        saved.is_some()
+    });
+    saved
+}
+
+/// The [state](SavedRun::state) of a saved run that still plays as it was saved.
+///
+/// # Errors
+/// When `text` holds no playable link of this demo, or the protocol has changed since it was made.
+pub fn run_of_link(figure: &'static dyn Figure, text: &str) -> Result<String, LinkError> {
+    let saved = saved_run(figure, text).ok_or(LinkError::Unplayable)?;
+    if saved.replay == Replay::Same { Ok(saved.state) } else { Err(LinkError::Outdated) }
+}
+
+/// A current link, without `#`, to replace an outdated one.
+///
+/// The new link holds the same actions if they still apply. A run with a safety rule switched off must also still violate an
+/// invariant; otherwise it is replaced by what `demo hunt --off` finds. Returns `None` if neither gives a run.
+pub fn renewed_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
+    let mut link = None;
+    linked_states(text, &mut |state| {
+        let is_rule = |name: &str| figure.options().iter().any(|spec| spec.name == name && spec.is_rule());
+        let mut rules_off = parse_settings(state).options;
+        rules_off.retain(|(name, value)| *value == Value::Flag(false) && is_rule(name));
+        let violates = |player: &Player| player.run.records().iter().any(|record| record.violation.is_some());
+        let player = replayed(figure, state).filter(|player| rules_off.is_empty() || violates(player));
+        link = player.or_else(|| counterexample(figure, rules_off)).map(|player| player.fragment());
+        link.is_some()
+    });
+    link
+}
+
+fn new_player(figure: &'static dyn Figure) -> Option<Player> {
+    Player::new(figure, figure.info().id, Settings::default(), None).ok()
+}
+
+/// The link's run, if all of its actions apply.
+fn replayed(figure: &'static dyn Figure, state: &str) -> Option<Player> {
+    let mut player = new_player(figure)?;
+    matches!(player.open_link(state)?, Replay::Same | Replay::Changed).then_some(player)
+}
+
+fn counterexample(figure: &'static dyn Figure, rules_off: Vec<(String, Value)>) -> Option<Player> {
+    let rule = rules_off.first()?.0.clone();
+    let settings = Settings { options: rules_off, ..Settings::default() };
+    let mut search = CounterexampleSearch::hunt(figure, settings, &rule, SCHEDULES_MAX).ok()?;
+    while !search.is_over() {
+        search.advance(100_000);
+    }
+    let mut player = new_player(figure)?;
+    player.show_counterexample(search.found()?.clone());
+    Some(player)
+}

@@ -1,0 +1,241 @@
+//! Tools inject a fault or send a request. A tool applies to the selection, or else waits for the reader to select a target.
+
+use super::{Player, Selection};
+use crate::sim::{CommandId, Intervention, MessageId, NodeId};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Tool {
+    /// Crashes a node, or restarts it.
+    Crash,
+    /// Isolates a node, or cuts a link.
+    Cut,
+    /// Pauses a node, or resumes it.
+    Pause,
+    Power,
+    /// Fires a node's timer.
+    Hurry,
+    Drop,
+    Duplicate,
+    /// Delays a message, or releases it.
+    Hold,
+    Request(CommandId),
+}
+
+/// A tool that injects a fault, and its presentation.
+pub(super) struct Fault {
+    pub(super) tool: Tool,
+    /// Its name in commands.
+    pub(super) name: &'static str,
+    pub(super) label: &'static str,
+    /// What to select next.
+    pub(super) prompt: &'static str,
+    /// An SVG path, 24 units square.
+    pub(super) icon: &'static str,
+}
+
+pub(super) const FAULTS: [Fault; 8] = [
+    Fault {
+        tool: Tool::Crash,
+        name: "crash",
+        label: "Crash",
+        prompt: "Select a node to crash or restart.",
+        icon: "M13 3L5 14h6l-1 7 9-12h-6z",
+    },
+    Fault {
+        tool: Tool::Cut,
+        name: "cut",
+        label: "Partition",
+        prompt: "Select a node to isolate, or drag across links to cut them.",
+        icon: "M12 3v18M2 12h6m8 0h6",
+    },
+    Fault {
+        tool: Tool::Pause,
+        name: "pause",
+        label: "Pause node",
+        prompt: "Select a node to pause or resume.",
+        icon: "M9 5v14m6-14v14",
+    },
+    Fault {
+        tool: Tool::Power,
+        name: "power",
+        label: "Power failure",
+        prompt: "Select the node that should lose power.",
+        icon: "M12 3v9M7 7a8 8 0 1 0 10 0",
+    },
+    Fault {
+        tool: Tool::Hurry,
+        name: "hurry",
+        label: "Force timeout",
+        prompt: "Select a node to make its timer expire now.",
+        icon: "M12 6a8 8 0 1 0 .1 0M12 10v4l3 2M9 2h6",
+    },
+    Fault {
+        tool: Tool::Drop,
+        name: "drop",
+        label: "Drop message",
+        prompt: "Select a message to drop, or Play for the next one.",
+        icon: "M12 18H3V5h18v7M3 6l9 6 9-6M16 16l5 5m0-5l-5 5",
+    },
+    Fault {
+        tool: Tool::Duplicate,
+        name: "duplicate",
+        label: "Duplicate message",
+        prompt: "Select a message to duplicate, or Play for the next one.",
+        icon: "M8 9h13v11H8zM4 15V5h12",
+    },
+    Fault {
+        tool: Tool::Hold,
+        name: "hold",
+        label: "Delay message",
+        prompt: "Select a message to delay or release.",
+        icon: "M6 3h12L6 21h12z",
+    },
+];
+
+impl Tool {
+    /// Parses the arguments of a `tool` command.
+    pub(super) fn parse(name: &str, request: &str) -> Option<Self> {
+        if name == "ask" {
+            return CommandId::read(request).map(Self::Request);
+        }
+        FAULTS.iter().find(|fault| fault.name == name).map(|fault| fault.tool)
+    }
+
+    /// The fault tool that causes an intervention, if there is one.
+    pub(super) fn causing(what: Intervention) -> Option<Self> {
+        match what {
+            Intervention::Crash(_) | Intervention::Restart(_) => Some(Self::Crash),
+            Intervention::Partition(_) | Intervention::Cut(..) | Intervention::Heal => Some(Self::Cut),
+            Intervention::Pause(_) | Intervention::Resume(_) => Some(Self::Pause),
+            Intervention::PowerFailure(_) => Some(Self::Power),
+            Intervention::Hurry(..) => Some(Self::Hurry),
+            Intervention::Drop(_) => Some(Self::Drop),
+            Intervention::Duplicate(_) => Some(Self::Duplicate),
+            Intervention::Hold(Some(_)) | Intervention::Release(Some(_)) => Some(Self::Hold),
+            _ => None,
+        }
+    }
+
+    pub(super) fn targets_messages(self) -> bool {
+        matches!(self, Self::Drop | Self::Duplicate | Self::Hold)
+    }
+}
+
+impl Player {
+    /// Applies a tool to the selection, or makes it wait for a target. Picking the current tool puts it down.
+    pub(super) fn pick_tool(&mut self, tool: Tool) {
+        let able = if let Tool::Request(request) = tool { self.nodes_accepting(request) } else { Vec::new() };
+        match self.input.selection {
+            Selection::Message(id) if tool.targets_messages() && self.run.message(id).is_some() => {
+                self.apply_to_message(tool, id);
+            }
+            Selection::Node(id) if !tool.targets_messages() && (able.is_empty() || able.contains(&id)) => {
+                self.apply_to_node(tool, id);
+            }
+            Selection::Link(a, b) if tool == Tool::Cut => self.cut_or_restore(a, b),
+            _ if able.len() == 1 => self.apply_to_node(tool, able[0]),
+            _ => {
+                self.input.tool = Some(tool).filter(|_| self.input.tool != Some(tool));
+                if self.is_free() && !self.panels.lab {
+                    self.resume();
+                } else {
+                    self.playback.is_playing = false;
+                }
+            }
+        }
+    }
+
+    /// Applies the current tool to a node, or selects the node, which may also be a prediction.
+    pub(super) fn pick_node(&mut self, id: NodeId) {
+        if !self.run.roster().has(id) {
+            return;
+        }
+        if let Some(tool) = self.input.tool.take() {
+            return self.apply_to_node(tool, id);
+        }
+        if self.is_choosing() && !id.is_client() {
+            self.choose_server(id);
+        }
+        self.toggle_selection(Selection::Node(id));
+    }
+
+    /// Applies the Partition tool to a link, or selects the link.
+    pub(super) fn pick_link(&mut self, a: NodeId, b: NodeId) {
+        let roster = self.run.roster();
+        if roster.has(a) && roster.has(b) && self.input.tool.take_if(|tool| *tool == Tool::Cut).is_some() {
+            self.cut_or_restore(a, b);
+            return self.resume();
+        }
+        self.toggle_selection(Selection::Link(a, b));
+    }
+
+    /// Applies the current tool to a message, or selects the message.
+    pub(super) fn pick_message(&mut self, id: MessageId) {
+        self.playback.is_playing = false;
+        match self.input.tool.filter(|tool| tool.targets_messages()) {
+            Some(tool) => self.apply_to_message(tool, id),
+            None => self.toggle_selection(Selection::Message(id)),
+        }
+    }
+
+    fn toggle_selection(&mut self, selection: Selection) {
+        self.input.selection = if self.input.selection == selection { Selection::None } else { selection };
+    }
+
+    /// Sends a request from a control that names the node.
+    pub(super) fn request(&mut self, id: NodeId, request: CommandId) {
+        self.input.tool = None;
+        self.apply_to_node(Tool::Request(request), id);
+    }
+
+    fn apply_to_node(&mut self, tool: Tool, id: NodeId) {
+        match tool {
+            Tool::Crash => self.crash_or_restart(id),
+            Tool::Cut if self.is_isolated(id) => self.intervene(Intervention::Heal),
+            Tool::Cut => self.isolate(id),
+            Tool::Pause if self.run.is_paused(id) => self.intervene(Intervention::Resume(id)),
+            Tool::Pause => self.intervene(Intervention::Pause(id)),
+            Tool::Power => self.intervene(Intervention::PowerFailure(id)),
+            Tool::Hurry => self.intervene(Intervention::Hurry(id, None)),
+            // The tool keeps waiting for a message.
+            Tool::Drop | Tool::Duplicate | Tool::Hold => self.input.tool = Some(tool),
+            Tool::Request(request) if self.nodes_accepting(request).contains(&id) => {
+                self.intervene(Intervention::Request(id, request));
+            }
+            Tool::Request(request) => {
+                self.input.tool = Some(tool).filter(|_| !self.nodes_accepting(request).is_empty());
+                self.say(&self.wrong_node(id, request));
+            }
+        }
+    }
+
+    fn cut_or_restore(&mut self, a: NodeId, b: NodeId) {
+        let is_up = self.run.links().get(a, b).up || self.run.links().get(b, a).up;
+        self.both_ways(if is_up { Intervention::Cut } else { Intervention::Mend }, a, b);
+    }
+
+    fn apply_to_message(&mut self, tool: Tool, id: MessageId) {
+        self.intervene(match tool {
+            Tool::Hold if self.run.scheduler().is_held(id) => Intervention::Release(Some(id)),
+            Tool::Hold => Intervention::Hold(Some(id)),
+            Tool::Duplicate => Intervention::Duplicate(id),
+            _ => Intervention::Drop(id),
+        });
+        (self.input.tool, self.input.selection) = (None, Selection::None);
+    }
+
+    /// The nodes that accept a request in their current state.
+    pub(super) fn nodes_accepting(&self, request: CommandId) -> Vec<NodeId> {
+        let accepts = |id: &NodeId| self.run.asks(*id).iter().any(|(known, _)| *known == request);
+        self.nodes().filter(accepts).collect()
+    }
+
+    /// The messages in flight that readers can act on: those that the scene draws, and those that they have delayed.
+    pub(super) fn selectable_messages(&self) -> Vec<(MessageId, NodeId, NodeId)> {
+        let mut flights = self.run.cluster().flights();
+        if let Some(drawn) = self.run.drawn_messages(self.playback.cursor.max(self.run.now().0 * 1_000)) {
+            flights.retain(|(id, ..)| drawn.contains(id) || self.run.scheduler().is_held(*id));
+        }
+        flights
+    }
+}

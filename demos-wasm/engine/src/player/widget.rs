@@ -1,0 +1,218 @@
+//! What the page talks to, whether it is played or edited.
+
+use super::editor::EditorPlayer;
+use super::{PageRequest, Place, Player, REGIONS};
+use crate::editor::{DemoEntry, Editor};
+use crate::figure::{Figure, Settings, SettingsError};
+use crate::scene::Arrangement;
+use crate::view::Html;
+
+/// A region: its name, which stands in the page as `data-region`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Part {
+    /// The name.
+    pub name: &'static str,
+    /// Whether it changes with every frame.
+    pub moves: bool,
+    /// Where it stands.
+    pub place: Place,
+}
+
+/// One demo on a page. What only passing time asks for does nothing in those that stand still.
+pub trait Widget {
+    /// The regions, in the order of reading: the first is 0.
+    fn part(&self, place: usize) -> Option<Part>;
+    /// Writes a region; nothing for a name that there isn't.
+    fn write(&self, name: &str, html: &mut Html);
+    /// Carries out a command with the value of its field.
+    fn handle(&mut self, command: &str, value: &str) -> PageRequest;
+    /// What a key does while the demo has the focus. `None`: nothing, and the page may have it.
+    fn key(&mut self, key: &str) -> Option<PageRequest>;
+    /// Tells the reader something about the demo itself.
+    fn say(&mut self, notice: &str);
+    /// All of it as a URL fragment without `#`; empty when it is too large for one.
+    fn fragment(&self) -> String;
+    /// The same for somebody who shall do what was done here, and not see how.
+    fn challenge(&self) -> String {
+        self.fragment()
+    }
+    /// Goes to what a shared link holds. False, and nothing changes, when it is for another element or isn't valid; what isn't
+    /// valid is said.
+    fn restore(&mut self, fragment: &str) -> bool;
+    /// All of it as text.
+    fn export(&self) -> String;
+    /// Tells it the address of a page that shows this demo alone.
+    fn set_home(&mut self, home: String);
+    /// Asks another of its questions, by id.
+    fn ask(&mut self, _question: &str) {}
+    /// Ids of missions that the reader has done, with blanks between.
+    fn solved(&self) -> String {
+        String::new()
+    }
+    /// Tells it which ones were done before.
+    fn set_solved(&mut self, _missions: &str) {}
+    /// Whether the lab is open.
+    fn is_lab(&self) -> bool {
+        false
+    }
+    /// The value of the `data-phase` attribute, which selects the layout. An editor has none.
+    fn phase(&self) -> Option<&'static str> {
+        None
+    }
+    /// Sets the arrangement that the page shows, so that only that one is drawn.
+    fn set_arrangement(&mut self, _arrangement: Arrangement) {}
+    /// Steps taken.
+    fn position(&self) -> usize {
+        0
+    }
+    /// Virtual time shown, in microseconds.
+    fn cursor(&self) -> u64 {
+        0
+    }
+    /// Whether time passes by itself now.
+    fn is_playing(&self) -> bool {
+        false
+    }
+    /// Whether it wants a frame.
+    fn is_busy(&self) -> bool {
+        false
+    }
+    /// Lets real time pass, in microseconds.
+    fn advance(&mut self, _elapsed: u64) {}
+    /// The same for those who want nothing to move: step by step, each shown for a while.
+    fn stride(&mut self, _elapsed: u64) {}
+}
+
+/// Opens a demo for the element `element_id`; `predict` takes the place of the scenario's own question.
+///
+/// # Errors
+/// As [`DemoEntry::validate`].
+pub fn open(
+    entry: DemoEntry,
+    element_id: &str,
+    settings: Settings,
+    predict: Option<&str>,
+) -> Result<Box<dyn Widget>, SettingsError> {
+    match entry {
+        DemoEntry::Run(figure) => open_run(figure, element_id, settings, predict),
+        DemoEntry::Editor(sheet) => open_editor(sheet, element_id, settings, predict),
+    }
+}
+
+/// As [`open`], for a page that has only demos that are played.
+///
+/// # Errors
+/// As [`DemoEntry::validate`].
+pub fn open_run(
+    figure: &'static dyn Figure,
+    element_id: &str,
+    settings: Settings,
+    predict: Option<&str>,
+) -> Result<Box<dyn Widget>, SettingsError> {
+    Ok(Box::new(Player::new(figure, element_id, settings, predict)?))
+}
+
+/// As [`open`], for a page that has only demos that are drawn.
+///
+/// # Errors
+/// As [`DemoEntry::validate`].
+pub fn open_editor(
+    sheet: &'static dyn Editor,
+    element_id: &str,
+    settings: Settings,
+    predict: Option<&str>,
+) -> Result<Box<dyn Widget>, SettingsError> {
+    Ok(Box::new(EditorPlayer::new(sheet, element_id, settings, predict)?))
+}
+
+impl Widget for Player {
+    fn part(&self, place: usize) -> Option<Part> {
+        REGIONS.get(place).map(|region| Part { name: region.name, moves: region.moves, place: region.place })
+    }
+
+    fn write(&self, name: &str, html: &mut Html) {
+        if let Some(region) = REGIONS.iter().find(|region| region.name == name) {
+            region.write(self, html);
+        }
+    }
+
+    fn handle(&mut self, command: &str, value: &str) -> PageRequest {
+        Self::handle(self, command, value)
+    }
+
+    fn key(&mut self, key: &str) -> Option<PageRequest> {
+        Self::key(self, key)
+    }
+
+    fn say(&mut self, notice: &str) {
+        Self::say(self, notice);
+    }
+
+    fn fragment(&self) -> String {
+        Self::fragment(self)
+    }
+
+    fn challenge(&self) -> String {
+        Self::challenge(self)
+    }
+
+    fn restore(&mut self, fragment: &str) -> bool {
+        Self::restore(self, fragment)
+    }
+
+    fn export(&self) -> String {
+        Self::export(self)
+    }
+
+    fn set_home(&mut self, home: String) {
+        Self::set_home(self, home);
+    }
+
+    fn ask(&mut self, question: &str) {
+        Self::ask(self, question);
+    }
+
+    fn solved(&self) -> String {
+        Self::solved(self)
+    }
+
+    fn set_solved(&mut self, missions: &str) {
+        Self::set_solved(self, missions);
+    }
+
+    fn is_lab(&self) -> bool {
+        Self::is_lab(self)
+    }
+
+    fn phase(&self) -> Option<&'static str> {
+        Some(Self::phase(self).name())
+    }
+
+    fn set_arrangement(&mut self, arrangement: Arrangement) {
+        self.page.arrangement = Some(arrangement);
+    }
+
+    fn position(&self) -> usize {
+        Self::position(self)
+    }
+
+    fn cursor(&self) -> u64 {
+        Self::cursor(self)
+    }
+
+    fn is_playing(&self) -> bool {
+        Self::is_playing(self)
+    }
+
+    fn is_busy(&self) -> bool {
+        Self::is_busy(self)
+    }
+
+    fn stride(&mut self, elapsed: u64) {
+        Self::stride(self, elapsed);
+    }
+
+    fn advance(&mut self, elapsed: u64) {
+        Self::advance(self, elapsed);
+    }
+}
