@@ -88,7 +88,7 @@ struct Embedding {
     predict: Option<String>,
     /// False in a static preview.
     is_live: bool,
-    /// Both arrangements are drawn until the page reports which one it shows.
+    /// The arrangement that the page shows. A preview doesn't know, and draws both.
     arrangement: Option<Arrangement>,
 }
 
@@ -202,6 +202,11 @@ impl Player {
     /// The number of steps taken.
     pub fn position(&self) -> usize {
         self.run.position()
+    }
+
+    /// The run that is being played.
+    pub fn run(&self) -> &DemoRun {
+        &self.run
     }
 
     /// The simulated time that is shown, in microseconds.
