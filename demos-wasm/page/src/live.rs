@@ -39,7 +39,9 @@ pub(super) fn mount(figure: Element) -> Result<(), JsValue> {
     });
     let callback = callback.into_js_value();
     page::listen(&root, &callback);
+    let arrangement = page::arrangement(&root);
     let mut live = LiveDemo::new(widget, &facts, Dom { figure, root, callback });
+    live.input(&arrangement);
     live.start(&page::hash());
     slot.replace(Some(live));
     Ok(())

@@ -3,7 +3,7 @@
 
 /// <reference path="patch.d.ts" />
 /* global demoShow, demoWish, demoFacts, demoListen, demoNote, demoHash, demoCopy, demoPick, demoReveal, demoSolved */
-/* global demoLook, demoDownload, demoIsCalm, demoIsSeen */
+/* global demoLook, demoDownload, demoIsCalm, demoIsSeen, demoArrangement */
 
 /**
  * The exports of a pack.
@@ -88,6 +88,7 @@ class PackFigure {
       const input = this.isListening && demoWish(event);
       if (input) this.send("page.input", [input], event);
     });
+    this.perform("page.input", [demoArrangement(root)]);
     this.perform("page.start", [demoHash()]);
   }
 

@@ -64,6 +64,10 @@ extern "C" {
     #[wasm_bindgen(js_name = demoIsCalm)]
     pub(super) fn is_calm() -> bool;
 
+    /// The input that names the arrangement which fits the scene's container; empty for an editor.
+    #[wasm_bindgen(js_name = demoArrangement)]
+    pub(super) fn arrangement(root: &Element) -> String;
+
     /// Whether any of it is in the window.
     #[wasm_bindgen(js_name = demoIsSeen)]
     pub(super) fn is_seen(root: &Element) -> bool;

@@ -13,4 +13,5 @@ declare function demoSolved(figure: Element, missions: string): void;
 declare function demoLook(root: Element): void;
 declare function demoDownload(name: string, text: string): void;
 declare function demoIsCalm(): boolean;
+declare function demoArrangement(root: Element): string;
 declare function demoIsSeen(root: Element): boolean;

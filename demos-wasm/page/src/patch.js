@@ -253,7 +253,7 @@ function demoWish(event) {
     clearTimeout(demoNoting);
     return "restore " + demoHash();
   }
-  if (type === "arrange") return "arrangement " + event.detail;
+  if (type === "arrange") return demoArrangement(target);
   if (type.startsWith("pointer")) return (demoIsSheet ? demoPull(event) : null) ?? demoDrag(event);
   if (type === "scroll") return demoIsSheet ? demoSeen(target) : "";
   const control = target.closest("[data-do]");
@@ -436,23 +436,32 @@ function demoFitPlayer(root, behavior) {
 }
 
 /**
- * Tells the player which arrangement of a drawing its container shows, now and whenever that changes. Editors and the players of
- * earlier packs have no arrangements, and are never told.
- * @param {HTMLElement} root
+ * Returns the input that tells a player which arrangement of a drawing fits. It is empty for editors and for the players of earlier
+ * packs, which have no arrangements.
+ * @param {Element} root
  */
-function demoArrange(root) {
+function demoArrangement(root) {
   const picture = root.querySelector(":scope.player > .picture");
-  if (!picture) return;
-  let shown;
-  const report = () => {
-    // The same condition as in drawing.css.
-    const isWide = picture.clientWidth >= 44 * parseFloat(getComputedStyle(document.documentElement).fontSize);
-    const detail = isWide ? "wide" : "narrow";
-    if (detail === shown) return;
-    shown = detail;
-    root.dispatchEvent(new CustomEvent("arrange", { detail }));
+  if (!picture) return "";
+  // The same condition as in drawing.css.
+  const isWide = picture.clientWidth >= 44 * parseFloat(getComputedStyle(document.documentElement).fontSize);
+  return isWide ? "arrangement wide" : "arrangement narrow";
+}
+
+/**
+ * Dispatches an `arrange` event whenever the scene needs the other arrangement.
+ * @param {Element} root
+ */
+function demoWatchArrangement(root) {
+  let current = demoArrangement(root);
+  if (!current) return;
+  const check = () => {
+    if (current === demoArrangement(root)) return;
+    current = demoArrangement(root);
+    root.dispatchEvent(new Event("arrange"));
   };
-  new ResizeObserver(() => requestAnimationFrame(report)).observe(picture);
+  // Redrawing inside the observer's callback would resize what it observes.
+  new ResizeObserver(() => requestAnimationFrame(check)).observe(root.querySelector(":scope > .picture"));
 }
 
 // For editors and earlier packs. On a phone the words and the controls are below the picture, and the playback bar stays at the bottom of the window. This scrolls
@@ -576,7 +585,7 @@ function demoListen(root, call) {
   // It doesn't bubble.
   root.addEventListener("scroll", call, true);
   addEventListener("hashchange", call);
-  demoArrange(root);
+  demoWatchArrangement(root);
   demoWatch(root);
   demoAnnounce(root);
   demoMarkRun("");

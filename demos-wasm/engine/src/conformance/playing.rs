@@ -7,7 +7,7 @@ use crate::sim::Generator;
 pub fn in_lab(mut player: Player) -> Player {
     player.handle("lab", "");
     player.handle("more", "");
-    shell
+    player
 }
 
 /// The HTML of all regions.

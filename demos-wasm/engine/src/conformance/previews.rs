@@ -60,16 +60,22 @@ fn check_stage(stage: &str, is_simulation: bool) -> Outcome {
     Ok(())
 }
 
-/// The preview of each scenario draws every node once.
+/// The preview of each scenario draws every node once. A drawing may omit nodes until they take part.
 pub fn previews_show_every_node(demos: &[DemoEntry]) -> Outcome {
     each_scenario(demos, |figure, settings| {
         let preview = preview(DemoEntry::Run(figure), &settings, None, None, None).map_err(rejected)?;
         let nodes = figure.open(&settings).map_err(rejected)?.roster().len();
-        let drawn = preview.stage.matches("class=\"node").count();
-        ensure!(
-            drawn == nodes,
-            "the preview shows {drawn} nodes, but the world has {nodes}\nhelp: give each node one `Card::node` in `Demo::scene`."
-        );
+        let mut pictures: Vec<&str> = preview.stage.split("<svg class=\"demo-drawing").skip(1).collect();
+        let fewest = if pictures.is_empty() { nodes } else { 1 };
+        pictures.extend(pictures.is_empty().then_some(&*preview.stage));
+        for picture in pictures {
+            let drawn = picture.matches("class=\"node").count();
+            ensure!(
+                (fewest..=nodes).contains(&drawn),
+                "the preview shows {drawn} nodes, but the world has {nodes}\nhelp: give each node one `Actor` or `Card::node` in \
+                 `Demo::scene`."
+            );
+        }
         Ok(())
     })
 }

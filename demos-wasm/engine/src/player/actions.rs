@@ -74,7 +74,7 @@ impl Player {
 
     /// Partitions the cluster if the line divides it in two, and otherwise cuts the links that it crosses.
     fn slash(&mut self, ends: [Point; 2]) {
-        let arrangement = self.page.arrangement.unwrap_or(Arrangement::Narrow);
+        let arrangement = self.page.arrangement.unwrap_or(Arrangement::Wide);
         let cut = self.run.cut(arrangement, self.playback.cursor, ends);
         self.input.tool = None;
         if cut.is_whole {

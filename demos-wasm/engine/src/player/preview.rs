@@ -7,6 +7,7 @@ use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Settings, SettingsError};
 use crate::invariant::broken_promise;
 use crate::put;
+use crate::scene::Arrangement;
 use crate::view::Html;
 use inert::inert;
 
@@ -64,6 +65,7 @@ pub(crate) fn thumbnail(entry: DemoEntry, settings: &Settings) -> Result<Preview
     };
     let mut player = Player::new(figure, "", settings.clone(), None)?;
     player.page.is_live = false;
+    player.page.arrangement = Some(Arrangement::Wide);
     play_to_end(&mut player.run);
     let last = pauses(&player.run).last().copied().unwrap_or(player.run.opening());
     let violation = player.run.records()[..last].iter().position(|record| record.violation.is_some());

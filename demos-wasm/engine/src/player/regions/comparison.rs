@@ -37,9 +37,12 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
         value_in(player, option, run)
     );
     caption(player, option, run, html);
-    let selected = player.selected_node().filter(|id| run.roster().has(*id));
     // Its last event may be a little later than the first run's time.
-    run.picture(player.playback.cursor.max(run.now().0 * 1_000), selected, false, html);
+    let cursor = player.playback.cursor.max(run.now().0 * 1_000);
+    match player.page.arrangement {
+        Some(arrangement) => run.static_picture(arrangement, cursor, html),
+        None => run.picture(cursor, None, false, html),
+    }
     put!(html, "</section><div class=\"outcome\">");
     violations(run, player.panels.lab, html);
     if let Some(event) = latest_event(run) {

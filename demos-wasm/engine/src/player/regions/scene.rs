@@ -14,6 +14,7 @@ pub(super) fn picture(player: &Player, html: &mut Html) {
     }
     let (cursor, selected, overlay) = (player.playback.cursor, player.selected_node(), overlay(player));
     match player.page.arrangement {
+        Some(arrangement) if !player.page.is_live => player.run.static_picture(arrangement, cursor, html),
         Some(arrangement) => player.run.live_picture(arrangement, cursor, selected, &overlay, html),
         None => player.run.picture_with(cursor, selected, player.page.is_live, &overlay, html),
     }
