@@ -200,6 +200,9 @@ pub trait Demo: Sized + Clone + 'static {
     const COLORS: &'static [(NodeId, Color)] = &[];
     /// The name of the option that free play offers next to its tools.
     const MAIN_OPTION: Option<&'static str> = None;
+    /// The requests that have a button in free play, such as `&["add-milk", "read"]`; `""` is the usual request. Three fit on a
+    /// phone. By default, they are the ones that [`Demo::asks`] returns most often during the guided run.
+    const MAIN_REQUESTS: &'static [&'static str] = &[];
     /// The ids of guided runs that better ones have replaced. They are not listed, but links and pages can still open them.
     const SUPERSEDED_RUNS: &'static [&'static str] = &[];
     /// Whether messages in flight are shown as cards that the reader can reorder, hold, deliver, duplicate, and drop.
@@ -376,6 +379,10 @@ pub trait Figure: Sync {
     fn main_option(&self) -> Option<&'static str> {
         None
     }
+    /// The requests that free play offers; see [`Demo::MAIN_REQUESTS`].
+    fn main_requests(&self) -> &'static [&'static str] {
+        &[]
+    }
     /// The guided runs that are not listed; see [`Demo::SUPERSEDED_RUNS`].
     fn superseded_runs(&self) -> &'static [&'static str] {
         &[]
@@ -468,6 +475,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn main_option(&self) -> Option<&'static str> {
         D::MAIN_OPTION
+    }
+
+    fn main_requests(&self) -> &'static [&'static str] {
+        D::MAIN_REQUESTS
     }
 
     fn superseded_runs(&self) -> &'static [&'static str] {

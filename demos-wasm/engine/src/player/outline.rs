@@ -37,21 +37,46 @@ pub(super) fn pauses(run: &DemoRun) -> Vec<usize> {
     records.filter(|(_, record)| record.note.is_some()).map(|(step, _)| step + 1).collect()
 }
 
-/// The requests that the nodes accept at these positions. Those in `needed` come first, and then those offered most often.
-fn main_requests(run: &mut DemoRun, positions: &[usize], needed: &[CommandId]) -> Vec<(CommandId, String)> {
-    let mut offers: Vec<(CommandId, String, usize)> = Vec::new();
+/// A request, and how often nodes offered it.
+struct Offer {
+    request: CommandId,
+    label: String,
+    count: usize,
+}
+
+/// The requests that the nodes accept at these positions.
+fn offers(run: &mut DemoRun, positions: &[usize]) -> Vec<Offer> {
+    let mut offers: Vec<Offer> = Vec::new();
     for &position in positions {
         run.seek(position);
         for (request, label) in run.roster().ids().flat_map(|id| run.asks(id)) {
-            match offers.iter_mut().find(|(known, ..)| *known == request) {
-                Some((.., count)) => *count += 1,
-                None => offers.push((request, label, 1)),
+            match offers.iter_mut().find(|offer| offer.request == request) {
+                Some(offer) => offer.count += 1,
+                None => offers.push(Offer { request, label, count: 1 }),
             }
         }
     }
-    let count = offers.iter().filter(|(request, ..)| needed.contains(request)).count().max(REQUESTS_MAX);
-    let offers = in_order(offers, |(request, _, count)| (!needed.contains(request), Reverse(*count)));
-    offers.into_iter().take(count).map(|(request, label, _)| (request, label)).collect()
+    offers
+}
+
+/// Chooses the requests that get a button: those that a mission needs, then the demo's choice, or else the most common ones.
+fn main_requests(offers: &[Offer], needed: &[CommandId], declared: &[&str]) -> Vec<(CommandId, String)> {
+    let rank = |offer: &Offer| declared.iter().position(|word| *word == offer.request.as_str());
+    // A request with one variant per server, such as `hand-over-S2`, would crowd out the others.
+    let variants = |offer: &Offer| offers.iter().filter(|other| stem(other) == stem(offer)).count();
+    let is_main = |offer: &Offer| {
+        if declared.is_empty() { variants(offer) <= REQUESTS_MAX } else { rank(offer).is_some() }
+    };
+    let is_needed = |offer: &Offer| needed.contains(&offer.request);
+    let count = offers.iter().filter(|offer| is_needed(offer)).count().max(declared.len()).max(REQUESTS_MAX);
+    let candidates = offers.iter().filter(|offer| is_needed(offer) || is_main(offer));
+    let ordered = in_order(candidates, |offer| (!is_needed(offer), rank(offer), Reverse(offer.count)));
+    ordered.into_iter().take(count).map(|offer| (offer.request, offer.label.clone())).collect()
+}
+
+/// A request's word without the number at its end.
+fn stem(offer: &Offer) -> &str {
+    offer.request.as_str().trim_end_matches(|letter: char| letter.is_ascii_digit())
 }
 
 impl Player {
@@ -73,7 +98,8 @@ impl Player {
         play_to_end(&mut run);
         let pauses = pauses(&run);
         positions.extend(&pauses);
-        Some(Outline { requests: main_requests(&mut run, &positions, &needed), pauses })
+        let requests = main_requests(&offers(&mut run, &positions), &needed, self.figure.main_requests());
+        Some(Outline { pauses, requests })
     }
 
     /// A mission's outline follows its solution, which has settings of its own.

@@ -11,22 +11,18 @@ pub(in crate::player) struct FreePlay {
 }
 
 impl Player {
-    /// Takes over the run at its position. A mission or a recorded run gives way to a new one.
+    /// Starts free play at the scenario's opening, before its faults. A mission gives way to the default scenario.
     pub(in crate::player) fn enter_free_play(&mut self) {
-        if self.run.mission().is_some() {
-            self.reopen(Settings::default());
-        } else if self.is_recorded() {
-            self.reopen(self.settings.clone());
+        let settings = if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
+        if self.reopen(settings.clone()) {
+            self.start_free_play(settings, false);
         }
-        if self.run.position() < self.run.opening() {
-            self.seek(self.run.opening());
-        }
-        self.start_free_play(self.guided_settings(), false);
     }
 
     /// Starts free play again from the opening. If the scenario rejects the options, another one that accepts them is used.
     pub(in crate::player) fn restart_free_play(&mut self, settings: Settings) {
-        let others = self.figure.scenarios().into_iter();
+        let superseded = self.figure.superseded_runs();
+        let others = self.figure.scenarios().into_iter().filter(|other| !superseded.contains(&other.id));
         let others = others.map(|other| Settings { scenario: Some(other.id.to_owned()), ..settings.clone() });
         let mut candidates = [settings.clone()].into_iter().chain(others);
         let playable = candidates.find(|candidate| self.figure.validate(candidate).is_ok());
@@ -37,9 +33,7 @@ impl Player {
     }
 
     fn start_free_play(&mut self, guided: Settings, is_paused: bool) {
-        if !self.is_free() {
-            self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
-        }
+        self.run.intervene(Tick(self.playback.cursor / 1_000), Intervention::TakeOver);
         self.mode = Mode::FreePlay(FreePlay { guided });
         (self.input.selection, self.input.tool) = (Selection::None, None);
         self.playback.is_paused = is_paused;

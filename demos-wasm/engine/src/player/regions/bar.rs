@@ -31,7 +31,7 @@ pub(super) fn bar(player: &Player, html: &mut Html) {
     }
     if is_live {
         let expanded = Some(player.panels.legend);
-        Button { class: "quiet", title: "Key to the symbols", expanded, ..Button::new("legend", "Key") }
+        Button { class: "ghost", title: "Key to the symbols", expanded, ..Button::new("legend", "Key") }
             .write(true, html);
     }
     let (command, label, icon) = match phase {
@@ -39,11 +39,11 @@ pub(super) fn bar(player: &Player, html: &mut Html) {
         Phase::Mission if !player.panels.lab => ("challenge", "Share", SHARE),
         _ => ("share", "Share", SHARE),
     };
-    Button { class: "quiet compact", icon, ..Button::new(command, label) }.write(is_live, html);
+    Button { class: "ghost compact", icon, ..Button::new(command, label) }.write(is_live, html);
     let (command, label) =
         if phase == Phase::Free { ("guided-run", "Guided run") } else { ("free-play", "Free play") };
     Button { class: "mode", key: "mode", ..Button::new(command, label) }.write(is_live, html);
-    Button { class: "quiet", expanded: Some(player.panels.lab), ..Button::new("lab", "Lab") }
+    Button { class: "ghost", expanded: Some(player.panels.lab), ..Button::new("lab", "Lab") }
         .write(is_live, html);
     if player.panels.lab {
         step_buttons(html);

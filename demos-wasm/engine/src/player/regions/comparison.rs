@@ -43,14 +43,14 @@ pub(super) fn second_run(player: &Player, html: &mut Html) {
         Some(arrangement) => run.static_picture(arrangement, cursor, html),
         None => run.picture(cursor, None, false, html),
     }
-    put!(html, "</section><div class=\"outcome\">");
+    put!(html, "</section><div class=\"other-story\">");
     violations(run, player.panels.lab, html);
-    if let Some(event) = latest_event(run) {
-        paragraph(player, "said", &event.sentence, html);
-    }
     // Before the reader has answered, the difference would give the outcome away.
     if player.phase() != Phase::Asking || player.panels.lab || comparison.is_readers() {
         difference(player, comparison, html);
+    }
+    if let Some(event) = latest_event(run) {
+        paragraph(player, "said", &event.sentence, html);
     }
     put!(html, "</div>");
 }
@@ -106,7 +106,7 @@ pub(super) fn controls(player: &Player, comparison: &Comparison, html: &mut Html
     }
     put!(html, "</div>");
     if player.page.is_live && !player.panels.lab && !matches!(option.kind, OptionKind::Flag { .. }) {
-        put!(html, "<label class=\"option second\"><span>Second run</span>");
+        put!(html, "<label class=\"option second\"><span>Compared with</span>");
         field(player, html, option, comparison.value(), "beside");
         put!(html, "</label>");
     }

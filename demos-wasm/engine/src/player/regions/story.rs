@@ -48,10 +48,10 @@ pub(super) fn story(player: &Player, html: &mut Html) {
     if phase == Phase::Asking {
         answers(player, html);
     } else if phase == Phase::Answered || is_complete {
-        put!(html, "<div class=\"after\">");
+        put!(html, "<div class=\"conclusion\">");
         conclusion(player, html);
-        missions(player, html);
         put!(html, "</div>");
+        missions(player, html);
     }
     if let Some(mission) = mission_without_rule(player) {
         put!(html, "<div class=\"offers\">");
@@ -176,7 +176,9 @@ fn conclusion(player: &Player, html: &mut Html) {
 fn missions(player: &Player, html: &mut Html) {
     let missions = player.figure.missions();
     if !missions.is_empty() {
+        put!(html, "<div class=\"next-missions\">");
         mission_buttons(html, missions, &player.solved, player.page.is_live);
+        put!(html, "</div>");
     }
 }
 

@@ -43,9 +43,6 @@ fn options(player: &Player, html: &mut Html) {
             setting(player, &mut options, spec);
         }
     }
-    if let Some(comparison) = &player.comparison {
-        comparison::controls(player, comparison, &mut options);
-    }
     let main = player.main_option().filter(|_| player.is_free());
     if let Some(spec) = main {
         put!(
@@ -56,6 +53,9 @@ fn options(player: &Player, html: &mut Html) {
         );
         field(player, &mut options, spec, player.run.values().get(spec.name), "vary");
         put!(options, "</label>");
+    }
+    if let Some(comparison) = &player.comparison {
+        comparison::controls(player, comparison, &mut options);
     }
     let toggle = match main {
         _ if player.comparison.is_some() => Some(("beside".to_owned(), "Close", "comparison")),
