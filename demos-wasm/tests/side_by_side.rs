@@ -174,9 +174,16 @@ fn two_runs_are_shown_from_where_they_first_differ_in_what_matters() {
         let told = pair.told();
         let (_, differs) =
             told.split_once("The runs diverge at").unwrap_or_else(|| panic!("{}: {told}", pair.name()));
+        let near =
+            firsts.map(|first| first.filter(|first| first.at.0 <= at.0 + NEAR).map(|first| &first.sentence));
+        let is_shared = near[0] == near[1];
         for first in firsts {
             let mut sentence = Html::new();
             match first.filter(|first| first.at.0 <= at.0 + NEAR) {
+                Some(first) if is_shared && first.violation.is_none() => {
+                    demos::put!(sentence, "<span>No invariant")
+                }
+                Some(_) if is_shared => demos::put!(sentence, "<span>The invariant"),
                 Some(first) => demos::put!(sentence, "<span>{}", first.sentence),
                 None => demos::put!(sentence, "<span>Nothing comparable happens."),
             }
@@ -277,21 +284,16 @@ fn a_link_puts_beside_its_run_what_it_says_or_tells_why_not_and_changes_nothing(
 }
 
 #[test]
-fn a_divergence_is_described_by_two_different_sentences() {
-    for figure in selected().filter_map(|entry| entry.run()) {
-        for scenario in figure.scenarios() {
-            for mut pair in
-                figure.options().iter().filter_map(|option| Pair::open(figure, option, scenario.id))
-            {
-                pair.player.handle("pass", "");
-                let told = pair.told();
-                let Some((_, differs)) = told.split_once("The runs diverge at") else { continue };
-                let sentences: Vec<_> =
-                    differs.split("<span>").skip(1).map(|rest| rest.split('<').next()).collect();
-                assert_ne!(sentences[0], sentences[1], "{}", pair.name());
-            }
-        }
-    }
+fn a_divergence_in_an_event_that_both_runs_share_is_described_by_its_consequence() {
+    let mut player = Player::new(find_run("crdt").unwrap(), "f", Settings::default(), None).unwrap();
+    player.handle("beside", "max");
+    player.handle("pass", "");
+    let html = player.region("compare").into_string();
+    let differs = html.split_once("The runs diverge at").unwrap().1.split("</p>").next().unwrap();
+    assert!(
+        differs.contains("<span>No invariant is violated.") && differs.contains("<span>The invariant"),
+        "{differs}"
+    );
 }
 
 #[test]

@@ -67,6 +67,14 @@ pub fn capital(mut text: String) -> String {
     text
 }
 
+/// The first sentence of a text, such as a demo's summary without its caveats.
+#[doc(hidden)]
+pub fn first_sentence(text: &str) -> &str {
+    let mut ends = text.match_indices('.').map(|(at, _)| text.split_at(at + 1));
+    let starts_sentence = |rest: &str| matches!(rest.as_bytes(), [b' ', b'A'..=b'Z', ..]);
+    ends.find(|(_, rest)| starts_sentence(rest)).map_or(text, |(sentence, _)| sentence)
+}
+
 /// Joins items as in a sentence: “a”, “a or b”, “a, b, or c”.
 pub(crate) fn listed(mut items: Vec<String>, conjunction: &str) -> String {
     let last = items.pop().unwrap_or_default();
@@ -92,6 +100,12 @@ mod tests {
 
     const SHOP: Names =
         Names(&[(NodeId(0), "payment"), (NodeId(9), "API server"), (NodeId::client(0), "shop")]);
+
+    #[test]
+    fn a_sentence_ends_at_a_period_before_a_capital() {
+        assert_eq!(first_sentence("Crash a node. Leases are shortened."), "Crash a node.");
+        assert_eq!(first_sentence("Compare Fugue vs. others."), "Compare Fugue vs. others.");
+    }
 
     #[test]
     fn a_name_takes_the_place_of_whole_words_and_begins_a_sentence_with_a_capital() {

@@ -251,6 +251,8 @@ function demoWish(event) {
   const { type, target, key } = event;
   if (type === "hashchange") {
     clearTimeout(demoNoting);
+    // A run that starts playing at once doesn't update the URL until it pauses.
+    if (demoHash().startsWith("#demo:")) demoMarkRun(demoHash());
     return "restore " + demoHash();
   }
   if (type === "arrange") return demoArrangement(target);
@@ -507,6 +509,7 @@ function demoWatch(root) {
   // Before the demo hears of it, and what was pressed may be gone.
   root.addEventListener("click", ({ target }) => {
     const command = target.closest("[data-do]")?.dataset.do ?? "";
+    if (command === "free-play") demoMarkRun(":free");
     // A new run starts with its question or task in view.
     first = /^(mission:|again|reset)/.test(command) ? ask : picture;
     demoWatched = picture.contains(target) || strip.contains(target) ? root : null;
@@ -588,7 +591,7 @@ function demoListen(root, call) {
   demoWatchArrangement(root);
   demoWatch(root);
   demoAnnounce(root);
-  demoMarkRun("");
+  demoMarkRun(demoHash());
   demoFullScreen(root);
   demoClicker(root);
 }

@@ -97,12 +97,6 @@ fn used_demos<'a>(site: &'a Site, home: &str) -> Vec<UsedDemo<'a>> {
     demos
 }
 
-/// The first sentence of a summary. The rest is usually caveats, which the demo's own page shows.
-pub(super) fn first_sentence(summary: &str) -> &str {
-    let mut ends = summary.match_indices(". ").map(|(at, _)| at + 1);
-    ends.find(|end| summary[end + 1..].starts_with(char::is_uppercase)).map_or(summary, |end| &summary[..end])
-}
-
 /// The picture of a demo's turning point, without its question and controls.
 pub(super) fn picture(demo: &Demo) -> String {
     let opening = Request::new(demo.id());
@@ -141,12 +135,6 @@ mod tests {
             let opening = div(&opening, "<div class=\"picture\"").unwrap();
             assert!(!picture(demo).contains(opening), "{}", demo.id());
         }
-    }
-
-    #[test]
-    fn a_card_shows_the_first_sentence_of_the_summary() {
-        assert_eq!(first_sentence("Crash a node. Leases are shortened."), "Crash a node.");
-        assert_eq!(first_sentence("Compare Fugue vs. others."), "Compare Fugue vs. others.");
     }
 
     #[test]

@@ -8,9 +8,9 @@ use crate::invariant::broken_promise;
 use crate::run::DemoRun;
 use crate::sim::{Record, Tick, TimedIntervention, Weight};
 
-/// So many steps beyond the reader's position, at least, a difference is looked for.
+/// The search for a difference covers at least this many steps beyond the position.
 const AHEAD: usize = 2_000;
-/// Steps between two looks whether there is one.
+/// How many steps are played between two checks for a difference.
 const LOOK_EVERY: usize = 200;
 /// Once two runs differ in anything, their delays do, too. What comes so much earlier or later, in milliseconds, is still the
 /// same.
@@ -18,7 +18,7 @@ const LEEWAY: u64 = 100;
 /// How many steps are compared to decide whether the two pictures are identical.
 const RECENT_STEPS: usize = 64;
 
-/// The run beside the reader's, and where the two part.
+/// The second run, and where it diverges from the first.
 pub(super) struct Comparison {
     pub(super) option: &'static OptionSpec,
     /// The run that is shown where only one fits.
@@ -53,7 +53,7 @@ pub(super) struct Difference {
     pub(super) there: String,
 }
 
-/// A run in which is done what is done in another.
+/// A run that repeats the actions of another.
 struct Follower {
     run: DemoRun,
     /// What was done in the first run as far as this one has followed.
@@ -217,8 +217,8 @@ impl Comparison {
             self.difference = Some(Difference {
                 at,
                 position: ours.partition_point(|record| record.at < at),
-                here: told(here, our, at),
-                there: told(there, their, at),
+                here: describe(here, our, their, at),
+                there: describe(there, their, our, at),
             });
         } else {
             self.agreed = self.agreed.max(Tick(certain.saturating_sub(1)));
@@ -251,17 +251,23 @@ fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option
     ours[first..].iter().find(|our| our.weight == Weight::Important && !has_like(our))
 }
 
-/// What a run does where two differ, given the first event that only it has.
-fn told(run: &DemoRun, event: Option<&Record>, at: Tick) -> String {
-    // What it does only later isn't the difference yet.
-    let Some(event) = event.filter(|event| event.at.0 <= at.0 + LEEWAY) else {
-        return "Nothing comparable happens.".to_owned();
-    };
+/// Describes a run at the divergence, from the first event that only it has and the first one that only the other run has.
+fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: Tick) -> String {
+    // A later event is not the difference yet.
+    let is_near = |event: &&Record| event.at.0 <= at.0 + LEEWAY;
+    let Some(event) = event.filter(is_near) else { return "Nothing comparable happens.".to_owned() };
+    let is_shared = other.filter(is_near).is_some_and(|other| other.sentence == event.sentence);
     match &event.violation {
-        Some(broken) => {
-            format!("{} {}", event.sentence, broken_promise(run.verdicts()[broken.invariant].name, None))
-        }
+        // The event is the same in both runs, so only its consequence tells them apart.
+        None if is_shared => "No invariant is violated.".to_owned(),
         None => event.sentence.clone(),
+        Some(violation) => {
+            let name = run.verdicts()[violation.invariant].name;
+            match is_shared {
+                true => broken_promise(name, Some(&violation.evidence)),
+                false => format!("{} {}", event.sentence, broken_promise(name, None)),
+            }
+        }
     }
 }
 
@@ -345,14 +351,17 @@ impl Player {
     fn open_comparison(&mut self, option: &'static OptionSpec, value: Value) -> Result<(), SettingsError> {
         let mut next = Comparison::open(self.figure, &self.settings, option, value)?;
         next.look_ahead(&self.run);
-        next.shown = Side::Second;
+        let is_free = self.is_free() && !self.panels.lab;
+        if is_free {
+            next.shown = Side::Second;
+        }
         // After several values, Undo returns to the position before the first.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
         next.came_from = previous.and_then(|comparison| comparison.came_from).or_else(|| {
             let deeds = self.run.deeds().to_vec();
             Some(Place { deeds, position: self.run.position(), cursor: self.playback.cursor })
         });
-        if let Some(found) = next.difference.as_ref().filter(|_| self.panels.lab || !self.is_free()) {
+        if let Some(found) = next.difference.as_ref().filter(|_| !is_free) {
             self.seek(found.position);
         }
         self.comparison = Some(next);

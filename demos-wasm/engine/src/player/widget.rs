@@ -1,4 +1,4 @@
-//! What the page talks to, whether it is played or edited.
+//! The interface between the page and a player, for simulations and editors alike.
 
 use super::editor::EditorPlayer;
 use super::{PageRequest, Place, Player, REGIONS};
@@ -18,21 +18,21 @@ pub struct Part {
     pub place: Place,
 }
 
-/// One demo on a page. What only passing time asks for does nothing in those that stand still.
+/// One demo on a page. The methods for playback do nothing by default.
 pub trait Widget {
     /// The regions, in the order of reading: the first is 0.
     fn part(&self, place: usize) -> Option<Part>;
     /// Writes a region; nothing for a name that there isn't.
     fn write(&self, name: &str, html: &mut Html);
-    /// Carries out a command with the value of its field.
+    /// Executes a command, with the value of its field.
     fn handle(&mut self, command: &str, value: &str) -> PageRequest;
     /// What a key does while the demo has the focus. `None`: nothing, and the page may have it.
     fn key(&mut self, key: &str) -> Option<PageRequest>;
-    /// Tells the reader something about the demo itself.
+    /// Shows a notice about the player itself.
     fn say(&mut self, notice: &str);
     /// All of it as a URL fragment without `#`; empty when it is too large for one.
     fn fragment(&self) -> String;
-    /// The same for somebody who shall do what was done here, and not see how.
+    /// A fragment that challenges another reader to this mission, without revealing the solution.
     fn challenge(&self) -> String {
         self.fragment()
     }
@@ -41,7 +41,7 @@ pub trait Widget {
     fn restore(&mut self, fragment: &str) -> bool;
     /// All of it as text.
     fn export(&self) -> String;
-    /// Tells it the address of a page that shows this demo alone.
+    /// Sets the URL of the page that shows this demo alone.
     fn set_home(&mut self, home: String);
     /// Asks another of its questions, by id.
     fn ask(&mut self, _question: &str) {}
@@ -49,7 +49,7 @@ pub trait Widget {
     fn solved(&self) -> String {
         String::new()
     }
-    /// Tells it which ones were done before.
+    /// Sets the ids of the missions completed earlier.
     fn set_solved(&mut self, _missions: &str) {}
     /// Whether the lab is open.
     fn is_lab(&self) -> bool {

@@ -1,5 +1,6 @@
 //! The template contexts of the playground's pages.
 
+use demos::names::first_sentence;
 use serde::Serialize;
 use tera::Value;
 
@@ -38,7 +39,7 @@ impl Shared<'_> {
                 self.cache.block(&["demo picture", &demo.entry.key()], || playground::picture(demo.entry));
             Card {
                 title: &info.title,
-                summary: playground::first_sentence(&info.summary),
+                summary: first_sentence(&info.summary),
                 url: relative_url(&page.url, &playground.demo_url(demo)),
                 picture: picture.to_string(),
                 lessons: lessons(&page.url, demo),

@@ -4,7 +4,7 @@ use super::controls::{Button, button, mark_buttons, mission_buttons, value_label
 use crate::explore::Phase as SearchPhase;
 use crate::invariant::{broken_promise, in_sentence};
 use crate::lesson::{Choice, Choices, MissionInfo, QuestionInfo, Solution, Standing};
-use crate::names::{capital, listed};
+use crate::names::{capital, first_sentence, listed};
 use crate::player::Player;
 use crate::player::challenge::Tally;
 use crate::player::mode::Phase;
@@ -111,6 +111,10 @@ fn narration(player: &Player, html: &mut Html) {
     let is_stepped = player.playback.stepped_to == Some(player.run.position());
     let Some(record) = player.last_record().filter(|_| is_stepped).or_else(|| latest_event(&player.run))
     else {
+        if player.is_free() {
+            let summary = player.figure.info().summary;
+            put!(html, "<p class=\"invitation\">{}</p>", first_sentence(summary));
+        }
         return;
     };
     match &record.note {
