@@ -1,0 +1,130 @@
+//! What is known about a run in advance, from playing a copy of it.
+
+use std::cmp::Reverse;
+
+use super::mode::Phase;
+use super::{Player, parse_settings, share};
+use crate::figure::Settings;
+use crate::lesson::Solution;
+use crate::order::in_order;
+use crate::run::DemoRun;
+use crate::sim::{CommandId, Intervention, TimedIntervention};
+
+/// A scenario that never gives its last cue is followed for this many steps.
+const STEPS_MAX: usize = 3_000;
+/// The last cue speaks after its own actions, which take at most this many steps.
+const LAST_ACTIONS_MAX: usize = 16;
+/// How many requests have a button, unless a mission needs more.
+const REQUESTS_MAX: usize = 3;
+
+#[derive(Default)]
+pub(super) struct Outline {
+    /// The positions at which the guided run pauses.
+    pub(super) pauses: Vec<usize>,
+    /// The requests that have a button, with their labels. The list is fixed for the run, so that the buttons never move.
+    pub(super) requests: Vec<(CommandId, String)>,
+}
+
+/// Plays a guided run to its last note.
+pub(super) fn play_to_end(run: &mut DemoRun) {
+    while run.is_guided() && run.position() < STEPS_MAX && run.forward() {}
+    run.seek(run.position() + LAST_ACTIONS_MAX);
+}
+
+/// The positions of the notes that a run has recorded since its opening.
+pub(super) fn pauses(run: &DemoRun) -> Vec<usize> {
+    let records = run.records().iter().enumerate().skip(run.opening());
+    records.filter(|(_, record)| record.note.is_some()).map(|(step, _)| step + 1).collect()
+}
+
+/// A request, and how often nodes offered it.
+struct Offer {
+    request: CommandId,
+    label: String,
+    count: usize,
+}
+
+/// The requests that the nodes accept at these positions.
+fn offers(run: &mut DemoRun, positions: &[usize]) -> Vec<Offer> {
+    let mut offers: Vec<Offer> = Vec::new();
+    for &position in positions {
+        run.seek(position);
+        for (request, label) in run.roster().ids().flat_map(|id| run.asks(id)) {
+            match offers.iter_mut().find(|offer| offer.request == request) {
+                Some(offer) => offer.count += 1,
+                None => offers.push(Offer { request, label, count: 1 }),
+            }
+        }
+    }
+    offers
+}
+
+/// Chooses the requests that get a button: those that a mission needs, then the demo's choice, or else the most common ones.
+fn main_requests(offers: &[Offer], needed: &[CommandId], declared: &[&str]) -> Vec<(CommandId, String)> {
+    let rank = |offer: &Offer| declared.iter().position(|word| *word == offer.request.as_str());
+    // A request with one variant per server, such as `hand-over-S2`, would crowd out the others.
+    let variants = |offer: &Offer| offers.iter().filter(|other| stem(other) == stem(offer)).count();
+    let fewest = offers.iter().map(variants).min().unwrap_or(0);
+    let is_main = |offer: &Offer| {
+        if declared.is_empty() { variants(offer) <= fewest.max(2) } else { rank(offer).is_some() }
+    };
+    let is_needed = |offer: &Offer| needed.contains(&offer.request);
+    let count = offers.iter().filter(|offer| is_needed(offer)).count().max(declared.len()).max(REQUESTS_MAX);
+    let candidates = offers.iter().filter(|offer| is_needed(offer) || is_main(offer));
+    let ordered = in_order(candidates, |offer| (!is_needed(offer), rank(offer), Reverse(offer.count)));
+    ordered.into_iter().take(count).map(|offer| (offer.request, offer.label.clone())).collect()
+}
+
+/// A request's word without the number at its end.
+fn stem(offer: &Offer) -> &str {
+    offer.request.as_str().trim_end_matches(|letter: char| letter.is_ascii_digit())
+}
+
+impl Player {
+    pub(super) fn outline(&self) -> &Outline {
+        self.outline.get_or_init(|| self.make_outline().unwrap_or_default())
+    }
+
+    fn make_outline(&self) -> Option<Outline> {
+        let mut run = self.figure.open(&self.outline_settings()).ok()?;
+        let solution = self.solution();
+        let (mut positions, mut needed) = (vec![run.opening()], Vec::new());
+        for action in &solution {
+            if let Intervention::Request(_, request) = action.what {
+                positions.push(action.step);
+                needed.push(request);
+            }
+        }
+        run.replay(solution);
+        play_to_end(&mut run);
+        let pauses = pauses(&run);
+        positions.extend(&pauses);
+        let requests = main_requests(&offers(&mut run, &positions), &needed, self.figure.main_requests());
+        Some(Outline { pauses, requests })
+    }
+
+    /// A mission's outline follows its solution, which has settings of its own.
+    fn outline_settings(&self) -> Settings {
+        match self.run.mission().map(|mission| mission.solution) {
+            Some(Solution::Run(state)) => {
+                Settings { scenario: self.settings.scenario.clone(), ..parse_settings(state) }
+            }
+            _ => self.settings.clone(),
+        }
+    }
+
+    /// The actions of the mission's solution.
+    pub(super) fn solution(&self) -> Vec<TimedIntervention> {
+        match self.run.mission().map(|mission| mission.solution) {
+            Some(Solution::Run(state)) => share::actions_in(state),
+            _ => Vec::new(),
+        }
+    }
+
+    /// The position at the right end of the slider. During a guided run, that is where the run will end.
+    pub(super) fn last_position(&self) -> usize {
+        let planned =
+            if self.phase() == Phase::Guided { self.outline().pauses.last().copied() } else { None };
+        self.run.records().len().max(planned.unwrap_or(0))
+    }
+}
