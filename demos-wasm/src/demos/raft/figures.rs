@@ -44,6 +44,8 @@ pub trait Subject: Clone + Sync + 'static {
     const HINTS: &'static [Hint];
     /// Whether configurations are shown, and can be changed.
     const MEMBERSHIP: bool;
+    /// The option that free play offers.
+    const MAIN_OPTION: Option<&'static str> = None;
 }
 
 /// Elections and the log that they protect.
@@ -117,6 +119,7 @@ impl Subject for Election {
         options::NO_OP,
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::ELECTION;
+    const MAIN_OPTION: Option<&'static str> = Some(options::PRE_VOTE.name);
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::ELECTION_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::FIGURE_3;
     const MODEL: Model = Model { options: &[options::NODES.is(3)], bounds: BOUNDS };
@@ -156,6 +159,7 @@ impl Subject for Replication {
         options::NO_OP,
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::LOG;
+    const MAIN_OPTION: Option<&'static str> = Some(options::READS.name);
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::LOG_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_CLIENTS;
     const MODEL: Model = Model { options: &[options::NODES.is(3), options::CLIENTS.is(2)], bounds: BOUNDS };
@@ -265,6 +269,7 @@ impl Subject for Membership {
         options::NO_OP,
     ];
     const SCENARIOS: &'static [ScenarioOf<Raft>] = scenarios::MEMBERSHIP;
+    const MAIN_OPTION: Option<&'static str> = Some(options::CHANGE.name);
     const MISSIONS: &'static [MissionOf<Raft>] = scenarios::MEMBERSHIP_MISSIONS;
     const INVARIANTS: &'static [Invariant<Member, GhostState>] = invariants::WITH_QUORUMS;
     const MODEL: Model = Model { options: &[options::NODES.is(5), options::MEMBERS.is(3)], bounds: BOUNDS };
@@ -311,6 +316,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
     const VERSION: u32 = 3;
     const OPTIONS: &'static [OptionSpec] = S::OPTIONS;
     const LABELS: &'static [OptionLabel] = options::LABELS;
+    const MAIN_OPTION: Option<&'static str> = S::MAIN_OPTION;
     /// Of elections, heartbeats and retries.
     const TIMERS_SHOWN: u8 = 3;
     const STATE: &'static str = "The state of each server. Log entries are shown as term·command, and filled entries are known to \
@@ -391,14 +397,14 @@ impl<S: Subject> Demo for RaftDemo<S> {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        let cluster = scene::Cluster { world: moment.world, ghost: moment.ghost, events: moment.log };
-        if S::MEMBERSHIP {
-            scene::membership(cluster)
-        } else if self.clients > 0 {
-            scene::replication(cluster, self.figure_7)
-        } else {
-            scene::election(cluster)
-        }
+        let focus = match self.clients {
+            _ if S::MEMBERSHIP => scene::Focus::Membership,
+            _ if self.figure_7 => scene::Focus::Terms,
+            0 => scene::Focus::Elections,
+            _ => scene::Focus::Clients,
+        };
+        let cluster = scene::Cluster { world: moment.world, ghost: moment.ghost, events: moment.log, focus };
+        scene::draw(moment.drawing(), cluster, moment.messages())
     }
 
     fn facts(

@@ -2,10 +2,21 @@
 
 use super::{
     Choices, Cue, Intervention, Judgement, NowOf, ONE_ENTRY, Question, Raft, Role, Scenario, ScenarioOf,
-    Term, all_started, applied_everywhere, asks, cut_off, first_leader, ids, is_quiet, is_request, leader,
-    leader_or_first, next_to, nothing, opened_with_one_entry, options, others, race, server, settled,
+    Term, all_started, almost_elected, applied_everywhere, asks, cut_off, first_leader, ids, is_quiet,
+    is_request, leader, leader_or_first, list, next_to, nothing, opened_with_one_entry, options, others,
+    race, server, settled,
 };
 use crate::sim::NodeId;
+
+/// The names of the other candidates in a server's term.
+fn rivals(now: &NowOf<'_, Raft>, id: NodeId) -> Option<String> {
+    let is_rival = |other: &NodeId| {
+        let other = server(now, *other);
+        matches!(other.role, Role::Candidate { .. }) && other.term() == server(now, id).term()
+    };
+    let rivals: Vec<NodeId> = others(now, id).filter(is_rival).collect();
+    (!rivals.is_empty()).then(|| list(&rivals))
+}
 
 pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
     id: "election",
@@ -15,7 +26,7 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
         text: "The servers have just started, each with a random election timeout. Which one becomes the \
                leader?",
         choices: Choices::Server {
-            hint: "Select a server. The arc around it shows the time left on its election timer.",
+            hint: "Select a server. The arc around it and the dashed bar show the time left on its election timer.",
             flag: "leader",
         },
         judge: race,
@@ -40,16 +51,31 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
+            when: |now| almost_elected(now).is_some(),
+            act: nothing,
+            say: |now| {
+                let candidate = almost_elected(now).unwrap_or(NodeId(0));
+                format!(
+                    "Each server votes for the first candidate that asks, and resets its own timer.{} \
+                     {candidate} needs one more vote, which is on its way.",
+                    rivals(now, candidate).map_or_else(String::new, |rivals| format!(
+                        " {rivals} timed out before a request arrived and also ran for leader."
+                    ))
+                )
+            },
+        },
+        Cue {
             when: |now| leader(now).is_some(),
             act: nothing,
             say: |now| {
-                let servers = server(now, NodeId(0)).config.servers;
+                let (winner, servers) = (leader_or_first(now), ids(now).count());
                 format!(
-                    "{} has {} of {} votes. That is a majority, so it becomes the leader without waiting \
-                     for the rest.",
-                    leader_or_first(now),
+                    "{winner} has received {} of {servers} votes, including its own. That is a majority, so \
+                     it becomes the leader without waiting for the rest.{}",
                     servers / 2 + 1,
-                    servers
+                    rivals(now, winner).map_or_else(String::new, |rivals| format!(
+                        " {rivals} will follow it after the first heartbeat."
+                    ))
                 )
             },
         },
@@ -207,13 +233,24 @@ pub(super) const LEADER_CRASH: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
+            when: |now| almost_elected(now).is_some(),
+            act: nothing,
+            say: |now| {
+                let candidate = almost_elected(now).unwrap_or(NodeId(0));
+                format!(
+                    "{candidate}’s timer ran out, so it started term {} and requested votes. It needs one \
+                     more for a majority.",
+                    server(now, candidate).term()
+                )
+            },
+        },
+        Cue {
             when: |now| leader(now).is_some(),
             act: nothing,
             say: |now| {
                 let new = leader_or_first(now);
                 format!(
-                    "{new} timed out, requested votes, and won a majority. It is the new leader, and its \
-                     log contains the committed write."
+                    "{new} has won a majority and is the new leader. Its log contains the committed write."
                 )
             },
         },
@@ -252,7 +289,10 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
         id: "returning-server",
         text: "One follower is partitioned from a healthy cluster for a while. What happens to the leader \
                when the partition heals?",
-        choices: Choices::Answers(&["It remains the leader", "It steps down"]),
+        choices: Choices::Answers(&[
+            "It leads without interruption",
+            "It steps down, and a new election follows",
+        ]),
         judge: |now, _, _| {
             let (lonely, first) = (isolated(now), first_leader(now));
             let term = now.ghost.leaders().first().map_or(Term(0), |led| led.term);
@@ -265,11 +305,14 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
                     ),
                 )
             } else {
+                let winner = leader_or_first(now);
+                let again = if winner == first { " happened to win" } else { " won" };
                 Judgement::answer(
                     1,
                     format!(
                         "{lonely} returned with a term higher than {term}, which forced {first} to step \
-                         down."
+                         down. {winner}{again} the election that followed, and now leads term {}.",
+                        server(now, winner).term()
                     ),
                 )
             }
@@ -347,9 +390,10 @@ pub(super) const REJOIN: ScenarioOf<Raft> = Scenario {
                 {
                     format!("{leader} is still the leader of term {term}. Writes were never interrupted.")
                 } else {
+                    let again = if leader == first_leader(now) { " again" } else { "" };
                     format!(
-                        "{leader} is the leader of term {term}. No data was lost, but the cluster could \
-                         not accept writes during the election."
+                        "{leader} is elected{again}, for term {term}. No data was lost, but the cluster had \
+                         no leader during the election, so it could not accept writes."
                     )
                 }
             },

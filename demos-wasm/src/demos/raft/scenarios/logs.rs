@@ -297,7 +297,7 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
     }],
     answer: "As soon as a majority has stored the entry, the leader commits it, applies it, and responds. \
              Followers learn the new commit index from the next AppendEntries.",
-    now_try: "Pause one follower and write again. Then pause both. When does the leader stop responding?",
+    now_try: "Pause the followers one at a time, and write after each. When does the leader stop responding?",
     options: &[],
     requires: &[],
     opening: |now| settled(now) && is_quiet(now),
@@ -320,6 +320,17 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
+            when: |now| {
+                ids(now).filter(|&id| server(now, id).log().entries().iter().any(is_request)).count() > 1
+            },
+            act: nothing,
+            say: |_| {
+                "A follower stores the entry and acknowledges it. The leader cannot count that copy until \
+                 the acknowledgment arrives."
+                    .to_owned()
+            },
+        },
+        Cue {
             when: |now| now.ghost.committed().iter().any(|committed| is_request(&committed.entry)),
             act: nothing,
             say: |now| {
@@ -327,7 +338,8 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
                 let servers = ids(now).count();
                 format!(
                     "{leader} now knows that {} of {servers} servers, including itself, have stored the \
-                     entry. The leader commits the entry, applies it, and responds.",
+                     entry. It commits the entry, applies it, and responds. So far, only the leader knows \
+                     that the entry is committed.",
                     servers / 2 + 1
                 )
             },
@@ -336,8 +348,8 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
             when: |now| answers(now) >= 1 && applied_everywhere(now, 1),
             act: nothing,
             say: |_| {
-                "The client has its response. The followers learned the commit index from the leader’s \
-                 next message and applied the entry too."
+                "The client has its response. The followers learned of the commit from a later \
+                 AppendEntries message and applied the entry too."
                     .to_owned()
             },
         },

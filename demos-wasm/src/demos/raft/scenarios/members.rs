@@ -6,6 +6,7 @@ use super::{
     Scenario, ScenarioOf, applied_everywhere, asks, cut_off, has, is_known_to_match, is_quiet, leader, leads,
     nothing, options, server, settled,
 };
+use crate::demos::raft::message::Message;
 use crate::sim::NodeId;
 
 /// Nobody stands for election who isn't told to.
@@ -59,8 +60,26 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
                 if !now.world.has(S4) {
                     return "This cluster has no fourth server. Set “nodes” to 4 or more.".to_owned();
                 }
-                "S4 joins as a learner, which receives entries but does not vote. The new configuration is \
-                 a log entry, which takes effect on each server as soon as it is stored there."
+                "S1 appends an entry that makes S4 a learner, which receives entries but does not vote. A \
+                 configuration takes effect on each server as soon as it is stored there."
+                    .to_owned()
+            },
+        },
+        Cue {
+            when: |now| {
+                let has_entries = now.world.has(S4) && server(now, S4).log().last_index() > LogIndex(0);
+                has_entries
+                    || now.world.flights().iter().filter(|flight| flight.to == S4).any(|flight| match &flight
+                        .message
+                    {
+                        Message::AppendEntries(sent) => sent.prev_log_index == LogIndex(0),
+                        message => matches!(message, Message::InstallSnapshot { .. }),
+                    })
+            },
+            act: nothing,
+            say: |_| {
+                "S1 sends S4 everything that it has missed. Meanwhile, commits still need only two of \
+                 the three voters."
                     .to_owned()
             },
         },

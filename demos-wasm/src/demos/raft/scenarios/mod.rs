@@ -126,6 +126,17 @@ fn minority(now: &NowOf<'_, Raft>, leader: NodeId) -> Vec<NodeId> {
     (0..(count - 1) / 2).map(|place| NodeId((leader.0 + place) % count)).collect()
 }
 
+/// A candidate that is one vote short of a majority while a vote is on its way to it.
+fn almost_elected(now: &NowOf<'_, Raft>) -> Option<NodeId> {
+    let mut votes = now.world.flights().iter().filter(|flight| flight.message.grants());
+    let deciding = votes.find(|flight| {
+        let candidate = server(now, flight.to);
+        matches!(candidate.role, Role::Candidate { votes } if candidate.configuration.decides(votes.with(flight.from)))
+            && candidate.term() == flight.message.term()
+    });
+    deciding.map(|flight| flight.to)
+}
+
 fn first_leader(now: &NowOf<'_, Raft>) -> NodeId {
     now.ghost.leaders().first().map_or(S1, |led| led.id)
 }

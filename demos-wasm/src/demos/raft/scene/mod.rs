@@ -1,18 +1,50 @@
-//! The scenes of the Raft demos: the servers, their logs, and a summary of what happened.
+//! The drawing that the three Raft demos share: the servers on a ring, and a row for each of them beside it.
+//!
+//! | Mark | Meaning |
+//! |---|---|
+//! | Blue, gold, purple, pink | The term of a vote, an entry, or a server |
+//! | Dashed entry | Not committed |
+//! | Solid entry in a green outline | Committed, whether or not this server knows it |
+//! | Eye on an entry | The server's commit index: it knows that the entries up to here are committed |
+//! | Slots next to a server | The majority that it needs, filled with votes or acknowledgments |
 
+mod description;
 mod facts;
 mod logs;
 mod members;
-mod nodes;
-mod summary;
+mod panel;
+mod ring;
+mod seats;
+mod tally;
+mod timers;
+mod tokens;
+mod traffic;
 
+use super::log::{Entry, LogIndex};
 use super::member::Member;
+use super::message::Message;
 use super::safety::{GhostState, acting_leader};
 use super::server::Server;
-use crate::scene::{EventLog, Scene, Text};
-use crate::sim::World;
+use crate::scene::drawing::{Drawing, Transit};
+use crate::scene::{EventLog, Fact, Scene};
+use crate::sim::{NodeId, World};
+use panel::Panel;
+use seats::Seats;
 
 pub(super) use facts::facts;
+
+/// What the rows emphasize.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Focus {
+    /// The election timers, until a log has several entries.
+    Elections,
+    /// The logs and the state machines.
+    Clients,
+    /// Only the term of each entry, as in Figure 7 of the paper.
+    Terms,
+    /// The logs and the majorities of the old and the new configuration.
+    Membership,
+}
 
 /// What a scene is computed from.
 #[derive(Clone, Copy)]
@@ -20,6 +52,7 @@ pub(super) struct Cluster<'a> {
     pub(super) world: &'a World<Member>,
     pub(super) ghost: &'a GhostState,
     pub(super) events: EventLog<'a>,
+    pub(super) focus: Focus,
 }
 
 impl<'a> Cluster<'a> {
@@ -28,61 +61,70 @@ impl<'a> Cluster<'a> {
         self.world.nodes().iter().filter_map(|node| node.process.server())
     }
 
+    fn running(self) -> impl Iterator<Item = &'a Server> {
+        self.servers().filter(move |server| self.world.is_up(server.id))
+    }
+
+    fn server(self, id: NodeId) -> Option<&'a Server> {
+        self.world.node(id).process.server()
+    }
+
     /// The running leader with the highest term.
     fn leader(self) -> Option<&'a Server> {
-        self.world.node(acting_leader(self.world)?).process.server()
+        self.server(acting_leader(self.world)?)
+    }
+
+    /// Whether another server has been elected in a later term.
+    fn is_deposed(self, server: &Server) -> bool {
+        self.ghost.leaders().iter().any(|elected| elected.term > server.term())
+    }
+
+    /// The length of the longest log.
+    fn last_index(self) -> LogIndex {
+        self.servers().map(|server| server.log().last_index()).max().unwrap_or_default()
+    }
+
+    /// Whether any server has committed this entry at this index.
+    fn is_committed(self, index: LogIndex, entry: &Entry) -> bool {
+        self.ghost.committed().get(index.previous().0 as usize).is_some_and(|it| it.entry == *entry)
+    }
+
+    fn shows_timers(self) -> bool {
+        self.focus == Focus::Elections
+            && self.last_index().0 <= 1
+            && self.since_last_append(facts::DELETED).next().is_none()
+    }
+
+    /// The facts of one kind that no new entry has outdated, latest first.
+    fn since_last_append(self, kind: &'static str) -> impl Iterator<Item = &'a Fact> {
+        let recent = self.events.facts().iter().rev().take_while(|fact| fact.kind != facts::APPENDED);
+        recent.filter(move |fact| fact.kind == kind)
     }
 }
 
-/// The ring with election timers, above the votes of each term or, once there are entries, the logs.
-pub(super) fn election(cluster: Cluster<'_>) -> Scene {
-    let ring = nodes::ring(cluster.servers().map(|server| nodes::with_timer(cluster, server)));
-    let scene = Scene::new().with(ring);
-    let scene = if cluster.servers().all(|server| server.log().last_index().0 == 0) {
-        scene.with(logs::votes(cluster)).with(Text::muted("The arc around a server is its election timer."))
+pub(super) fn draw<'a>(
+    drawing: Drawing,
+    cluster: Cluster<'a>,
+    messages: impl Iterator<Item = Transit<'a, Message>>,
+) -> Scene {
+    let mut drawing = drawing.with_height(420, 440);
+    let panel = Panel::new(&drawing, cluster);
+    let seats = Seats::new(&drawing, cluster, &panel);
+    let groups = if cluster.focus == Focus::Membership { members::groups(cluster) } else { Vec::new() };
+    ring::draw(&mut drawing, cluster, &seats);
+    members::outline(&mut drawing, &seats, &groups);
+    panel.draw_names(&mut drawing, cluster);
+    if cluster.shows_timers() {
+        timers::draw(&mut drawing, cluster, &panel);
     } else {
-        let legend = "arc: election timer · dot: heartbeat or ack · solid entry: committed";
-        scene.with(logs::entries(cluster, logs::Style::Election)).with(Text::muted(legend))
-    };
-    scene.with(summary::leadership(cluster)).conclusion(summary::data(cluster))
+        logs::draw(&mut drawing, cluster, &panel, &groups);
+    }
+    traffic::draw(&mut drawing, cluster, messages);
+    description::describe(&mut drawing, cluster, &groups);
+    drawing.into()
 }
 
-/// The ring and the clients, above the logs with commit indexes and state machines.
-pub(super) fn replication(cluster: Cluster<'_>, figure_7: bool) -> Scene {
-    let card = if cluster.servers().count() <= 3 { nodes::with_acknowledgments } else { nodes::with_role };
-    let servers = cluster.servers().map(|server| card(cluster, server));
-    let clients = cluster.world.ids().filter(|id| id.is_client());
-    let network = if cluster.servers().count() <= 3 {
-        nodes::ring(servers).tier(clients.map(|id| nodes::client(cluster, id)))
-    } else {
-        nodes::ring(servers.chain(clients.map(|id| nodes::small_client(cluster, id))))
-    };
-    let scene = Scene::new().with(network);
-    let scene = if figure_7 {
-        scene
-            .with(logs::entries(cluster, logs::Style::TermsOnly))
-            .with(Text::muted("Each box shows an entry’s term. Solid entries are committed."))
-    } else {
-        scene.with(logs::entries(cluster, logs::Style::Replication)).with(Text::muted(
-            "Solid entries are committed; the bar is the server’s commit index. The ▲ marks the last entry \
-             that a follower has acknowledged.",
-        ))
-    };
-    scene.conclusion(summary::clients(cluster).unwrap_or_else(|| summary::data(cluster)))
-}
-
-/// Each server's configuration and the old and new majorities, above the logs.
-pub(super) fn membership(cluster: Cluster<'_>) -> Scene {
-    let detail = if cluster.servers().any(|server| server.log().base_index().0 > 0) {
-        "snap: snapshot"
-    } else {
-        "dashed: not committed"
-    };
-    let term = if cluster.servers().count() <= members::MAX_CARDS { "T: term · " } else { "" };
-    let legend = || Text::muted(format!("{term}solid: committed · {detail}"));
-    members::servers(cluster)
-        .with(logs::entries(cluster, logs::Style::Membership))
-        .with(members::rejection(cluster).unwrap_or_else(legend))
-        .conclusion(members::conclusion(cluster))
-        .min_height(members::height(cluster))
+/// A count as a coordinate.
+fn units(count: impl TryInto<i64>) -> i64 {
+    count.try_into().unwrap_or(i64::MAX)
 }

@@ -1,0 +1,144 @@
+//! The payload of each message. A message that can no longer change anything is a dot.
+
+use super::{Cluster, Focus, facts, tokens};
+use crate::demos::raft::log::{Payload, count};
+use crate::demos::raft::message::{Agreement, Entries, Message};
+use crate::demos::raft::server::{Role, Server};
+use crate::demos::raft::view::{operation_label, outcome_label};
+use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
+
+pub(super) fn draw<'a>(
+    drawing: &mut Drawing,
+    cluster: Cluster<'a>,
+    messages: impl Iterator<Item = Transit<'a, Message>>,
+) {
+    // The tallies and the logs show what most deliveries did, and a crash needs no further marks.
+    let is_shown = |transit: &Transit<'_, Message>| {
+        let client = if transit.from.is_client() { transit.from } else { transit.to };
+        let requests = cluster.world.node(client).process.client().map(|it| &it.requests);
+        match (transit.fate, transit.message) {
+            (Fate::InFlight(_), Message::Vote { granted: false, .. }) => payload(cluster, transit).is_some(),
+            (Fate::InFlight(_), _) | (Fate::Delivered, Message::InstallSnapshot { .. }) => true,
+            (Fate::Delivered, Message::Request { serial, .. } | Message::Response { serial, .. }) => {
+                requests.is_some_and(|it| it.serial() == *serial)
+                    && cluster.events.is_connected(transit.from, transit.to)
+            }
+            (Fate::Lost, _) => {
+                cluster.world.is_up(transit.to)
+                    && cluster.world.is_up(transit.from)
+                    && requests.is_none_or(|it| it.pending().is_some())
+            }
+            _ => false,
+        }
+    };
+    drawing.traffic(messages.filter(is_shown), 1, |transit| payload(cluster, transit));
+}
+
+fn refusal(label: &str) -> Token {
+    Token::badge(Icon::CROSS).color(Color::Gray).scaled(85).message_label(label)
+}
+
+fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+    match transit.message {
+        Message::Request { operation, .. } => {
+            Some(Token::chip(operation_label(*operation)).color(Color::Ink).style(Style::Outline))
+        }
+        Message::Response { outcome, .. } => {
+            let is_success = cluster.ghost.breaches().is_empty() && outcome_label(*outcome) != "failed";
+            Some(Token::chip(outcome_label(*outcome)).color(if is_success {
+                Color::Green
+            } else {
+                Color::Gray
+            }))
+        }
+        Message::Redirect { .. } => Some(refusal("not leader")),
+        Message::TimeoutNow { .. } => Some(Token::icon(Icon::CROWN).message_label("take over")),
+        Message::InstallSnapshot { snapshot, .. } => Some(tokens::snapshot(snapshot)),
+        Message::AppendEntries(sent) => entries(cluster, transit, sent),
+        Message::Appended { term, agreement, .. } => {
+            let receiver = cluster.server(transit.to)?;
+            let known = receiver.leader()?.progress[transit.from.index()].match_index;
+            match agreement {
+                _ if *term > receiver.term() => {
+                    Some(Token::chip(format!("term {term}")).color(tokens::term_color(*term)))
+                }
+                Agreement::Matches(index) => (*index > known && !cluster.shows_timers())
+                    .then(|| tokens::acknowledgment(transit.from).message_label("stored")),
+                Agreement::Conflicts { .. } => Some(refusal("mismatch")),
+            }
+        }
+        Message::RequestVote { .. }
+        | Message::RequestPreVote { .. }
+        | Message::Vote { .. }
+        | Message::PreVote { .. } => election(cluster, transit),
+    }
+}
+
+fn election(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+    let term = transit.message.term();
+    let is_open = |id| {
+        let is_decided = cluster.leader().is_some_and(|leader| leader.term() == term);
+        cluster.server(id).is_some_and(|server| match server.role {
+            Role::Candidate { .. } => server.term() == term && (!is_decided || transit.message.grants()),
+            Role::PreCandidate { .. } => true,
+            Role::Follower { .. } | Role::Leader(_) => false,
+        })
+    };
+    let question = |color, label| Token::badge(Icon::QUESTION).color(color).message_label(label);
+    match transit.message {
+        Message::RequestVote { .. } => {
+            is_open(transit.from).then(|| question(tokens::term_color(term), "vote?"))
+        }
+        Message::RequestPreVote { .. } => is_open(transit.from).then(|| question(Color::Gray, "pre-vote?")),
+        Message::Vote { granted: true, .. } if !is_open(transit.to) => {
+            let late = tokens::vote(transit.from, term).faded(true).message_label("late vote");
+            (transit.fate != Fate::Lost && cluster.shows_timers()).then_some(late)
+        }
+        _ if !is_open(transit.to) => None,
+        Message::Vote { granted: true, .. } => Some(tokens::vote(transit.from, term).message_label("vote")),
+        Message::PreVote { granted: true, .. } => {
+            Some(tokens::pre_vote(transit.from).message_label("pre-vote"))
+        }
+        _ => Some(refusal("denied")),
+    }
+}
+
+/// The last entry that the receiver lacks, behind slivers of the earlier ones, or else a heartbeat.
+fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries) -> Option<Token> {
+    let (sender, receiver) = (cluster.server(transit.from)?, cluster.server(transit.to)?);
+    let Some(last) = sent.entries.last() else { return heartbeat(cluster, transit, sender) };
+    let index = sent.prev_log_index.plus(sent.entries.len());
+    let is_doomed = cluster.focus == Focus::Membership
+        && receiver.log().last_index() < sent.prev_log_index
+        && sent.leader_commit >= index;
+    if is_doomed || receiver.log().get(index) == Some(last) || index <= receiver.log().base_index() {
+        return None;
+    }
+    // A configuration has a long label, so only one of its copies shows it.
+    let is_labeled = sender.configuration.members().without(sender.id).iter().last() == Some(transit.to);
+    let token = if is_labeled || !matches!(last.payload, Payload::Configuration(_)) {
+        tokens::entry(cluster, sender, index, last)
+    } else {
+        Token::block(24, 18)
+            .color(tokens::term_color(last.term))
+            .style(tokens::entry_style(cluster, index, last))
+    };
+    let earlier =
+        Token::block(9, 20).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
+    Some(match sent.entries.len() - 1 {
+        0 => token,
+        more => Token::row(std::iter::repeat_n(earlier, more.min(3)).chain([token]))
+            .gap(2)
+            .color(tokens::term_color(last.term))
+            .message_label(count(more + 1)),
+    })
+}
+
+/// Heartbeats are drawn while they are the subject, except for the first round, which would hide the votes.
+fn heartbeat(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sender: &Server) -> Option<Token> {
+    let elected = cluster.events.facts_of(facts::ELECTED).next_back();
+    let is_first = elected.is_some_and(|fact| fact.step == transit.sent_step);
+    let confirms_read = cluster.focus == Focus::Clients && !sender.leader()?.reads.is_empty();
+    (confirms_read || cluster.shows_timers() && !is_first)
+        .then(|| tokens::heartbeat().scaled(85).message_label("heartbeat"))
+}
