@@ -319,6 +319,8 @@ impl<'a> Table<'a> {
             Token::block(area.width, area.height).color(Color::Gray).key("snapshot")
         };
         let is_new = self.cluster.since_last_append(facts::INSTALLED).any(|fact| fact.node == server.id);
+        let is_known = server.commit_index == snapshot.last_index && self.cluster.world.is_up(server.id);
+        let token = if is_known { token.with_badge(Icon::EYE, Color::Green) } else { token };
         drawing.hold(server.id, token.highlighted(is_new), area.center());
     }
 
@@ -334,7 +336,7 @@ impl<'a> Table<'a> {
 
     fn legend(&self, drawing: &mut Drawing, right: i64) {
         let mut marks = Vec::new();
-        if self.cluster.running().any(|server| server.commit_index > server.log().base_index()) {
+        if self.cluster.running().any(|server| server.commit_index.0 > 0) {
             let eye = Token::badge(Icon::EYE).color(Color::Green).scaled(85);
             marks.push((eye, "knows it is committed".to_owned()));
         }

@@ -112,6 +112,9 @@ pub(super) fn is_removed(cluster: Cluster<'_>, server: &Server) -> bool {
 
 /// Outlines each group on the ring, and names it on an edge that runs through the ring.
 pub(super) fn outline(drawing: &mut Drawing, seats: &Seats, groups: &[Group]) {
+    if matches!(groups, [only] if only.voters.count() as usize == seats.count()) {
+        return;
+    }
     let mut taken: Option<Rect> = None;
     for (group, padding) in groups.iter().zip(drawing.pick([9, 14], [8, 12])) {
         let is_violation = group.color == Color::Red;

@@ -81,11 +81,12 @@ fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Serve
     let role = Token::text(name).bold();
     let is_first_term = cluster.servers().all(|it| it.term().0 <= 1);
     match server.role {
+        Role::Follower { .. } if is_outside => actor.status(role),
         _ if seats.is_crowded => match Tally::of(cluster, server) {
             Some(tally) => actor.status(term).status(tally.compact()),
             None => actor.status(term),
         },
-        Role::Follower { .. } if is_outside => actor.status(role),
+
         Role::Follower { .. } if cluster.focus == Focus::Membership && is_first_term => {
             if server.config.first_configuration.voters.has(server.id) {
                 actor
@@ -130,7 +131,7 @@ fn majority(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: 
         return lease(drawing, cluster, server, seat);
     }
     let Some(tally) = tally.filter(|it| !it.has_succeeded() || !cluster.is_deposed(server)) else { return };
-    tally.draw(drawing, seat);
+    tally.draw(drawing, seats);
     let others = || tally.members.without(server.id).iter();
     let is_intact = |id: NodeId| cluster.world.is_up(id) && cluster.events.is_connected(id, server.id);
     let is_outdated =
@@ -139,7 +140,11 @@ fn majority(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: 
     {
         return;
     }
-    drawing.outline(&tally.members.iter().collect::<Vec<_>>(), Color::Green, drawing.pick(10, 8));
+    let color = if role_color(cluster, server) == Color::Red { Color::Red } else { Color::Green };
+    drawing.outline(&tally.members.iter().collect::<Vec<_>>(), color, drawing.pick(10, 8));
+    if !cluster.ghost.breaches().is_empty() {
+        return;
+    }
     // The arrows trace the cause until the next round of heartbeats needs the wires.
     let (kind, color) = match tally.kind {
         TallyKind::Votes => (facts::ELECTED, tokens::term_color(server.term())),
@@ -177,12 +182,15 @@ fn lease(drawing: &mut Drawing, cluster: Cluster<'_>, server: &Server, seat: Sea
 /// Leaves a crown next to the latest leader that has crashed.
 fn mark_fallen_leader(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let fallen = cluster.servers().filter(|server| server.is_leader() && !cluster.world.is_up(server.id));
-    if let Some(at) = fallen.max_by_key(|server| server.term()).and_then(|server| seats.of(server.id).tally) {
-        let mark =
-            Token::row([Token::icon(Icon::CROWN).scaled(80), Token::note("was leader")]).color(Color::Gray);
-        let half = drawing.size_of(&mark).0 / 2 + 2;
-        drawing.put(mark, (at.x.clamp(half, 2 * seats.center.x - half + drawing.pick(12, 0)), at.y));
-    }
+    let Some(seat) = fallen.max_by_key(|server| server.term()).map(|server| seats.of(server.id)) else {
+        return;
+    };
+    let Some(at) = seat.tally else { return };
+    let mark =
+        Token::row([Token::icon(Icon::CROWN).scaled(80), Token::note("was leader")]).color(Color::Gray);
+    let half = drawing.size_of(&mark).0 / 2 + 2;
+    let x = at.x.clamp(half, 2 * seats.center.x - half + drawing.pick(12, 0));
+    drawing.put(mark, (x, at.y + (seat.at.y - at.y).signum() * drawing.pick(11, 6)));
 }
 
 /// Names the arc of one follower that has room for it.
@@ -201,7 +209,7 @@ fn label_timer(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     if (end.x - seats.center.x).abs() + drawing.size_of(&label).0 + 6 <= seats.center.x + drawing.pick(8, 0) {
         drawing.line(Line::new(end, seat.at.step(end, radius)));
         drawing.put(label, end.offset(direction * 4, 0));
-    } else if let Some(at) = seat.tally {
+    } else if let Some(at) = seat.tally.filter(|_| cluster.focus != Focus::Membership) {
         let label = Token::row([Token::gauge(left, total, ""), Token::note("timer")]);
         drawing.put(label.color(Color::Gray), at);
     }

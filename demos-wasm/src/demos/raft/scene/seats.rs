@@ -71,10 +71,10 @@ impl Seats {
 
 fn roomy_seat(drawing: &Drawing, at: Point, center: Point, disc: i64) -> Seat {
     let (caption, tally, direction) = if at.x == center.x && at.y < center.y {
-        (Side::Right, at.offset(-disc / 2 - drawing.pick(70, 54), drawing.pick(-26, -16)), 1)
+        (Side::Right, at.offset(-disc / 2 - drawing.pick(59, 46), drawing.pick(-26, -16)), 1)
     } else {
         let (caption, direction) = if at.y <= center.y { (Side::Above, -1) } else { (Side::Below, 1) };
-        let outward = if direction < 0 { (at.x - center.x).signum() * drawing.pick(10, 0) } else { 0 };
+        let outward = if direction < 0 { (at.x - center.x).signum() * drawing.pick(10, 4) } else { 0 };
         (caption, at.offset(outward, direction * (disc / 2 + drawing.pick(53, 43))), direction)
     };
     Seat {

@@ -1,6 +1,6 @@
 //! The slots next to a candidate or a leader, which fill up until it has a majority.
 
-use super::seats::Seat;
+use super::seats::Seats;
 use super::{Cluster, Focus, facts, tokens, units};
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::server::{Progress, Role, Server};
@@ -117,7 +117,8 @@ impl<'a> Tally<'a> {
         Token::row(self.slots()).gap(1).scaled(68)
     }
 
-    pub(super) fn draw(&self, drawing: &mut Drawing, seat: Seat) {
+    pub(super) fn draw(&self, drawing: &mut Drawing, seats: &Seats) {
+        let seat = seats.of(self.server.id);
         let Some(center) = seat.tally else { return };
         let (pitch, height) = drawing.pick((28, 34), (21, 25));
         let slots = self.slots();
@@ -135,7 +136,8 @@ impl<'a> Tally<'a> {
         }
         if let Some(mut at) = seat.tally_label {
             let label = Token::note(self.label()).bold().color(color);
-            at.x = frame.center().x.max(drawing.size_of(&label).0 / 2 + 2);
+            let half = drawing.size_of(&label).0 / 2 + 2;
+            at.x = frame.center().x.clamp(half, 2 * seats.center.x + 6 - half);
             drawing.put(label, at);
         }
     }

@@ -1,6 +1,7 @@
 //! The payload of each message. A message that can no longer change anything is a dot.
 
-use super::{Cluster, Focus, facts, tokens};
+use super::{Cluster, Focus, facts, ring, tokens};
+use crate::check::linearizability::Outcome;
 use crate::demos::raft::log::{Payload, count};
 use crate::demos::raft::message::{Agreement, Entries, Message};
 use crate::demos::raft::server::{Role, Server};
@@ -44,12 +45,12 @@ fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token
             Some(Token::chip(operation_label(*operation)).color(Color::Ink).style(Style::Outline))
         }
         Message::Response { outcome, .. } => {
-            let is_success = cluster.ghost.breaches().is_empty() && outcome_label(*outcome) != "failed";
-            Some(Token::chip(outcome_label(*outcome)).color(if is_success {
-                Color::Green
-            } else {
-                Color::Gray
-            }))
+            let color = match ring::latest_request(cluster, transit.to) {
+                Some((.., color)) if transit.fate == Fate::Delivered => color,
+                _ if matches!(outcome, Outcome::Mismatch | Outcome::Failed) => Color::Ink,
+                _ => Color::Green,
+            };
+            Some(Token::chip(outcome_label(*outcome)).color(color))
         }
         Message::Redirect { .. } => Some(refusal("not leader")),
         Message::TimeoutNow { .. } => Some(Token::icon(Icon::CROWN).message_label("take over")),
@@ -61,6 +62,10 @@ fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token
             match agreement {
                 _ if *term > receiver.term() => {
                     Some(Token::chip(format!("term {term}")).color(tokens::term_color(*term)))
+                }
+                // The wire still shows the snapshot that this acknowledges.
+                _ if cluster.events.facts_of(facts::INSTALLED).any(|fact| fact.step == transit.sent_step) => {
+                    None
                 }
                 Agreement::Matches(index) => (*index > known && !cluster.shows_timers())
                     .then(|| tokens::acknowledgment(transit.from).message_label("stored")),
@@ -92,7 +97,8 @@ fn election(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Toke
         Message::RequestPreVote { .. } => is_open(transit.from).then(|| question(Color::Gray, "pre-vote?")),
         Message::Vote { granted: true, .. } if !is_open(transit.to) => {
             let late = tokens::vote(transit.from, term).faded(true).message_label("late vote");
-            (transit.fate != Fate::Lost && cluster.shows_timers()).then_some(late)
+            (transit.fate != Fate::Lost && cluster.shows_timers() && cluster.ghost.breaches().is_empty())
+                .then_some(late)
         }
         _ if !is_open(transit.to) => None,
         Message::Vote { granted: true, .. } => Some(tokens::vote(transit.from, term).message_label("vote")),
@@ -111,7 +117,21 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     let is_doomed = cluster.focus == Focus::Membership
         && receiver.log().last_index() < sent.prev_log_index
         && sent.leader_commit >= index;
-    if is_doomed || receiver.log().get(index) == Some(last) || index <= receiver.log().base_index() {
+    let is_flying = matches!(transit.fate, Fate::InFlight(_)) && !transit.is_duplicate;
+    let ahead = cluster.world.flights().iter().take_while(|flight| is_flying && flight.id != transit.id);
+    // The number of these entries that an earlier message on the same wire already shows.
+    let shown = ahead.filter_map(|flight| match &flight.message {
+        Message::AppendEntries(other) if (flight.from, flight.to) == (transit.from, transit.to) => {
+            sent.entries.starts_with(&other.entries).then_some(other.entries.len())
+        }
+        _ => None,
+    });
+    let new = sent.entries.len() - shown.max().unwrap_or(0);
+    if is_doomed
+        || new == 0
+        || receiver.log().get(index) == Some(last)
+        || index <= receiver.log().base_index()
+    {
         return None;
     }
     // A configuration has a long label, so only one of its copies shows it.
@@ -125,7 +145,7 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     };
     let earlier =
         Token::block(9, 20).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
-    Some(match sent.entries.len() - 1 {
+    Some(match new - 1 {
         0 => token,
         more => Token::row(std::iter::repeat_n(earlier, more.min(3)).chain([token]))
             .gap(2)
@@ -139,6 +159,6 @@ fn heartbeat(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sender: &Serv
     let elected = cluster.events.facts_of(facts::ELECTED).next_back();
     let is_first = elected.is_some_and(|fact| fact.step == transit.sent_step);
     let confirms_read = cluster.focus == Focus::Clients && !sender.leader()?.reads.is_empty();
-    (confirms_read || cluster.shows_timers() && !is_first)
+    (confirms_read || cluster.shows_timers() && !is_first && cluster.ghost.breaches().is_empty())
         .then(|| tokens::heartbeat().scaled(85).message_label("heartbeat"))
 }

@@ -1,78 +1,77 @@
-//! The scenes show the cause and the outcome of each guided run, and follow the options.
+//! The drawings show the cause and the outcome of each guided run, and stay legible under any option.
 
 use crate::demos::find_run;
 use crate::run::DemoRun;
-use crate::shell::{pace, parse_settings};
-use crate::sim::Weight;
+use crate::scene::Arrangement;
+use crate::shell::{Shell, pace, parse_settings};
+use crate::sim::{Generator, Groups, Intervention, Weight};
 use crate::view::Html;
 
-/// A guided run at its last cue.
-fn play(demo: &str, settings: &str) -> DemoRun {
-    let mut run = pace::guided(find_run(demo).unwrap(), &parse_settings(settings)).unwrap();
-    run.seek(run.records().iter().rposition(|record| record.note.is_some()).unwrap() + 1);
+/// A guided run at the first pause whose narration contains `words`, or at its last pause if they are empty.
+fn pause(demo: &str, settings: &str, words: &str) -> DemoRun {
+    let settings = parse_settings(&format!("scenario={settings}"));
+    let mut run = pace::guided(find_run(demo).unwrap(), &settings).unwrap();
+    let mut pauses =
+        run.records().iter().enumerate().filter_map(|(step, it)| Some((step, it.note.as_ref()?)));
+    let found =
+        if words.is_empty() { pauses.next_back() } else { pauses.find(|(_, note)| note.contains(words)) };
+    let step = found.unwrap_or_else(|| panic!("no pause says “{words}”")).0;
+    run.seek(step + 1);
     run
 }
 
-/// The visible text of the scene, `later` milliseconds after the last step.
-fn visible(run: &DemoRun, later: u64) -> String {
+fn svg(run: &DemoRun, milliseconds_later: u64) -> String {
     let mut html = Html::new();
-    run.picture((run.now().0 + later) * 1_000, None, false, &mut html);
-    let texts = html.as_str().split("<text").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1));
-    texts.collect::<Vec<_>>().join(" ")
+    run.static_picture(Arrangement::Wide, (run.now().0 + milliseconds_later) * 1_000, &mut html);
+    html.as_str().to_owned()
 }
 
-fn assert_endings(demo: &str, cases: &[(&str, &[&str])]) {
-    let mut missing = Vec::new();
+/// The visible labels, separated by `|`.
+fn labels(run: &DemoRun) -> String {
+    let svg = svg(run, 0);
+    let texts = svg.split("<text").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1));
+    format!("|{}|", texts.collect::<Vec<_>>().join("|"))
+}
+
+/// The number of eyes, without the one in the legend.
+fn eyes(run: &DemoRun) -> usize {
+    svg(run, 0).matches("d=\"M.5 12Q12-2.5").count().saturating_sub(1)
+}
+
+fn assert_endings(demo: &str, cases: &[(&str, &str)]) {
     for (settings, expected) in cases {
-        let text = visible(&play(demo, &format!("scenario={settings}")), 0);
-        let absent = expected.iter().filter(|words| !text.contains(**words));
-        missing.extend(absent.map(|words| format!("{settings}: no “{words}” in: {text}")));
+        let text = labels(&pause(demo, settings, ""));
+        for label in expected.split(", ") {
+            assert!(text.contains(&format!("|{label}|")), "{settings}: no “{label}” in {text}");
+        }
     }
-    assert!(missing.is_empty(), "{}", missing.join("\n"));
 }
 
 #[test]
-fn elections_show_why_the_leader_changed_and_what_became_of_the_write() {
+fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("split-vote", &["Split vote", "for itself", "candidate, 1/5 votes"]),
-            (
-                "leader-crash",
-                &["crashed.", "was elected in term 2. Then S", "new leader", "x=1 was committed"],
-            ),
-            ("leader-crash", &["term 1: was leader", "restarted, ", "term 2: won ", "term 2: for S"]),
-            (
-                "partition",
-                &["deposed", "elected in term 2", "x=2 overwritten", "2 of 5 servers but was never"],
-            ),
-            ("rejoin", &["After a partition", "deposed"]),
-            ("one-way", &["when a partition healed"]),
-            ("rejoin;pre-vote=true", &["elected in term 1 with a majority."]),
-            ("figure-8", &["x=2 overwritten", "x=2 reached 3 of 5 servers but was never committed"]),
-            ("figure-8;commit-rule=false", &["S5 was elected without the committed entry at index 2"]),
+            ("leader-crash;seed=7", "crashed, silence, 3 of 5 votes, term 2, x=1, committed"),
+            ("split-vote", "candidate, 1 of 5 votes, term 4"),
+            ("partition", "deleted, x=2, x=3, 3 of 5 confirmed"),
+            ("figure-8", "deleted, x=2, not committed"),
+            ("figure-8;commit-rule=false", "commit missing"),
         ],
     );
 }
 
 #[test]
-fn replication_shows_what_clients_saw() {
+fn the_last_frame_shows_what_clients_saw() {
     assert_endings(
         "raft-log",
         &[
-            (
-                "write",
-                &[
-                    "OK",
-                    "x=1 was committed once 2 of 3 servers",
-                    "last entry that a follower has acknowledged",
-                ],
-            ),
-            ("figure-7", &["8 deleted", "deleted 13 entries"]),
-            ("stale-read", &["value 2", "higher term deposed S1", "elected in term 2"]),
-            ("stale-read;read-confirmation=false", &["stale: 1"]),
-            ("retry", &["did not apply x=1 again", "value 3"]),
-            ("retry;session-dedup=false", &["stale: 1"]),
+            ("write", "OK, 2 of 3 confirmed, committed"),
+            ("figure-7", "deleted, −8"),
+            ("stale-read", "value 2"),
+            ("stale-read;read-confirmation=false", "stale: 1, wrong result"),
+            ("retry", "retry, value 3"),
+            ("retry;session-dedup=false", "stale: 1"),
         ],
     );
 }
@@ -82,57 +81,125 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", &["promote S4", "was 2 of 3", "is 3 of 4"]),
-            ("joint", &["joint", "removed", "the voters are S1, S4, S5"]),
-            ("two-changes", &["S2 rejected “remove S1”", "term 3: won ", "(uncommitted)"]),
-            ("two-changes;membership-rule=false", &["majority for S1: 3 of 5", "majority for S2: 2 of 3"]),
-            ("snapshot", &["S3 had reached only index 1, so S1 sent it a snapshot"]),
+            ("learner", "promote S4, was|2 of 3, needs|3 of 4"),
+            ("joint", "old+new, removed"),
+            ("two-changes", "rejected, remove S1"),
+            ("two-changes;membership-rule=false", "no overlap, needs|3 of 5, needs|2 of 3"),
+            ("snapshot", "snapshot x=6"),
         ],
     );
+    let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
+    assert_eq!(joint.matches("|needs|2 of 3").count(), 2, "{joint}");
+}
+
+#[test]
+fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
+    let travelling = labels(&pause("raft-election", "election", "S5 timed out"));
+    assert!(travelling.contains("|2 of 5 votes|") && travelling.contains("|vote|"), "{travelling}");
+    let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
+    assert!(won.contains("|3 of 5 votes|") && won.contains("|late vote|"), "{won}");
+}
+
+#[test]
+fn only_the_leader_knows_of_a_commit_at_first() {
+    let stored = pause("raft-log", "write", "A follower stores");
+    assert!(labels(&stored).contains("|1 of 3 confirmed|") && !labels(&stored).contains("|committed|"));
+    let committed = pause("raft-log", "write", "only the leader knows");
+    assert!(labels(&committed).contains("|committed|"));
+    assert_eq!([eyes(&stored), eyes(&committed), eyes(&pause("raft-log", "write", ""))], [0, 1, 3]);
+}
+
+#[test]
+fn a_restart_does_not_make_a_committed_entry_look_tentative() {
+    let mut run = pause("raft-log", "figure-8", "Index 1 is committed");
+    assert!(!svg(&run, 0).contains("<rect class=\"hollow dashed"));
+    assert_eq!(eyes(&run), 4, "S1 has forgotten its commit index");
+    run = pause("raft-log", "figure-8", "(a)");
+    assert!(svg(&run, 0).contains("<rect class=\"hollow dashed"), "x=2 is tentative");
 }
 
 #[test]
 fn an_overwritten_entry_is_marked_from_that_step_on() {
-    let mut run = play("raft-election", "scenario=partition;seed=7;nodes=3");
+    let mut run = pause("raft-election", "partition;seed=7;nodes=3", "");
     let step = run.records().iter().position(|record| record.sentence.contains("replaces 1 entry")).unwrap();
     assert_eq!(run.records()[step].weight, Weight::Important, "playback waits for it");
-    for (position, marks) in [(step, 0), (step + 1, 1), (step + 2, 1), (step, 0)] {
+    for (position, is_marked) in [(step, false), (step + 1, true), (step + 2, true), (step, false)] {
         run.seek(position);
-        assert_eq!(visible(&run, 0).matches("x=2 overwritten").count(), marks, "after {position} steps");
+        assert_eq!(labels(&run).contains("|deleted|"), is_marked, "after {position} steps");
     }
 }
 
 #[test]
 fn election_timers_count_down_between_steps() {
     let run = find_run("raft-election").unwrap().open(&parse_settings("scenario=split-vote")).unwrap();
-    assert!(visible(&run, 0).contains("follower, 150 ms left"));
-    assert!(visible(&run, 20).contains("follower, 130 ms left"));
+    assert_eq!(svg(&run, 0).matches("stroke-dasharray=\"1000 1000\"").count(), 5);
+    assert_eq!(svg(&run, 30).matches("stroke-dasharray=\"800 1000\"").count(), 5);
 }
 
 #[test]
-fn a_restarted_leader_is_not_labeled_as_crashed() {
-    let text = visible(&play("raft-election", "scenario=leader-crash"), 0);
-    assert!(text.contains("restarted, ") && !text.contains("crashed as leader"), "{text}");
+fn a_leader_that_wins_again_is_said_to_have_stepped_down() {
+    let run = pause("raft-election", "rejoin;seed=3", "is elected again, for term 5");
+    assert!(labels(&run).contains("|silence|"), "the timeline shows the gap in its leadership");
+}
+
+fn problems(run: &DemoRun, context: &str) -> Vec<String> {
+    let found = run.scene_problems(run.now().0 * 1_000).into_iter();
+    found.map(|problem| format!("{context}, step {}: {problem}", run.position())).collect()
 }
 
 #[test]
-fn the_leader_counts_acknowledgments_only_until_the_commit() {
-    let mut run = play("raft-log", "scenario=write");
-    assert!(!visible(&run, 0).contains("3/3"));
-    let commit = run.records().iter().position(|record| record.sentence.contains("commits index 1")).unwrap();
-    for (position, is_waiting) in [(commit, true), (commit + 1, false)] {
-        run.seek(position);
-        assert_eq!(visible(&run, 0).contains("needs 1 ack"), is_waiting, "after {position} steps");
+fn labels_fit_in_clusters_of_every_size() {
+    let mut found = Vec::new();
+    let demos = [
+        ("raft-election", "pre-vote=false"),
+        ("raft-election", "pre-vote=true"),
+        ("raft-log", "clients=1"),
+        ("raft-log", "clients=2;reads=lease"),
+        ("raft-log", "clients=3;reads=index"),
+        ("raft-membership", "snapshot=4;timeout=150"),
+        ("raft-membership", "change=joint;timeout=150;members=1"),
+    ];
+    for ((demo, options), nodes) in demos.into_iter().flat_map(|it| (3..=7).map(move |nodes| (it, nodes))) {
+        let settings = format!("nodes={nodes};{options}");
+        let mut run = find_run(demo).unwrap().open(&parse_settings(&settings)).unwrap();
+        let mut generator = Generator::new(nodes);
+        let mut below = |count: usize| usize::try_from(generator.within(&(0..=count as u64 - 1))).unwrap();
+        run.intervene(run.now(), Intervention::TakeOver);
+        for _ in 0..50 {
+            let position = below(run.roster().len());
+            let node = run.roster().ids().nth(position).unwrap();
+            let requests = run.asks(node);
+            let what = match below(10) {
+                0 => Intervention::Crash(node),
+                1 | 2 => Intervention::Restart(node),
+                3 => Intervention::Partition(Groups::alone(position)),
+                4 => Intervention::Heal,
+                5 => Intervention::Hurry(node, None),
+                _ => Intervention::Request(node, requests[below(requests.len())].0),
+            };
+            run.intervene(run.now(), what);
+            run.seek(run.position() + 14);
+            found.extend(problems(&run, &format!("{demo} {settings}")));
+        }
     }
+    assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[test]
-fn a_rejected_change_is_explained_without_the_conclusion() {
-    let run = play("raft-membership", "scenario=two-changes");
-    let mut html = Html::new();
-    run.picture(run.now().0 * 1_000, None, false, &mut html);
-    let above = html.as_str().split("<g class=\"conclusion\">").next().unwrap();
-    let text: Vec<&str> = above.split("<text").skip(1).filter_map(|it| it.split(['>', '<']).nth(1)).collect();
-    let text = text.join(" ");
-    assert!(text.contains("As leader, S2 rejected “remove S1”: a new leader must first commit"), "{text}");
+fn every_saved_counterexample_is_legible_and_ends_with_a_visible_violation() {
+    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../content/counterexamples.md"))
+        .unwrap();
+    let links: Vec<&str> =
+        page.lines().filter_map(|line| line.strip_prefix("run = \"")?.strip_suffix('"')).collect();
+    assert_eq!(links.len(), 10);
+    for link in links {
+        let demo = link.split(':').nth(1).unwrap();
+        let mut shell = Shell::new(find_run(demo).unwrap(), demo, parse_settings(""), None).unwrap();
+        assert!(shell.restore(&link[1..]), "{link}");
+        assert_eq!(problems(shell.run(), link), Vec::<String>::new());
+        assert!(
+            svg(shell.run(), 0).split("<g class=\"conclusion\">").nth(1).unwrap().contains("c-red"),
+            "{link}"
+        );
+    }
 }
