@@ -89,7 +89,9 @@ pub(super) fn possible(world: &World<Member>, node: NodeId, has_members: bool) -
         .map(|(ask, label)| (ask, label.to_owned()))
         .to_vec();
     }
-    let mut possible = vec![(WRITE, "Client write".to_owned())];
+    // One tool sends a write from a client or straight to a server, so it needs one name.
+    let label = if world.ids().any(NodeId::is_client) { "Write x" } else { "Client write" };
+    let mut possible = vec![(WRITE, label.to_owned())];
     let Some(server) = world.node(node).process.server().filter(|server| server.is_leader()) else {
         return possible;
     };

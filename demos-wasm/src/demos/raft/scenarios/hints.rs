@@ -6,7 +6,8 @@ use crate::check::linearizability::{Kind, Outcome};
 use crate::demos::raft::config::Reads;
 use crate::sim::{Links, NodeId};
 
-pub(super) const START_A_WRITE: &str = "No client is waiting for a response. Select “Write x” on a client.";
+pub(super) const START_A_WRITE: &str =
+    "No client is waiting for a response. Select “Write x” and then a client.";
 
 pub(super) fn await_the_commit(client: NodeId) -> String {
     format!("{client} is waiting for a response. Select Step until the request is committed.")
@@ -106,7 +107,9 @@ fn write_to_new_leader(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> Str
     };
     match clients(now).into_iter().find(|&id| are_connected(links, id, new)) {
         Some(id) => {
-            format!("{old} and {new} both act as leader. Select “Write x” on {id}, which can reach {new}.")
+            format!(
+                "{old} and {new} both act as leader. Select “Write x” and then {id}, which can reach {new}."
+            )
         }
         None => format!("No client can reach the new leader, {new}. Select Undo, and isolate only {old}."),
     }
@@ -121,7 +124,7 @@ fn read_from(now: &NowOf<'_, Raft>, links: &Links, old: NodeId) -> String {
     let readers = clients(now).into_iter().filter(|&id| are_connected(links, id, old));
     let reader = readers.filter(|&id| asks_first(id) || has_no_choice(id)).min_by_key(|&id| !asks_first(id));
     match reader {
-        Some(id) => format!("Select “Read x” on {id}, whose request will go to {old}."),
+        Some(id) => format!("Select “Read x” and then {id}, whose request will go to {old}."),
         None if others.is_empty() => format!("Select Heal so that the clients can reach {old} again."),
         None => format!(
             "Before you reconnect the clients, crash {} so that {old} cannot learn of the new term.",

@@ -134,10 +134,7 @@ fn majority(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: 
     tally.draw(drawing, seats);
     let others = || tally.members.without(server.id).iter();
     let is_intact = |id: NodeId| cluster.world.is_up(id) && cluster.events.is_connected(id, server.id);
-    let is_outdated =
-        tally.kind == TallyKind::Votes && cluster.since_last_append(facts::ELECTED).next().is_none();
-    if !tally.has_succeeded() || is_outdated || cluster.focus == Focus::Membership || !others().all(is_intact)
-    {
+    if !tally.has_succeeded() || cluster.focus == Focus::Membership || !others().all(is_intact) {
         return;
     }
     let color = if role_color(cluster, server) == Color::Red { Color::Red } else { Color::Green };
@@ -146,12 +143,14 @@ fn majority(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: 
         return;
     }
     // The arrows trace the cause until the next round of heartbeats needs the wires.
-    let (kind, color) = match tally.kind {
-        TallyKind::Votes => (facts::ELECTED, tokens::term_color(server.term())),
-        _ => (facts::COMMITTED, Color::Green),
-    };
-    let since = cluster.events.facts_of(kind).next_back().map_or(0, |fact| cluster.events.now() - fact.at.0);
-    if tally.kind == TallyKind::Votes && since > server.config.heartbeat_interval / 2 {
+    let is_election = tally.kind == TallyKind::Votes;
+    let color = if is_election { tokens::term_color(server.term()) } else { Color::Green };
+    let since = cluster
+        .events
+        .facts_of(facts::ELECTED)
+        .next_back()
+        .map_or(0, |fact| cluster.events.now() - fact.at.0);
+    if is_election && since > server.config.heartbeat_interval / 2 {
         return;
     }
     for member in others() {

@@ -55,8 +55,9 @@ impl<'a> Tally<'a> {
         let is_replicating = last >= leader.first_index || copies.count() > 1 && last > server.commit_index;
         let commit = latest(facts::COMMITTED);
         if cluster.shows_timers() || !is_replicating && commit.is_none() {
-            // The first election is only the subject of the election demo.
-            let is_subject = cluster.focus == Focus::Elections || server.term().0 > 1;
+            // Votes matter until the next write, and the first election only in the election demo.
+            let is_recent = cluster.since_last_append(facts::ELECTED).next().is_some();
+            let is_subject = is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1);
             return tally(Kind::Votes, latest(facts::ELECTED).filter(|_| is_subject)?);
         }
         match commit {
@@ -79,7 +80,7 @@ impl<'a> Tally<'a> {
     /// A label such as `2 of 5 votes`.
     pub(super) fn label(&self) -> String {
         let noun = match self.kind {
-            Kind::PreVotes => "pre-votes",
+            Kind::PreVotes => return "pre-votes".to_owned(),
             Kind::Votes => "votes",
             Kind::Copies | Kind::Heartbeats => "confirmed",
         };

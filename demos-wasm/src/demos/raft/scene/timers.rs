@@ -174,7 +174,9 @@ impl Timeline<'_> {
             let mark = match (record.happening, vote) {
                 _ if record.at.0 < self.start => None,
                 _ if is_timeout(record) => Some(timeout_mark()),
-                (EventKind::Arrival(_), Some(_)) => Some(Token::icon(tokens::BALLOT).color(color).scaled(85)),
+                (EventKind::Arrival(_), Some(_)) if has_room => {
+                    Some(Token::icon(tokens::BALLOT).color(color).scaled(85))
+                }
                 (EventKind::Arrival(_), None) if has_room && !has_stepped_down => {
                     Some(tokens::heartbeat().scaled(68))
                 }

@@ -7,14 +7,14 @@ type Step = (&'static str, &'static [&'static str]);
 
 const ISOLATE_S1: &[&str] = &["tool:cut", "select:1"];
 const ISOLATE_C1: &[&str] = &["tool:cut", "select:65"];
-const C1_WRITES: &[&str] = &["request:65:"];
+const C1_WRITES: &[&str] = &["tool:ask:", "select:65"];
 
 /// The steps from two leaders, of which S1 is isolated, to a stale read.
 const WRITE_THEN_READ: [Step; 4] = [
-    ("Select “Write x” on C1", C1_WRITES),
+    ("Select “Write x” and then C1", C1_WRITES),
     ("crash S2 and S3", &["tool:crash", "select:2", "tool:crash", "select:3"]),
     ("Select Heal", &["heal"]),
-    ("Select “Read x” on C2", &["request:66:read"]),
+    ("Select “Read x” and then C2", &["tool:ask:read", "select:66"]),
 ];
 
 #[test]
@@ -48,8 +48,9 @@ fn a_reader_who_waits_past_the_lease_is_sent_back() {
 
 #[test]
 fn isolating_a_client_loses_its_response() {
-    let start: [Step; 2] = [("Select “Write x” on a client", C1_WRITES), ("isolate C1", ISOLATE_C1)];
+    let start: [Step; 2] = [("Select “Write x” and then a client", C1_WRITES), ("isolate C1", ISOLATE_C1)];
     follow_hints("raft-log", "done-unknown", &start);
-    let retry: [Step; 2] = [("a write from another client", &["request:66:"]), ("Select Heal", &["heal"])];
+    let retry: [Step; 2] =
+        [("a write from another client", &["tool:ask:", "select:66"]), ("Select Heal", &["heal"])];
     follow_hints("raft-log", "done-twice", &[start, retry].concat());
 }

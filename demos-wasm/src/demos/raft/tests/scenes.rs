@@ -94,8 +94,8 @@ fn membership_shows_the_old_and_the_new_majority() {
 
 #[test]
 fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
-    let travelling = labels(&pause("raft-election", "election", "S5 timed out"));
-    assert!(travelling.contains("|2 of 5 votes|") && travelling.contains("|vote|"), "{travelling}");
+    let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
+    assert!(traveling.contains("|2 of 5 votes|") && traveling.contains("|vote|"), "{traveling}");
     let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
     assert!(won.contains("|3 of 5 votes|") && won.contains("|late vote|"), "{won}");
 }
@@ -157,7 +157,7 @@ fn labels_fit_in_clusters_of_every_size() {
         ("raft-log", "clients=2;reads=lease"),
         ("raft-log", "clients=3;reads=index"),
         ("raft-membership", "snapshot=4;timeout=150"),
-        ("raft-membership", "change=joint;timeout=150;members=1"),
+        ("raft-membership", "change=joint;timeout=150"),
     ];
     for ((demo, options), nodes) in demos.into_iter().flat_map(|it| (3..=7).map(move |nodes| (it, nodes))) {
         let settings = format!("nodes={nodes};{options}");
