@@ -38,11 +38,11 @@ const OFFICE_900: CommandId = CommandId::new("office-900");
 
 /// The clients’ requests, with their labels.
 const COMMANDS: [(CommandId, &str, Command); 5] = [
-    (LOOK, "Read the address of order 1", Command { order: 1, change: None }),
-    (OFFICE, "Send order 1 to the office", Command { order: 1, change: Some(Address::Office) }),
-    (HOME, "Send order 1 home", Command { order: 1, change: Some(Address::Home) }),
-    (OFFICE_2, "Send order 2 to the office", Command { order: 2, change: Some(Address::Office) }),
-    (OFFICE_900, "Send order 900 to the office", Command { order: 900, change: Some(Address::Office) }),
+    (LOOK, "Read", Command { order: 1, change: None }),
+    (OFFICE, "Write office", Command { order: 1, change: Some(Address::Office) }),
+    (HOME, "Write home", Command { order: 1, change: Some(Address::Home) }),
+    (OFFICE_2, "Change order 2", Command { order: 2, change: Some(Address::Office) }),
+    (OFFICE_900, "Change order 900", Command { order: 900, change: Some(Address::Office) }),
 ];
 
 /// The demo `quorum`.
