@@ -190,7 +190,7 @@ impl<'a> Table<'a> {
         for column in &self.columns {
             let (label, x) = (Token::note(column.index.to_string()), column.x + column.width / 2);
             let width = drawing.size_of(&label).0;
-            if x - width / 2 >= word.right() && (width < column.width || column.index.0 % 2 == 0) {
+            if x - width / 2 >= word.right() && (width < column.width || column.index.0.is_multiple_of(2)) {
                 drawing.put(label, (x, y));
             }
         }

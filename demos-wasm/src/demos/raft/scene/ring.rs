@@ -45,7 +45,8 @@ pub(super) fn role_name(cluster: Cluster<'_>, server: &Server) -> &'static str {
 }
 
 pub(super) fn role_color(cluster: Cluster<'_>, server: &Server) -> Color {
-    let has_rival = matches!(cluster.ghost.breach(Property::ElectionSafety), Some(Breach::TwoLeaders { term, .. }) if term == server.term());
+    let breach = cluster.ghost.breach(Property::ElectionSafety);
+    let has_rival = matches!(breach, Some(Breach::TwoLeaders { term, .. }) if term == server.term());
     match server.role {
         _ if !cluster.world.is_up(server.id) => Color::Gray,
         Role::Leader(_) if has_rival => Color::Red,

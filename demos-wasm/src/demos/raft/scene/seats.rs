@@ -41,7 +41,8 @@ impl Seats {
         // With an odd count, the lowest nodes are above the bottom of the ellipse.
         let depth = on_ring(count / 2, count, Point { x: 0, y: 0 }, (0, 1_000)).y;
         let radius = (width / 2 - side, (height - top - bottom) * 1_000 / (1_000 + depth));
-        let radius = if count % 4 == 0 || is_crowded { radius } else { (radius.0 * 104 / 100, radius.1) };
+        let radius =
+            if count.is_multiple_of(4) || is_crowded { radius } else { (radius.0 * 104 / 100, radius.1) };
         let center = Point { x: width / 2, y: top + radius.1 };
         let seat = |index| {
             let at = on_ring(index, count, center, radius);
