@@ -1,4 +1,4 @@
-//! Every simulated demo in the book has a scene. The conformance suite checks what it shows.
+//! Every simulated demo in the book has a drawing. The conformance suite checks what it shows.
 
 use demos::figure::Settings;
 use demos::view::Html;
@@ -14,7 +14,7 @@ fn no_demo_falls_back_to_the_default_picture() {
                 figure.open(&Settings { scenario: Some(id.to_owned()), ..Settings::default() }).unwrap();
             let mut html = Html::new();
             run.picture(run.now().0 * 1_000, None, true, &mut html);
-            assert!(html.as_str().starts_with("<svg class=\"demo-scene"), "{} {id}", figure.info().id);
+            assert!(html.as_str().starts_with("<svg class=\"demo-drawing"), "{} {id}", figure.info().id);
         }
     }
 }

@@ -251,6 +251,12 @@ impl DemoRun {
         problems
     }
 
+    /// Whether the scene is a drawing rather than panels or the default picture.
+    pub(crate) fn has_drawing(&self) -> bool {
+        let view = self.context(self.now().0 * 1_000, None, false, &NO_OVERLAY);
+        self.staged(view, Arrangement::Wide).is_some_and(|(scene, _)| scene.is_drawing())
+    }
+
     /// The messages in flight that the scene draws at time `cursor`, in microseconds; `None` if the demo has no scene.
     pub(crate) fn drawn_messages(&self, cursor: u64) -> Option<Vec<MessageId>> {
         self.layout(cursor, Arrangement::Wide).map(|layout| layout.messages)
