@@ -1,15 +1,15 @@
-//! A node's own clock: it may be set wrong, and it may run fast or slow.
+//! A node's local clock, which can have an offset and can run fast or slow.
 
 use super::scheduler::Tick;
 
-/// What a node's clock shows as a function of real (virtual) time: an offset, and a rate since the last change of it.
+/// Maps real (simulated) time to a node's local time, using an offset and a rate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Clock {
-    /// Real time of the last change of the rate.
+    /// The real time of the last rate change.
     since: Tick,
-    /// What the clock showed then, in milliseconds; may be negative.
+    /// The local time at `since`, in milliseconds; may be negative.
     shown: i64,
-    /// Local milliseconds in a hundred real ones.
+    /// The rate, in percent of real time.
     rate: u16,
 }
 
@@ -20,27 +20,27 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// The slowest rate there is, in percent.
+    /// The minimum rate, in percent.
     pub const SLOWEST: u16 = 10;
-    /// The fastest rate there is, in percent.
+    /// The maximum rate, in percent.
     pub const FASTEST: u16 = 1_000;
 
-    /// Local milliseconds in a hundred real ones.
+    /// The rate, in percent of real time.
     pub fn rate(self) -> u16 {
         self.rate
     }
 
-    /// Whether it shows real time, and will go on doing so.
+    /// Whether the clock matches real time and runs at the normal rate.
     pub fn is_right(self, now: Tick) -> bool {
         self.rate == 100 && self.read(now) == now.0
     }
 
-    /// What it shows, in milliseconds; never below 0.
+    /// The local time at `now`, in milliseconds; never below 0.
     pub fn read(self, now: Tick) -> u64 {
         u64::try_from(self.signed(now)).unwrap_or(0)
     }
 
-    /// By how many milliseconds it is ahead of real time; negative when it is behind.
+    /// The offset from real time, in milliseconds; negative if the clock is behind.
     pub fn ahead(self, now: Tick) -> i64 {
         self.signed(now) - i64::try_from(now.0).unwrap_or(i64::MAX)
     }
@@ -50,17 +50,17 @@ impl Clock {
         self.shown + i64::try_from(passed).unwrap_or(i64::MAX)
     }
 
-    /// How long a local time lasts, both in milliseconds.
+    /// Converts a local duration to a real duration, both in milliseconds.
     pub fn real(self, local: u64) -> u64 {
         local * 100 / u64::from(self.rate)
     }
 
-    /// Lets it run at this rate from now on, in percent.
+    /// Sets the rate from `now` on, in percent.
     pub fn set_rate(&mut self, now: Tick, percent: u16) {
         *self = Self { since: now, shown: self.signed(now), rate: percent };
     }
 
-    /// Puts it forward by so many milliseconds, or back.
+    /// Moves the clock forward, or backward if `milliseconds` is negative.
     pub fn jump(&mut self, milliseconds: i64) {
         self.shown += milliseconds;
     }

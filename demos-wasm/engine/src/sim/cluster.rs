@@ -1,7 +1,7 @@
-//! A cluster whatever its protocol: what scheduler, history and search know of a [`World`](super::World).
+//! The protocol-independent interface through which the scheduler, the history, and the searches use a [`World`](super::World).
 //!
-//! They are compiled once, for all demos. What is compiled for each protocol is the world itself and
-//! [`DemoCluster`](crate::demo_cluster::DemoCluster), which makes a cluster of it.
+//! Those components are compiled once for all demos. Only the world and its adapter, [`DemoCluster`](crate::demo_cluster::DemoCluster),
+//! are compiled for each protocol.
 
 use std::ops::RangeInclusive;
 
@@ -15,61 +15,61 @@ use super::process::{NodeId, Roster, TimerId, Weight};
 use super::scheduler::Tick;
 use super::world::{Action, Disk, MessageId, StepContext};
 
-/// A message that set out.
+/// A message that was sent in a step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sent {
-    /// Its number.
+    /// The message's ID.
     pub id: MessageId,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Who shall get it.
+    /// The recipient.
     pub to: NodeId,
-    /// The message that it is a second copy of.
+    /// The original message, if this one is a duplicate.
     pub copy_of: Option<MessageId>,
-    /// How it looks; only when words were asked for.
+    /// The message's appearance; `None` if narration is disabled.
     pub mark: Option<MessageMark>,
 }
 
-/// What one action changed.
+/// The changes made by one action.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Report {
-    /// The node that took the step, none for pure network events.
+    /// The node that took the step; `None` for events that involve only the network.
     pub node: Option<NodeId>,
-    /// Messages that set out, in order.
+    /// The messages sent, in order.
     pub sent: Vec<Sent>,
-    /// Timers armed, with the range asked for, in local milliseconds.
+    /// The timers armed, with their requested delay ranges in local milliseconds.
     pub armed: Vec<(NodeId, TimerId, RangeInclusive<u64>)>,
-    /// Timers disarmed.
+    /// The timers canceled.
     pub cancelled: Vec<(NodeId, TimerId)>,
-    /// What became of the node's disk.
+    /// The effect on the node's disk.
     pub disk: Disk,
-    /// One sentence; empty when no words were asked for, and for pure network events.
+    /// A sentence that describes the step; empty if narration is disabled or the event involves only the network.
     pub sentence: String,
-    /// How much it matters.
+    /// The importance of the step.
     pub weight: Weight,
 }
 
-/// Where a run stands in its scenario.
+/// A run's progress through its scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Progress {
     /// Time of the last step.
     pub now: Tick,
-    /// When the last cue was given; 0 before the first.
+    /// The time at which the last cue was triggered; 0 before the first.
     pub cue_at: Tick,
-    /// How many cues were given.
+    /// The number of cues triggered so far.
     pub cues_given: usize,
 }
 
 /// A running cluster, and the scenario that it plays.
 pub trait Cluster {
-    /// The same once more.
+    /// Clones the cluster into a new box.
     fn box_clone(&self) -> Box<dyn Cluster>;
-    /// Who takes part.
+    /// The servers and clients of the cluster.
     fn roster(&self) -> Roster;
-    /// Performs an action. `None` when it can't happen now, and nothing has changed then. Where somebody listens, the report
-    /// has words in it.
+    /// Applies an action. Returns `None` and changes nothing if the action isn't possible now. The report includes text only if
+    /// narration is enabled.
     fn apply(&mut self, action: Action, context: StepContext) -> Option<Report>;
-    /// What can happen without a fault or a request.
+    /// The actions that are possible without a fault or a request.
     #[cfg(feature = "exhaustive")]
     fn enabled(&self) -> Vec<Action>;
     /// Whether a node is up.
@@ -80,42 +80,42 @@ pub trait Cluster {
     fn timers(&self, node: NodeId) -> Vec<TimerId>;
     /// Whether a timer is one of the protocol's [`DEADLINES`](super::Process::DEADLINES).
     fn is_deadline(&self, timer: TimerId) -> bool;
-    /// From where and to where a message is under way; none once it has ended.
+    /// The sender and recipient of a message in flight; `None` once it has been delivered or lost.
     fn flight(&self, message: MessageId) -> Option<(NodeId, NodeId)>;
-    /// All messages under way, oldest first, with from and to.
+    /// All messages in flight, oldest first, each with its sender and recipient.
     fn flights(&self) -> Vec<(MessageId, NodeId, NodeId)>;
     /// How many messages were sent so far.
     fn messages_sent(&self) -> u32;
-    /// A number for everything that decides what can happen, and be broken, from here on.
+    /// A hash of all state that determines future behavior, including which invariants can be violated.
     #[cfg(feature = "exhaustive")]
     fn fingerprint(&self) -> u64;
     /// A hash of the nodes' states and the messages in flight, for the fingerprints in links.
     fn digest(&self) -> u64 {
         0
     }
-    /// The first breach of each invariant that was broken so far, in the order in which they were.
+    /// The first violation of each invariant so far, in order of occurrence.
     fn violations(&self) -> &[Violation];
 
-    /// How many cues its scenario has.
+    /// The number of cues in the scenario.
     fn cues(&self) -> usize;
-    /// Whether the scenario's opening picture is reached.
+    /// Whether the run has reached the scenario's opening state.
     fn has_opened(&self, progress: Progress) -> bool;
     /// Whether it is time for a cue.
     fn cue_is_due(&self, cue: usize, progress: Progress) -> bool;
-    /// What is done in a cue.
+    /// The interventions that a cue performs.
     fn cue_acts(&self, cue: usize, progress: Progress) -> Vec<Intervention>;
-    /// What is said in a cue; empty when the run goes on without a pause.
+    /// The note that a cue shows; empty if the run continues without pausing.
     fn cue_says(&self, cue: usize, progress: Progress) -> String;
-    /// A text as readers get it: with the nodes' names, and with what their fields hold where it asks for one.
+    /// Prepares text for readers by substituting the nodes' display names and the values of any fields that it refers to.
     fn in_words(&self, text: String) -> String;
-    /// Whether it is what the run's mission asks for.
+    /// Whether the goal of the run's mission is met.
     fn is_solved(&self, progress: Progress, links: &Links, past: &[Record]) -> bool;
 
-    /// What can be asked of a node now, and what that is called on a button.
+    /// The requests that a node accepts now, each with a button label.
     fn asks(&self, node: NodeId) -> Vec<(CommandId, String)>;
-    /// How a node's line looks from now on.
+    /// The current appearance of a node's line in the timeline.
     fn lane(&self, node: NodeId) -> Lane;
-    /// What the last step adds to the event log. Only called after steps that were taken with words.
+    /// The facts that the last step adds to the event log. Only called after narrated steps.
     fn facts(&self) -> &[Fact] {
         &[]
     }

@@ -1,25 +1,25 @@
-//! What can be asked of a node, as a short word.
+//! Short identifiers for the requests that a node accepts.
 
 use std::fmt;
 
-/// Letters that a word may have.
+/// The maximum length of a command ID, in characters.
 const LETTERS_MAX: usize = 15;
 
-/// What is asked of a node: a word that the demo gives a meaning, such as `add-milk`, of at most 15 letters, digits and dashes. Links
-/// and the page's commands carry it as it is.
+/// Identifies a request. The demo defines the meaning of each ID, such as `add-milk`. An ID has at most 15 letters, digits, and
+/// hyphens, and appears unescaped in links and in the page's commands.
 ///
-/// The empty word is the usual request: what a demo takes it for, or else what the node's first button asks.
+/// The empty ID is the default request. If the demo doesn't handle it, it stands for the request of the node's first button.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct CommandId([u8; LETTERS_MAX]);
 
 impl CommandId {
-    /// The usual request.
+    /// The default request.
     pub const USUAL: Self = Self([0; LETTERS_MAX]);
 
-    /// A word.
+    /// Creates a command ID.
     ///
     /// # Panics
-    /// When it is longer than 15 letters, or holds anything but letters without accents, digits and dashes.
+    /// If `word` is longer than 15 characters, or contains anything other than ASCII letters, digits, and hyphens.
     pub const fn new(word: &str) -> Self {
         match Self::read(word) {
             Some(command) => command,
@@ -27,7 +27,7 @@ impl CommandId {
         }
     }
 
-    /// The same for what comes from outside; none where it is no such word.
+    /// Parses a command ID from external input. Returns `None` if it is invalid.
     pub const fn read(word: &str) -> Option<Self> {
         let (word, mut letters) = (word.as_bytes(), [0; LETTERS_MAX]);
         if word.len() > LETTERS_MAX {
@@ -44,7 +44,7 @@ impl CommandId {
         Some(Self(letters))
     }
 
-    /// The word.
+    /// The ID as a string.
     pub fn as_str(&self) -> &str {
         let length = self.0.iter().position(|&letter| letter == 0).unwrap_or(LETTERS_MAX);
         std::str::from_utf8(&self.0[..length]).unwrap_or_default()

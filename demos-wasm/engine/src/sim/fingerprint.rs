@@ -1,4 +1,4 @@
-//! Fingerprints of states: the same natively and in WASM, and good enough to tell millions of states apart.
+//! State fingerprints that are identical natively and in WASM, and strong enough to distinguish millions of states.
 
 use std::hash::{Hash, Hasher};
 
@@ -50,8 +50,8 @@ impl Hasher for Fingerprint {
         self.write_u64(u64::from(value));
     }
 
-    // The same on targets of 32 and of 64 bits: lengths and discriminants are hashed as `usize` and `isize`. Protocols use
-    // `usize::MAX` for "no limit".
+    // Lengths and discriminants are hashed as `usize` and `isize`, so these must hash identically on 32-bit and 64-bit targets.
+    // Protocols use `usize::MAX` for "no limit".
     fn write_usize(&mut self, value: usize) {
         self.write_u64(if value == usize::MAX { u64::MAX } else { value as u64 });
     }
@@ -95,7 +95,7 @@ mod tests {
         assert_eq!(widths, [word; 4]);
     }
 
-    /// A fingerprint of one word is SplitMix64's first number from that seed; these are published with it.
+    /// The fingerprint of one word is SplitMix64's first output for that seed. The expected values are its published ones.
     #[test]
     fn a_word_is_mixed_as_splitmix64_does() {
         let Fingerprint(start) = Fingerprint::default();

@@ -1,4 +1,4 @@
-//! What did happen: a seed, the reader's interventions, and checkpoints from which any point is reached again.
+//! The history of a run: a seed, the reader's interventions, and checkpoints from which any point can be replayed.
 
 use super::cluster::{Cluster, Progress};
 use super::command::CommandId;
@@ -13,36 +13,36 @@ use super::world::{Action, MessageId};
 /// A message of any protocol.
 pub(crate) type Content = std::rc::Rc<dyn std::any::Any>;
 
-/// Steps between two checkpoints of a run that isn't long: a seek replays fewer than this many.
+/// The initial number of steps between checkpoints. A seek replays fewer steps than the interval.
 const CHECKPOINT_EVERY: usize = 64;
 
-/// A long run keeps no more checkpoints than this: every second one is given up and the distance doubles.
+/// The maximum number of checkpoints. Beyond it, every second checkpoint is discarded and the interval doubles.
 const CHECKPOINTS_MAX: usize = 400;
 
-/// A run ends here even if the protocol would go on for ever.
+/// The maximum number of steps in a run, even if the protocol would continue forever.
 pub const STEPS_MAX: usize = 100_000;
 
-/// Opening a scenario gives up after this many steps, so that a condition that never holds can't hang a page.
+/// The maximum number of steps to a scenario's opening, so that a condition that never holds can't hang the page.
 const OPENING_STEPS_MAX: usize = 2_000;
 
-/// Milliseconds after its opening in which a guided run leaves the cluster alone: first one sees what is normal.
+/// The fault-free period after the opening of a guided run, in milliseconds. It lets the reader see normal operation first.
 const CALM: u64 = 60;
 
-/// Branches kept; the oldest goes first.
+/// The maximum number of branches. The oldest is discarded first.
 const BRANCHES_MAX: usize = 8;
 
-/// What sort of thing a step was, whatever the protocol.
+/// The kind of a step, independent of the protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EventKind {
-    /// A node came up.
+    /// A node started.
     Start,
     /// A message arrived.
     Arrival(MessageId),
-    /// A message was lost on the way or at a crashed node.
+    /// A message was lost in transit or at a crashed node.
     Loss(MessageId),
-    /// A timer ran out.
+    /// A timer fired.
     Timeout,
-    /// Somebody asked for something.
+    /// A node received a request.
     Request,
     /// A node crashed.
     Crash,
@@ -54,84 +54,84 @@ pub enum EventKind {
     Network,
 }
 
-/// One step, as everything but the protocol sees it.
+/// A protocol-independent record of one step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Record {
-    /// When it happened.
+    /// The time of the step.
     pub at: Tick,
-    /// Where; none for the network's own steps.
+    /// The node that took the step; `None` for network events.
     pub node: Option<NodeId>,
-    /// What sort of thing it was.
+    /// The kind of step.
     pub happening: EventKind,
-    /// The same as the cluster saw it; none when only the network or a clock changed.
+    /// The action applied to the cluster; `None` if only the network or a clock changed.
     pub action: Option<Action>,
     /// What happened, in one sentence.
     pub sentence: String,
     /// Whether it is worth a reader's attention.
     pub weight: Weight,
-    /// When the next of the node's timers will run out, if nothing winds it up again.
+    /// When the node's next timer will fire, unless it is reset.
     pub due: Option<Tick>,
-    /// How the node's line looks from here on.
+    /// The appearance of the node's line from this step on.
     pub lane: Option<Lane>,
     /// The last step before this one at the same node.
     pub previous: Option<usize>,
-    /// What a scenario says here. Playing pauses at a record that has a note.
+    /// The scenario's note for this step. Playback pauses at a record that has a note.
     pub note: Option<String>,
-    /// The invariant that this step broke, if it is the first to break one.
+    /// The violation that this step caused, if it is the first step to violate that invariant.
     pub violation: Option<Violation>,
-    /// Whether it did what the run's mission asks for.
+    /// Whether the goal of the run's mission is met after this step.
     pub solves: bool,
 }
 
-/// A broken invariant.
+/// An invariant violation.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Violation {
-    /// Its place in the list of invariants.
+    /// The index in the list of invariants.
     pub invariant: usize,
-    /// What is wrong, with names and indexes.
+    /// A description of the violation, with names and indexes.
     pub evidence: String,
 }
 
-/// The way of one message through the run.
+/// The record of one message, from sending to delivery or loss.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MessageRecord {
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Who was to get it.
+    /// The intended recipient.
     pub to: NodeId,
-    /// When it set out.
+    /// When the message was sent.
     pub sent_at: Tick,
     /// The step that sent it.
     pub sent_by: usize,
-    /// When it arrived, or will arrive if nothing happens to it; when it was lost, if it was.
+    /// When the message arrived or was lost. For a message in flight, its scheduled arrival time.
     pub ends_at: Tick,
-    /// The step in which it arrived or was lost; none while it is under way.
+    /// The step in which the message arrived or was lost; `None` while it is in flight.
     pub ended_by: Option<usize>,
-    /// True when it never arrived.
+    /// Whether the message was lost.
     pub lost: bool,
-    /// The message that it is a second copy of.
+    /// The original message, if this one is a duplicate.
     pub copy_of: Option<MessageId>,
-    /// How it looks.
+    /// The message's appearance.
     pub mark: MessageMark,
 }
 
-/// An intervention of the reader, and where in the run it was.
+/// An intervention and its position in the run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TimedIntervention {
-    /// It is this step of the run, counted from 0.
+    /// The zero-based index of the intervention's step.
     pub step: usize,
-    /// When.
+    /// The time of the intervention.
     pub at: Tick,
-    /// What.
+    /// The intervention.
     pub what: Intervention,
 }
 
-/// A line of events that the reader left by acting in its past.
+/// An alternative history that the reader abandoned by intervening at an earlier step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Branch {
-    /// What was done in it, in order.
+    /// The branch's interventions, in order.
     pub deeds: Vec<TimedIntervention>,
-    /// How many of its steps were known.
+    /// The number of steps that had been recorded.
     pub length: usize,
 }
 
@@ -141,9 +141,9 @@ struct RunState<C: ?Sized> {
     scheduler: Scheduler,
     cue_at: Tick,
     cues_given: usize,
-    /// What the last cue does and has not done yet; the last of them is followed by what the cue says.
+    /// The remaining interventions of the last cue. The final one carries the cue's index, so that its note is shown afterward.
     pending: Vec<(Intervention, Option<usize>)>,
-    /// The reader has taken over, and no more cues are given.
+    /// Whether the reader has taken over, so that no more cues are triggered.
     is_own: bool,
 }
 
@@ -177,13 +177,12 @@ impl<C: Cluster + ?Sized> RunState<C> {
     }
 }
 
-/// A run: everything up to its end, and a position in it. `C` is what those who have the run know of its cluster, such as how it is
-/// drawn.
+/// A recorded run and a position in it. `C` is the interface through which callers use the cluster, for example to draw it.
 pub struct History<C: ?Sized> {
     moment: RunState<C>,
     position: usize,
     opening: usize,
-    /// When the opening was reached; none where it never was.
+    /// When the opening was reached; `None` if it never was.
     opened_at: Option<Tick>,
     records: Vec<Record>,
     /// The [`Cluster::digest`] after each recorded step.
@@ -198,9 +197,9 @@ pub struct History<C: ?Sized> {
     checkpoint_every: usize,
     deeds: Vec<TimedIntervention>,
     branches: Vec<Branch>,
-    /// Steps are recorded without words and looks.
+    /// Whether steps are recorded without narration or appearance data.
     is_hushed: bool,
-    /// Steps taken, again or anew.
+    /// The number of steps executed, including replayed ones.
     effort: u64,
 }
 
@@ -208,8 +207,7 @@ impl<C: Cluster + ?Sized> History<C>
 where
     Box<C>: Clone,
 {
-    /// The run of a cluster that hasn't started yet, with this network and this seed; played up to the picture that its scenario opens
-    /// with.
+    /// Creates a run from a cluster that hasn't started yet, a network, and a seed, and plays it up to the scenario's opening.
     pub fn new(cluster: Box<C>, links: Links, seed: u64) -> Self {
         let moment = RunState {
             scheduler: Scheduler::new(cluster.roster(), links, seed),
@@ -250,20 +248,20 @@ where
         }
     }
 
-    /// Until when the cluster is left alone, asked after so many steps; none once that is over. In a run to which something was
-    /// done before, nothing waits.
+    /// The end of the fault-free period, as of `position`; `None` outside that period. A run that already has an intervention has no
+    /// such period.
     fn calm_until(&self, position: usize) -> Option<Tick> {
         let is_untouched = self.deeds.first().is_none_or(|deed| deed.step > self.position);
         let until = Tick(self.opened_at?.0 + CALM);
         (is_untouched && position >= self.opening && self.now() < until).then_some(until)
     }
 
-    /// Records what comes without words and looks, which nobody will read and which take most of the time.
+    /// Disables narration and appearance data for later steps. They take most of the time, and are wasted on a run that isn't shown.
     pub fn hush(&mut self) {
         self.is_hushed = true;
     }
 
-    /// When something that a cue does is due.
+    /// The time at which a cue's intervention is due.
     fn due_at(&self, what: &Intervention) -> Tick {
         self.calm_until(self.position).filter(|_| disturbs(what)).unwrap_or(self.now())
     }
@@ -283,19 +281,19 @@ where
         }
         let RunState { scheduler, cluster, pending, .. } = &mut self.moment;
         let step = scheduler.advance(&mut **cluster, speak)?;
-        // What can't be done is given up when time goes on. Where nothing can happen, trying must change nothing.
+        // Impossible interventions are dropped once time advances. If no step is possible, the attempt must leave the state unchanged.
         pending.clear();
         Some((step, None))
     }
 
-    /// What a cue says, where nothing that it still wants to do can be done.
+    /// Takes the cue's note if none of its remaining interventions is possible.
     fn words_left(&mut self, at: Tick) -> Option<usize> {
         let can_go_on = self.moment.pending.iter().any(|(what, _)| self.can(at, *what));
-        // They stay, and so the time of the next cue: only the words come early.
+        // Only the note comes early. The interventions stay pending, so the timing of the next cue doesn't change.
         if can_go_on { None } else { self.moment.pending.last_mut()?.1.take() }
     }
 
-    /// One step on: again if it has been taken before, else a new one. False at the end of the run.
+    /// Advances one step, replaying it if it was already recorded. Returns false at the end of the run.
     pub fn forward(&mut self) -> bool {
         if self.position >= STEPS_MAX {
             return false;
@@ -332,7 +330,7 @@ where
         }
     }
 
-    /// Gives the next cue if it is time. True when it has no acts, so that its note belongs to the present step.
+    /// Triggers the next cue if it is due. Returns true if the cue has no interventions, so that its note belongs to the current step.
     fn give_cue(&mut self) -> bool {
         let given = self.moment.cues_given;
         let progress = self.moment.progress();
@@ -344,7 +342,7 @@ where
             return false;
         }
         let acts = self.moment.cluster.cue_acts(given, progress);
-        // Where nothing happens before the calm is over, what it does waits instead.
+        // If no event occurs before the fault-free period ends, trigger the cue now and delay its interventions instead.
         let next = self.scheduler().next_at();
         let is_calm =
             self.calm_until(self.position + 1).is_some_and(|until| next.is_some_and(|next| next < until));
@@ -468,7 +466,7 @@ where
         }
     }
 
-    /// Messages under way may arrive at another time than was said when they set out.
+    /// Updates the arrival times of messages in flight, which may have changed since they were sent.
     fn look_ahead(&mut self) {
         for (message, at) in self.moment.scheduler.journeys() {
             if let Some(flight) = self.flights.get_mut(message.index()) {
@@ -477,7 +475,7 @@ where
         }
     }
 
-    /// Forgets everything after the position.
+    /// Discards everything after the current position.
     fn cut_off_future(&mut self) {
         let position = self.position;
         self.records.truncate(position);
@@ -497,7 +495,7 @@ where
         self.look_ahead();
     }
 
-    /// Goes to any position, forwards as far as the run lasts.
+    /// Moves to `position`, or to the end of the run if that comes first.
     pub fn seek(&mut self, position: usize) {
         let checkpoint = (position / self.checkpoint_every).min(self.checkpoints.len() - 1);
         let nearest = checkpoint * self.checkpoint_every;
@@ -508,12 +506,13 @@ where
         while self.position < position && self.forward() {}
     }
 
-    /// Whether something can be done at the position, at time `at`.
+    /// Whether an intervention is possible at the current position, at time `at`.
     pub fn can(&self, at: Tick, what: Intervention) -> bool {
         self.moment.clone().intervene(at, what, false).is_some()
     }
 
-    /// Does something at the position, at time `at`. What came after is kept as a branch. False when it can't be done.
+    /// Applies an intervention at the current position, at time `at`, and saves any later steps as a branch. Returns false if the
+    /// intervention isn't possible.
     pub fn intervene(&mut self, at: Tick, what: Intervention) -> bool {
         if !self.can(at, what) {
             return false;
@@ -532,7 +531,7 @@ where
 
     fn keep_branch(&mut self) {
         let branch = Branch { deeds: self.deeds.clone(), length: self.records.len() };
-        // A longer look at the same line of events takes the place of the shorter one.
+        // A new recording of the same branch replaces the earlier one.
         self.branches.retain(|kept| kept.deeds != branch.deeds);
         self.branches.push(branch);
         if self.branches.len() > BRANCHES_MAX {
@@ -540,13 +539,13 @@ where
         }
     }
 
-    /// Lines of events that the reader left, oldest first.
+    /// The abandoned branches, oldest first.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// Goes over to a branch, up to where it was left, and keeps the present line as one. Nothing for a number that isn't
-    /// there.
+    /// Switches to a branch, at the point where it was left, and saves the current history as a branch. Does nothing if the index is
+    /// out of range.
     pub fn switch(&mut self, branch: usize) {
         if branch >= self.branches.len() {
             return;
@@ -557,8 +556,8 @@ where
         self.seek(wanted.length);
     }
 
-    /// Takes over the deeds of another run of the same premise, up to the first that can't be done. What both have in common isn't played
-    /// again.
+    /// Replays the interventions of another run with the same setup, stopping at the first that isn't possible. The prefix that both
+    /// runs share isn't replayed.
     pub fn replay(&mut self, deeds: Vec<TimedIntervention>) {
         let common = self.deeds.iter().zip(&deeds).take_while(|(ours, theirs)| ours == theirs).count();
         if let Some(differs) = self.deeds.get(common).map(|deed| deed.step) {
@@ -566,7 +565,7 @@ where
             self.cut_off_future();
         }
         for deed in deeds.into_iter().skip(common) {
-            // A link can hold them in any order.
+            // Interventions from a link can be in any order.
             if self.deeds.last().is_some_and(|last| last.step >= deed.step) {
                 break;
             }
@@ -577,17 +576,17 @@ where
         }
     }
 
-    /// Steps taken so far, those taken again included: what seeking costs.
+    /// The number of steps executed so far, including replayed ones. This measures the cost of seeking.
     pub fn effort(&self) -> u64 {
         self.effort
     }
 
-    /// How many states are kept to start from again: at most 400, however long the run.
+    /// The number of stored checkpoints: at most 400, however long the run.
     pub fn checkpoints(&self) -> usize {
         self.checkpoints.len()
     }
 
-    /// Steps taken up to what is shown.
+    /// The current position, as the number of steps taken.
     pub fn position(&self) -> usize {
         self.position
     }
@@ -602,7 +601,7 @@ where
         self.moment.scheduler.now()
     }
 
-    /// Time of the next step; none at the end.
+    /// The time of the next step; `None` at the end of the run.
     pub fn next_at(&self) -> Option<Tick> {
         if self.position >= STEPS_MAX {
             return None;
@@ -618,7 +617,7 @@ where
         self.moment.pending.iter().find_map(done_at).or_else(|| self.moment.scheduler.next_at())
     }
 
-    /// What happens next if nobody does anything about it; none at the end, and where a reader or a scenario does.
+    /// The next scheduled action; `None` at the end of the run, or if an intervention by the reader or the scenario comes next.
     pub fn next_action(&self) -> Option<Action> {
         let is_done_to = self.deeds.iter().any(|deed| deed.step == self.position);
         if is_done_to || !self.moment.pending.is_empty() || self.position >= STEPS_MAX {
@@ -627,7 +626,7 @@ where
         self.moment.scheduler.next_action(&*self.moment.cluster)
     }
 
-    /// All steps known, also those after the position.
+    /// All recorded steps, including those after the current position.
     pub fn records(&self) -> &[Record] {
         &self.records
     }
@@ -637,32 +636,32 @@ where
         &self.digests
     }
 
-    /// All messages known, by number, also those sent after the position.
+    /// All recorded messages, indexed by ID, including those sent after the current position.
     pub fn flights(&self) -> &[MessageRecord] {
         &self.flights
     }
 
-    /// What the reader did, in order.
+    /// The reader's interventions, in order.
     pub fn deeds(&self) -> &[TimedIntervention] {
         &self.deeds
     }
 
-    /// Where the run stands in its scenario.
+    /// The run's progress through its scenario.
     pub fn progress(&self) -> Progress {
         self.moment.progress()
     }
 
-    /// Whether the reader has taken over, so that the scenario does and says nothing more.
+    /// Whether the reader has taken over, so that the scenario performs no more actions and shows no more notes.
     pub fn is_own(&self) -> bool {
         self.moment.is_own
     }
 
-    /// Whether there are cues to come.
+    /// Whether the scenario has cues left to trigger.
     pub fn is_guided(&self) -> bool {
         !self.is_own() && self.moment.cues_given < self.moment.cluster.cues()
     }
 
-    /// Takes back what was done last, and all after it: so many deeds are left. Nothing where there are no more.
+    /// Keeps the first `left` interventions and undoes everything from the next one on. Does nothing if there are no more than `left`.
     pub fn undo(&mut self, left: usize) {
         let Some(first) = self.deeds.get(left).map(|deed| deed.step) else { return };
         self.keep_branch();
@@ -670,17 +669,17 @@ where
         self.cut_off_future();
     }
 
-    /// How many cues there are, and how many were given.
+    /// The total number of cues, and the number triggered so far.
     pub fn cues(&self) -> (usize, usize) {
         (self.moment.cluster.cues(), self.moment.cues_given)
     }
 
-    /// How many servers.
+    /// The number of servers.
     pub fn nodes(&self) -> usize {
         usize::from(self.roster().servers)
     }
 
-    /// Who takes part.
+    /// The servers and clients of the cluster.
     pub fn roster(&self) -> Roster {
         self.moment.cluster.roster()
     }
@@ -690,7 +689,7 @@ where
         &self.moment.cluster
     }
 
-    /// Links, clocks, and what is to come.
+    /// The scheduler, which holds the links, the clocks, and the pending events.
     pub fn scheduler(&self) -> &Scheduler {
         &self.moment.scheduler
     }
@@ -700,12 +699,12 @@ where
         self.moment.cluster.is_up(node)
     }
 
-    /// Whether a node is frozen.
+    /// Whether a node is paused.
     pub fn is_paused(&self, node: NodeId) -> bool {
         self.moment.scheduler.is_paused(node)
     }
 
-    /// What can be asked of a node now, and what that is called on a button.
+    /// The requests that a node accepts now, each with a button label.
     pub fn asks(&self, node: NodeId) -> Vec<(CommandId, String)> {
         self.moment.cluster.asks(node)
     }
@@ -716,7 +715,7 @@ where
     }
 }
 
-/// Whether a cluster has to be left alone for it: what clients ask is what happens every day.
+/// Whether an intervention must wait for the end of the fault-free period. Client requests don't, because they are normal operation.
 fn disturbs(what: &Intervention) -> bool {
     !matches!(what, Intervention::Request(id, _) if id.is_client())
 }
@@ -735,7 +734,7 @@ fn happening(step: &Step) -> EventKind {
     }
 }
 
-/// What a change of the link matrix or a clock is called; the same for every protocol.
+/// Describes a change to the link matrix or a clock. The sentence is the same for every protocol.
 fn network_sentence(what: Intervention, lost: usize) -> String {
     let mut sentence = match what {
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),

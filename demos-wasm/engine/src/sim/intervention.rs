@@ -1,4 +1,4 @@
-//! What a reader, a scenario or a search does to a run, and how it is written in links.
+//! The actions that a reader, a scenario, or a search can apply to a run, and their encoding in links.
 
 use std::str::FromStr;
 
@@ -8,66 +8,65 @@ use super::process::{NodeId, TimerId};
 use super::world::MessageId;
 use std::fmt;
 
-/// What a reader or a scenario does to a run. Each one is one step of its history.
+/// An external action on a run, by a reader or a scenario. Each intervention is one step in the run's history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Intervention {
-    /// Stop a node; everything it has written to its disk stays.
+    /// Crashes a node. Everything that it has written to disk is preserved.
     Crash(NodeId),
-    /// Take a node's power; what isn't durable on its disk is gone.
+    /// Cuts a node's power. Its unsynced writes are lost.
     PowerFailure(NodeId),
-    /// Start a crashed node from its disk.
+    /// Restarts a crashed node from its disk.
     Restart(NodeId),
-    /// Replace the disk of a crashed node by an empty one.
+    /// Replaces the disk of a crashed node with an empty one.
     Wipe(NodeId),
-    /// Let what a node has written become durable now.
+    /// Makes a node's unsynced writes durable now.
     Flush(NodeId),
-    /// Cut one direction; what is under way on it is lost.
+    /// Cuts the link from the first node to the second. Messages in flight on it are lost.
     Cut(NodeId, NodeId),
-    /// Mend one direction.
+    /// Restores the link from the first node to the second.
     Mend(NodeId, NodeId),
-    /// Make one direction slow, lossy, …, or no longer so.
+    /// Toggles a fault, such as slowness or loss, on the link from the first node to the second.
     Trouble(NodeId, NodeId, Trouble),
-    /// Cut every direction between nodes of different groups.
+    /// Partitions the network by cutting every link between nodes of different groups.
     Partition(Groups),
-    /// Every direction up and without trouble.
+    /// Restores every link and clears all link faults.
     Heal,
-    /// Somebody asks this node for something.
+    /// Sends a request to a node.
     Request(NodeId, CommandId),
-    /// Let a timer run out now; the node's first armed one, where none is named.
+    /// Fires a timer now. `None` selects the node's first armed timer.
     Hurry(NodeId, Option<TimerId>),
-    /// Lose one message in flight.
+    /// Drops a message in flight.
     Drop(MessageId),
-    /// Let one message in flight arrive now.
+    /// Delivers a message in flight now.
     Deliver(MessageId),
-    /// Send a second copy of a message in flight.
+    /// Sends a copy of a message in flight.
     Duplicate(MessageId),
-    /// Hold a message in flight back until it is released, delivered or lost by hand; where none is named, all that are under
-    /// way and all to come.
+    /// Holds a message in flight until it is manually released, delivered, or dropped. `None` holds all current and future messages.
     Hold(Option<MessageId>),
-    /// Let a held message go on; where none is named, all of them, and those to come go by themselves again.
+    /// Releases a held message. `None` releases all of them and resumes automatic delivery.
     Release(Option<MessageId>),
-    /// Let two messages in flight arrive each when the other would have.
+    /// Swaps the arrival times of two messages in flight.
     Swap(MessageId, MessageId),
-    /// Freeze a node, as a long garbage collection does: what would happen to it waits.
+    /// Pauses a node, as a long garbage collection would. Its messages and timers wait.
     Pause(NodeId),
-    /// Let a frozen node go on; all that has waited happens at once, in order.
+    /// Resumes a paused node, which immediately handles all waiting events, in order.
     Resume(NodeId),
-    /// Let a node's clock run at this rate, in percent.
+    /// Sets the rate of a node's clock, in percent of real time.
     Rate(NodeId, u16),
-    /// Put a node's clock forward by so many milliseconds, or back.
+    /// Moves a node's clock forward by this many milliseconds, or backward if the number is negative.
     Skew(NodeId, i32),
-    /// The run is the reader's from here on: its scenario does and says nothing more.
+    /// Gives the reader control of the run. The scenario performs no more actions and shows no more notes.
     TakeOver,
 }
 
-/// A group, 0 to 3, for each node by its position in the roster: two bits a node, sixteen nodes at most.
+/// Assigns each node to a partition group from 0 to 3. Stores two bits per node, in roster order, for at most 16 nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Groups(pub u32);
 
 impl Groups {
-    /// How many groups there are at most.
+    /// The maximum number of groups.
     pub const COUNT: u8 = 4;
-    /// How many nodes have a group of their own choice; the others are in group 0.
+    /// The number of nodes that can be assigned a group. Any further nodes are in group 0.
     const NODES: usize = 16;
 
     /// The group of the node at this position.
@@ -78,7 +77,7 @@ impl Groups {
         u8::try_from(self.0 >> (2 * position) & 3).unwrap_or(0)
     }
 
-    /// The same, but for one node.
+    /// Returns a copy with the node at `position` moved to `group`.
     #[must_use]
     pub fn with(self, position: usize, group: u8) -> Self {
         if position >= Self::NODES {
@@ -87,14 +86,14 @@ impl Groups {
         Self(self.0 & !(3 << (2 * position)) | u32::from(group & 3) << (2 * position))
     }
 
-    /// One node against all others.
+    /// A partition that isolates the node at `position` from all others.
     pub fn alone(position: usize) -> Self {
         Self::default().with(position, 1)
     }
 }
 
 impl Intervention {
-    /// The nodes it names.
+    /// The nodes that the intervention refers to.
     pub fn nodes(self) -> (Option<NodeId>, Option<NodeId>) {
         match self {
             Self::Crash(id)
@@ -121,8 +120,8 @@ impl Intervention {
         }
     }
 
-    /// Letter and numbers, which are written with dashes between. Servers count from 1, clients from 65. After what is asked of a node
-    /// comes its word.
+    /// The letter and numbers that encode the intervention. Numbers are joined with hyphens; servers count from 1, clients from 65. A
+    /// request is followed by its command ID.
     fn code(self) -> (char, [Option<i64>; 3]) {
         let n = |id: NodeId| Some(i64::from(id.0) + 1);
         let m = |id: MessageId| [Some(i64::from(id.0)), None, None];
@@ -168,7 +167,7 @@ impl fmt::Display for Intervention {
     }
 }
 
-/// The text wasn't an intervention.
+/// The error returned when text can't be parsed as an intervention.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NotAnIntervention;
 
@@ -176,7 +175,7 @@ impl FromStr for Intervention {
     type Err = NotAnIntervention;
 
     fn from_str(text: &str) -> Result<Self, NotAnIntervention> {
-        // Not by slicing: that brings in the code that prints characters in panics, 3 KB for the page.
+        // Avoid slicing: its panic message links in character-formatting code, which adds 3 KB to the WASM module.
         let mut characters = text.chars();
         let letter = characters.next().ok_or(NotAnIntervention)?;
         let (rest, word) = match characters.as_str().split_once('-') {
@@ -192,7 +191,7 @@ impl FromStr for Intervention {
     }
 }
 
-/// Up to three numbers with dashes between; the last may be negative.
+/// Parses up to three numbers separated by hyphens. The last may be negative.
 fn numbers(text: &str) -> Result<[Option<i64>; 3], NotAnIntervention> {
     let mut numbers = [None; 3];
     let mut rest = text;
@@ -215,7 +214,7 @@ fn read(letter: char, numbers: [Option<i64>; 3]) -> Option<Intervention> {
     let node = |number: Option<i64>| u8::try_from(number?.checked_sub(1)?).ok().map(NodeId);
     let message = |number: Option<i64>| u32::try_from(number?).ok().map(MessageId);
     let byte = |number: i64| u8::try_from(number).ok();
-    // Read once, not at each letter: the page has room for that code once.
+    // Convert once instead of in each match arm, to keep the WASM module small.
     let (one, other) = (node(first), node(second));
     let (this, that) = (message(first), message(second));
     let read = match letter {
@@ -253,7 +252,7 @@ fn read(letter: char, numbers: [Option<i64>; 3]) -> Option<Intervention> {
         'o' => Intervention::TakeOver,
         _ => return None,
     };
-    // Numbers that don't belong to it, such as in `h3`.
+    // Reject extra numbers, such as in `h3`.
     (read.code().1.iter().flatten().count() >= numbers.iter().flatten().count()).then_some(read)
 }
 

@@ -1,19 +1,19 @@
-//! How steps and messages look: plain data that records carry, for whoever draws them.
+//! The appearance of steps and messages, as plain data that records carry for the views.
 
-/// How a node's line looks from some step on.
+/// The appearance of a node's line in the timeline, starting at some step.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lane {
-    /// Class of the line, such as `leader`.
+    /// The CSS class of the line, such as `leader`.
     pub class: &'static str,
-    /// Written on the line where it changes, such as `term 3`.
+    /// The label shown where the line changes, such as `term 3`.
     pub label: String,
 }
 
-/// How a message looks, in every view.
+/// The appearance of a message in every view.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct MessageMark {
-    /// Class, such as `vote`.
+    /// The CSS class, such as `vote`.
     pub class: &'static str,
-    /// A few characters; empty for routine traffic, which is drawn small.
+    /// A short label; empty for routine traffic, which is drawn small.
     pub label: String,
 }

@@ -1,13 +1,13 @@
-//! The simulation core, in three nouns.
+//! The simulation core, which has three main types.
 //!
 //! * [`World`]: what *can* happen. Nodes, messages in flight, armed timers, disks. No clock and no random numbers.
-//! * [`Scheduler`]: what *does* happen, and when. Virtual clock, seeded generator, link matrix, the nodes' own clocks.
+//! * [`Scheduler`]: what *does* happen, and when. Virtual clock, seeded generator, link matrix, and the nodes' local clocks.
 //! * [`History`]: what *did* happen. Seed, the reader's interventions, checkpoints, branches; `seek` goes to any point.
 //!
-//! A protocol is a [`Process`]: a pure state machine that cannot tell who plays the scheduler's part. Only the world knows
-//! its type; to everybody else it is a [`Cluster`].
+//! A protocol is a [`Process`]: a pure state machine that is independent of how it is scheduled. Only the world knows its type; all
+//! other code sees a [`Cluster`].
 //!
-//! Nothing here knows how a cluster is drawn, told or judged: that is [`ClusterView`](crate::run::ClusterView)'s.
+//! Drawing, narrating, and evaluating a cluster are the job of [`ClusterView`](crate::run::ClusterView), not of this module.
 
 pub mod clock;
 pub mod cluster;

@@ -1,4 +1,4 @@
-//! The link matrix: how messages from one node to another fare. One cell a direction.
+//! The link matrix, which models latency, loss, and ordering for each direction between two nodes.
 
 use std::ops::RangeInclusive;
 
@@ -6,24 +6,24 @@ use super::process::{NodeId, Roster};
 use super::rng::Generator;
 use super::scheduler::Tick;
 
-/// What can be wrong with a link that is up.
+/// A fault on a link that is still up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Trouble {
     /// Messages take ten times as long.
     Slow,
-    /// Three in ten messages are lost.
+    /// 30% of messages are lost.
     Lossy,
-    /// Three in ten messages arrive twice.
+    /// 30% of messages are delivered twice.
     Duplicating,
-    /// Messages overtake each other: each takes up to ten times as long, and nobody keeps their order.
+    /// Messages can arrive out of order, and each takes up to ten times as long.
     Reordering,
 }
 
 impl Trouble {
-    /// All of them.
+    /// All link faults.
     pub const ALL: [Self; 4] = [Self::Slow, Self::Lossy, Self::Duplicating, Self::Reordering];
 
-    /// What it is called.
+    /// The fault's display name.
     pub fn name(self) -> &'static str {
         match self {
             Self::Slow => "slow",
@@ -34,19 +34,19 @@ impl Trouble {
     }
 }
 
-/// How many times as long a message takes at most on a slow or reordering link.
+/// The factor by which the maximum latency grows on a slow or reordering link.
 const SLOWER: u64 = 10;
-/// Messages lost, or sent twice, on a lossy or duplicating link, in percent.
+/// The percentage of messages that a lossy link drops, or that a duplicating link sends twice.
 const TROUBLED_PERCENT: u8 = 30;
 
-/// One direction between two nodes.
+/// A one-way link between two nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Link {
-    /// False while cut: what is sent is lost, and what was under way is lost at the cut.
+    /// False while the link is cut. Cutting a link drops the messages in flight on it and all that are sent later.
     pub up: bool,
     /// One-way delay in milliseconds, drawn for each message.
     pub latency: RangeInclusive<u64>,
-    /// Messages in a hundred that take another time, and how long these take.
+    /// The tail latency: the percentage of messages affected, and their delay in milliseconds.
     tail: (u8, RangeInclusive<u64>),
     /// Messages lost, in percent.
     pub loss: u8,
@@ -54,14 +54,14 @@ pub struct Link {
     pub duplication: u8,
     /// Whether messages arrive in the order in which they were sent, as over TCP.
     pub in_order: bool,
-    /// By place in [`Trouble::ALL`].
+    /// The active faults, indexed like [`Trouble::ALL`].
     troubles: [bool; 4],
-    /// When the latest message sent so far arrives.
+    /// The latest arrival time of any message sent so far.
     latest: Tick,
 }
 
 impl Link {
-    /// A link that loses nothing and keeps the order; `latency` in milliseconds.
+    /// Creates a lossless link that delivers in order. `latency` is in milliseconds.
     pub fn new(latency: RangeInclusive<u64>) -> Self {
         Self {
             up: true,
@@ -75,62 +75,62 @@ impl Link {
         }
     }
 
-    /// The same, but so many messages in a hundred take this long, in milliseconds. Where the order is kept, those behind them wait.
+    /// Adds tail latency: `percent` of the messages take `latency` milliseconds. On an ordered link, later messages wait behind them.
     #[must_use]
     pub fn tail(mut self, percent: u8, latency: RangeInclusive<u64>) -> Self {
         self.tail = (percent, latency);
         self
     }
 
-    /// The same, but losing so many messages in a hundred.
+    /// Sets the percentage of messages that are lost.
     #[must_use]
     pub fn losing(mut self, percent: u8) -> Self {
         self.loss = percent;
         self
     }
 
-    /// The same, but sending so many messages in a hundred twice.
+    /// Sets the percentage of messages that are delivered twice.
     #[must_use]
     pub fn doubling(mut self, percent: u8) -> Self {
         self.duplication = percent;
         self
     }
 
-    /// The same, but keeping no order.
+    /// Allows messages to arrive out of order.
     #[must_use]
     pub fn unordered(mut self) -> Self {
         self.in_order = false;
         self
     }
 
-    /// Whether a reader has made it so.
+    /// Whether this fault is active.
     pub fn has(&self, trouble: Trouble) -> bool {
         self.troubles[trouble as usize]
     }
 
-    /// Whether a reader has made it anything but what it was.
+    /// Whether any fault is active.
     pub fn is_troubled(&self) -> bool {
         self.troubles != [false; 4]
     }
 
-    /// Makes it so, or no longer so.
+    /// Turns a fault on or off.
     pub fn toggle(&mut self, trouble: Trouble) {
         self.troubles[trouble as usize] ^= true;
     }
 
-    /// Whether the next message is lost.
+    /// Decides whether the next message is lost.
     pub(super) fn loses(&self, generator: &mut Generator) -> bool {
         let percent = if self.has(Trouble::Lossy) { self.loss.max(TROUBLED_PERCENT) } else { self.loss };
         !self.up || generator.chance(percent)
     }
 
-    /// Whether the next message is sent twice.
+    /// Decides whether the next message is duplicated.
     pub(super) fn doubles(&self, generator: &mut Generator) -> bool {
         let is_so = self.has(Trouble::Duplicating);
         generator.chance(if is_so { self.duplication.max(TROUBLED_PERCENT) } else { self.duplication })
     }
 
-    /// When a message that sets out `now` arrives.
+    /// Chooses the arrival time of a message sent at `now`.
     pub(super) fn arrival(&mut self, now: Tick, generator: &mut Generator) -> Tick {
         let (percent, tail) = &self.tail;
         let latency = if generator.chance(*percent) { tail } else { &self.latency };
@@ -150,7 +150,7 @@ impl Link {
     }
 }
 
-/// All directions of a cluster.
+/// All links of a cluster, one per direction.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Links {
     roster: Roster,
@@ -158,7 +158,7 @@ pub struct Links {
 }
 
 impl Links {
-    /// A full mesh, every direction like `link`.
+    /// Creates a full mesh in which every link is a copy of `link`.
     pub fn mesh(roster: Roster, link: &Link) -> Self {
         Self { roster, cells: vec![link.clone(); roster.len() * roster.len()] }
     }
@@ -167,18 +167,18 @@ impl Links {
         self.roster.position(from) * self.roster.len() + self.roster.position(to)
     }
 
-    /// The direction `from` → `to`.
+    /// The link `from` → `to`.
     pub fn get(&self, from: NodeId, to: NodeId) -> &Link {
         &self.cells[self.place(from, to)]
     }
 
-    /// The direction `from` → `to`, to be changed.
+    /// A mutable reference to the link `from` → `to`.
     pub fn get_mut(&mut self, from: NodeId, to: NodeId) -> &mut Link {
         let place = self.place(from, to);
         &mut self.cells[place]
     }
 
-    /// Every direction up again, and as it was at the start.
+    /// Restores every link and clears all link faults.
     pub fn heal(&mut self) {
         for link in &mut self.cells {
             link.up = true;
@@ -186,7 +186,7 @@ impl Links {
         }
     }
 
-    /// Whether any direction is cut or troubled.
+    /// Whether any link is cut or has an active fault.
     pub fn any_broken(&self) -> bool {
         self.cells.iter().any(|link| !link.up || link.is_troubled())
     }
@@ -214,7 +214,7 @@ mod tests {
         link
     }
 
-    /// When messages arrive that all set out at 0.
+    /// The arrival times of 100 messages that are all sent at time 0.
     fn arrivals(link: &Link) -> Vec<u64> {
         let (mut link, mut generator) = (link.clone(), Generator::new(1));
         (0..100).map(|_| link.arrival(Tick(0), &mut generator).0).collect()

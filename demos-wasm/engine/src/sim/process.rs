@@ -6,45 +6,45 @@ use std::ops::RangeInclusive;
 
 use super::rng::Generator;
 
-/// Numbers of clients begin here, so that a node's name doesn't depend on how many servers there are.
+/// Client IDs start here, so that a node's name doesn't depend on the number of servers.
 const FIRST_CLIENT: u8 = 64;
 
-/// One node: a server, shown as `S1`, `S2`, …, or a client, shown as `C1`, `C2`, ….
+/// Identifies a node: a server, displayed as `S1`, `S2`, …, or a client, displayed as `C1`, `C2`, ….
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
 impl NodeId {
-    /// The client with this position among clients, from 0.
+    /// The ID of the client with this zero-based index.
     pub const fn client(position: u8) -> Self {
         Self(FIRST_CLIENT + position)
     }
 
-    /// Whether it is a client.
+    /// Whether the node is a client.
     pub const fn is_client(self) -> bool {
         self.0 >= FIRST_CLIENT
     }
 
-    /// Position among servers, or among clients, from 0.
+    /// The node's zero-based index among the servers, or among the clients.
     pub fn index(self) -> usize {
         usize::from(self.0 % FIRST_CLIENT)
     }
 
-    /// The number people see, from 1.
+    /// The one-based number in the node's display name.
     pub fn number(self) -> u8 {
         self.0 % FIRST_CLIENT + 1
     }
 
-    /// What names it in commands and links: servers count from 1, clients from 65.
+    /// The number that identifies the node in commands and links: servers count from 1, clients from 65.
     pub fn code(self) -> u8 {
         self.0 + 1
     }
 
-    /// The node that is shown like this: `S1`, `C1`.
+    /// Parses a name such as `S1` or `C1`. Returns `None` for any other text.
     pub fn read(text: &str) -> Option<Self> {
         let (kind, number) = text.split_at_checked(1)?;
         let place = number.parse::<u8>().ok()?.checked_sub(1).filter(|place| *place < FIRST_CLIENT)?;
         let id = if kind == "C" { Self::client(place) } else { Self(place) };
-        // Nothing before the number, such as in `S01`.
+        // Reject noncanonical numbers, such as in `S01`.
         (id.to_string() == text).then_some(id)
     }
 
@@ -60,17 +60,17 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// Who takes part: servers, then clients.
+/// The nodes of a cluster: servers first, then clients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Roster {
-    /// How many servers.
+    /// The number of servers.
     pub servers: u8,
-    /// How many clients.
+    /// The number of clients.
     pub clients: u8,
 }
 
 impl Roster {
-    /// All of them in order.
+    /// The IDs of all nodes, servers first.
     pub fn ids(self) -> impl Iterator<Item = NodeId> {
         (0..self.servers + self.clients).map(move |position| self.at(position))
     }
@@ -80,145 +80,145 @@ impl Roster {
         if position < self.servers { NodeId(position) } else { NodeId::client(position - self.servers) }
     }
 
-    /// How many there are.
+    /// The number of nodes.
     pub fn len(self) -> usize {
         usize::from(self.servers) + usize::from(self.clients)
     }
 
-    /// Whether nobody takes part.
+    /// Whether there are no nodes.
     pub fn is_empty(self) -> bool {
         self.len() == 0
     }
 
-    /// Whether this node takes part.
+    /// Whether the roster contains this node.
     pub fn has(self, id: NodeId) -> bool {
         id.index() < usize::from(if id.is_client() { self.clients } else { self.servers })
     }
 
-    /// A node's place in [`Roster::ids`].
+    /// A node's index in [`Roster::ids`].
     pub fn position(self, id: NodeId) -> usize {
         if id.is_client() { usize::from(self.servers) + id.index() } else { id.index() }
     }
 }
 
-/// One of a protocol's timers: its place in [`Process::TIMERS`].
+/// Identifies one of a protocol's timers by its index in [`Process::TIMERS`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TimerId(pub u8);
 
-/// A node of a protocol. It never sends or sleeps: it says what it wants done, and all that it may know of the world around
-/// it, its own clock and random numbers among it, comes with the [`Effects`] that it fills.
+/// The state machine of one node in a protocol. A process never sends or sleeps itself. It adds requests to [`Effects`], which also
+/// provides everything that it may know about its environment, including its local clock and random numbers.
 ///
-/// The same event in the same state and surroundings has the same effects, always.
+/// A process must be deterministic: the same event, state, and context always produce the same effects.
 pub trait Process: Clone + Debug + Eq + Hash {
-    /// What nodes say to each other.
+    /// The messages that nodes exchange.
     type Message: Clone + Debug + Eq + Hash;
-    /// The timers a node may have, each armed at most once at a time.
+    /// The node's timers. Each has at most one pending timeout.
     type Timer: Copy + Debug + Ord + Hash + 'static;
-    /// What a client asks of a node.
+    /// A client's request to a node.
     type Command: Clone + Debug + Eq + Hash;
-    /// What a node tells a client.
+    /// A node's response to a client.
     type Reply: Clone + Debug + Eq + Hash;
-    /// What survives a crash.
+    /// The persistent state, which survives a crash.
     type Disk: Clone + Debug + Eq + Hash;
 
-    /// All timers there are. Which one comes first is the one that [`Intervention::Hurry`](super::Intervention) means where
-    /// several are armed.
+    /// All of the protocol's timers. If several are armed, an [`Intervention::Hurry`](super::Intervention) that names no timer fires
+    /// the one listed first.
     const TIMERS: &'static [Self::Timer];
 
-    /// Timers that stand for a look at the clock, such as the end of a lease. Other timers can be late; a node takes no other step
-    /// while one of these is overdue.
+    /// Timers that model a clock check, such as the expiration of a lease. Other timers can fire late, but a node takes no other step
+    /// while a deadline is overdue.
     const DEADLINES: &'static [Self::Timer] = &[];
 
-    /// What is on the disk of this node before its first start.
+    /// The contents of the node's disk before its first start.
     fn disk(&self) -> Self::Disk;
 
-    /// What is on a disk that somebody has wiped; as it was at first, unless a demo starts with something on it.
+    /// The contents of a wiped disk. Defaults to the initial contents; override it if the demo starts with data on disk.
     fn blank(&self) -> Self::Disk {
         self.disk()
     }
 
-    /// Reacts to one event. Effects are carried out in the order in which they are added to `out`, so a `Persist` before a
-    /// `Send` is durable before the message leaves.
+    /// Handles one event. Effects are applied in the order in which they are added to `out`, so a `Persist` before a `Send` is durable
+    /// before the message is sent.
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>);
 
-    /// [`Process::step`] by itself, for tests: no cluster around it, its clock at 0.
+    /// Runs [`Process::step`] in isolation, with no cluster and the clock at 0. Intended for tests.
     fn react(&mut self, event: Event<Self>) -> Effects<Self> {
         let mut out = Effects::default();
         self.step(event, &mut out);
         out
     }
 
-    /// The node after a crash: its identity and configuration from `self`, everything else from `disk`.
+    /// Rebuilds the node after a crash, taking its identity and configuration from `self` and everything else from `disk`.
     fn recover(&self, disk: &Self::Disk) -> Self;
 }
 
-/// What can happen to a node.
+/// An input to a node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Event<P: Process> {
-    /// The node comes up, for the first time or after a crash.
+    /// The node starts, for the first time or after a crash.
     Start,
     /// A message arrives.
     Receive {
-        /// Who sent it.
+        /// The sender.
         from: NodeId,
-        /// What it says.
+        /// The payload.
         message: P::Message,
     },
-    /// A timer that the node had set runs out.
+    /// A timer that the node set fires.
     Timeout(P::Timer),
-    /// A client asks for something.
+    /// A client request arrives.
     Command(P::Command),
 }
 
-/// What a node wants done.
+/// An operation that a node asks the simulator to perform.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Effect<P: Process> {
-    /// Hand a message to the network.
+    /// Sends a message.
     Send {
-        /// Who shall get it.
+        /// The recipient.
         to: NodeId,
-        /// What it says.
+        /// The payload.
         message: P::Message,
     },
-    /// Arm a timer (again). The scheduler chooses a delay in the range, in milliseconds.
+    /// Arms or resets a timer. The scheduler chooses a delay from the range, in milliseconds.
     SetTimer(P::Timer, RangeInclusive<u64>),
-    /// Disarm a timer; nothing happens when it isn't armed.
+    /// Cancels a timer. Has no effect if the timer isn't armed.
     CancelTimer(P::Timer),
-    /// Write the disk and wait until it is durable.
+    /// Writes to disk and waits until the write is durable.
     Persist(P::Disk),
-    /// Write the disk and don't wait: a restart finds it, but not after the power failed before the next
-    /// [`Effect::Persist`] or flush.
+    /// Writes to disk without syncing. The write survives a crash, but is lost if the power fails before the next [`Effect::Persist`]
+    /// or flush.
     Write(P::Disk),
-    /// Answer a client.
+    /// Responds to a client.
     Reply(P::Reply),
 }
 
-/// What a node may know of the world around it while it takes a step.
+/// The context that is available to a node during a step.
 #[derive(Debug, Clone)]
 pub struct Surroundings {
-    /// Who it is.
+    /// The node's ID.
     pub id: NodeId,
-    /// Who takes part.
+    /// The nodes of the cluster.
     pub roster: Roster,
-    /// What its own clock shows, in milliseconds. It may be wrong.
+    /// The node's local time, in milliseconds. It may differ from the simulation's time.
     pub clock: u64,
-    /// What it draws random numbers from.
+    /// The node's random number generator.
     pub random: Generator,
-    /// Whether anybody wants to hear explanations.
+    /// Whether narration is enabled, so that explanations are recorded.
     pub is_heard: bool,
 }
 
-/// How much an explanation matters: whether the picture waits for it to be read.
+/// The importance of an explanation, which determines whether the animation waits for it to be read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Weight {
-    /// Happens all the time, such as a heartbeat.
+    /// A frequent event, such as a heartbeat.
     #[default]
     Routine,
-    /// Decides something, such as a vote, a commit or a loss.
+    /// A decisive event, such as a vote, a commit, or a loss.
     Important,
 }
 
-/// What a node wants done in one step, in order, and why; and what it may know meanwhile.
+/// Collects a node's effects and explanations during one step, in order, and gives the node access to its context.
 #[derive(Debug, Clone)]
 pub struct Effects<P: Process> {
     list: Vec<Effect<P>>,
@@ -239,9 +239,9 @@ impl<P: Process> Default for Effects<P> {
     }
 }
 
-/// Says why a node does what it does, at the place in [`Process::step`] where it decides: `explain!(out, "votes for {from}")`.
-/// The sentence goes on from the node's name and needs no full stop. What happens all the time is marked as routine:
-/// `explain!(routine, out, "sends its heartbeats")`. Where nobody listens, as in a search, nothing of it is evaluated.
+/// Explains a node's decision. Call it where [`Process::step`] makes the decision: `explain!(out, "votes for {from}")`. The text
+/// continues a sentence that starts with the node's name, and needs no period. Mark frequent events as routine:
+/// `explain!(routine, out, "sends its heartbeats")`. The text is not evaluated when narration is disabled, as it is in a search.
 #[macro_export]
 macro_rules! explain {
     (routine, $out:expr, $($text:tt)*) => {
@@ -258,78 +258,78 @@ macro_rules! explain {
 }
 
 impl<P: Process> Effects<P> {
-    /// No effects yet.
+    /// Creates an empty list of effects for a step in this context.
     pub fn new(surroundings: Surroundings) -> Self {
         Self { list: Vec::new(), surroundings, explanations: Vec::new(), weight: Weight::Routine }
     }
 
-    /// Who the node is.
+    /// The node's ID.
     pub fn id(&self) -> NodeId {
         self.surroundings.id
     }
 
-    /// Who takes part.
+    /// The nodes of the cluster.
     pub fn roster(&self) -> Roster {
         self.surroundings.roster
     }
 
-    /// What the node's own clock shows, in milliseconds.
+    /// The node's local time, in milliseconds.
     pub fn clock(&self) -> u64 {
         self.surroundings.clock
     }
 
-    /// A random number in the range, both ends included. An exhaustive search always gets the same.
+    /// Returns a random number in the inclusive range. An exhaustive search always gets the same number.
     pub fn random(&mut self, range: RangeInclusive<u64>) -> u64 {
         self.surroundings.random.within(&range)
     }
 
-    /// All servers but this node.
+    /// All servers except this node.
     pub fn peers(&self) -> impl Iterator<Item = NodeId> + use<P> {
         let id = self.id();
         NodeId::all(self.surroundings.roster.servers).filter(move |&peer| peer != id)
     }
 
-    /// More than half of the servers.
+    /// The smallest number of servers that forms a majority.
     pub fn majority(&self) -> usize {
         usize::from(self.surroundings.roster.servers) / 2 + 1
     }
 
-    /// Takes note of how much an explanation matters. Whether anybody wants to hear it.
+    /// Records the importance of an explanation, and returns whether narration is enabled.
     #[doc(hidden)]
     pub fn weigh(&mut self, weight: Weight) -> bool {
         self.weight = self.weight.max(weight);
         self.surroundings.is_heard
     }
 
-    /// Why the node does this; call [`explain!`](crate::explain), which finds out first whether anybody listens.
+    /// Records an explanation. Use [`explain!`](crate::explain) instead, which first checks whether narration is enabled.
     #[doc(hidden)]
     pub fn explain(&mut self, words: String) {
         self.explanations.push(words);
     }
 
-    /// What was explained, in order, and how much the weightiest of it matters.
+    /// Returns the explanations, in order, and the highest weight among them.
     pub fn into_explanations(self) -> (Vec<String>, Weight) {
         (self.explanations, self.weight)
     }
 
-    /// The effects so far, in order; from here on there are none.
+    /// Removes and returns the effects collected so far, in order.
     pub(super) fn take(&mut self) -> Vec<Effect<P>> {
         std::mem::take(&mut self.list)
     }
 
-    /// Adds [`Effect::Send`]. What a node sends to itself it receives in the same step, after all other effects.
+    /// Adds [`Effect::Send`]. A message that a node sends to itself is received in the same step, after all other effects.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.list.push(Effect::Send { to, message });
     }
 
-    /// Sends a message to every server, this node included if it is one.
+    /// Sends a message to every server, including this node if it is a server.
     pub fn broadcast(&mut self, message: &P::Message) {
         for to in NodeId::all(self.surroundings.roster.servers) {
             self.send(to, message.clone());
         }
     }
 
-    /// Adds [`Effect::SetTimer`]; `range` in milliseconds.
+    /// Adds [`Effect::SetTimer`]. `range` is in milliseconds.
     pub fn set_timer(&mut self, timer: P::Timer, range: RangeInclusive<u64>) {
         self.list.push(Effect::SetTimer(timer, range));
     }
@@ -354,7 +354,7 @@ impl<P: Process> Effects<P> {
         self.list.push(Effect::Reply(reply));
     }
 
-    /// The effects in the order in which they must be carried out.
+    /// The effects, in the order in which they must be applied.
     pub fn as_slice(&self) -> &[Effect<P>] {
         &self.list
     }
@@ -373,7 +373,7 @@ impl<P: Process> IntoIterator for Effects<P> {
 mod tests {
     use super::*;
 
-    /// Does nothing by itself.
+    /// A process that ignores every event.
     #[derive(Debug, Clone, PartialEq, Eq, Hash)]
     struct Idle;
 

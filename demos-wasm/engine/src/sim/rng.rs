@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 /// SplitMix64 (Steele, Lea, Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014, figure 13).
 ///
-/// Every seed is good, 0 included, which matters because readers choose seeds.
+/// Every seed works well, including 0, which matters because readers choose seeds.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Generator(u64);
 
@@ -14,7 +14,7 @@ impl Generator {
         Self(seed)
     }
 
-    /// A seed for another generator, told apart from others by a number; this one draws nothing.
+    /// Derives a seed for another generator, distinguished by `number`, without advancing this one.
     pub fn apart(&self, number: u64) -> u64 {
         Self(self.0 ^ number.rotate_left(32)).bits()
     }
@@ -28,9 +28,10 @@ impl Generator {
         z ^ (z >> 31)
     }
 
-    /// A number in the range, both ends included. The bias is below the range's width divided by 2⁶⁴.
+    /// Returns a number in the inclusive range. The bias is below the range's width divided by 2⁶⁴.
     ///
-    /// A range of one value draws nothing, so fixing an option doesn't shift the numbers drawn for others by more than it must.
+    /// A single-value range doesn't advance the generator, so fixing one option disturbs the other random choices as little as
+    /// possible.
     pub fn within(&mut self, range: &RangeInclusive<u64>) -> u64 {
         let (low, high) = (*range.start(), *range.end());
         if low >= high {
@@ -41,7 +42,7 @@ impl Generator {
         low + u64::try_from(scaled).unwrap_or(0)
     }
 
-    /// True in `percent` of a hundred draws. 0 and 100 draw nothing.
+    /// Returns true with a probability of `percent` percent. 0 and 100 don't advance the generator.
     pub fn chance(&mut self, percent: u8) -> bool {
         match percent {
             0 => false,

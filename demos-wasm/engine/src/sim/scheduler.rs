@@ -1,4 +1,4 @@
-//! What does happen, and when: virtual clock, seeded generator, link matrix, faults.
+//! Decides which event happens next, and when, using a virtual clock, a seeded generator, the link matrix, and injected faults.
 
 use std::fmt;
 
@@ -15,7 +15,7 @@ use crate::order::in_order;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Tick(pub u64);
 
-/// As people say it: `187 ms`, `55 s`, `5 min 55 s`.
+/// Formats the time for readers: `187 ms`, `55 s`, `5 min 55 s`.
 impl fmt::Display for Tick {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = self.0 / 1_000;
@@ -28,10 +28,10 @@ impl fmt::Display for Tick {
     }
 }
 
-/// How far an intervention can be after what is due before it, in milliseconds.
+/// The maximum time by which an intervention can delay events that are due before it, in milliseconds.
 const HELD_MAX: u64 = 1_000;
 
-/// How long after a node's latest write the operating system puts what it has written on the disk, in milliseconds.
+/// The delay between a node's latest write and the operating system's automatic flush, in milliseconds.
 const FLUSH_AFTER: u64 = 500;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,25 +46,25 @@ enum ScheduledEvent {
 struct Due {
     at: Tick,
     since: Tick,
-    /// Breaks ties: first planned, first served.
+    /// Breaks ties: the event that was scheduled first runs first.
     order: u32,
     occasion: ScheduledEvent,
-    /// It waits until somebody lets it happen.
+    /// Whether the event is held until an intervention releases or delivers it.
     is_held: bool,
 }
 
-/// One action that happened, with what it changed and what the network made of it.
+/// One executed step, with its changes and the outcome of its messages.
 #[derive(Debug, Clone, Default)]
 pub struct Step {
-    /// The reader's or the scenario's doing, if it was that.
+    /// The intervention by the reader or the scenario that caused the step, if any.
     pub by: Option<Intervention>,
-    /// What happened in the cluster; none when only the network or a clock changed.
+    /// The action applied to the cluster; `None` if only the network or a clock changed.
     pub action: Option<Action>,
-    /// What it changed.
+    /// The changes that the action made.
     pub report: Report,
-    /// Messages lost in this step: sent over a cut link, or on it when it was cut.
+    /// The messages lost in this step, such as those sent over a cut link or in flight on a link when it was cut.
     pub lost: Vec<MessageId>,
-    /// When each message that set out will arrive if nothing else happens to it.
+    /// The scheduled arrival time of each message sent in this step.
     pub arrivals: Vec<(MessageId, Tick)>,
 }
 
@@ -73,21 +73,21 @@ pub struct Step {
 pub struct Scheduler {
     roster: Roster,
     links: Links,
-    /// By position in the roster, and so is `paused`.
+    /// Indexed by position in the roster, as is `paused`.
     clocks: Vec<Clock>,
     paused: Vec<bool>,
     now: Tick,
     generator: Generator,
     due: Vec<Due>,
     next_order: u32,
-    /// How many actions were tried, so that nodes draw other random numbers in each.
+    /// The number of actions attempted, which gives nodes different random numbers in each step.
     steps: u64,
-    /// Messages arrive only when somebody delivers them.
+    /// Whether delivery is manual, so that messages arrive only through interventions.
     by_hand: bool,
 }
 
 impl Scheduler {
-    /// A run that starts every node at time 0.
+    /// Creates a scheduler that starts every node at time 0.
     pub fn new(roster: Roster, links: Links, seed: u64) -> Self {
         let mut scheduler = Self {
             roster,
@@ -107,7 +107,7 @@ impl Scheduler {
         scheduler
     }
 
-    /// The link matrix as it is.
+    /// The current link matrix.
     pub fn links(&self) -> &Links {
         &self.links
     }
@@ -117,27 +117,27 @@ impl Scheduler {
         self.now
     }
 
-    /// Whether a node is frozen.
+    /// Whether a node is paused.
     pub fn is_paused(&self, node: NodeId) -> bool {
         self.paused[self.roster.position(node)]
     }
 
-    /// A node's own clock.
+    /// A node's local clock.
     pub fn clock(&self, node: NodeId) -> Clock {
         self.clocks[self.roster.position(node)]
     }
 
-    /// When the next step happens; none when nothing is under way and no timer is armed.
+    /// The time of the next step; `None` if no event is ready to be scheduled, as when no message is in flight and no timer is armed.
     pub fn next_at(&self) -> Option<Tick> {
         self.soonest().map(|place| self.due[place].at.max(self.now))
     }
 
-    /// When a message set out and when it will arrive.
+    /// The send time and the scheduled arrival time of a message in flight.
     pub fn journey(&self, message: MessageId) -> Option<(Tick, Tick)> {
         self.arrival_of(message).map(|place| (self.due[place].since, self.due[place].at))
     }
 
-    /// When each message under way will arrive.
+    /// The scheduled arrival time of each message in flight.
     pub fn journeys(&self) -> impl Iterator<Item = (MessageId, Tick)> {
         self.due.iter().filter_map(|due| match due.occasion {
             ScheduledEvent::Arrival(message, _) => Some((message, due.at)),
@@ -145,12 +145,12 @@ impl Scheduler {
         })
     }
 
-    /// Whether a message waits until somebody lets it go on.
+    /// Whether a message is held until it is released.
     pub fn is_held(&self, message: MessageId) -> bool {
         self.arrival_of(message).is_some_and(|place| self.due[place].is_held)
     }
 
-    /// Messages under way to a node, the next to arrive first; those that are held stand where they would be.
+    /// The messages in flight to a node, in order of arrival. Held messages appear at their scheduled position.
     pub fn arrivals(&self, node: NodeId) -> Vec<MessageId> {
         let arrivals = self.due.iter().filter_map(|due| match due.occasion {
             ScheduledEvent::Arrival(id, to) if to == node => Some((due.at, due.order, id)),
@@ -159,7 +159,7 @@ impl Scheduler {
         in_order(arrivals, |arrival| *arrival).into_iter().map(|(.., id)| id).collect()
     }
 
-    /// Whether messages that set out now wait until somebody delivers them.
+    /// Whether newly sent messages wait for manual delivery.
     pub fn is_by_hand(&self) -> bool {
         self.by_hand
     }
@@ -170,23 +170,23 @@ impl Scheduler {
             .position(|due| matches!(due.occasion, ScheduledEvent::Arrival(id, _) if id == message))
     }
 
-    /// When a timer was armed and when it will ring.
+    /// When a timer was armed and when it will fire.
     pub fn countdown(&self, node: NodeId, timer: TimerId) -> Option<(Tick, Tick)> {
         let due = self.due.iter().find(|due| due.occasion == ScheduledEvent::Ring(node, timer))?;
         Some((due.since, due.at))
     }
 
-    /// What happens next if nothing is done.
+    /// The next action, unless an intervention comes first.
     pub fn next_action(&self, cluster: &(impl Cluster + ?Sized)) -> Option<Action> {
         self.soonest().map(|place| action_of(self.due[place].occasion, cluster))
     }
 
-    /// Lets the next thing happen. `None` when nothing can. With `speak`, the report has words in it.
+    /// Executes the next event, or returns `None` if there is none. `speak` enables narration in the report.
     pub fn advance(&mut self, cluster: &mut (impl Cluster + ?Sized), speak: bool) -> Option<Step> {
         loop {
             let place = self.soonest()?;
             let due = self.due.remove(place);
-            // What has waited for a frozen node is late, not in the past.
+            // An event that waited for a paused node runs late; time never moves backward.
             self.now = due.at.max(self.now);
             let action = action_of(due.occasion, cluster);
             if let Some(step) = self.perform(cluster, action, speak) {
@@ -195,9 +195,9 @@ impl Scheduler {
         }
     }
 
-    /// Lets the reader, a scenario or a search do something at time `at`, never before the last step. What is due before `at` is
-    /// held back, for at most a second: a run that a search found has messages and timers that are later than they should be.
-    /// `None` when it can't be done now; only time may have passed then.
+    /// Applies an intervention by the reader, a scenario, or a search at time `at`, but never before the last step. Events that are due
+    /// before `at` are delayed by at most one second, because runs found by a search contain late messages and timers. Returns `None`
+    /// if the intervention isn't possible now; in that case only the time may have changed.
     pub fn intervene(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -215,7 +215,7 @@ impl Scheduler {
         Some(step)
     }
 
-    /// Whether this would let a node take a step before it has seen that a deadline has passed.
+    /// Whether the intervention would make a node take a step before it handles an overdue deadline.
     fn overtakes_a_deadline(&self, cluster: &(impl Cluster + ?Sized), what: Intervention) -> bool {
         let node = match what {
             Intervention::Hurry(_, Some(timer)) if cluster.is_deadline(timer) => None,
@@ -235,7 +235,7 @@ impl Scheduler {
         speak: bool,
     ) -> Option<Step> {
         let (node, other) = what.nodes();
-        // Nobody has a link to itself.
+        // A node has no link to itself.
         if [node, other].into_iter().flatten().any(|id| !self.roster.has(id))
             || (node.is_some() && node == other)
         {
@@ -317,7 +317,7 @@ impl Scheduler {
         }
     }
 
-    /// Holds a message back, or lets it go on; all of them, and those to come, where none is named.
+    /// Holds or releases a message. `None` applies to all current and future messages.
     fn hold(&mut self, message: Option<MessageId>, is_held: bool) -> Option<Step> {
         let mut changed = false;
         for due in &mut self.due {
@@ -337,7 +337,7 @@ impl Scheduler {
         changed.then(Step::default)
     }
 
-    /// Two messages in flight are reordered.
+    /// Swaps the arrival times of two messages in flight.
     fn swap(&mut self, message: MessageId, other: MessageId) -> Option<Step> {
         let (left, right) = (self.arrival_of(message)?, self.arrival_of(other)?);
         if left == right {
@@ -351,7 +351,7 @@ impl Scheduler {
         Some(Step::default())
     }
 
-    /// What changes nothing but links.
+    /// Applies a network intervention.
     fn rewire(&mut self, cluster: &mut (impl Cluster + ?Sized), what: Intervention) -> Step {
         match what {
             Intervention::Cut(from, to) => return self.cut(cluster, &|a, b| (a, b) == (from, to)),
@@ -371,7 +371,7 @@ impl Scheduler {
         self.paused[self.roster.position(id)] = paused;
     }
 
-    /// A node's timers go by its own clock.
+    /// Reschedules a node's timers after a rate change, because they run on its local clock.
     fn rescale(&mut self, id: NodeId, before: u16, after: u16) {
         let now = self.now;
         for due in &mut self.due {
@@ -410,7 +410,7 @@ impl Scheduler {
         }
     }
 
-    /// One action, and what the network makes of the messages that set out in it.
+    /// Applies an action, and passes the messages that it sends to the network.
     fn perform(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -425,7 +425,7 @@ impl Scheduler {
         Some(step)
     }
 
-    /// Everything but what the network makes of the messages.
+    /// Applies an action and updates timers and flushes, but doesn't schedule the messages that it sends.
     fn act(&mut self, cluster: &mut (impl Cluster + ?Sized), action: Action, speak: bool) -> Option<Step> {
         let node = match action {
             Action::Start(id) | Action::Fire(id, _) | Action::Restart(id) | Action::Request(id, _) => {
@@ -464,7 +464,7 @@ impl Scheduler {
         Some(Step { action: Some(action), report, ..Step::default() })
     }
 
-    /// Gives a message that has just set out to its link.
+    /// Passes a newly sent message to its link, which drops it or schedules its arrival, possibly twice.
     fn dispatch(
         &mut self,
         cluster: &mut (impl Cluster + ?Sized),
@@ -514,8 +514,8 @@ impl Scheduler {
             }
             ScheduledEvent::Flush(_) => false,
         };
-        // What a node's clock would have told it while it was frozen, it knows before it reads what has waited: a lease that
-        // has ended isn't a lease any more.
+        // A resumed node handles its overdue timers before its waiting messages, so that it never acts on a lease that expired during
+        // the pause.
         let rank = |due: &Due| {
             let is_overdue_timer = due.at < self.now && matches!(due.occasion, ScheduledEvent::Ring(..));
             (!is_overdue_timer, due.at, due.order)

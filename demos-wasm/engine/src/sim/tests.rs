@@ -1,10 +1,10 @@
-//! A world, with a process made to do to it whatever it is told.
+//! Tests of the world, using a process whose effects are controlled by commands.
 
 use std::ops::RangeInclusive;
 
 use super::*;
 
-/// Does what it is told, and remembers the last number it was told to write.
+/// Produces the effect that each command specifies, and remembers the last number written.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 struct Scribe(u8);
 
@@ -122,7 +122,7 @@ fn what_is_written_can_be_lost_until_it_is_flushed_or_something_is_synced() {
             && world.apply(Action::Flush(S1)).is_none()
             && world.apply(Action::Flush(NOBODY)).is_none()
     );
-    // What was flushed outlives a power failure, and of what came after the last sync nothing does.
+    // Flushed writes survive a power failure; writes after the last sync don't.
     tell(&mut world, Told::Write(3));
     tell(&mut world, Told::Write(4));
     assert_eq!(world.apply(Action::PowerFailure(S1)).unwrap().node, Some(S1));
@@ -135,7 +135,7 @@ fn what_is_written_can_be_lost_until_it_is_flushed_or_something_is_synced() {
     world.apply(Action::PowerFailure(S1)).unwrap();
     world.apply(Action::Restart(S1)).unwrap();
     assert_eq!(world.node(S1).process, Scribe(6));
-    // A crash of the program leaves what the disk hasn't synced yet.
+    // A process crash preserves unsynced writes.
     tell(&mut world, Told::Write(7));
     world.apply(Action::Crash(S1)).unwrap();
     world.apply(Action::Restart(S1)).unwrap();

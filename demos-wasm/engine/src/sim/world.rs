@@ -1,4 +1,5 @@
-//! What can happen: nodes, messages in flight, armed timers, disks. No clock, no random numbers.
+//! The state of a cluster and its possible transitions: nodes, messages in flight, armed timers, and disks. Time and randomness belong
+//! to the scheduler.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -10,47 +11,47 @@ use super::fingerprint::Fingerprint;
 use super::process::{Effect, Effects, Event, NodeId, Process, Roster, Surroundings, TimerId, Weight};
 use super::rng::Generator;
 
-/// One message in flight, numbered from 0 in the order of sending. Never reused within a run.
+/// Identifies a message. IDs count from 0 in send order and are never reused within a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u32);
 
 impl MessageId {
-    /// Position in a list of all messages of the run.
+    /// The message's index in a list of all messages of the run.
     pub fn index(self) -> usize {
         self.0 as usize
     }
 }
 
-/// A message on its way.
+/// A message in flight, with its sender and recipient.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Envelope<M> {
-    /// Its number.
+    /// The message's ID.
     pub id: MessageId,
-    /// Who sent it.
+    /// The sender.
     pub from: NodeId,
-    /// Who shall get it.
+    /// The recipient.
     pub to: NodeId,
-    /// What it says.
+    /// The payload.
     pub message: M,
 }
 
-/// A node with what surrounds it.
+/// A process together with its disk and timers.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Node<P: Process> {
-    /// Its memory. Of a crashed node: as it was at the crash, for the record only.
+    /// The in-memory state. For a crashed node, this is the state at the time of the crash, kept only for inspection.
     pub process: P,
-    /// What was written last: what a restart finds, unless the power fails before it is durable.
+    /// The most recent write. A restart recovers from it, unless the power fails before it is durable.
     pub disk: P::Disk,
-    /// What would survive a power failure now, where that is not `disk`.
+    /// The state that would survive a power failure; `None` if `disk` is already durable.
     pub durable: Option<P::Disk>,
     /// False from a crash until the restart.
     pub up: bool,
-    /// Armed timers with the delay range asked for, in milliseconds; ordered by timer.
+    /// The armed timers and their requested delay ranges in milliseconds, sorted by timer.
     timers: Vec<(TimerId, RangeInclusive<u64>)>,
 }
 
 impl<P: Process> Node<P> {
-    /// Timers that may fire.
+    /// The armed timers.
     pub fn timers(&self) -> impl Iterator<Item = TimerId> + '_ {
         self.timers.iter().map(|(timer, _)| *timer)
     }
@@ -60,55 +61,54 @@ impl<P: Process> Node<P> {
         self.timers().any(|armed| armed == timer)
     }
 
-    /// Writes are on the disk that a power failure would take back.
+    /// Whether the disk has writes that a power failure would lose.
     pub fn has_unsynced_writes(&self) -> bool {
         self.durable.is_some()
     }
 }
 
-/// One thing that happens, whatever the protocol.
+/// A state transition of a cluster, independent of the protocol.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Action {
-    /// A node comes up for the first time.
+    /// A node starts for the first time.
     Start(NodeId),
-    /// A message reaches its node, which is up.
+    /// A message is delivered. Its recipient must be up.
     Deliver(MessageId),
-    /// A message vanishes.
+    /// A message is lost.
     Lose(MessageId),
-    /// A second copy of a message sets out.
+    /// A copy of a message is sent.
     Duplicate(MessageId),
-    /// An armed timer runs out.
+    /// An armed timer fires.
     Fire(NodeId, TimerId),
-    /// A node that is up stops; memory and timers are gone, everything written to the disk stays.
+    /// A running node crashes. It loses its memory and timers, but keeps everything written to disk.
     Crash(NodeId),
-    /// A node that is up loses its power: as a crash, and what isn't durable on its disk is gone too.
+    /// A running node loses power. This is a crash that also discards unsynced writes.
     PowerFailure(NodeId),
-    /// A crashed node comes up with what is on its disk.
+    /// A crashed node restarts and recovers from its disk.
     Restart(NodeId),
-    /// What was written to a node's disk becomes durable.
+    /// A node's unsynced writes become durable.
     Flush(NodeId),
     /// The disk of a crashed node is replaced by an empty one.
     Wipe(NodeId),
-    /// Somebody asks a node that is up; what for is for the demo to say.
+    /// A running node receives a request, whose meaning the demo defines.
     Request(NodeId, CommandId),
 }
 
-/// What a step depends on besides the cluster itself. A search leaves it at its default, so that the same action always does
-/// the same.
+/// The inputs to a step other than the cluster's state. A search uses the default, so that an action always has the same result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct StepContext {
-    /// What the clock of the node that takes the step shows, in milliseconds.
+    /// The local time of the node that takes the step, in milliseconds.
     pub clock: u64,
-    /// What the node's random numbers in this step come from.
+    /// The seed for the node's random numbers in this step.
     pub seed: u64,
-    /// Whether anybody wants to hear explanations.
+    /// Whether narration is enabled, so that explanations are recorded.
     pub is_heard: bool,
 }
 
-/// What a step did to the disk.
+/// The effect of a step on the node's disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum Disk {
-    /// Nothing.
+    /// Not written.
     #[default]
     Untouched,
     /// Written, not durable yet.
@@ -117,32 +117,32 @@ pub enum Disk {
     Synced,
 }
 
-/// What one action changed, for whoever keeps clocks, records or counts.
+/// The changes made by one action, for callers that schedule, record, or count events.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Change<P: Process> {
-    /// The node that took the step, none for pure network events.
+    /// The node that took the step; `None` for events that involve only the network.
     pub node: Option<NodeId>,
     /// The message that arrived or was lost.
     pub envelope: Option<Envelope<P::Message>>,
-    /// The process before the step, where a node took one.
+    /// The process before the step, if a node took one.
     pub before: Option<P>,
-    /// What was asked of the node.
+    /// The request that the node received.
     pub command: Option<P::Command>,
-    /// What the node's own clock showed, in milliseconds; 0 where no node took a step.
+    /// The node's local time, in milliseconds; 0 if no node took a step.
     pub clock: u64,
-    /// Messages that set out, in order; each may be lost before it leaves.
+    /// The messages sent, in order. The network may drop any of them immediately.
     pub sent: Vec<Envelope<P::Message>>,
-    /// Timers armed, with the range asked for.
+    /// The timers armed, with their requested delay ranges.
     pub armed: Vec<(NodeId, TimerId, RangeInclusive<u64>)>,
-    /// Timers disarmed.
+    /// The timers canceled.
     pub cancelled: Vec<(NodeId, TimerId)>,
-    /// Answers to clients.
+    /// The responses to clients.
     pub replies: Vec<P::Reply>,
-    /// What became of the disk.
+    /// The effect on the node's disk.
     pub disk: Disk,
-    /// Why the node did it, as it explains itself; empty where nobody listens.
+    /// The node's explanations of the step; empty if narration is disabled.
     pub explanations: Vec<String>,
-    /// How much the weightiest of it matters.
+    /// The highest weight among the explanations.
     pub weight: Weight,
 }
 
@@ -173,7 +173,7 @@ pub struct World<P: Process> {
     roster: Roster,
     flights: Vec<Envelope<P::Message>>,
     next_message: u32,
-    /// Disks as they were before the first start.
+    /// The contents of each node's disk after a wipe.
     blank: Arc<[P::Disk]>,
 }
 
@@ -205,17 +205,17 @@ impl<P: Process> World<P> {
         self.roster.position(id)
     }
 
-    /// Who takes part.
+    /// The servers and clients of the cluster.
     pub fn roster(&self) -> Roster {
         self.roster
     }
 
-    /// Whether there is such a node.
+    /// Whether the node exists.
     pub fn has(&self, id: NodeId) -> bool {
         self.roster.has(id)
     }
 
-    /// One node.
+    /// The node with this ID.
     pub fn node(&self, id: NodeId) -> &Node<P> {
         &self.nodes[self.position(id)]
     }
@@ -225,33 +225,33 @@ impl<P: Process> World<P> {
         &mut self.nodes[position]
     }
 
-    /// The ids of all nodes: servers, then clients.
+    /// The IDs of all nodes: servers, then clients.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
         self.roster.ids()
     }
 
-    /// The ids of the servers.
+    /// The IDs of the servers.
     pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<P> {
         NodeId::all(self.roster.servers)
     }
 
-    /// Messages on their way, oldest first.
+    /// The messages in flight, oldest first.
     pub fn flights(&self) -> &[Envelope<P::Message>] {
         &self.flights
     }
 
-    /// A message on its way, none once it arrived or was lost.
+    /// Looks up a message in flight. Returns `None` once it has been delivered or lost.
     pub fn flight(&self, id: MessageId) -> Option<&Envelope<P::Message>> {
         let position = self.flights.binary_search_by_key(&id, |flight| flight.id).ok()?;
         Some(&self.flights[position])
     }
 
-    /// How many messages were sent so far; also the number of the next one.
+    /// The number of messages sent so far, which is also the ID of the next message.
     pub fn messages_sent(&self) -> u32 {
         self.next_message
     }
 
-    /// What can happen without a fault or a client: deliveries to nodes that are up, and armed timers.
+    /// The actions that are possible without a fault or a request: deliveries to running nodes, and timeouts of armed timers.
     pub fn enabled(&self) -> Vec<Action> {
         let mut enabled = Vec::new();
         for flight in &self.flights {
@@ -267,13 +267,13 @@ impl<P: Process> World<P> {
         enabled
     }
 
-    /// Performs one action. `None` when it can't happen now, and nothing has changed then; so it is with
+    /// Applies one action. Returns `None` and changes nothing if the action isn't possible now. That is always the case for
     /// [`Action::Request`], which needs [`World::command`].
     pub fn apply(&mut self, action: Action) -> Option<Change<P>> {
         self.apply_in(StepContext::default(), action)
     }
 
-    /// As [`World::apply`], for a node that reads its clock, draws random numbers or explains itself.
+    /// Like [`World::apply`], with a context for nodes that read their clock, use random numbers, or explain their steps.
     pub fn apply_in(&mut self, context: StepContext, action: Action) -> Option<Change<P>> {
         match action {
             Action::Start(id) => self.is_up(id).then(|| self.step(context, id, Event::Start)),
@@ -327,12 +327,12 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Asks a node for something. `None` when it is down.
+    /// Sends a request to a node. Returns `None` if the node is down.
     pub fn command(&mut self, id: NodeId, command: P::Command) -> Option<Change<P>> {
         self.command_in(StepContext::default(), id, command)
     }
 
-    /// As [`World::command`], for a node that reads its clock, draws random numbers or explains itself.
+    /// Like [`World::command`], with a context for nodes that read their clock, use random numbers, or explain their steps.
     pub fn command_in(&mut self, context: StepContext, id: NodeId, command: P::Command) -> Option<Change<P>> {
         if !self.is_up(id) {
             return None;
@@ -342,16 +342,16 @@ impl<P: Process> World<P> {
         Some(change)
     }
 
-    /// Whether there is such a node and it is up.
+    /// Whether the node exists and is up.
     pub fn is_up(&self, id: NodeId) -> bool {
         self.has(id) && self.node(id).up
     }
 
-    /// Feeds everything that decides what can happen from here on into `hasher`: nodes, and messages in flight as a
-    /// multiset, whatever their numbers. Two worlds that differ only in numbers of messages are the same.
+    /// Hashes all state that determines future behavior: the nodes, and the messages in flight as a multiset. Two worlds that differ
+    /// only in their message IDs have the same hash.
     pub fn digest(&self, hasher: &mut impl Hasher) {
         self.nodes.hash(hasher);
-        // A sum doesn't depend on the order of what is summed.
+        // Addition is commutative, so the order of the messages doesn't affect the hash.
         let mut flights = 0_u64;
         for flight in &self.flights {
             flights = flights.wrapping_add(Fingerprint::of(&(flight.from, flight.to, &flight.message)));
@@ -429,7 +429,7 @@ impl<P: Process> World<P> {
         change
     }
 
-    /// Carries out what a node wants done; gives back what it sends to itself.
+    /// Applies a node's effects, and returns the messages that it sent to itself.
     fn carry_out(
         &mut self,
         id: NodeId,
@@ -473,10 +473,10 @@ impl<P: Process> World<P> {
     }
 }
 
-/// A timer's place in the protocol's list.
+/// Returns a timer's index in the protocol's list of timers.
 ///
 /// # Panics
-/// When the protocol uses a timer that isn't in its own list.
+/// If the timer isn't in that list.
 pub fn place_of<P: Process>(timer: P::Timer) -> TimerId {
     let place = P::TIMERS.iter().position(|known| *known == timer);
     assert!(place.is_some(), "a timer that is not in `TIMERS`");
