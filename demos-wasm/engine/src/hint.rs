@@ -1,48 +1,48 @@
-//! What helps a random search to find what a rule prevents: a few words from the demo, no schedule.
+//! Hints that steer a random search toward the violation that a rule prevents, without prescribing a schedule.
 
 use crate::sim::{CommandId, Intervention, TimerId};
 
-/// One sort of thing that a random schedule does to a run, at a place and time that it draws.
+/// A kind of intervention that a random schedule injects at a random place and time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
-    /// A crash that leaves the disk as it is.
+    /// A crash, which preserves the disk.
     Crash,
-    /// A crash that takes back what isn't durable.
+    /// A power failure, which discards unsynced writes.
     PowerFailure,
     /// A restart of a node that is down.
     Restart,
-    /// Somebody asks a node for something: a client, where there are any and the demo names what they ask.
+    /// A request to a node. It goes to a client if there are clients and the hint lists requests.
     Request,
-    /// A client asks for what it always asks for: the first for the first thing that the demo names, the second for the second.
+    /// A client's fixed request: the first client makes the hint's first request, the second client the second, and so on.
     Habit,
-    /// A timer runs out before its time.
+    /// A timer fires early.
     Hurry,
-    /// One node is cut off from all others.
+    /// One node is partitioned from all others.
     Isolate,
-    /// The network falls into two parts, whatever was cut before.
+    /// The network heals and is then partitioned into two groups.
     Split,
-    /// The network falls into two parts that one server still reaches both of, whatever was cut before.
+    /// The network heals and is then partitioned into two groups, with one server that can still reach both.
     Bridge,
     /// One direction between two nodes is cut.
     Cut,
-    /// A node freezes, or goes on.
+    /// A node pauses, or resumes if it is paused.
     Freeze,
     /// A message is lost.
     Lose,
-    /// A message arrives now.
+    /// A message is delivered immediately.
     Deliver,
-    /// A message is sent twice.
+    /// A message is duplicated.
     Duplicate,
-    /// A power failure, and a restart at once.
+    /// A power failure followed by an immediate restart.
     Reboot,
-    /// A request, and whoever got it is cut off while all others find each other again.
+    /// A node receives a request and is then isolated, while the links between all other nodes are restored.
     AskAndIsolate,
     /// The network heals.
     Heal,
 }
 
 impl Fault {
-    /// What a schedule draws from when nobody says. Healing comes by itself.
+    /// The default set of faults. Healing isn't listed, because schedules heal the network anyway.
     pub const USUAL: &'static [Self] = &[
         Self::Crash,
         Self::PowerFailure,
@@ -61,40 +61,41 @@ impl Fault {
     ];
 }
 
-/// Where to look for what a rule prevents. It holds with the rule in force just as well: then nothing is to be found.
+/// Guides the search for the violation that a rule prevents. The hint also applies with the rule enabled, when the search should find
+/// nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Hint {
-    /// The option that switches the rule off. A rule that matters to several sorts of things has a hint for each, and all but
-    /// their options are the same.
+    /// The option that disables the rule. A rule that matters in several configurations has one hint for each, and those hints differ
+    /// only in their options.
     pub rule: &'static str,
-    /// Options under which the rule matters at all. What somebody sets wins, and then what this says, before what the
-    /// [`Model`](crate::model::Model) says.
+    /// The option values under which the rule matters. The user's settings take precedence over these, and these take precedence over
+    /// those of the [`Model`](crate::model::Model).
     pub options: &'static [(&'static str, i64)],
-    /// What schedules do to a run. Often enough named more than once.
+    /// The faults to inject. List a fault more than once to make it more frequent.
     pub harms: &'static [Fault],
-    /// What clients ask for; empty for whatever they can.
+    /// The requests that clients make; empty to allow any request.
     pub asks: &'static [CommandId],
-    /// How fast all servers' clocks but one run from the beginning, in percent; the one runs at 100. 0 where time proves
-    /// nothing: then what is found is told as an order of events, else as things done at certain times.
+    /// The clock rate of all servers but one from the start of the run, in percent; the remaining server runs at 100. Use 0 if timing
+    /// is irrelevant. A counterexample is then reported as a sequence of events instead of as timed interventions.
     pub clock_max: u16,
-    /// Messages held back, in percent. Each goes on when something else has reached its receiver, when a timer of its receiver
-    /// has run out, or after up to three times as long as such a timer takes: in Raft a heartbeat, an election timeout or some
-    /// terms later. Where its receiver has set no timer, it is one of its sender, which waits for the answer.
+    /// The percentage of messages to delay. Each is released when another message reaches its recipient, when one of the recipient's
+    /// timers fires, or after up to three times the duration of such a timer. In Raft, that is a heartbeat, an election timeout, or
+    /// several terms later. If the recipient has no armed timer, a timer of the sender, which is waiting for the response, is used.
     pub late: u8,
-    /// Which of them: those that were sent because this timer ran out; none for all.
+    /// Delays only the messages that were sent because this timer fired; `None` allows any message to be delayed.
     pub late_after: Option<TimerId>,
-    /// Schedules, in percent, in which copies of old messages reach a node just after it has sent something, whole turns and restarts
-    /// later: where it takes an old answer for a new one, that shows.
+    /// The percentage of schedules that deliver copies of old messages to a node just after it sends a message, possibly many rounds
+    /// and restarts later. This exposes nodes that mistake a stale response for a current one.
     pub echoes: u8,
-    /// What is done before anything else, as soon as all nodes have started: for what a rule prevents only after a beginning that is
-    /// rare. Without it schedules begin where a reader's run opens.
+    /// Interventions to apply first, as soon as all nodes have started. Use them if the violation requires a rare initial sequence. If
+    /// there are none, schedules begin at the opening of a reader's run.
     pub opening: &'static [Intervention],
-    /// The longest undisturbed stretch that a schedule may like, in events.
+    /// The upper limit on the fault-free interval that a schedule chooses, in events.
     pub stretch_max: u64,
 }
 
 impl Hint {
-    /// Everything that there is, anywhere.
+    /// No guidance: the default faults, on any node.
     pub const NONE: Self = Self {
         rule: "",
         options: &[],
@@ -108,6 +109,6 @@ impl Hint {
         stretch_max: 30,
     };
 
-    /// The same with late messages: where no rule says what to look for.
+    /// The default faults plus delayed and stale messages, for a search that targets no particular rule.
     pub const ANYTHING: Self = Self { late: 15, echoes: 10, ..Self::NONE };
 }

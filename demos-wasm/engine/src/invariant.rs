@@ -1,29 +1,29 @@
-//! What must hold in a demo, whatever happens.
+//! Invariants: safety properties that must hold in every run of a demo.
 
 use crate::names::capital;
 use crate::sim::{NodeId, Process, World};
 
-/// What an invariant is called and says.
+/// The name, statement, and source of an invariant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct InvariantInfo {
     /// The name in the source, such as `Election Safety`.
     pub name: &'static str,
-    /// What it says, in one sentence.
+    /// The statement of the invariant, in one sentence.
     pub meaning: &'static str,
-    /// Where it is from.
+    /// The source that defines the invariant.
     pub source: &'static str,
 }
 
-/// Something that must hold after every step.
+/// A property that must hold after every step.
 pub struct Invariant<P: Process, W> {
     /// Name, meaning, source.
     pub info: InvariantInfo,
-    /// What is wrong in this state, if anything. `at` is the node that took the last step.
+    /// Describes the violation in this state, if there is one. `at` is the node that took the last step.
     pub broken: Judge<P, W>,
 }
 
 impl<P: Process, W> Invariant<P, W> {
-    /// One with this name, meaning and source; see [`InvariantInfo`].
+    /// Creates an invariant with this name, meaning, and source; see [`InvariantInfo`].
     pub const fn new(
         name: &'static str,
         meaning: &'static str,
@@ -34,8 +34,9 @@ impl<P: Process, W> Invariant<P, W> {
     }
 }
 
-/// Tells readers that an invariant was broken, and how where that is known: `The invariant “one payment for one lamp” is
-/// violated. Ann has paid twice.` A name with capitals, such as “Election Safety”, keeps them.
+/// Formats a violation for readers, with the evidence if it is known:
+/// `The invariant “one payment for one lamp” is violated. Ann has paid twice.` A name in title case, such as “Election Safety”, keeps
+/// its capitalization.
 pub fn broken_promise(name: &str, how: Option<&str>) -> String {
     let name = in_sentence(name);
     let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
@@ -53,7 +54,7 @@ pub(crate) fn in_sentence(name: &str) -> String {
     name
 }
 
-/// Looks for a breach in a state; `None` while the invariant holds.
+/// Checks a state and describes the violation; `None` if the invariant holds.
 pub type Judge<P, W> = fn(world: &World<P>, ghost: &W, at: Option<NodeId>) -> Option<String>;
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Liveness properties: what a protocol must achieve once faults stop.
 //!
-//! Invariants only check safety, which a protocol also satisfies by doing nothing. [`find_stall`](crate::explore::find_stall) injects random
-//! faults, then repairs the network, restarts every node and checks the property after its time bound.
+//! Invariants only check safety, which a protocol also satisfies by doing nothing. [`find_stall`](crate::explore::find_stall) injects
+//! random faults, then repairs the network, restarts every node and checks the property after its time bound.
 
 use crate::sim::{Intervention, Process, World};
 

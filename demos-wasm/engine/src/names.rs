@@ -1,18 +1,19 @@
-//! What nodes are called. Protocols, texts and links say `S1` and `C1`; where a demo gives a node a name, readers see and hear that.
+//! Display names of nodes. Protocols, text, and links use IDs such as `S1` and `C1`. If a demo names a node, readers and screen readers
+//! get that name instead.
 
 use crate::sim::{MessageMark, NodeId};
 
-/// The names that a demo gives its nodes; the others keep `S1`, `C1` ….
+/// The display names that a demo gives its nodes. Other nodes keep their IDs, such as `S1` or `C1`.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Names(pub &'static [(NodeId, &'static str)]);
 
 impl Names {
-    /// Whether all nodes keep what they are called anyway.
+    /// Whether no node has a custom name.
     pub fn is_empty(self) -> bool {
         self.0.is_empty()
     }
 
-    /// What a node is called.
+    /// A node's display name.
     pub fn of(self, id: NodeId) -> String {
         self.find(id).map_or_else(|| id.to_string(), str::to_owned)
     }
@@ -21,8 +22,8 @@ impl Names {
         self.0.iter().find(|(known, _)| *known == id).map(|(_, name)| *name)
     }
 
-    /// The text with names where it has `S1`, `C1` … as words of their own; a sentence begins with a capital. In a command such as
-    /// `add-milk-S2` they are no words of their own.
+    /// Replaces whole-word IDs such as `S1` and `C1` with display names, capitalized at the start of a sentence. An ID inside a command
+    /// such as `add-milk-S2` is not a whole word.
     #[must_use]
     pub fn put(self, text: String) -> String {
         if self.is_empty() {
@@ -48,14 +49,14 @@ impl Names {
 }
 
 impl MessageMark {
-    /// The same with nodes' names.
+    /// Replaces the node IDs in the label with display names.
     #[must_use]
     pub fn named(self, names: Names) -> Self {
         Self { label: names.put(self.label), ..self }
     }
 }
 
-/// The text with a capital where it begins, which is with an ASCII letter: the capitals of all scripts are a table of 4 KB in the page.
+/// Capitalizes the first letter if it is ASCII. Unicode case mapping would add a 4 KB table to the WASM module.
 pub fn capital(mut text: String) -> String {
     // The product's name is lowercase even at the start of a sentence.
     if text.starts_with("etcd") {
@@ -77,7 +78,7 @@ pub(crate) fn listed(mut items: Vec<String>, conjunction: &str) -> String {
     }
 }
 
-/// Whether a sentence begins after `before`. What neither ends like a sentence nor comes after one is a label.
+/// Whether a sentence begins after `before`. Text that neither ends like a sentence nor follows one is treated as a label.
 fn begins_sentence(before: &str, text: &str) -> bool {
     let is_end = |text: &str| text.trim_end_matches([' ', '”', ')']).ends_with(['.', '?', '!']);
     match before.trim_end_matches(['“', '(']) {

@@ -1,8 +1,8 @@
-//! One sentence on a step: what the node said of it, or else what can be said of any protocol.
+//! Describes a step in a sentence, using the node's own explanation or a protocol-independent fallback.
 
 use crate::sim::{Action, Change, Envelope, NodeId, Process};
 
-/// The sentence on a step, from what its node explained; `tell` puts a message in words.
+/// Describes a step, using the node's explanations if there are any. `tell` describes a message.
 pub fn sentence<P: Process>(action: Action, change: &Change<P>, tell: fn(&P::Message) -> String) -> String {
     let explained = |id: NodeId, otherwise: String| {
         if change.explanations.is_empty() { otherwise } else { join(id, &change.explanations) }
@@ -30,8 +30,8 @@ pub fn sentence<P: Process>(action: Action, change: &Change<P>, tell: fn(&P::Mes
     }
 }
 
-/// Puts what a node's field holds where the text asks for it, as in `{S1.promised}`; `field` finds it by node and name. Other
-/// braces stay.
+/// Replaces placeholders such as `{S1.promised}` with the value that `field` returns for that node and field name. Other braces are
+/// left unchanged.
 pub fn fill(text: String, field: &dyn Fn(NodeId, &str) -> Option<String>) -> String {
     if !text.contains('{') {
         return text;
@@ -58,14 +58,14 @@ pub fn fill(text: String, field: &dyn Fn(NodeId, &str) -> Option<String>) -> Str
     told + rest
 }
 
-/// What a message says, without the details behind a semicolon; with a full stop, unless it is a question.
+/// Drops the details after the first semicolon of a message's description, and adds a period unless it is a question.
 fn gist(words: &str) -> String {
     let gist = words.split("; ").next().unwrap_or_default();
     let stop = if gist.ends_with('?') { "" } else { "." };
     format!("{gist}{stop}")
 }
 
-/// “S2 votes for S3. It waits.” What is said twice in a row is said once.
+/// Joins explanations into sentences, such as “S2 votes for S3. It waits.” Consecutive duplicates are dropped.
 fn join(id: NodeId, explanations: &[String]) -> String {
     let mut text = String::new();
     for (place, words) in explanations.iter().enumerate() {

@@ -1,7 +1,7 @@
-//! Short rows in order.
+//! A compact sort for short lists.
 
-/// The items in the order of `key`; where keys are equal, as they come. For the few nodes and messages of a demo: `sort_by_key` is made for
-/// long slices, and takes 1.5 KB of a page's module for each type of item.
+/// Sorts the items by `key`, keeping equal items in order. Intended for the few nodes and messages of a demo: `sort_by_key` is
+/// optimized for long slices and adds 1.5 KB to the WASM module for each item type.
 pub fn in_order<T, K: Ord>(items: impl IntoIterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {
     let mut row = Vec::new();
     for item in items {

@@ -1,6 +1,6 @@
-//! A demo's run: a history whose cluster shows itself, speaks, and judges what readers said and did.
+//! A demo's run: a history whose cluster can be drawn and narrated, and can evaluate the reader's predictions and actions.
 //!
-//! Shell and search know a demo by this alone, so they are compiled once for all of them.
+//! The shell and the searches use a demo only through this interface, so they are compiled once for all demos.
 
 use std::hash::{Hash, Hasher};
 
@@ -22,44 +22,44 @@ static NO_OVERLAY: Overlay = Overlay::NONE;
 /// A run of any demo.
 pub type DemoRun = History<dyn ClusterView>;
 
-/// What stays the same all through a run.
+/// The data that is constant throughout a run.
 #[derive(Debug, Clone)]
 pub struct RunText {
     /// Options and their values.
     pub values: Values,
-    /// What its scenario is called, asks and answers.
+    /// The scenario's name, questions, and answer.
     pub lesson: ScenarioText,
-    /// What must hold.
+    /// The invariants that must hold.
     pub invariants: Vec<InvariantInfo>,
 }
 
-/// What a reader does in a text box.
+/// A reader's edit in a text box.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Typing<'a> {
-    /// Changes what it holds.
+    /// The text changed.
     Value {
-        /// What it holds now.
+        /// The new text.
         value: &'a str,
-        /// After how many characters the caret is.
+        /// The caret's offset, in characters.
         caret: usize,
-        /// Whether something else was done since something was typed there, so that undoing has to stop here.
+        /// Whether another action occurred since the last edit in this box, so that this edit starts a new undo group.
         is_new: bool,
     },
-    /// Takes back what was done there last.
+    /// Undoes the last edit in this box.
     Undo,
-    /// Does again what was taken back last.
+    /// Redoes the last undone edit.
     Redo,
 }
 
-/// What is known of a running cluster besides what [`Cluster`] says: how it looks, and what it says.
+/// Extends [`Cluster`] with drawing, narration, and the evaluation of lessons.
 pub trait ClusterView: Cluster {
-    /// The same once more.
+    /// Clones the cluster into a new box.
     fn copy(&self) -> Box<dyn ClusterView>;
-    /// Options, words and invariants.
+    /// The run's options, scenario text, and invariants.
     fn text(&self) -> &RunText;
-    /// An invariant of which it isn't known whether it holds, and why.
+    /// An invariant that could not be decided, and the reason.
     fn undecided(&self) -> Option<Violation>;
-    /// What became of a reader's choice; none where nothing was asked.
+    /// Evaluates the reader's answer to a question; `None` if there is no such question.
     fn judge(
         &self,
         question: usize,
@@ -67,17 +67,17 @@ pub trait ClusterView: Cluster {
         progress: Progress,
         past: &[Record],
     ) -> Option<Judgement>;
-    /// How near the reader is to what a mission asks for; none in a guided run.
+    /// The reader's progress toward the mission's goal; `None` in a guided run.
     fn standing(&self, progress: Progress, links: &Links, past: &[Record]) -> Option<Standing>;
-    /// What a text box of a node asks of it; and what is to be said of it, if anything.
+    /// Converts an edit in a node's text box to requests and a notice, which may be empty.
     fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str);
-    /// What a message under way says, in words.
+    /// Describes a message in flight.
     fn tell(&self, message: MessageId) -> Option<String>;
     /// Draws the picture of an instant.
     fn picture(&self, context: RenderContext<'_>, html: &mut Html);
-    /// Writes what the reader works on besides the picture.
+    /// Writes the demo's interactive panel, which accompanies the picture.
     fn bench(&self, context: RenderContext<'_>, html: &mut Html);
-    /// The picture in a few words.
+    /// A short text description of the picture.
     fn describe(&self) -> String;
     /// Writes the state of all nodes.
     fn state(&self, html: &mut Html);
@@ -85,7 +85,7 @@ pub trait ClusterView: Cluster {
     fn scene(&self, _log: EventLog<'_>) -> Scene {
         Scene::new()
     }
-    /// The node behind a curtain, if any.
+    /// The node whose state is hidden from readers, if any.
     fn hidden(&self) -> Option<NodeId> {
         None
     }
@@ -105,18 +105,18 @@ impl Clone for Box<dyn ClusterView> {
     }
 }
 
-/// How one invariant stands at the position.
+/// The status of an invariant at the current position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Verdict {
     /// The name in the source.
     pub name: &'static str,
-    /// What it says.
+    /// The statement of the invariant.
     pub meaning: &'static str,
-    /// Where it is from.
+    /// The source that defines the invariant.
     pub source: &'static str,
-    /// What is wrong, none while it holds.
+    /// A description of the violation; `None` if none has been found.
     pub broken: Option<String>,
-    /// Why it isn't known whether it holds; none while it is.
+    /// The reason why the invariant could not be decided; `None` if it was decided.
     pub undecided: Option<String>,
 }
 
@@ -124,7 +124,7 @@ pub struct Verdict {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RunFingerprint {
-    /// A hash of what happened when, and of who sent a message to whom.
+    /// A hash of the events and their times, and of the sender and recipient of each message.
     pub events: u64,
     /// A hash of the nodes' states and the messages in flight after each step.
     ///
@@ -151,24 +151,24 @@ impl DemoRun {
         &self.cluster().text().values
     }
 
-    /// Id of the scenario.
+    /// The ID of the scenario.
     pub fn scenario(&self) -> &'static str {
         self.cluster().text().lesson.scenario
     }
 
-    /// What the reader can be asked before it plays.
+    /// The questions that the reader can be asked before the run plays.
     pub fn questions(&self) -> &[QuestionInfo] {
         &self.cluster().text().lesson.questions
     }
 
-    /// What they should have found out, and what to try next, as of the position.
+    /// The scenario's conclusion and its suggestion for what to try next, filled in for the current position.
     pub fn lesson(&self) -> (String, String) {
         let lesson = &self.cluster().text().lesson;
         let told = |text: &str| self.cluster().in_words(text.to_owned());
         (told(lesson.answer), told(lesson.now_try))
     }
 
-    /// What the reader is to bring about; none in a guided run.
+    /// The reader's mission; `None` in a guided run.
     pub fn mission(&self) -> Option<MissionInfo> {
         self.cluster().text().lesson.mission
     }
@@ -177,22 +177,22 @@ impl DemoRun {
         &self.records()[..self.position().min(self.records().len())]
     }
 
-    /// How near the reader is to that at the position.
+    /// The reader's progress toward the mission's goal at the current position.
     pub fn standing(&self) -> Option<Standing> {
         self.cluster().standing(self.progress(), self.links(), self.past())
     }
 
-    /// What became of a reader's choice, as of the position.
+    /// Evaluates the reader's answer to a question at the current position.
     pub fn judge(&self, question: usize, choice: Choice) -> Option<Judgement> {
         self.cluster().judge(question, choice, self.progress(), self.past())
     }
 
-    /// What a text box of a node asks of it: see [`Demo::typed`](crate::figure::Demo::typed).
+    /// Converts an edit in a node's text box to requests; see [`Demo::typed`](crate::figure::Demo::typed).
     pub fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str) {
         self.cluster().typed(node, typing)
     }
 
-    /// What a message under way says, in words; none once it has ended.
+    /// Describes a message in flight; `None` once it has been delivered or lost.
     pub fn message(&self, message: MessageId) -> Option<String> {
         let (from, to) = self.cluster().flight(message)?;
         let words = self.cluster().tell(message)?;
@@ -267,14 +267,14 @@ impl DemoRun {
         }
     }
 
-    /// Draws the picture at time `cursor`, in microseconds; `live` if it can be acted on.
+    /// Draws the picture at time `cursor`, in microseconds. `live` makes it interactive.
     ///
     /// A live [drawing](crate::scene::drawing) is wide. Otherwise both arrangements are written, and the style sheet shows one.
     pub fn picture(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
         self.picture_with(cursor, selected, live, &Overlay::NONE, html);
     }
 
-    /// As [`DemoRun::picture`], with what is to be shown besides the cluster.
+    /// Like [`DemoRun::picture`], with an overlay on the cluster.
     pub fn picture_with(
         &self,
         cursor: u64,
@@ -310,7 +310,7 @@ impl DemoRun {
         self.draw(self.context(cursor, None, false, &Overlay::NONE), arrangement, false, html);
     }
 
-    /// As [`DemoRun::picture_with`] for a live player, which knows the arrangement that its container shows.
+    /// Like [`DemoRun::picture_with`], for a live player, which knows the arrangement that its container shows.
     pub fn live_picture(
         &self,
         arrangement: Arrangement,
@@ -322,12 +322,12 @@ impl DemoRun {
         self.draw(self.context(cursor, selected, true, overlay), arrangement, false, html);
     }
 
-    /// Writes what the reader works on besides the picture, which is drawn as [`DemoRun::picture`] is.
+    /// Writes the demo's interactive panel. The arguments are the same as for [`DemoRun::picture`].
     pub fn bench(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
         self.cluster().bench(self.context(cursor, selected, live, &Overlay::NONE), html);
     }
 
-    /// The picture in words.
+    /// A text description of the picture.
     pub fn describe(&self) -> String {
         match self.staged(self.context(self.now().0 * 1_000, None, false, &Overlay::NONE), Arrangement::Wide)
         {
@@ -341,7 +341,7 @@ impl DemoRun {
         self.cluster().state(html);
     }
 
-    /// Every invariant.
+    /// The status of every invariant.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let violations = self.cluster().violations();
         let undecided = self.cluster().undecided();

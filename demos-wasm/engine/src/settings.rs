@@ -1,13 +1,13 @@
-//! What can be set about a demo, and what was set.
+//! The options that a demo declares, and the values that are set for them.
 
 use std::fmt;
 
 use crate::names::capital;
 
-/// What values an option takes, and which one it has when nobody says.
+/// The type of an option, with its allowed values and its default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum OptionKind {
-    /// A whole number in a closed range.
+    /// An integer in an inclusive range.
     Integer {
         /// Smallest value allowed.
         min: i64,
@@ -28,26 +28,26 @@ pub enum OptionKind {
     },
 }
 
-/// One thing about a demo that a fence, a URL or a reader can set.
+/// A demo option that a fence, a URL, or a reader can set.
 #[derive(Debug, Clone, Copy)]
 pub struct OptionSpec {
     /// Key in the fence and in the URL.
     pub name: &'static str,
-    /// Values it takes.
+    /// The option's type and allowed values.
     pub kind: OptionKind,
-    /// Unit of an integer, such as `ms`; empty where there is none.
+    /// The unit of an integer option, such as `ms`; empty if there is none.
     pub unit: &'static str,
-    /// One line for people.
+    /// A one-line description.
     pub summary: &'static str,
 }
 
 impl OptionSpec {
-    /// A rule of the protocol that can be taken away.
+    /// A flag for a protocol rule, which is on by default and can be turned off.
     pub const fn rule(name: &'static str, summary: &'static str) -> Self {
         Self { name, kind: OptionKind::Flag { default: true }, unit: "", summary }
     }
 
-    /// A whole number without a unit: the smallest and the largest one allowed, and the default.
+    /// An integer option without a unit, given its minimum, maximum, and default.
     pub const fn integer(
         name: &'static str,
         (min, max, default): (i64, i64, i64),
@@ -61,7 +61,7 @@ impl OptionSpec {
         Self { name, kind: OptionKind::Choice { values }, unit: "", summary }
     }
 
-    /// Whether it is a rule of the protocol that can be switched off: a flag that is on when nobody says.
+    /// Whether the option is a protocol rule that can be turned off, that is, a flag that is on by default.
     pub fn is_rule(&self) -> bool {
         matches!(self.kind, OptionKind::Flag { default: true })
     }
@@ -125,7 +125,7 @@ pub enum Value {
 }
 
 impl fmt::Display for Value {
-    /// As a link writes it.
+    /// Formats the value as it appears in a link.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Integer(number) => write!(formatter, "{number}"),
@@ -135,10 +135,10 @@ impl fmt::Display for Value {
     }
 }
 
-/// Everything that decides a run before the reader touches it.
+/// Everything that determines a run before the reader intervenes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Settings {
-    /// Seed of the generator; 0 is a seed like any other.
+    /// The seed of the random number generator; 0 has no special meaning.
     pub seed: u64,
     /// Scenario to play, if any.
     pub scenario: Option<String>,
@@ -146,19 +146,19 @@ pub struct Settings {
     pub options: Vec<(String, Value)>,
 }
 
-/// Why settings were refused. `Display` says what is wrong; [`SettingsError::hint`] what to do.
+/// An invalid setting. `Display` describes the problem, and [`SettingsError::hint`] suggests a fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsError {
     /// The key at fault: `scenario` or an option's name. Lets the caller find the line.
     pub key: String,
-    /// What is wrong, the offender quoted.
+    /// A description of the problem that quotes the invalid input.
     pub message: String,
-    /// What to write in its place, where that can be said.
+    /// The suggested fix, if there is one.
     pub hint: Option<String>,
 }
 
 impl SettingsError {
-    /// There is no such option.
+    /// The error for an unknown option.
     pub(crate) fn no_option(name: &str, known: &[OptionSpec]) -> Self {
         Self {
             key: name.to_owned(),
@@ -167,7 +167,7 @@ impl SettingsError {
         }
     }
 
-    /// There is no such scenario; `known` names those that there are.
+    /// The error for an unknown scenario. `known` lists the valid ones.
     pub(crate) fn no_scenario(demo: &str, settings: &Settings, known: String) -> Self {
         let id = settings.scenario.as_deref().unwrap_or_default();
         Self {
@@ -196,7 +196,7 @@ impl fmt::Display for SettingsError {
 
 impl std::error::Error for SettingsError {}
 
-/// Every option of a demo with its value: integers as they are, flags as 0 and 1, choices as their place in the list.
+/// The resolved value of every option of a demo: integers unchanged, flags as 0 or 1, and choices as their index.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Values(Vec<(&'static str, i64)>);
 
@@ -206,7 +206,7 @@ impl Values {
         self.find(name).unwrap_or(0)
     }
 
-    /// The value of an option; none for a name that the demo doesn't have.
+    /// The value of an option; `None` if the demo has no option of this name.
     pub fn find(&self, name: &str) -> Option<i64> {
         self.0.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
     }
@@ -216,12 +216,12 @@ impl Values {
         self.get(name) != 0
     }
 
-    /// All of them, in the order of the specification.
+    /// All names and values, in declaration order.
     pub fn iter(&self) -> impl Iterator<Item = (&'static str, i64)> + '_ {
         self.0.iter().copied()
     }
 
-    /// The defaults of `specs`, changed by the scenario and then by the settings.
+    /// Starts from the defaults in `specs`, then applies the scenario's overrides, and then the given settings.
     ///
     /// # Errors
     /// The first option that is unknown, of the wrong type, or out of range.
@@ -251,7 +251,7 @@ impl Values {
 }
 
 impl OptionKind {
-    /// The value when nobody says.
+    /// The default value.
     pub fn default(self) -> i64 {
         match self {
             Self::Integer { default, .. } => default,
@@ -260,7 +260,7 @@ impl OptionKind {
         }
     }
 
-    /// A number, as options are given in code, as a setting.
+    /// Converts an option's numeric representation, as used in code, to a setting.
     pub fn value(self, number: i64) -> Value {
         match self {
             Self::Integer { .. } => Value::Integer(number),
@@ -272,7 +272,7 @@ impl OptionKind {
         }
     }
 
-    /// Settings besides this one, in the order in which they are worth a try: of a number the default and the ends.
+    /// Alternatives to this value, most promising first. For an integer, these are the default, the minimum, and the maximum.
     pub(crate) fn others(self, number: i64) -> Vec<Value> {
         let numbers: Vec<i64> = match self {
             Self::Integer { min, max, default } => vec![default, min, max],
@@ -282,7 +282,7 @@ impl OptionKind {
         numbers.into_iter().filter(|other| *other != number).map(|other| self.value(other)).collect()
     }
 
-    /// A number, as options are given in code, as it is written in a fence.
+    /// Formats an option's numeric representation as it is written in a fence.
     fn shown(self, number: i64) -> String {
         match self.value(number) {
             Value::Text(text) => format!("\"{text}\""),
@@ -336,7 +336,7 @@ pub(crate) fn names<'a>(list: impl Iterator<Item = &'a str>) -> String {
 }
 
 impl Values {
-    /// Refuses values that a scenario can't be played with.
+    /// Checks that the values meet a scenario's requirements, and returns an error for the first that doesn't.
     pub(crate) fn meet(
         &self,
         specs: &[OptionSpec],
