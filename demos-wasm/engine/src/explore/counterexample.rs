@@ -1,4 +1,4 @@
-//! A search from its beginning to its end.
+//! Runs a complete search: finds a violation, then shrinks it to a short counterexample.
 
 #[cfg(feature = "exhaustive")]
 use super::exhaustive::Exhaustive;
@@ -10,51 +10,51 @@ use crate::hint::Hint;
 use crate::model::Bounds;
 use crate::sim::{Action, Intervention, Tick, TimedIntervention, Violation};
 
-/// Time between two things that are done to a run, in milliseconds: enough to tell them apart in a picture.
+/// The time between two interventions, in milliseconds. It is long enough to distinguish them in a picture.
 const SOON: u64 = 5;
 
-/// A run that breaks an invariant.
+/// A run that violates an invariant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Counterexample {
-    /// Which run of the demo.
+    /// The settings of the run.
     pub settings: Settings,
-    /// What is done in it.
+    /// The interventions that reproduce the violation.
     pub deeds: Vec<TimedIntervention>,
-    /// Events up to the one that breaks the invariant.
+    /// The number of events up to and including the violation.
     pub events: usize,
-    /// Place in the list of invariants.
+    /// The index in the list of invariants.
     pub invariant: usize,
-    /// What is wrong.
+    /// A description of the violation.
     pub evidence: String,
 }
 
-/// How far a search is.
+/// The phase of a search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Phase {
-    /// It looks.
+    /// The search is looking for a violation.
     Searching,
-    /// It has found something and leaves out what isn't needed.
+    /// The search found a violation and is removing unnecessary steps.
     Shrinking,
-    /// It has found something.
+    /// The search ended with a counterexample.
     Found,
-    /// It is through and has found nothing.
+    /// The search completed without finding a violation.
     Nothing,
-    /// Its owner stopped it, or it ran out of room.
+    /// The caller stopped the search, or it exceeded the state limit.
     Stopped,
 }
 
-/// How far a search is, in numbers.
+/// The progress of a search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Progress {
-    /// What it does.
+    /// The current phase.
     pub phase: Phase,
-    /// States seen: all different when everything is visited; in random schedules some more than once.
+    /// The number of states visited. They are distinct in an exhaustive search; a random search may count a state more than once.
     pub states: u64,
-    /// Random schedules played to their end; 0 when everything is visited.
+    /// The number of random schedules completed; 0 in an exhaustive search.
     pub schedules: u64,
-    /// Actions up to which everything is visited; 0 in random schedules.
+    /// The depth that an exhaustive search has reached, in actions; 0 in a random search.
     pub depth: usize,
-    /// States seen and not looked at yet; 0 in random schedules.
+    /// The number of states discovered but not yet expanded; 0 in a random search.
     pub frontier: usize,
 }
 
@@ -66,7 +66,7 @@ enum Search {
     Trimming(Trimmer),
 }
 
-/// A search for a broken invariant: what its owner does in slices, can look at and can stop.
+/// An incremental search for an invariant violation, which the caller can advance, inspect, and stop.
 pub struct CounterexampleSearch {
     figure: &'static dyn Figure,
     settings: Settings,
@@ -76,11 +76,11 @@ pub struct CounterexampleSearch {
 }
 
 impl CounterexampleSearch {
-    /// Random schedules of the demo's [`Model`](super::Model), but for what `settings` say otherwise, and where its [`Hint`] for
-    /// `rule` says; then the first that breaks something is shrunk. Switching the rule off is a matter of `settings`.
+    /// Starts a random search of the demo's [`Model`](super::Model), guided by the demo's [`Hint`] for `rule`. The first violation
+    /// found is shrunk. Options in `settings` take precedence, and the rule is only turned off if `settings` turn it off.
     ///
     /// # Errors
-    /// As [`Figure::validate`].
+    /// The same as [`Figure::validate`].
     pub fn hunt(
         figure: &'static dyn Figure,
         settings: Settings,
@@ -96,11 +96,11 @@ impl CounterexampleSearch {
         Ok(Self::new(figure, settings, search))
     }
 
-    /// Everything that can happen within `bounds` in the demo's [`Model`](super::Model), but for what `settings` say otherwise;
-    /// given up when there are more than `states_max` states.
+    /// Starts an exhaustive search of the demo's [`Model`](super::Model) within `bounds`. Options in `settings` take precedence. The
+    /// search stops when it exceeds `states_max` states.
     ///
     /// # Errors
-    /// As [`Figure::validate`].
+    /// The same as [`Figure::validate`].
     #[cfg(feature = "exhaustive")]
     pub fn check(
         figure: &'static dyn Figure,
@@ -121,12 +121,12 @@ impl CounterexampleSearch {
         Self { figure, settings, search, progress, found: None }
     }
 
-    /// Whether there is nothing more to do.
+    /// Whether the search has ended.
     pub fn is_over(&self) -> bool {
         !matches!(self.progress.phase, Phase::Searching | Phase::Shrinking)
     }
 
-    /// Goes on for about so many events.
+    /// Advances the search by about `events` events.
     pub fn advance(&mut self, events: usize) -> Progress {
         if self.is_over() {
             return self.progress;
@@ -195,12 +195,12 @@ impl CounterexampleSearch {
         }
     }
 
-    /// How far it is.
+    /// The progress so far.
     pub fn progress(&self) -> Progress {
         self.progress
     }
 
-    /// Ends the search. What was found stays, shrunk as far as it was.
+    /// Stops the search, keeping the shortest counterexample recorded so far.
     pub fn stop(&mut self) {
         if !self.is_over() {
             let has_found = self.found.is_some();
@@ -208,18 +208,18 @@ impl CounterexampleSearch {
         }
     }
 
-    /// What was found; while it is being shrunk, the shortest so far.
+    /// The counterexample, if any. During shrinking, this is the shortest one recorded so far.
     pub fn found(&self) -> Option<&Counterexample> {
         self.found.as_ref()
     }
 
-    /// The settings of the search: those given, and what the model adds to them.
+    /// The settings of the search: those given, plus the options that the model adds.
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 }
 
-/// The settings with these options, but for what they say themselves, and what their scenario can't be played with.
+/// Adds these options to the settings, except those that are already set or that the scenario doesn't allow.
 fn with_options(figure: &dyn Figure, mut settings: Settings, options: &[(&str, i64)]) -> Settings {
     for &(name, value) in options {
         if settings.options.iter().any(|(given, _)| given == name) {
@@ -234,8 +234,8 @@ fn with_options(figure: &dyn Figure, mut settings: Settings, options: &[(&str, i
     settings
 }
 
-/// The run in which exactly these actions happen, from the moment on when all nodes have started. None where the network of the
-/// settings has a will of its own, and loses or doubles what isn't to be lost or doubled.
+/// Builds the run that performs exactly these actions after all nodes have started. Returns `None` if the configured network interferes
+/// by dropping or duplicating other messages.
 fn play(figure: &dyn Figure, settings: &Settings, actions: &[Action]) -> Option<Counterexample> {
     let mut run = figure.open(settings).ok()?;
     run.seek(run.roster().len());
@@ -264,7 +264,7 @@ fn play(figure: &dyn Figure, settings: &Settings, actions: &[Action]) -> Option<
     })
 }
 
-/// What a reader does so that it happens; none for a first start, which happens by itself.
+/// The intervention that causes an action; `None` for a node's first start, which happens automatically.
 fn intervention(action: Action) -> Option<Intervention> {
     Some(match action {
         Action::Start(_) => return None,

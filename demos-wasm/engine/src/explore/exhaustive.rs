@@ -1,9 +1,9 @@
-//! Every state of a bounded model, breadth first.
+//! A breadth-first search of every state of a bounded model.
 //!
-//! Nothing is kept of a state but its fingerprint and how it was reached: its parent and the action, 24 bytes. States are numbered
-//! in the order in which they are found, so the numbers not looked at yet *are* the frontier. The state itself is made anew
-//! when its turn comes, by playing the way to it from the root. That costs little, because numbers that follow each other
-//! share most of their way and the clusters along it are kept: one for each step of the way, not one for each state.
+//! Only a state's fingerprint, its parent, and the action that led to it are stored, which takes 24 bytes. States are numbered in order
+//! of discovery, so the numbers not yet expanded *are* the frontier. To expand a state, the search rebuilds it by replaying its path
+//! from the root. That is cheap, because consecutive states share most of their path and the clusters along the current path are
+//! cached: one per step of the path, not one per state.
 
 use super::used_bounds::UsedBounds;
 use super::visited::Visited;
@@ -11,32 +11,33 @@ use crate::model::Bounds;
 use crate::sim::history::Violation;
 use crate::sim::{Action, Cluster, StepContext};
 
-/// A state made anew.
+/// A state that was rebuilt by replaying its path.
 struct Standing {
-    /// Its number.
+    /// The state's number.
     state: u32,
     cluster: Box<dyn Cluster>,
     spent: UsedBounds,
 }
 
-/// A search through every state of a bounded model, in slices.
+/// An incremental search of every state of a bounded model.
 pub struct Exhaustive {
     bounds: Bounds,
     visited: Visited,
-    /// By number of state: its parent and what leads from there to it. Of the root, number 0: itself, and anything.
+    /// Each state's parent and the action that leads from it, indexed by state number. The root, state 0, is its own parent and has a
+    /// placeholder action.
     ways: Vec<(u32, Action)>,
-    /// The state whose turn it is, and its depth.
+    /// The next state to expand, and its depth.
     next: usize,
     depth: usize,
-    /// The first state that is one deeper.
+    /// The first state of the next depth level.
     level_end: usize,
-    /// From the root to the state that was looked at last; by depth.
+    /// The path from the root to the most recently expanded state, indexed by depth.
     path: Vec<Standing>,
     found: Option<(u32, Violation)>,
 }
 
 impl Exhaustive {
-    /// A search from this state.
+    /// Creates a search that starts from `root`.
     pub fn new(root: Box<dyn Cluster>, bounds: Bounds) -> Self {
         let spent = UsedBounds::default();
         let mut visited = Visited::default();
@@ -55,7 +56,7 @@ impl Exhaustive {
         }
     }
 
-    /// Looks at further states until about so many actions were tried, or it is over.
+    /// Expands states until about `actions` actions have been tried or the search ends.
     pub fn advance(&mut self, actions: usize) {
         let mut tried = 0;
         while tried < actions && !self.is_over() {
@@ -68,14 +69,14 @@ impl Exhaustive {
         }
     }
 
-    /// Tries everything that can happen in the next state. Gives how much that was.
+    /// Tries every action that is possible in the next state, and returns the number of actions.
     fn look(&mut self) -> usize {
         self.stand_at(self.next);
         let Some(here) = self.path.last() else { return 0 };
         let choices = self.bounds.choices(&*here.cluster, here.spent);
         for &action in &choices {
             let Some((cluster, spent)) = act(&self.bounds, here, action) else { continue };
-            // A breach counts, whatever else there would be too much of.
+            // A violation counts even if the state exceeds the bounds.
             let violation = cluster.violations().first();
             let is_admitted = violation.is_some() || self.bounds.admits(&*cluster);
             if !is_admitted || !self.visited.insert(Bounds::fingerprint(&*cluster, spent)) {
@@ -90,7 +91,7 @@ impl Exhaustive {
         choices.len()
     }
 
-    /// Makes a state of the present depth anew.
+    /// Rebuilds a state at the current depth.
     fn stand_at(&mut self, state: usize) {
         let mut missing = Vec::new();
         let mut at = number(state);
@@ -109,27 +110,27 @@ impl Exhaustive {
         }
     }
 
-    /// Different states seen.
+    /// The number of distinct states discovered.
     pub fn states(&self) -> usize {
         self.ways.len()
     }
 
-    /// Actions from the root to the state looked at last; nothing nearer is left to look at.
+    /// The depth of the most recently expanded state, in actions. All shallower states have been expanded.
     pub fn depth(&self) -> usize {
         self.depth
     }
 
-    /// States seen and not looked at yet.
+    /// The number of states discovered but not yet expanded.
     pub fn frontier(&self) -> usize {
         self.ways.len() - self.next
     }
 
-    /// Whether a violation was found or there is nothing more to look at.
+    /// Whether a violation was found or all states have been expanded.
     pub fn is_over(&self) -> bool {
         self.found.is_some() || self.next == self.ways.len()
     }
 
-    /// The shortest way from the root to a state that breaks an invariant, and what it breaks.
+    /// The shortest path from the root to a state that violates an invariant, and the violation.
     pub fn found(&self) -> Option<(Vec<Action>, &Violation)> {
         let (state, violation) = self.found.as_ref()?;
         let mut actions = Vec::new();
@@ -144,7 +145,7 @@ impl Exhaustive {
     }
 }
 
-/// What comes of an action; none when it can't happen.
+/// The successor state after an action; `None` if the action isn't possible.
 fn act(bounds: &Bounds, from: &Standing, action: Action) -> Option<(Box<dyn Cluster>, UsedBounds)> {
     let mut cluster = from.cluster.box_clone();
     cluster.apply(action, StepContext::default())?;

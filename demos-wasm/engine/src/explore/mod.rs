@@ -1,16 +1,17 @@
-//! Looks for a schedule that breaks an invariant, natively and in the page.
+//! Searches for a schedule that violates an invariant, natively or in the browser.
 //!
-//! * [`Exhaustive`]: everything that can happen within [`Bounds`], breadth first. What it finds is as short as it can be, and
-//!   when it finds nothing there is nothing.
-//! * [`Hunt`]: random schedules, each as a reader could play it, with faults in it. It goes deep where the first can't, and
-//!   promises nothing. A demo may say where to look, by a [`Hint`].
-//! * [`Shrinker`]: leaves out of what happened what the breach doesn't need; [`Trimmer`]: out of what was done, where time matters.
-//! * [`CounterexampleSearch`]: one of these searches from its beginning to its end, in slices as small as its owner likes.
+//! * [`Exhaustive`] visits every state within [`Bounds`], breadth first. Its counterexamples are as short as possible, and if it finds
+//!   none, none exists within the bounds.
+//! * [`Hunt`] plays random schedules with faults, each of which a reader could reproduce. It reaches depths that the exhaustive search
+//!   can't, but guarantees nothing. A demo can guide it with a [`Hint`].
+//! * [`Shrinker`] removes the events that a violation doesn't need. [`Trimmer`] removes interventions instead, for violations that
+//!   depend on timing.
+//! * [`CounterexampleSearch`] runs one of these searches to completion, in increments that the caller chooses.
 //!
-//! All end in a [`Counterexample`]: a list of [`TimedIntervention`](crate::sim::TimedIntervention)s, which is a run like any other. It plays, it seeks, and it
-//! fits into a link.
+//! The result is a [`Counterexample`]: a list of [`TimedIntervention`](crate::sim::TimedIntervention)s. Like any other run, it supports
+//! playback and seeking, and can be shared as a link.
 //!
-//! Nothing here knows a protocol, so it is compiled once for all demos.
+//! This module is independent of the protocol, so it is compiled once for all demos.
 
 mod counterexample;
 #[cfg(feature = "exhaustive")]

@@ -1,4 +1,4 @@
-//! Random schedules, each a run with a reader who does harm at random.
+//! The random search. Each schedule is an ordinary run into which faults are injected at random.
 
 use super::shrink::happened;
 use crate::figure::{Figure, Settings};
@@ -9,32 +9,32 @@ use crate::sim::{
     Violation,
 };
 
-/// A schedule gives up after this many events.
+/// The maximum number of events in a schedule.
 const EVENTS_MAX: usize = 500;
-/// The longest time that a schedule waits for something to take effect, in events.
+/// The maximum time that a schedule waits for a fault to take effect, in events.
 const QUIET_MAX: usize = 60;
-/// How many times as long as a timer takes a message is held back at most.
+/// The maximum delay of a held message, as a multiple of a timer's duration.
 const HELD_MAX: u64 = 3;
-/// A page searches only for what one rule prevents, which takes no echoes: its module is spared their code.
+/// The browser only searches for violations of a single rule, which needs no stale copies, so the WASM module omits that code.
 const HAS_ECHOES: bool = cfg!(not(target_arch = "wasm32"));
 
-/// A run that breaks an invariant, as it was found.
+/// A run that violates an invariant, before shrinking.
 pub struct Find {
-    /// Seed of its run.
+    /// The seed of the run.
     pub seed: u64,
-    /// Its cluster when all nodes had started.
+    /// The cluster after all nodes have started.
     pub root: Box<dyn Cluster>,
-    /// What happened from there on, losses left out.
+    /// The actions from that point on, excluding message losses.
     pub actions: Vec<Action>,
-    /// The same as a reader can do it again.
+    /// The interventions with which a reader can reproduce the run.
     pub deeds: Vec<TimedIntervention>,
-    /// Events up to the one that breaks it.
+    /// The number of events up to and including the violation.
     pub events: usize,
-    /// What breaks.
+    /// The violation.
     pub violation: Violation,
 }
 
-/// A search through random schedules, in slices. The first has the seed of the settings, the next the seed after it.
+/// An incremental search through random schedules. They use consecutive seeds, starting with the seed in the settings.
 pub struct Hunt {
     figure: &'static dyn Figure,
     settings: Settings,
@@ -47,12 +47,12 @@ pub struct Hunt {
 }
 
 impl Hunt {
-    /// A search through so many schedules, where `hint` says. Settings that the demo refuses have none.
+    /// Creates a search of `schedules` schedules, guided by `hint`. If the demo rejects the settings, no schedule is played.
     pub fn new(figure: &'static dyn Figure, settings: Settings, hint: Hint, schedules: u64) -> Self {
         Self { figure, settings, hint, left: schedules, tried: 0, events: 0, chase: None, found: None }
     }
 
-    /// Plays so many events, or until it is over.
+    /// Plays `events` events, or fewer if the search ends.
     pub fn advance(&mut self, events: usize) {
         let end = self.events.saturating_add(events as u64);
         while self.events < end && !self.is_over() {
@@ -83,17 +83,17 @@ impl Hunt {
         }
     }
 
-    /// Whether what is found is about time.
+    /// Whether the violations that this search finds depend on timing.
     pub fn is_timed(&self) -> bool {
         self.hint.clock_max > 0
     }
 
-    /// Schedules played to their end.
+    /// The number of schedules completed.
     pub fn tried(&self) -> u64 {
         self.tried
     }
 
-    /// Events played.
+    /// The number of events played.
     pub fn events(&self) -> u64 {
         self.events
     }
@@ -103,7 +103,7 @@ impl Hunt {
         self.found.is_some() || self.chase.is_none() && self.left == 0
     }
 
-    /// What was found, once.
+    /// Removes and returns the finding, if there is one.
     pub fn take_found(&mut self) -> Option<Find> {
         self.found.take()
     }
@@ -124,7 +124,7 @@ struct Chase {
     fate: Fate,
     delays: Delays,
     echoes: Option<Echoes>,
-    /// Events since something was done, and how many there shall be until something is done.
+    /// The number of events since the last fault, and the number to wait before the next one.
     wait: usize,
     stretch: usize,
     end: usize,
@@ -137,10 +137,10 @@ impl Chase {
             run.seek(run.roster().len());
         }
         let echoes = Echoes::new(hint, seed, &run);
-        // Copies take three events each.
+        // Each stale copy takes three events.
         let end = run.position() + if echoes.is_some() { 3 * EVENTS_MAX } else { EVENTS_MAX };
         let mut fate = Fate::new(hint, seed);
-        // All clocks but one are as fast as can be: the slow one has the longest hopes.
+        // All clocks but one run at the maximum rate, so the slow node's timeouts expire last.
         let slow = fate.below(run.roster().servers.into());
         for node in NodeId::all(run.roster().servers) {
             if hint.clock_max > 100 && node.index() != slow {
@@ -152,13 +152,13 @@ impl Chase {
         Self { run, fate, delays, echoes, wait: 0, stretch: 0, end }
     }
 
-    /// One event. False at the end.
+    /// Plays one event. Returns false at the end of the schedule.
     fn step(&mut self) -> bool {
         if self.run.position() >= self.end {
             return false;
         }
         let is_quiet = self.fate.is_quiet(&self.run);
-        // Never between two things that happen at the same time: so the time alone says when it was done.
+        // Never intervene between simultaneous events, so that the time alone identifies an intervention's position.
         let is_between = self.run.next_at() != Some(self.run.now());
         while is_between && let Some((at, what)) = self.delays.next(&self.run) {
             if self.run.intervene(at, what) {
@@ -186,14 +186,14 @@ impl Chase {
         self.run.forward() || self.goes_on_at_rest()
     }
 
-    /// Where nothing happens by itself any more, a search for no rule in particular does the next thing at once. Else a demo that only
-    /// answers requests would be through after a dozen events.
+    /// When the cluster is idle, a search that targets no particular rule injects the next fault immediately. Otherwise, a demo that
+    /// only responds to requests would finish after a dozen events.
     fn goes_on_at_rest(&mut self) -> bool {
         (self.stretch, self.end) = (0, self.end - 1);
         self.fate.hint.rule.is_empty()
     }
 
-    /// What the run is if its last event has broken an invariant.
+    /// Returns the run as a finding if its last event violated an invariant.
     fn found(&mut self, seed: u64) -> Option<Find> {
         let violation = self.run.records().last()?.violation.clone()?;
         let events = self.run.position();
@@ -206,26 +206,26 @@ impl Chase {
     }
 }
 
-/// What a message that is held back waits for.
+/// The condition that releases a held message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Until {
-    /// A time.
+    /// This time is reached.
     Time(Tick),
-    /// This timer runs out: what was said to a follower reaches a candidate.
+    /// This timer fires. For example, a message sent to a follower arrives after it has become a candidate.
     Timeout(NodeId, TimerId),
-    /// Something else reaches its receiver first.
+    /// Another message reaches the recipient first.
     Arrival(NodeId),
 }
 
-/// Holds messages back and lets them go on. What breaks a promise made for some time is often a message that outlives it.
+/// Holds and releases messages. A time-limited guarantee is often violated by a message that outlives it.
 struct Delays {
-    /// Apart from that of [`Fate`], so that a schedule without delays is the same whether or not others have them.
+    /// Separate from the generator of [`Fate`], so that a schedule without delays is the same whether or not other schedules have them.
     generator: Generator,
-    /// Messages held back, in percent.
+    /// The percentage of messages to hold.
     late: u8,
-    /// Only those that were sent because this timer ran out.
+    /// If set, only messages that were sent because this timer fired are held.
     after: Option<TimerId>,
-    /// How many messages and how many steps were looked at.
+    /// The numbers of messages and of steps examined so far.
     seen: (u32, usize),
     held: Vec<(Until, MessageId)>,
 }
@@ -242,7 +242,7 @@ impl Delays {
         }
     }
 
-    /// What is to be done before anything else happens, and when.
+    /// The intervention to apply before the next event, if any, and its time.
     fn next(&mut self, run: &DemoRun) -> Option<(Tick, Intervention)> {
         if self.late == 0 {
             return None;
@@ -292,7 +292,7 @@ impl Delays {
     }
 
     fn until(&mut self, run: &DemoRun, sender: NodeId, receiver: NodeId) -> Until {
-        // Where it is known which messages matter, it is the order that does, and not how long they take.
+        // When the hint identifies the relevant messages, their order matters and their latency doesn't.
         if let Some(timer) = self.after {
             return if self.generator.chance(50) {
                 Until::Timeout(receiver, timer)
@@ -300,7 +300,7 @@ impl Delays {
                 Until::Arrival(receiver)
             };
         }
-        // Where a receiver waits for nothing, as a store does, its sender does: for the answer.
+        // If the recipient has no timers, as with a store, use those of the sender, which is waiting for the response.
         let whose = if run.cluster().timers(receiver).is_empty() { sender } else { receiver };
         let timers = run.cluster().timers(whose);
         let last = (timers.len() as u64).saturating_sub(1);
@@ -317,14 +317,14 @@ impl Delays {
     }
 }
 
-/// Keeps copies of messages, and hands them over when their receiver has just sent something: see [`Hint::echoes`].
+/// Keeps copies of messages, and delivers them just after their recipient sends a message; see [`Hint::echoes`].
 struct Echoes {
     generator: Generator,
-    /// How many messages were looked at.
+    /// The number of messages examined so far.
     seen: u32,
-    /// The copies, each with its receiver.
+    /// The held copies, each with its recipient.
     kept: Vec<(NodeId, MessageId)>,
-    /// What is to be done next, the first last.
+    /// The pending interventions, as a stack.
     then: Vec<Intervention>,
 }
 
@@ -349,7 +349,7 @@ impl Echoes {
             if self.generator.chance(10) {
                 let old = self.kept.extract_if(.., |(receiver, _)| *receiver == from);
                 self.then.extend(old.map(|(_, copy)| Intervention::Deliver(copy)));
-                // An old answer does most harm where the new request never arrives.
+                // A stale response does the most damage when the new request never arrives.
                 self.then.extend(self.generator.chance(50).then_some(Intervention::Drop(message)));
             } else if self.generator.chance(60) {
                 let copy = MessageId(run.cluster().messages_sent());
@@ -361,24 +361,24 @@ impl Echoes {
     }
 }
 
-/// Draws what happens. Every seed has tastes of its own: how long it waits, and which half of all kinds of harm it does at
-/// all, since one kind can hide what another would bring about (Groce et al., "Swarm Testing", 2012). Of those that a demo
-/// hints at, it does all: they belong together.
+/// Chooses faults at random. Each seed has its own interval between faults and enables about half of the fault kinds, because one kind
+/// can mask the effect of another (Groce et al., "Swarm Testing", 2012). A demo's hint enables all the kinds that it lists, because
+/// they are needed together.
 struct Fate {
     generator: Generator,
     hint: Hint,
     stretch_max: u64,
-    /// By place among the hint's harms.
+    /// The weight of each fault, indexed like the hint's list of faults.
     weights: Vec<u64>,
-    /// What belongs to what was done last and comes at once.
+    /// The remaining interventions of the last fault, which are applied immediately.
     then: Vec<Intervention>,
-    /// Nothing more is done until such a timer has run out.
+    /// No more faults are injected until this timer fires on some node.
     awaited: Option<TimerId>,
 }
 
 impl Fate {
     fn new(hint: Hint, seed: u64) -> Self {
-        // Another sequence than the scheduler's, which starts from the seed itself.
+        // Use a different sequence from the scheduler's, which starts from the seed itself.
         let mut generator = Generator::new(!seed);
         let stretch_max = generator.within(&(2..=hint.stretch_max));
         let mut weights = vec![0; hint.harms.len()];
@@ -390,7 +390,7 @@ impl Fate {
         Self { generator, hint, stretch_max, weights, then: Vec::new(), awaited: None }
     }
 
-    /// Whether what was done last must take effect first.
+    /// Whether the schedule is still waiting for the last fault to take effect.
     fn is_quiet(&mut self, run: &DemoRun) -> bool {
         let last = run.position().checked_sub(1).and_then(|last| run.records().get(last)?.action);
         if self.then.is_empty() && matches!(last, Some(Action::Fire(_, timer)) if Some(timer) == self.awaited)
@@ -400,12 +400,12 @@ impl Fate {
         self.then.is_empty() && self.awaited.is_some()
     }
 
-    /// Events until the next harm. Often none: what is worth doing takes several at once.
+    /// Chooses the number of events until the next fault. It is often 0, because many violations need several faults at once.
     fn stretch(&mut self) -> usize {
         if !self.then.is_empty() || self.generator.chance(40) { 0 } else { self.below(self.stretch_max) + 1 }
     }
 
-    /// A number under `count`; 0 for 0.
+    /// A random number below `count`, or 0 if `count` is 0.
     fn below(&mut self, count: u64) -> usize {
         usize::try_from(self.generator.within(&(0..=count.saturating_sub(1)))).unwrap_or(0)
     }
@@ -420,7 +420,7 @@ impl Fate {
         run.roster().at(u8::try_from(place).unwrap_or(0))
     }
 
-    /// Somebody who matters: more often than not who sent the latest message, as a leader or candidate does.
+    /// Chooses a node, favoring the sender of the latest message, which is often a leader or a candidate.
     fn speaker(&mut self, run: &DemoRun) -> NodeId {
         match run.flights().last() {
             Some(flight) if self.generator.chance(60) => flight.from,
@@ -428,7 +428,7 @@ impl Fate {
         }
     }
 
-    /// A message under way, if there is one.
+    /// Chooses a message in flight, if there is one.
     fn message(&mut self, run: &DemoRun) -> MessageId {
         let under_way = run.cluster().flights();
         self.one_of(&under_way).map_or(MessageId(0), |(message, _, _)| message)

@@ -1,13 +1,12 @@
-//! A shorter way to break the same invariant, by leaving things out (Zeller and Hildebrandt, "Simplifying and Isolating
-//! Failure-Inducing Input", 2002: `ddmin`).
+//! Shrinks a counterexample by removing steps while it still violates the same invariant (Zeller and Hildebrandt, "Simplifying and
+//! Isolating Failure-Inducing Input", 2002: `ddmin`).
 //!
-//! What is left out of is not the schedule but what came of it: the list of deliveries, timeouts, crashes and so on. A schedule
-//! with one cut less draws other random numbers from there on and becomes another schedule; a list with one delivery less is the
-//! same list without that delivery. Cuts, losses and waiting are gone from the beginning: all they did was that something
-//! didn't happen.
+//! Shrinking works on the resulting list of deliveries, timeouts, crashes, and so on, not on the schedule. Removing a partition from a
+//! schedule changes all later random numbers and produces a different schedule, whereas removing a delivery from the list leaves the
+//! rest intact. Partitions, losses, and waiting are omitted from the start, because they only prevent events.
 //!
-//! Where a rule is about time, such a list proves nothing: without time, any lease can be outlived. There, what is left out of is
-//! what was done to the run, and the rest is done at the same times as before.
+//! For a rule that depends on timing, such a list proves nothing: without time, any lease can be outlived. In that case, interventions
+//! are removed instead, and the remaining ones keep their original times.
 
 use super::counterexample::Counterexample;
 use crate::figure::Figure;
@@ -16,50 +15,49 @@ use crate::sim::{
     Action, Cluster, EventKind, Intervention, MessageId, NodeId, StepContext, Tick, TimedIntervention,
 };
 
-/// One thing that happened, so told that it can still be told when others are left out.
+/// An event, represented so that it can still be replayed after other events are removed.
 #[derive(Debug, Clone, Copy)]
 struct Event {
     action: Action,
-    /// Of what is about a message.
+    /// The message that the action refers to, if any.
     parcel: Option<Parcel>,
 }
 
-/// A message, whatever its number.
+/// Identifies a message independently of its ID.
 #[derive(Debug, Clone, Copy)]
 struct Parcel {
-    /// The event that sent it, and its place among what that sent; none when it was under way before the first event.
+    /// The event that sent the message, and its index among that event's messages; `None` if it was in flight before the first event.
     sent: Option<(usize, u32)>,
     from: NodeId,
     to: NodeId,
 }
 
-/// What is tried next.
+/// The next removal to try.
 #[derive(Debug, Clone, Copy)]
 enum Next {
-    /// To leave out `length` events, from the `from`-th on; `gone` says whether a piece of this length could go since the first
-    /// was tried.
+    /// Remove `length` events, starting at index `from`. `gone` records whether a chunk of this length was removed in this pass.
     Widget { length: usize, from: usize, gone: bool },
-    /// To leave out two events: of two candidates that overtake each other in turn, neither can go alone.
+    /// Remove two events. If two candidates overtake each other in turn, neither event can be removed alone.
     Pair { first: usize, second: usize },
-    /// Nothing: no event can go, and no two.
+    /// No single event and no pair of events can be removed.
     Nothing,
 }
 
-/// Leaves events out until none can go, nor any two, in slices.
+/// Incrementally removes events until no single event or pair of events can be removed.
 pub struct Shrinker {
     root: Box<dyn Cluster>,
     invariant: usize,
-    /// Everything that happened in the run that was found.
+    /// All events of the original run.
     events: Vec<Event>,
-    /// What is left, by place in `events`, and the same in the numbers that messages then have.
+    /// The remaining events, as indexes into `events` and as actions with renumbered messages.
     kept: Vec<usize>,
     actions: Vec<Action>,
     next: Next,
 }
 
 impl Shrinker {
-    /// Starts from what happened in a run after its state `root`. None when that alone doesn't break the invariant: it took
-    /// time, too.
+    /// Creates a shrinker for the actions of a run after the state `root`. Returns `None` if the actions alone don't violate the
+    /// invariant, because the violation also depends on timing.
     pub fn new(root: Box<dyn Cluster>, actions: &[Action], invariant: usize) -> Option<Self> {
         let events = tell(&*root, actions)?;
         let everything: Vec<usize> = (0..events.len()).collect();
@@ -70,17 +68,17 @@ impl Shrinker {
         does_break.then_some(shrinker)
     }
 
-    /// Whether nothing more can go.
+    /// Whether nothing more can be removed.
     pub fn is_over(&self) -> bool {
         matches!(self.next, Next::Nothing)
     }
 
-    /// What is left.
+    /// The remaining actions.
     pub fn actions(&self) -> &[Action] {
         &self.actions
     }
 
-    /// Tries shorter lists until about so many actions were played, or it is over.
+    /// Tries shorter lists until about `actions` actions have been played or shrinking ends.
     pub fn advance(&mut self, actions: usize) {
         let mut played = 0;
         while played < actions && !self.is_over() {
@@ -88,7 +86,7 @@ impl Shrinker {
             played += 1 + count;
             self.next = match self.next {
                 Next::Widget { length: 0, .. } => Next::Pair { first: 0, second: 1 },
-                // What goes can make something before it go as well.
+                // Removing an event can make an earlier one removable too.
                 Next::Widget { length: 1, from, gone: true } if from >= count => {
                     Next::Widget { length: 1, from: 0, gone: false }
                 }
@@ -122,15 +120,15 @@ impl Shrinker {
         }
     }
 
-    /// From long pieces to short ones.
+    /// Starts a round, which proceeds from long chunks to short ones.
     fn round(&self) -> Next {
         Next::Widget { length: self.kept.len().div_ceil(2), from: 0, gone: false }
     }
 
-    /// Plays these events, but for those that can't happen, and keeps them if they break the invariant.
+    /// Replays these events, skipping impossible ones, and keeps them if they violate the invariant.
     fn attempt(&mut self, places: &[usize]) -> bool {
         let mut cluster = self.root.box_clone();
-        // The number of the first message that each event sent.
+        // The ID of the first message that each event sent.
         let mut first_sent = vec![None; self.events.len()];
         let (mut kept, mut actions) = (Vec::new(), Vec::new());
         for &place in places {
@@ -163,7 +161,8 @@ impl Shrinker {
     }
 }
 
-/// The message that is meant; the newest on the same way where that was never sent, for it may say as much.
+/// Finds the message that `parcel` identifies. If it was never sent, falls back to the newest message on the same link, which may carry
+/// the same information.
 fn find(cluster: &dyn Cluster, parcel: Parcel, first_sent: &[Option<u32>]) -> Option<MessageId> {
     let meant = parcel.sent.and_then(|(sender, nth)| Some(MessageId(first_sent[sender]? + nth)));
     let is_on_way = |message: MessageId| cluster.flight(message) == Some((parcel.from, parcel.to));
@@ -173,7 +172,7 @@ fn find(cluster: &dyn Cluster, parcel: Parcel, first_sent: &[Option<u32>]) -> Op
     })
 }
 
-/// Which event sent which message. None when the actions can't happen.
+/// Converts actions to events by finding the event that sent each message. Returns `None` if the actions can't be replayed.
 fn tell(root: &dyn Cluster, actions: &[Action]) -> Option<Vec<Event>> {
     let mut cluster = root.box_clone();
     let mut first_sent = Vec::new();
@@ -209,21 +208,21 @@ fn with_message(action: Action, message: MessageId) -> Action {
     }
 }
 
-/// From whom to whom a message went, and when it set out.
+/// A message's sender, recipient, and send time.
 type Way = (NodeId, NodeId, Tick);
 
-/// Leaves out what was done to a run until nothing can go, in slices.
+/// Incrementally removes interventions from a run until none can be removed.
 pub struct Trimmer {
     figure: &'static dyn Figure,
     found: Counterexample,
-    /// Of all messages of that run, by number.
+    /// The sender, recipient, and send time of each message of that run, indexed by ID.
     ways: Vec<Way>,
-    /// How many deeds, from the last on, were tried in vain since one could go.
+    /// The number of interventions, counted from the end, that were tried without success since the last removal.
     tried: usize,
 }
 
 impl Trimmer {
-    /// Starts from a run that breaks an invariant, and in which nothing was done between two events of the same time.
+    /// Creates a trimmer for a run that violates an invariant. The run must have no intervention between two simultaneous events.
     pub fn new(figure: &'static dyn Figure, found: Counterexample) -> Self {
         let mut ways = Vec::new();
         if let Ok(mut run) = figure.open(&found.settings) {
@@ -235,17 +234,17 @@ impl Trimmer {
         Self { figure, found, ways, tried: 0 }
     }
 
-    /// Whether nothing more can go.
+    /// Whether nothing more can be removed.
     pub fn is_over(&self) -> bool {
         self.tried >= self.found.deeds.len()
     }
 
-    /// What is left.
+    /// The shortest counterexample so far.
     pub fn found(&self) -> &Counterexample {
         &self.found
     }
 
-    /// Tries with less until about so many events were played, or it is over.
+    /// Tries removing interventions until about `events` events have been played or trimming ends.
     pub fn advance(&mut self, events: usize) {
         let mut played = 0;
         while played < events && !self.is_over() {
@@ -263,7 +262,7 @@ impl Trimmer {
         }
     }
 
-    /// Does the same at the same times, but for what can't be done, for no longer than it took before.
+    /// Replays the interventions at their original times, skipping impossible ones, for at most as many events as before.
     fn attempt(&self, deeds: &[TimedIntervention]) -> Option<(Counterexample, Vec<Way>)> {
         let Counterexample { settings, events, invariant, .. } = &self.found;
         let mut run = self.figure.open(settings).ok()?;
@@ -298,8 +297,8 @@ impl Trimmer {
         None
     }
 
-    /// The same, but with the number that its message has in this run; `numbers` are pairs of old and new ones. None when no
-    /// such message is under way.
+    /// Rewrites an intervention to use the ID that its message has in this run. `numbers` holds pairs of old and new IDs. Returns
+    /// `None` if no such message is in flight.
     fn renumbered(
         &self,
         run: &DemoRun,
@@ -334,7 +333,7 @@ fn ways_of(run: &DemoRun) -> Vec<Way> {
     run.flights().iter().map(|flight| (flight.from, flight.to, flight.sent_at)).collect()
 }
 
-/// The one message that something is done to.
+/// The single message that an intervention applies to, if any.
 fn message_of(what: Intervention) -> Option<MessageId> {
     match what {
         Intervention::Hold(message) | Intervention::Release(message) => message,
@@ -345,7 +344,7 @@ fn message_of(what: Intervention) -> Option<MessageId> {
     }
 }
 
-/// What happened in a run from step `start` to its position, but for losses: what is lost just never arrives.
+/// The actions of a run from step `start` to its current position. Losses are omitted: a lost message is simply never delivered.
 pub(super) fn happened(run: &DemoRun, start: usize) -> Vec<Action> {
     let mut actions = Vec::new();
     let mut flights = run.flights().iter();
@@ -354,7 +353,7 @@ pub(super) fn happened(run: &DemoRun, start: usize) -> Vec<Action> {
         if is_new && !matches!(record.happening, EventKind::Loss(_)) {
             actions.extend(record.action);
         }
-        // Messages that the link doubled.
+        // Include the messages that the link duplicated.
         let is_reader = matches!(record.action, Some(Action::Duplicate(_)));
         while let Some(flight) = flights.as_slice().first().filter(|flight| flight.sent_by == step) {
             flights.next();

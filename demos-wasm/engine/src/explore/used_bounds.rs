@@ -1,12 +1,12 @@
-//! What can happen next in a bounded model, and what of the bounds is used up by it.
+//! Enumerates the next actions in a bounded model, and tracks how much of each bound they use.
 
 use crate::model::Bounds;
 use crate::sim::{Action, Cluster, Fingerprint, NodeId};
 
-/// How many kinds of things are counted.
+/// The number of event kinds that are counted.
 const COUNTERS: usize = 9;
 
-/// What of the [`Bounds`] is used up. What is free isn't counted.
+/// How much of each of the [`Bounds`] has been used. Unlimited events aren't counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct UsedBounds([u8; COUNTERS]);
 
@@ -17,7 +17,7 @@ impl Bounds {
         [first, second, third, fourth, asks, crashes, power_failures, losses, duplications]
     }
 
-    /// Everything that can happen next, in an order that depends on nothing but the state.
+    /// All actions that are possible next, in an order that depends only on the state.
     pub fn choices(&self, cluster: &dyn Cluster, spent: UsedBounds) -> Vec<Action> {
         let mut choices = cluster.enabled();
         choices.retain(|&action| self.has_left(spent, action));
@@ -39,7 +39,7 @@ impl Bounds {
             }
             add(Action::Crash(node));
             add(Action::PowerFailure(node));
-            // Whether it is durable matters only to a power failure.
+            // A flush only matters if a power failure can still occur.
             if cluster.has_unsynced_writes(node) && self.has_left(spent, Action::PowerFailure(node)) {
                 add(Action::Flush(node));
             }
@@ -60,7 +60,7 @@ impl Bounds {
         counter(action).is_none_or(|place| spent.0[place] < self.limits()[place])
     }
 
-    /// What is used up after an action.
+    /// Returns the usage after an action.
     pub fn spend(&self, spent: UsedBounds, action: Action) -> UsedBounds {
         let mut after = spent;
         if let Some(place) = counter(action)
@@ -71,12 +71,12 @@ impl Bounds {
         after
     }
 
-    /// Whether a state is visited.
+    /// Whether a state is within the limit on messages in flight.
     pub fn admits(&self, cluster: &dyn Cluster) -> bool {
         self.in_flight == Self::FREE || cluster.flights().len() <= usize::from(self.in_flight)
     }
 
-    /// A number for a state of the model.
+    /// Hashes a state of the model.
     pub fn fingerprint(cluster: &dyn Cluster, spent: UsedBounds) -> u64 {
         Fingerprint::of(&(cluster.fingerprint(), spent))
     }

@@ -1,16 +1,16 @@
-//! The states seen, each by its fingerprint: a table of numbers and nothing else, so that a million states fit a page.
+//! The set of visited states. It stores only fingerprints, so that a million states fit in a page's memory.
 
-/// A set of fingerprints. Two states with one fingerprint count as one; among a million states the chance that there are such
-/// is one in thirty million.
+/// A set of fingerprints. Two states with the same fingerprint count as one; among a million states, the probability of such a
+/// collision is one in thirty million.
 #[derive(Debug, Clone, Default)]
 pub struct Visited {
-    /// 0 is a free place. As long as a power of two, at most three quarters full.
+    /// A hash table in which 0 marks an empty slot. Its length is a power of two, and it is at most three-quarters full.
     table: Vec<u64>,
     count: usize,
 }
 
 impl Visited {
-    /// Adds a state. False if it was there.
+    /// Adds a state. Returns false if it was already present.
     pub fn insert(&mut self, fingerprint: u64) -> bool {
         if self.count * 4 >= self.table.len() * 3 {
             self.grow();
@@ -25,20 +25,20 @@ impl Visited {
         is_new
     }
 
-    /// How many there are.
+    /// The number of states.
     pub fn len(&self) -> usize {
         self.count
     }
 
-    /// Whether there are none.
+    /// Whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.count == 0
     }
 
-    /// Where a fingerprint is, or would be.
+    /// The slot that holds a fingerprint, or in which it would be inserted.
     fn place(&self, fingerprint: u64) -> usize {
         let mask = self.table.len() - 1;
-        // A fingerprint is as good as random in all its bits; on a target of 32 bits the lower ones do.
+        // All bits of a fingerprint are effectively random, so the low bits suffice on a 32-bit target.
         #[expect(clippy::cast_possible_truncation, reason = "which bits choose the place doesn't matter")]
         let mut place = fingerprint as usize & mask;
         while self.table[place] != 0 && self.table[place] != fingerprint {
