@@ -1,39 +1,39 @@
-//! Whether a history is linearizable, where that can be said in little time and in a tenth of the code that [`check`](super::linearizability::check) takes, for those
-//! who need neither an order nor the shortest prefix: the page asks after every answer.
+//! A fast linearizability check that may give up, in a tenth of the code of [`check`](super::linearizability::check). It returns
+//! neither an order nor the shortest failing prefix. The page runs it after every response.
 //!
-//! It goes through the events of a key and keeps every state that the key may be in (Lowe, "Testing for Linearizability",
-//! 2017, §4: operations take effect *just in time*, when one returns that hasn't yet). Where no state is left, nothing
-//! explains the answer. What nobody knows the outcome of is used as little as possible: of two states that differ in that
-//! alone, the one that has used less can do whatever the other can.
+//! It scans the events of a key and tracks every state that the key may be in (Lowe, "Testing for Linearizability", 2017, §4:
+//! operations take effect *just in time*, when one that hasn't taken effect yet returns). If no state remains, no order explains the
+//! response. Operations with an unknown outcome are used as little as possible: if two states differ only in those, the one that has
+//! used fewer subsumes the other.
 
 use super::linearizability::{History, Key, Kind, Operation, Outcome, Value};
 
-/// How many operations on one key can be open at once.
+/// The maximum number of operations that can be open on one key at once.
 const OPEN_MAX: usize = 64;
 
-/// How many states a key may be in at once before it is given up: they can double with every operation that is open.
+/// The limit on a key's candidate states, at which the check gives up. Their number can double with every open operation.
 const CANDIDATES_MAX: usize = 500;
 
-/// What a key may hold, and which of the open operations have taken effect then: a bit for each place in the list of them.
+/// A possible value of a key, and a bit mask of the open operations that have taken effect, indexed like the list of open operations.
 #[derive(Clone, Copy)]
 struct Candidate {
     value: Value,
     placed: u64,
 }
 
-/// What can be said of a history. Where it is decided, the verdict is that of [`check`](super::linearizability::check).
+/// The result of checking a history. Unless it is undecided, it agrees with [`check`](super::linearizability::check).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Verdict {
-    /// Some order explains every answer.
+    /// Some order explains every response.
     Linearizable,
-    /// A key was given up, because more than 64 operations on it were open at once, counting those whose outcome is unknown, or
-    /// because it may have been in too many states. Its answers may be explained or not.
+    /// The check gave up on a key, because more than 64 operations on it were open at once, counting those with an unknown outcome, or
+    /// because it had too many candidate states. The history may or may not be linearizable.
     Undecided,
-    /// No order explains every answer.
+    /// No order explains every response.
     NotLinearizable,
 }
 
-/// The verdict on all keys: not linearizable when that is known of one, else undecided when one was given up.
+/// Checks all keys. The history is not linearizable if any key isn't; otherwise it is undecided if any key is.
 pub fn verdict(history: &History) -> Verdict {
     let operations = history.operations();
     let mut worst = Verdict::Linearizable;
@@ -45,7 +45,7 @@ pub fn verdict(history: &History) -> Verdict {
     worst
 }
 
-/// The verdict on one key.
+/// Checks one key.
 pub fn verdict_on(history: &History, key: Key) -> Verdict {
     let mut open: Vec<Option<&Operation>> = Vec::new();
     let mut candidates = vec![Candidate { value: Value::INITIAL, placed: 0 }];
@@ -79,7 +79,7 @@ pub fn verdict_on(history: &History, key: Key) -> Verdict {
     Verdict::Linearizable
 }
 
-/// Whether an operation can have changed or shown anything.
+/// Whether an operation may have changed or observed the value.
 fn matters(operation: &Operation) -> bool {
     match operation.kind {
         Kind::Read => matches!(operation.outcome, Outcome::Saw(_)),
@@ -88,7 +88,8 @@ fn matters(operation: &Operation) -> bool {
     }
 }
 
-/// The states that are left when the operation at `place` has returned; any, but too many, when there are too many.
+/// The candidate states after the operation at `place` returns. On reaching the limit, returns an arbitrary list of at least that
+/// length.
 fn after_return(candidates: Vec<Candidate>, open: &[Option<&Operation>], place: usize) -> Vec<Candidate> {
     let (mut reached, mut left) = (candidates, Vec::new());
     let mut next = 0;
@@ -113,7 +114,7 @@ fn after_return(candidates: Vec<Candidate>, open: &[Option<&Operation>], place: 
     left
 }
 
-/// What a key holds once an operation has taken effect; none where it can't have returned then what it returned.
+/// The key's value after an operation takes effect; `None` if the operation's outcome is inconsistent with `value`.
 fn after(operation: &Operation, value: Value) -> Option<Value> {
     let (is_possible, then) = match (operation.kind, operation.outcome) {
         (Kind::Read, Outcome::Saw(seen)) => (seen == value, value),
@@ -125,7 +126,7 @@ fn after(operation: &Operation, value: Value) -> Option<Value> {
     is_possible.then_some(then)
 }
 
-/// Adds a state, unless one is there that can stand in for it.
+/// Adds a state, unless an existing one subsumes it.
 fn add(list: &mut Vec<Candidate>, candidate: Candidate, open: &[Option<&Operation>]) {
     let can_stand_in = |known: &Candidate| {
         let more = candidate.placed & !known.placed;

@@ -1,82 +1,82 @@
-//! Whether what clients saw could have come from one copy of the data that serves them one at a time.
+//! Checks whether the clients' observations could have come from a single copy of the data that serves one operation at a time.
 //!
-//! A history is *linearizable* when every operation can be given one instant between its invocation and its return, so that
-//! the operations, done one by one in the order of these instants, return what they returned (Herlihy and Wing,
-//! "Linearizability: A Correctness Condition for Concurrent Objects", 1990). What nobody knows the outcome of may have
-//! taken effect at any instant after its invocation, or never.
+//! A history is *linearizable* if every operation can be assigned an instant between its invocation and its return, such that executing
+//! the operations in that order produces the observed results (Herlihy and Wing, "Linearizability: A Correctness Condition for
+//! Concurrent Objects", 1990). An operation with an unknown outcome may have taken effect at any instant after its invocation, or
+//! never.
 //!
-//! The method is Wing and Gong's search ("Testing and Verifying Concurrent Objects", 1993) with Lowe's memory of the
-//! configurations already seen and his just-in-time placement ("Testing for Linearizability", 2017), one key at a time:
-//! a map is linearizable if and only if each of its keys is (Herlihy and Wing, theorem 1; Horn and Kroening, "Faster
-//! Linearizability Checking via P-compositionality", 2015). The search itself is in the private module `search`.
+//! The method is Wing and Gong's search ("Testing and Verifying Concurrent Objects", 1993) with Lowe's memoization of visited
+//! configurations and his just-in-time placement ("Testing for Linearizability", 2017), one key at a time: a map is linearizable if and
+//! only if each of its keys is (Herlihy and Wing, theorem 1; Horn and Kroening, "Faster Linearizability Checking via
+//! P-compositionality", 2015). The search itself is in the private module `search`.
 //!
-//! The problem is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so histories can be made that take
-//! for ever; those of real clients, each with one operation at a time, aren't among them.
+//! The problem is NP-complete (Gibbons and Korach, "Testing Shared Memories", 1997), so intractable histories can be constructed. Real
+//! clients, which each issue one operation at a time, don't produce them.
 
 use super::search::{Answer, Effort, search};
 
-/// Which register of a map. A lone register is any one key, used throughout.
+/// Identifies a register in a map. To model a single register, use the same key throughout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Key(pub u32);
 
-/// What a key holds. Only equality matters.
+/// The value of a key. Only equality matters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Value(pub u32);
 
 impl Value {
-    /// What every key holds before anyone has written to it.
+    /// The value of every key before its first write.
     pub const INITIAL: Self = Self(0);
 }
 
-/// What a client asks for.
+/// The kind of operation that a client requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Kind {
-    /// Tell me the value.
+    /// Returns the value.
     Read,
-    /// Let this be the value.
+    /// Sets the value.
     Write(Value),
-    /// Let the value be `to` if it is `from`, in one step.
+    /// Atomically sets the value to `to` if it is `from`.
     CompareAndSwap {
-        /// The value that is expected.
+        /// The expected value.
         from: Value,
-        /// The value that takes its place.
+        /// The new value.
         to: Value,
     },
 }
 
-/// What a client knows at the end.
+/// The outcome of an operation, as far as the client knows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// A write or compare-and-swap took effect. (Of a read: it returned something that nobody noted.)
+    /// A write or compare-and-swap took effect. For a read, this means that its result wasn't recorded.
     Done,
-    /// A read returned this value. (Of anything else: as [`Outcome::Done`].)
+    /// A read returned this value. For other operations, this is equivalent to [`Outcome::Done`].
     Saw(Value),
-    /// A compare-and-swap found another value than it expected. (Of anything else: as [`Outcome::Failed`].)
+    /// A compare-and-swap found an unexpected value. For other operations, this is equivalent to [`Outcome::Failed`].
     Mismatch,
-    /// It surely never took effect, and showed nothing: what Jepsen calls `fail`.
+    /// The operation definitely didn't take effect, and observed nothing. Jepsen calls this `fail`.
     Failed,
-    /// Nobody knows: it may take effect at any time after its invocation, or never.
+    /// The operation may take effect at any time after its invocation, or never.
     Unknown,
 }
 
-/// One call of one client.
+/// One operation by one client.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Operation {
     /// The client.
     pub process: u32,
-    /// The register it is about.
+    /// The register that it accesses.
     pub key: Key,
-    /// What was asked.
+    /// The requested operation.
     pub kind: Kind,
-    /// Place of the invocation among all events of the history, from 0.
+    /// The zero-based index of the invocation among all events of the history.
     pub invoked: usize,
-    /// Place of the return among all events, after `invoked`; none exactly when the outcome is unknown.
+    /// The index of the return among all events, greater than `invoked`; `None` if and only if the outcome is unknown.
     pub returned: Option<usize>,
-    /// What is known of the end.
+    /// The outcome, as far as it is known.
     pub outcome: Outcome,
 }
 
-/// Invocations and returns in the order in which they happened; no two at once.
+/// A totally ordered sequence of invocations and returns.
 ///
 /// Operations are numbered from 0 in the order of their invocations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -86,12 +86,12 @@ pub struct History {
 }
 
 impl History {
-    /// A history in which nothing has happened.
+    /// Creates an empty history.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Notes an invocation and gives the operation's number. Until it returns, its outcome is unknown.
+    /// Records an invocation and returns the operation's number. The outcome is unknown until the operation returns.
     pub fn invoke(&mut self, process: u32, key: Key, kind: Kind) -> usize {
         let outcome = Outcome::Unknown;
         self.operations.push(Operation { process, key, kind, invoked: self.events, returned: None, outcome });
@@ -99,8 +99,8 @@ impl History {
         self.operations.len() - 1
     }
 
-    /// Notes that an operation returned. That its client gave it up, its outcome unknown, is an event as well, but ends
-    /// nothing. A number that no operation has, or one that has returned already, is only counted as an event.
+    /// Records that an operation returned. An unknown outcome means that the client gave up, which counts as an event but leaves the
+    /// operation open. If the operation doesn't exist or has already returned, the call only counts as an event.
     pub fn complete(&mut self, operation: usize, outcome: Outcome) {
         let event = self.events;
         self.events += 1;
@@ -113,18 +113,18 @@ impl History {
         }
     }
 
-    /// All operations, by number.
+    /// All operations, indexed by number.
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }
 
-    /// How many events there were: invocations, returns, and clients giving up.
+    /// The number of events: invocations, returns, and clients giving up.
     pub fn events(&self) -> usize {
         self.events
     }
 
-    /// The history as it was after its first `events` events: what returned later has an unknown outcome. Numbers of
-    /// operations stay the same.
+    /// The history after its first `events` events. Operations that returned later have an unknown outcome. Operation numbers don't
+    /// change.
     #[must_use]
     pub fn prefix(&self, events: usize) -> Self {
         let invoked = self.operations.iter().take_while(|operation| operation.invoked < events);
@@ -147,29 +147,28 @@ impl History {
     }
 }
 
-/// Whether a history is linearizable, and why.
+/// Whether a history is linearizable, with evidence.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Verdict {
-    /// It is.
+    /// The history is linearizable.
     Linearizable {
-        /// Numbers of operations in an order that explains it: all whose outcome is known, but for reads that nobody noted
-        /// and operations that surely never happened, and of the others those that took effect.
+        /// A linearization, as operation numbers. It contains every operation with a known outcome, except unrecorded reads and
+        /// operations that definitely didn't take effect, plus the operations with an unknown outcome that took effect.
         order: Vec<usize>,
     },
-    /// It is not.
+    /// The history is not linearizable.
     Not {
-        /// How many events the shortest prefix has that isn't linearizable either; where searches were given up, the shortest that is
-        /// known not to be. Its last event is a return.
+        /// The length, in events, of the shortest prefix that isn't linearizable. If some searches gave up, this is the shortest prefix
+        /// that is known not to be. Its last event is a return.
         smallest_prefix: usize,
-        /// Number of the operation that returned there.
+        /// The number of the operation that returns in that event.
         operation: usize,
-        /// An order that explains everything before that event, as in [`Verdict::Linearizable`]; empty where the search for one was
-        /// given up.
+        /// A linearization of everything before that event, as in [`Verdict::Linearizable`]; empty if the search for one gave up.
         before: Vec<usize>,
     },
-    /// Nobody knows: a search took too much and was given up.
+    /// A search reached its limit and gave up.
     Undecided {
-        /// The event that the search had reached; of several keys the first.
+        /// The event that the search had reached; the earliest one if it gave up on several keys.
         reached: usize,
     },
 }
@@ -181,27 +180,27 @@ impl Verdict {
     }
 }
 
-/// How far a search is.
+/// The progress of a search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Progress {
-    /// Configurations visited: its effort, the same on every machine.
+    /// The number of configurations visited. This measure of effort is the same on every machine.
     pub configurations: usize,
-    /// The event of the history that the present part of the search has reached.
+    /// The event of the history that the current part of the search has reached.
     pub event: usize,
 }
 
-/// After so many configurations the search on a key is given up: a fixed number, so that the verdict is the same on every machine.
-/// What twenty clients of one register that are never idle have seen, a tenth of their outcomes unknown, takes about ten for each
-/// operation, and a hundred where they write twenty values again and again.
+/// The maximum number of configurations to visit for one key. The limit is a count, so that the verdict is the same on every machine. A
+/// history of twenty continuously active clients of one register, with a tenth of the outcomes unknown, takes about ten configurations
+/// per operation, or a hundred if the clients keep writing the same twenty values.
 pub const CONFIGURATIONS_MAX: usize = 2_000_000;
 
-/// Judges a history in which every key holds [`Value::INITIAL`] at first.
+/// Checks a history in which every key initially holds [`Value::INITIAL`].
 pub fn check(history: &History) -> Verdict {
     check_within(history, CONFIGURATIONS_MAX, &mut |_| {}).0
 }
 
-/// As [`check`], but gives the search on a key up after so many configurations and tells `report` now and then how far it is. Also
-/// gives the number of configurations visited in all.
+/// Like [`check`], but gives up on a key after `configurations_max` configurations and periodically calls `report` with its progress.
+/// Also returns the total number of configurations visited.
 pub fn check_within(
     history: &History,
     configurations_max: usize,
@@ -238,7 +237,7 @@ fn judge(history: &History, effort: &mut Effort<'_>) -> Verdict {
             Verdict::Not { smallest_prefix, operation, before }
         }
         (None, Some(reached)) => Verdict::Undecided { reached },
-        // Each key's order keeps to real time, and so does their union (Herlihy and Wing, theorem 1).
+        // Each key's order respects real time, and so does their union (Herlihy and Wing, theorem 1).
         (None, None) => {
             orders.sort_unstable();
             Verdict::Linearizable { order: orders.into_iter().map(|(_, _, operation)| operation).collect() }
@@ -246,8 +245,8 @@ fn judge(history: &History, effort: &mut Effort<'_>) -> Verdict {
     }
 }
 
-/// Gives every operation of an order the earliest instant that keeps to it: `(event after which it takes effect, place in the
-/// order, operation)`.
+/// Assigns each operation the earliest instant that preserves the order. Returns tuples of
+/// `(event after which it takes effect, place in the order, operation)`.
 fn place(history: &History, order: &[usize]) -> Vec<(usize, usize, usize)> {
     let mut instant = 0;
     let mut places = Vec::new();
@@ -258,19 +257,19 @@ fn place(history: &History, order: &[usize]) -> Vec<(usize, usize, usize)> {
     places
 }
 
-/// How many events the shortest prefix has in which this key can't be explained. `stuck` is the event that a search of the
-/// whole history couldn't pass: usually the answer, but that search knows how everything ends, and the prefix doesn't. A
-/// compare-and-swap that fails later might still succeed there.
+/// The length, in events, of the shortest prefix in which this key isn't linearizable. `stuck` is the event that the search of the
+/// whole history couldn't pass. That is usually the answer, but the full search knows every outcome and a prefix doesn't: a
+/// compare-and-swap that fails later might still succeed within the prefix.
 fn smallest_prefix(history: &History, key: Key, stuck: usize, effort: &mut Effort<'_>) -> usize {
     let operations = history.operations.iter().filter(|operation| operation.key == key);
     let mut ends: Vec<usize> = operations.filter_map(|operation| operation.returned).collect();
     ends.sort_unstable();
     let mut is_explained = |place: usize| {
         let prefix = history.prefix(ends[place] + 1);
-        // One that takes too much to judge isn't known to be wrong.
+        // A prefix on which the search gives up isn't known to be a violation.
         !matches!(search(&prefix.of_key(key), effort), Answer::Stuck(_))
     };
-    // Once a prefix can't be explained, no longer one can. `low` prefixes can; the one that ends at `high` can't.
+    // If a prefix isn't linearizable, no longer prefix is. The first `low` prefixes are; the one that ends at `high` isn't.
     let (mut low, mut high) = (0, ends.len() - 1);
     let mut guess = ends.partition_point(|&end| end < stuck).min(high);
     while low < high {

@@ -1,7 +1,7 @@
-//! What clients saw, judged from outside: no protocol is known here, only invocations, returns and values.
+//! Black-box checks of client histories. They use only invocations, returns, and values, and are independent of the protocol.
 //!
-//! * [`linearizability`]: histories of reads, writes and compare-and-swaps, and whether one order explains them all.
-//! * [`just_in_time`]: the same question answered with yes, no or not decided, in little code.
+//! * [`linearizability`] checks whether a single order explains a history of reads, writes, and compare-and-swaps.
+//! * [`just_in_time`] answers the same question with only yes, no, or undecided, in much less code.
 
 pub mod just_in_time;
 pub mod linearizability;

@@ -1,29 +1,29 @@
-//! The search for an order that explains what was seen of one key.
+//! The search for a linearization of the operations on one key.
 //!
-//! It goes through the events and places operations *just in time*: when one is about to return that hasn't taken effect
-//! yet, something must (Lowe 2017, §4). A configuration is what such a moment leaves for the future: the next event, the
-//! value held, which open operations have taken effect, and how much was used of what nobody knows the outcome of.
-//! Configurations already seen are not visited again (Lowe 2017, §3.2), nor are those that one already seen can stand in
-//! for. Five more observations keep their number small; each only leaves out orders that another one can replace:
+//! The search scans the events and places operations *just in time*: some operation must take effect only when one that hasn't yet is
+//! about to return (Lowe 2017, §4). A *configuration* is the state at such a moment: the next event, the current value, the open
+//! operations that have taken effect, and the operations with an unknown outcome that have been used. The search skips configurations
+//! that it has already visited (Lowe 2017, §3.2), and those that a visited one subsumes. Five more observations keep their number
+//! small. Each one only prunes orders that another order can replace:
 //!
-//! 1. An operation that changes nothing (a read, a failed compare-and-swap) takes effect as soon as it may. So of two
-//!    configurations that differ only in them, the one that has placed more of them can stand in for the other.
-//! 2. A write that nobody sees, because another write follows at once, need not be placed: any write that has been open
-//!    while another one took effect can be said, when it returns, to have taken effect right before that one. So a write
-//!    is placed only right before something open that needs its value, or at its own return.
-//! 3. Of open operations that do the same, the one that returns first takes effect first.
-//! 4. A value that nobody will ask for any more is like any other such value. ([`Held`] none.)
-//! 5. An operation with unknown outcome takes effect only where something open needs what it leaves, since otherwise it
-//!    may as well never do. Those that do the same are counted, not told apart; having used fewer is better.
+//! 1. An operation that changes nothing (a read or a failed compare-and-swap) takes effect as early as possible. If two configurations
+//!    differ only in such operations, the one that has placed more of them subsumes the other.
+//! 2. A write that is overwritten before it is observed need not be placed: when a write returns that was open while another write took
+//!    effect, it can be ordered immediately before that one. A write is therefore placed only immediately before an open operation that
+//!    needs its value, or at its own return.
+//! 3. Among open operations with the same effect, the one that returns first takes effect first.
+//! 4. All values that no later operation tests for are equivalent. They are represented by a [`Held`] of `None`.
+//! 5. An operation with an unknown outcome takes effect only if an open operation needs its result, since otherwise it may as well
+//!    never take effect. Those with the same effect are counted instead of distinguished, and using fewer is better.
 //!
-//! What is hard is to keep account of operations with unknown outcome: there may be a hundred, and what was used of them
-//! tells otherwise equal configurations apart for ever. So the account is at first forgotten at once, as if each could take
-//! effect any number of times. If even that explains nothing, nothing does. If the order found uses none twice, it is one.
-//! Otherwise the search starts anew with a longer memory.
+//! The hard part is tracking operations with an unknown outcome. There may be a hundred, and which of them have been used permanently
+//! distinguishes configurations that are otherwise equal. The search therefore starts without tracking them, as if each could take
+//! effect any number of times. If it finds no order even then, none exists. If the order that it finds uses none of them twice, the
+//! order is valid. Otherwise, the search restarts and tracks the ones that were overused.
 //!
-//! That nothing explains an answer would take all configurations before it to prove. But what makes an answer impossible has mostly
-//! happened shortly before. So where the search is stuck it looks at the last events alone, as if they could have begun with any
-//! value and with anything open ([`Search::window`]). What can't be explained then can't be explained at all.
+//! Proving that no order explains a response would require visiting every configuration before it, but the cause is usually recent.
+//! When the search is stuck, it therefore checks the most recent events alone, allowing any initial value and any open operations
+//! ([`Search::window`]). If that relaxed history has no linearization, neither does the full history.
 
 mod pruning;
 
@@ -32,10 +32,10 @@ use std::cmp::Reverse;
 use self::pruning::Seen;
 use super::linearizability::{Kind, Operation, Outcome, Value};
 
-/// The value held, none for one that nobody will ask for any more.
+/// The current value; `None` for a value that no later operation tests for.
 type Held = Option<Value>;
 
-/// What an operation does to the value. `from` none: whatever it is.
+/// An operation's effect on the value. If `from` is `None`, the update is unconditional.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Update {
     from: Option<Value>,
@@ -52,18 +52,18 @@ impl Update {
     }
 }
 
-/// What is known that an operation did.
+/// The known effect of an operation.
 #[derive(Debug, Clone, Copy)]
 enum Deed {
-    /// It found this value, and left it.
+    /// It observed this value and didn't change it.
     Found(Value),
-    /// It found another value, and left it.
+    /// It observed some other value and didn't change it.
     Missed(Value),
     /// It changed the value.
     Changed(Update),
 }
 
-/// An operation that returned. Times are places in [`Search::events`].
+/// An operation that returned. Times are indexes into [`Search::events`].
 #[derive(Debug)]
 struct Definite {
     operation: usize,
@@ -79,7 +79,7 @@ struct Possible {
     update: Update,
 }
 
-/// What the search passes, in order.
+/// An event that the search processes.
 #[derive(Debug, Clone, Copy)]
 enum Event {
     Invoke(usize),
@@ -88,7 +88,7 @@ enum Event {
     Offer,
 }
 
-/// What a moment just before an event leaves for the future. All lists are sorted.
+/// The state of the search just before an event. All lists are sorted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Configuration {
     /// The next event.
@@ -110,23 +110,24 @@ enum Placement {
     Definite(usize),
     /// A definite write, right before the last write placed. (Observation 2.)
     Overwritten(usize),
-    /// Any possible operation not yet used that was offered before the event `at` and has this effect then.
+    /// Any unused possible operation that was invoked before event `at` and has this effect at that point.
     Possible {
         update: Update,
         at: usize,
     },
 }
 
-/// A configuration to be looked at, the node it was reached from, and how.
+/// A configuration to visit, its parent node, and the placements that led to it.
 type Step = (Configuration, usize, Vec<Placement>);
 
-/// Configurations to be looked at, those that promise most first: far on, with little used. Of equals, the latest first.
+/// The configurations to visit, most promising first: those that are far along and have used few possible operations. Ties go to the
+/// most recently added.
 #[derive(Default)]
 struct Waiting(Vec<(usize, Vec<Step>)>);
 
 impl Waiting {
-    /// How many events one possible operation less is worth. Measured: with none, the search wastes them early and finds out
-    /// late; with 100, it looks at ten times as many configurations.
+    /// The cost of using one possible operation, in events of progress. Measured: at 0, the search wastes possible operations early and
+    /// discovers it late; at 100, it visits ten times as many configurations.
     const WORTH: usize = 10;
 
     fn push(&mut self, step: Step) {
@@ -155,48 +156,49 @@ struct Node {
     placements: Vec<Placement>,
 }
 
-/// How a run ends.
+/// The result of one run of the search.
 enum End {
-    /// With an order.
+    /// An order was found.
     Found(Vec<usize>),
-    /// With none, and the furthest event reached.
+    /// No order exists. Holds the furthest event reached.
     Stuck(usize),
-    /// With an order in which more possible operations do this than there are.
+    /// The order found uses these updates more often than the possible operations provide them.
     UsedTooMuch(Vec<Update>),
-    /// Before it was known, at the furthest event reached.
+    /// The search reached its limit. Holds the furthest event reached.
     GivenUp(usize),
 }
 
-/// What is known of one key after a search. Events are places in the history.
+/// The result of the search for one key. Events are indexes into the history.
 pub(super) enum Answer {
-    /// This order of operations, by number, explains everything.
+    /// A linearization, as operation numbers.
     Order(Vec<usize>),
-    /// No order passes the return at this event, with what is known of the end of all operations.
+    /// Given the final outcomes of all operations, no order gets past the return at this event.
     Stuck(usize),
-    /// The search took too much, and got as far as this event.
+    /// The search reached its limit after getting as far as this event.
     GivenUp(usize),
 }
 
-/// How many configurations searches visit.
+/// Counts and limits the configurations that searches visit.
 pub(super) struct Effort<'a> {
-    /// Those visited so far.
+    /// The number visited so far.
     pub(super) configurations: usize,
-    /// How many one search of one key may visit.
+    /// The maximum number for one search of one key.
     pub(super) configurations_max: usize,
-    /// Hears now and then how many were visited, and which event of the history the present search has reached.
+    /// Called periodically with the number visited and the event of the history that the current search has reached.
     pub(super) report: &'a mut dyn FnMut(usize, usize),
 }
 
-/// Configurations between two reports.
+/// The number of configurations between two progress reports.
 const REPORT_EVERY: usize = 4_096;
-/// So many configurations that lead no further are visited before the last events are looked at alone.
+/// The number of configurations to visit without progress before checking a window of recent events.
 const PATIENCE: usize = 128;
-/// How many events before the invocation of what returns there the first such look takes in; each further one four times as many.
+/// The number of events that the first window includes before the invocation of the stuck operation. Each further window includes four
+/// times as many.
 const WINDOW: usize = 32;
-/// How many configurations it may visit.
+/// The maximum number of configurations to visit for one window.
 const WINDOW_EFFORT: usize = 8_192;
 
-/// What was seen of one key, prepared.
+/// The history of one key, indexed for the search.
 #[derive(Default)]
 struct Search {
     definite: Vec<Definite>,
@@ -207,19 +209,20 @@ struct Search {
     open: Vec<Vec<usize>>,
     /// Before each event: how many possible operations have been invoked.
     offered: Vec<usize>,
-    /// Of what possible operations do, that of which is counted how much was used. The rest can take effect any number of times.
+    /// The updates of possible operations whose use is counted. All others can take effect any number of times.
     counted: Vec<Update>,
-    /// The values that somebody asks for, each with the last event before which it may be asked for. Sorted.
+    /// The values that some operation tests for, each with the last event before which it may be tested. Sorted.
     asked: Vec<(Value, usize)>,
-    /// The same of values that somebody must not find.
+    /// The same, for values that some operation must not observe.
     missed: Vec<(Value, usize)>,
-    /// What possible operations do, each effect once, by the value that they leave; and the events before which they were invoked.
+    /// The distinct effects of possible operations, sorted by resulting value, each with the events at which such an operation was
+    /// invoked.
     effects: Vec<(Update, Vec<usize>)>,
-    /// Whether any value may be held at first, and not only [`Value::INITIAL`].
+    /// Whether the initial value can be any value instead of only [`Value::INITIAL`].
     is_window: bool,
 }
 
-/// Looks for an order of one key's operations (number and operation, in the order of invocation) that explains them all.
+/// Searches for a linearization of one key's operations, which are given with their numbers in order of invocation.
 pub(super) fn search(operations: &[(usize, &Operation)], effort: &mut Effort<'_>) -> Answer {
     let (mut search, places) = Search::prepare(operations);
     let place = |event: usize| places.get(event).copied().unwrap_or_default();
@@ -229,13 +232,13 @@ pub(super) fn search(operations: &[(usize, &Operation)], effort: &mut Effort<'_>
             End::Found(order) => return Answer::Order(order),
             End::Stuck(event) => return Answer::Stuck(place(event)),
             End::GivenUp(event) => return Answer::GivenUp(place(event)),
-            // Each time there is something new among them, so this comes to an end.
+            // Each retry counts at least one new update, so the loop terminates.
             End::UsedTooMuch(mut updates) => search.counted.append(&mut updates),
         }
     }
 }
 
-/// What an operation surely did, or `Err` with what it may have done; none if it can't have changed or shown anything.
+/// An operation's definite effect, or `Err` with its possible effect; `None` if it can't have changed or observed the value.
 fn classify(operation: &Operation) -> Option<Result<Deed, Update>> {
     let write = |value| Update { from: None, to: Some(value) };
     match (operation.kind, operation.outcome) {
@@ -258,7 +261,7 @@ fn classify(operation: &Operation) -> Option<Result<Deed, Update>> {
 }
 
 impl Search {
-    /// The search, and the place in the history of each of its events.
+    /// Builds the search, and returns it with the history index of each of its events.
     fn prepare(operations: &[(usize, &Operation)]) -> (Self, Vec<usize>) {
         let mut search = Self::default();
         let mut events = Vec::new();
@@ -282,7 +285,7 @@ impl Search {
         (search, events.into_iter().map(|(place, _)| place).collect())
     }
 
-    /// Fills in what follows from the order of the events.
+    /// Builds the indexes that depend on the order of the events.
     fn pass_through(&mut self, events: Vec<Event>) {
         let (mut open, mut offered) = (Vec::new(), 0);
         let mut effects: Vec<(Update, usize)> = Vec::new();
@@ -315,8 +318,9 @@ impl Search {
         self.note_asked();
     }
 
-    /// The events from `first` to the return at `last` alone. What was open or offered when they begin may have taken effect, may do so
-    /// any number of times, or never; the same goes for what returns after them.
+    /// A relaxed search of only the events from `first` to the return at `last`. Operations that are open or offered at the start may
+    /// have taken effect already, may do so any number of times, or may never do so. The same holds for those that return after the
+    /// window.
     fn window(&self, first: usize, last: usize) -> Self {
         let mut window = Self { is_window: true, ..Self::default() };
         let mut events = Vec::new();
@@ -369,7 +373,7 @@ impl Search {
         window
     }
 
-    /// Whether the last events before the return at `last` show that nothing explains it.
+    /// Whether the most recent events before the return at `last` prove that no order explains it.
     fn is_impossible(&self, last: usize, effort: &mut Effort<'_>, end: usize) -> bool {
         let Some(Event::Return(due)) = self.events.get(last) else { return false };
         let invoked = self.definite[*due].invoked;
@@ -400,13 +404,13 @@ impl Search {
         let from = self.possible.iter().filter_map(|possible| possible.update.from);
         self.asked.extend(from.map(|value| (value, usize::MAX)));
         for list in [&mut self.asked, &mut self.missed] {
-            // The last of each value's entries stays.
+            // Keep only the latest entry for each value.
             list.sort_by_key(|(value, at)| (*value, Reverse(*at)));
             list.dedup_by_key(|(value, _)| *value);
         }
     }
 
-    /// The value, if somebody may ask for it before event `at` or later. (Observation 4.)
+    /// Returns the value if an operation may test for it just before event `at` or later, and `None` otherwise. (Observation 4.)
     fn when_asked(&self, value: Held, at: usize) -> Held {
         value.filter(|&value| is_listed(&self.asked, value, at))
     }
@@ -415,7 +419,8 @@ impl Search {
         Update { to: self.when_asked(update.to, at), ..update }
     }
 
-    /// One search, given up when as many as `end` configurations were visited in all. `place` says where in the history an event is.
+    /// Runs the search once, giving up when the total number of visited configurations reaches `end`. `place` maps an event to its
+    /// index in the history.
     fn run(&self, effort: &mut Effort<'_>, end: usize, place: &dyn Fn(usize) -> usize) -> End {
         let mut nodes = vec![Node { parent: 0, placements: Vec::new() }];
         let mut seen = Seen::default();
@@ -469,7 +474,7 @@ impl Search {
         End::Stuck(furthest)
     }
 
-    /// What may be held before the first event.
+    /// The possible values before the first event.
     fn beginnings(&self) -> Vec<Held> {
         let mut values = vec![self.when_asked(Some(Value::INITIAL), 0)];
         if self.is_window {
@@ -479,7 +484,7 @@ impl Search {
         values
     }
 
-    /// Passes events up to the return of an operation that hasn't taken effect, or the end.
+    /// Advances to the return of an operation that hasn't taken effect, or to the end of the events.
     fn pass(&self, configuration: &mut Configuration, placements: &mut Vec<Placement>) {
         while let Some(event) = self.events.get(configuration.at) {
             match *event {
@@ -506,13 +511,13 @@ impl Search {
         }
     }
 
-    /// Whether how much was used of this has to be remembered. Where a value is left that nobody will ask for, also what leaves one now
-    /// that somebody asks for.
+    /// Whether uses of this update must be counted. Counting an update whose result is never tested again also counts the updates with
+    /// the same precondition whose result can still be tested.
     fn is_counted(&self, update: Update) -> bool {
         self.counted.iter().any(|counted| *counted == update || *counted == Update { to: None, ..update })
     }
 
-    /// Observation 1: an open operation that changes nothing takes effect if it may.
+    /// Observation 1: places an open operation that changes nothing, if it is consistent with the current value.
     fn observe(&self, configuration: &mut Configuration, place: usize, placements: &mut Vec<Placement>) {
         let fits = match self.definite[place].deed {
             Deed::Found(value) => configuration.held == Some(value),
@@ -524,7 +529,7 @@ impl Search {
         }
     }
 
-    /// Lets one operation take effect, and whatever comes with it.
+    /// Places one operation, and then every open operation that can observe its result.
     fn apply(
         &self,
         configuration: &mut Configuration,
@@ -560,7 +565,7 @@ impl Search {
         }
     }
 
-    /// The order that led to a node, by number of operation.
+    /// Reconstructs the order that led to a node, as operation numbers.
     fn order(&self, nodes: &[Node], node: usize) -> End {
         let mut way = Vec::new();
         let mut node = node;
@@ -606,7 +611,7 @@ impl Search {
     }
 }
 
-/// Whether a value is asked for before event `at` or later, by a list as [`Search::asked`].
+/// Whether a list such as [`Search::asked`] shows that a value is tested just before event `at` or later.
 fn is_listed(list: &[(Value, usize)], value: Value, at: usize) -> bool {
     list.binary_search_by_key(&value, |(value, _)| *value).is_ok_and(|place| list[place].1 >= at)
 }

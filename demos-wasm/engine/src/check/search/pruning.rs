@@ -1,12 +1,12 @@
-//! What the search leaves out: the moves that another can replace (observations 2, 3 and 5), and the configurations that one
-//! already seen can stand in for (observation 1).
+//! Prunes the search by skipping moves that another move can replace (observations 2, 3, and 5), and configurations that a visited one
+//! subsumes (observation 1).
 
 use super::{Configuration, Deed, Held, Placement, Search, Update, is_listed};
 use crate::check::linearizability::Value;
 use crate::sim::Fingerprint;
 
 impl Search {
-    /// What can take effect before the return of `due`; the most promising last.
+    /// The placements that are possible before `due` returns, with the most promising last.
     pub(super) fn moves(&self, configuration: &Configuration, due: usize) -> Vec<Placement> {
         let Configuration { at, held, .. } = *configuration;
         let mut open = self.unplaced(configuration);
@@ -46,7 +46,7 @@ impl Search {
         moves
     }
 
-    /// Whether the operation due takes effect by this or can right after it.
+    /// Whether this placement places the operation `due`, or lets it take effect immediately afterward.
     fn is_direct(&self, placement: Placement, due: usize, at: usize) -> bool {
         let leaves = match placement {
             Placement::Definite(place) | Placement::Overwritten(place) if place == due => return true,
@@ -69,7 +69,7 @@ impl Search {
         self.definite[place].invoked < configuration.covered
     }
 
-    /// Whether anybody to come could see that the value is `to` and not `held`.
+    /// Whether a later operation could observe that the value is `to` instead of `held`.
     fn can_matter(&self, to: Held, held: Held, at: usize) -> bool {
         to.is_some() || held.is_some_and(|held| is_listed(&self.missed, held, at))
     }
@@ -83,14 +83,15 @@ impl Search {
         self.open[configuration.at].iter().copied().filter(|place| !is_placed(place)).collect()
     }
 
-    /// What the possible operations do that were invoked before event `at` and leave this value; each with how many do it.
+    /// The updates that produce this value, each with the number of possible operations invoked before event `at` that perform it.
     fn leaving(&self, value: Value, at: usize) -> impl Iterator<Item = (Update, usize)> {
         let first = self.effects.partition_point(|(update, _)| update.to < Some(value));
         let of_value = self.effects[first..].iter().take_while(move |(update, _)| update.to == Some(value));
         of_value.map(move |(update, places)| (*update, places.partition_point(|place| *place < at)))
     }
 
-    /// What the possible operations do that were invoked before event `at` and leave something wanted, with how many do it. Sorted.
+    /// The updates that produce a wanted value, each with the number of possible operations invoked before event `at` that perform it.
+    /// Sorted.
     fn offers(&self, wanted: &Wanted, at: usize) -> Vec<(Update, usize)> {
         let mut offers: Vec<(Update, usize)> = Vec::new();
         if wanted.any {
@@ -110,7 +111,7 @@ impl Search {
         offers
     }
 
-    /// Observation 5: the operations with unknown outcome that leave something that an open operation needs.
+    /// Observation 5: the operations with an unknown outcome that produce a value that an open operation needs.
     fn possible_moves(
         &self,
         configuration: &Configuration,
@@ -122,7 +123,7 @@ impl Search {
         let count_used = |update: Update| {
             used.partition_point(|other| *other <= update) - used.partition_point(|other| *other < update)
         };
-        // A write of the value held already changes nothing, but lets others be overwritten.
+        // Writing the current value changes nothing, but lets other writes count as overwritten.
         let can_cover = updates
             .iter()
             .any(|&(update, number)| update.is_write() && !self.is_covered(number, configuration));
@@ -131,7 +132,7 @@ impl Search {
             if (update.to != configuration.held || update.is_write() && can_cover)
                 && update.is_possible_at(configuration.held)
                 && count > count_used(update)
-                // Observation 3: it never returns.
+                // Observation 3: a possible operation never returns, so a definite one with the same effect goes first.
                 && updates.iter().all(|(other, _)| *other != update)
             {
                 moves.push(Placement::Possible { update, at });
@@ -140,7 +141,7 @@ impl Search {
         moves
     }
 
-    /// The values that would let one of the operations `open` take effect, also by way of possible compare-and-swaps.
+    /// The values that would let one of the `open` operations take effect, directly or through possible compare-and-swaps.
     fn wanted(&self, configuration: &Configuration, open: &[usize]) -> Wanted {
         let mut wanted = Wanted { any: false, values: Vec::new() };
         let add = |values: &mut Vec<Value>, value: Value| {
@@ -153,7 +154,7 @@ impl Search {
                 Deed::Found(value) | Deed::Changed(Update { from: Some(value), .. }) => {
                     add(&mut wanted.values, value);
                 }
-                // It waits, so the value held is the one it must not find.
+                // The operation is still unplaced, so the current value is the one that it must not observe.
                 Deed::Missed(_) => wanted.any = configuration.held.is_some(),
                 Deed::Changed(Update { from: None, .. }) => {}
             }
@@ -170,9 +171,9 @@ impl Search {
     }
 }
 
-/// What would let open operations take effect.
+/// The values that would let open operations take effect.
 struct Wanted {
-    /// Any value but the one held.
+    /// Whether any value other than the current one would do.
     any: bool,
     values: Vec<Value>,
 }
@@ -183,22 +184,22 @@ impl Wanted {
     }
 }
 
-/// The configurations visited, by their fingerprint: a table whose length is a power of two.
+/// The visited configurations, in a hash table keyed by fingerprint. Its length is a power of two.
 #[derive(Default)]
 pub(super) struct Seen {
     table: Vec<Vec<(Place, Vec<Rest>)>>,
     count: usize,
 }
 
-/// Of a configuration: `at`, `held` and `changed`.
+/// A configuration's `at`, `held`, and `changed`.
 type Place = (usize, Held, Vec<usize>);
 
-/// Of a configuration: `observed`, `used` and `covered`.
+/// A configuration's `observed`, `used`, and `covered`.
 type Rest = (Vec<usize>, Vec<Update>, usize);
 
 impl Seen {
-    /// Remembers a configuration. False if one seen before can stand in for it: the same but for having placed at least its
-    /// observers, used at most its possible operations and overwritten at least as much.
+    /// Records a configuration. Returns false if an earlier one subsumes it, that is, if the earlier one is equal except that it has
+    /// placed at least the same observers, used at most the same possible operations, and overwritten at least as much.
     pub(super) fn insert(&mut self, configuration: &Configuration) -> bool {
         if self.count >= self.table.len() {
             self.grow();
@@ -240,7 +241,7 @@ fn can_stand_in(this: &Rest, other: &Rest) -> bool {
     is_within(&other.0, &this.0) && is_within(&this.1, &other.1) && this.2 >= other.2
 }
 
-/// Whether everything in `small` is in `large`, as often; both sorted.
+/// Whether `small` is a subset of `large`, counting duplicates. Both must be sorted.
 fn is_within<T: Ord>(small: &[T], large: &[T]) -> bool {
     let mut rest = large.iter();
     small.iter().all(|item| rest.by_ref().find(|other| *other >= item) == Some(item))
