@@ -1,4 +1,5 @@
-//! The space-time diagram: each node has a horizontal line, time runs from left to right, and messages cross between the lines (Lamport 1978, figure 1).
+//! The space-time diagram: each node has a horizontal line, time runs from left to right, and messages cross between the lines (Lamport
+//! 1978, figure 1).
 
 use std::ops::Range;
 
@@ -10,28 +11,27 @@ use crate::sim::{EventKind, NodeId, Roster, Tick};
 
 pub use crate::sim::{Lane, MessageMark};
 
-/// Width of the diagram when there is more than fits, in tenths of its own units, which are the page's pixels. The page
-/// shows the right end of it where there is less room.
+/// The maximum width of the diagram, in tenths of a unit; one unit is one pixel. If the page has less room, it shows the right end.
 const WIDTH: i64 = 10_000;
-/// What is left free before time 0, so that its mark is whole, in tenths.
+/// The margin before time 0, in tenths, so that the first axis label isn't clipped.
 const MARGIN: i64 = 200;
 const TOP: i64 = 24;
 const LANE: i64 = 40;
-/// Two units for a millisecond.
+/// The time scale: two units per millisecond.
 const MICROSECONDS_PER_TENTH: u64 = 50;
-/// Between two marks on the axis, in microseconds.
+/// The interval between two axis ticks, in microseconds.
 const AXIS_STEP: u64 = 50_000;
-/// How far beyond the present the diagram looks when steps there are known, in microseconds.
+/// How far past the cursor the diagram shows steps that are already recorded, in microseconds.
 const LOOK_AHEAD: u64 = 120_000;
 
-/// What to draw.
+/// The data from which a diagram is drawn.
 #[derive(Debug, Clone, Copy)]
 pub struct Diagram<'a> {
-    /// Who takes part, a line each.
+    /// The nodes, each of which gets a line.
     pub roster: Roster,
-    /// All steps known.
+    /// All recorded steps.
     pub records: &'a [Record],
-    /// All messages known.
+    /// All recorded messages.
     pub flights: &'a [MessageRecord],
     /// How many of the steps have been taken.
     pub position: usize,
@@ -39,7 +39,7 @@ pub struct Diagram<'a> {
     pub cursor: u64,
     /// The step whose causes and consequences are shown.
     pub selected: Option<usize>,
-    /// Whether it can be acted on.
+    /// Whether the diagram is interactive.
     pub live: bool,
 }
 
@@ -48,11 +48,11 @@ pub struct Diagram<'a> {
 pub enum Relation {
     /// Nothing is selected.
     Unknown,
-    /// It is the selected one.
+    /// The step is the selected one.
     Same,
-    /// It happened before: the selected step may follow from it.
+    /// The step happened before the selected one, and may have influenced it.
     Before,
-    /// It happened after: it may follow from the selected step.
+    /// The step happened after the selected one, and may have been influenced by it.
     After,
     /// Neither could have influenced the other.
     Concurrent,
@@ -70,8 +70,8 @@ impl Relation {
     }
 }
 
-/// How every step relates to `selected` by happens-before: the order of steps at one node, and from a message's sending
-/// to its receipt, and what follows from these (Lamport 1978, "The Partial Ordering"). Empty when nothing is selected.
+/// Relates every step to `selected` by happens-before: the transitive closure of the order of steps at each node and the order from
+/// sending a message to receiving it (Lamport 1978, "The Partial Ordering"). Empty if nothing is selected.
 pub fn relations(records: &[Record], flights: &[MessageRecord], selected: Option<usize>) -> Vec<Relation> {
     let Some(selected) = selected.filter(|&step| step < records.len()) else { return Vec::new() };
     let causes = |step: usize| {
@@ -109,8 +109,8 @@ fn relation(relations: &[Relation], step: usize) -> Relation {
     relations.get(step).copied().unwrap_or(Relation::Unknown)
 }
 
-/// Tenths of a unit right of time 0, for a time in microseconds. Nothing that has been drawn moves when time passes: the
-/// view box does, so that a frame changes little in the page.
+/// Converts a time in microseconds to an x coordinate, in tenths of a unit from time 0. As time passes, the view box moves instead of
+/// the elements, so that each frame changes little of the page.
 fn x(time: u64) -> i64 {
     i64::try_from(time / MICROSECONDS_PER_TENTH).unwrap_or(i64::MAX)
 }
@@ -120,8 +120,7 @@ fn micros(tick: Tick) -> u64 {
 }
 
 impl Diagram<'_> {
-    /// Height in pixels.
-    /// Where a node's line is.
+    /// The y coordinate of a node's line, in pixels.
     fn y(&self, node: NodeId) -> i64 {
         TOP + LANE / 2 + LANE * i64::try_from(self.roster.position(node)).unwrap_or(0)
     }
@@ -130,7 +129,7 @@ impl Diagram<'_> {
         TOP + LANE * i64::try_from(self.roster.len()).unwrap_or(0) + 4
     }
 
-    /// Draws the diagram as an `svg` element: all of a run that fits, from time 0 on, and else the latest part of it.
+    /// Draws the diagram as an `svg` element. It shows the whole run from time 0 if that fits, and otherwise the latest part.
     pub fn draw(&self, html: &mut Html) {
         let relations = relations(self.records, self.flights, self.selected);
         let last = self.records.last().map_or(0, |record| micros(record.at));
@@ -149,7 +148,7 @@ impl Diagram<'_> {
             if self.live { "group" } else { "img" }
         );
         let start = end.saturating_sub(WIDTH.unsigned_abs() * MICROSECONDS_PER_TENTH);
-        // The axis goes on to where a run that is still short will fill the diagram.
+        // Extend the axis to the full width, which a short run will fill later.
         let full = start + WIDTH.unsigned_abs() * MICROSECONDS_PER_TENTH;
         for mark in start / AXIS_STEP..=full.max(end) / AXIS_STEP {
             self.mark(html, mark);
@@ -204,13 +203,13 @@ impl Diagram<'_> {
         );
     }
 
-    /// The nodes' lines, in pieces, from `left` to `right`: a piece ends where the node's look changes. `visible` are the
-    /// steps in between.
+    /// Splits the nodes' lines between `left` and `right` into segments, each of which ends where the node's appearance changes.
+    /// `visible` is the range of steps in that interval.
     fn pieces(&self, visible: Range<usize>, left: i64, right: i64) -> Vec<Piece<'_>> {
         let mut pieces: Vec<Piece<'_>> = Vec::new();
         for node in self.roster.ids() {
             let y = self.y(node);
-            // What it looks like at the left edge was decided by a step before it.
+            // The appearance at the left edge comes from an earlier step.
             let before = (0..visible.start).rev().find(|&step| self.records[step].node == Some(node));
             for step in before.unwrap_or(visible.start)..visible.end {
                 let record = &self.records[step];
@@ -232,7 +231,7 @@ impl Diagram<'_> {
         let (start, end) = (micros(flight.sent_at), micros(flight.ends_at));
         let is_future = flight.sent_by >= self.position;
         let lost_at_once = flight.lost && start == end;
-        // A lost message stops half-way, one under way has come as far as the present.
+        // A lost message stops short of its recipient, and a message in flight extends to the cursor.
         let arrived = flight.ended_by.is_some_and(|step| step < self.position);
         let (until, share) = if lost_at_once {
             (start + 8_000, 300)
@@ -256,7 +255,7 @@ impl Diagram<'_> {
                 }
             }
         });
-        // Of one that arrived, what it set off marks the end.
+        // Only a lost message needs an end marker. A delivered one ends at the marker of its arrival event.
         let is_crossed = flight.lost && (arrived || lost_at_once);
         put!(
             html,
@@ -331,7 +330,7 @@ impl Diagram<'_> {
     }
 }
 
-/// A stretch of a node's line that looks the same all along; in tenths of a unit, but for `y`.
+/// A segment of a node's line with a uniform appearance. Coordinates are in tenths of a unit, except for `y`.
 struct Piece<'a> {
     lane: &'a Lane,
     from: i64,
@@ -353,7 +352,7 @@ impl Piece<'_> {
     }
 
     fn label(&self, html: &mut Html) {
-        // A label without room would run into the next one.
+        // A label that doesn't fit would overlap the next one.
         let fits = self.to - self.from > letters(&self.lane.label) * 70;
         if fits {
             put!(

@@ -1,4 +1,4 @@
-//! Positions from integers only, so that every target draws the same bytes.
+//! Integer-only geometry, so that every target produces identical output.
 
 use std::fmt;
 
@@ -17,9 +17,9 @@ impl fmt::Display for Tenths {
 /// A point; y grows downward. Scenes measure it in units, and the ring in tenths of a unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Point {
-    /// To the right.
+    /// The horizontal coordinate, increasing to the right.
     pub x: i64,
-    /// Down.
+    /// The vertical coordinate, increasing downward.
     pub y: i64,
 }
 
@@ -48,11 +48,11 @@ impl Point {
     /// Distance to `other`, rounded down.
     pub fn distance(self, other: Point) -> i64 {
         let (dx, dy) = (other.x - self.x, other.y - self.y);
-        // 32 bits hold a picture of 6,500 units; the root of a number of 64 costs the page half a kilobyte.
+        // 32 bits suffice for a picture of 6,500 units, and a 64-bit square root adds half a kilobyte to the WASM module.
         i64::from(u32::try_from(dx * dx + dy * dy).unwrap_or(u32::MAX).isqrt())
     }
 
-    /// The point `length` from here in the direction of `other`; here itself if both are one point.
+    /// The point at distance `length` in the direction of `other`; `self` if the two points are equal.
     #[must_use]
     pub fn step(self, other: Point, length: i64) -> Point {
         match self.distance(other) {
@@ -64,12 +64,12 @@ impl Point {
         }
     }
 
-    /// Whether it lies to the right of the line that goes from `from` to `to`, or on it.
+    /// Whether the point is on or to the right of the line from `from` to `to`.
     pub fn is_right_of(self, from: Point, to: Point) -> bool {
         (to.x - from.x) * (self.y - from.y) >= (to.y - from.y) * (self.x - from.x)
     }
 
-    /// The point moved sideways by `length`, to the right of the direction from here to `other`.
+    /// The point moved sideways by `length`, to the right of the direction from `from` to `other`.
     #[must_use]
     pub fn beside(self, other: Point, from: Point, length: i64) -> Point {
         match from.distance(other) {
@@ -82,11 +82,11 @@ impl Point {
     }
 }
 
-/// How many characters a text has. Not by `chars().count()`, whose quick way for long texts costs 1 KB in the page.
+/// Counts the characters in a text. Avoids `chars().count()`, whose fast path for long strings adds 1 KB to the WASM module.
 pub fn letters(text: &str) -> i64 {
     let mut letters = 0;
     for byte in text.bytes() {
-        // All but those that go on with a character.
+        // Count every byte that isn't a UTF-8 continuation byte.
         if byte & 0xc0 != 0x80 {
             letters += 1;
         }
@@ -100,7 +100,7 @@ const SINES: [i64; 19] = [
     10000,
 ];
 
-/// The sine of an angle in tenths of a degree, in ten-thousandths; straight lines between the table's five-degree steps.
+/// The sine, in ten-thousandths, of an angle in tenths of a degree. Interpolates linearly between the table's five-degree steps.
 pub fn sine(tenths_of_degree: i64) -> i64 {
     let angle = tenths_of_degree.rem_euclid(3_600);
     let (quarter, sign) = match angle {
@@ -115,7 +115,7 @@ pub fn sine(tenths_of_degree: i64) -> i64 {
     sign * (low + (high - low) * (quarter % 50) / 50)
 }
 
-/// The place of node `index` of `count` on a ring around `centre`, the first at the top, then clockwise.
+/// The position of node `index` of `count` on a ring around `centre`. Nodes run clockwise from the top.
 pub fn on_ring(index: usize, count: usize, centre: Point, radius: (i64, i64)) -> Point {
     let turn = i64::try_from(index * 3_600 / count.max(1)).unwrap_or(0);
     Point { x: centre.x + radius.0 * sine(turn) / 10_000, y: centre.y - radius.1 * sine(turn + 900) / 10_000 }

@@ -1,4 +1,4 @@
-//! HTML as text with holes: what stands in the source is trusted, what goes into a hole never is.
+//! HTML templates with placeholders. Literal text in the source is trusted, and interpolated values are always escaped.
 //!
 //! ```
 //! use demos_engine::put;
@@ -9,27 +9,28 @@
 //! assert_eq!(html.as_str(), "<button data-do=\"goto:7\" disabled>&lt;Go&gt;</button>");
 //! ```
 //!
-//! Where siblings have to keep who they are from frame to frame, they carry `data-key`, unique among them; `page/src/patch.js`
-//! matches them by it.
+//! Siblings that must keep their identity between frames carry a `data-key` that is unique among them. `page/src/patch.js` uses it to
+//! match elements.
 
 use std::fmt;
 
 use crate::names::Names;
 
-/// HTML that is being written. Text gets in through [`put!`](crate::put) only, so whatever is in it is escaped.
+/// An HTML buffer. Text can only be added through [`put!`](crate::put), so all of its content is escaped.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Html(String);
 
-/// Writes a literal with holes `{}` into an [`Html`], the arguments escaped. They can be whatever has [`Display`](fmt::Display).
+/// Appends a literal template to an [`Html`], replacing each `{}` placeholder with an escaped argument. Arguments can be of any type
+/// that implements [`Display`](fmt::Display).
 ///
-/// A literal with more or fewer holes than arguments does not compile:
+/// A template with more or fewer placeholders than arguments does not compile:
 ///
 /// ```compile_fail
 /// let mut html = demos_engine::view::html::Html::new();
 /// demos_engine::put!(html, "<p>{}</p>");
 /// ```
 ///
-/// Nor does text that isn't a literal, or a name inside a hole:
+/// Nor does a template that isn't a literal, or one with a named placeholder:
 ///
 /// ```compile_fail
 /// let mut html = demos_engine::view::html::Html::new();
@@ -51,7 +52,7 @@ macro_rules! put {
     }};
 }
 
-/// Whether a template has as many holes `{}` as there are arguments, and no other braces.
+/// Whether a template has exactly one `{}` placeholder per argument, and no other braces.
 #[doc(hidden)]
 pub const fn fits(template: &str, arguments: usize) -> bool {
     let text = template.as_bytes();
@@ -72,24 +73,24 @@ pub const fn fits(template: &str, arguments: usize) -> bool {
 }
 
 impl Html {
-    /// Nothing yet.
+    /// Creates an empty buffer.
     pub const fn new() -> Self {
         Self(String::new())
     }
 
-    /// What [`put!`](crate::put) becomes; call that, because it escapes what gets into the holes.
+    /// The implementation of [`put!`](crate::put). Use the macro instead, because it escapes the arguments.
     #[doc(hidden)]
     pub fn write(&mut self, text: fmt::Arguments<'_>) {
         // Writing to a `String` can't fail.
         let _ = fmt::Write::write_fmt(&mut self.0, text);
     }
 
-    /// Adds HTML that was written apart.
+    /// Appends another HTML fragment.
     pub fn add(&mut self, other: &Self) {
         self.0.push_str(&other.0);
     }
 
-    /// The same with nodes' names in what people read and hear, and not in what they type or copy.
+    /// Replaces node IDs with display names in visible text and accessible labels, but not in text that readers edit or copy.
     #[must_use]
     pub fn named(self, names: Names) -> Self {
         if names.is_empty() {
@@ -117,28 +118,28 @@ impl Html {
         Self(told)
     }
 
-    /// As text.
+    /// The HTML as a string slice.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// As text, for good.
+    /// Converts the buffer into a string.
     pub fn into_string(self) -> String {
         self.0
     }
 }
 
-/// Attributes whose values people hear, or see under the pointer.
+/// The attributes whose values screen readers announce or browsers show as tooltips.
 const HEARD: [&str; 3] = [" aria-label=\"", " aria-valuetext=\"", " title=\""];
 
-/// Whether HTML can't hold a character, not even escaped: control characters that are no blanks, and what Unicode will never give a
-/// meaning (HTML Standard, "Preprocessing the input stream").
+/// Whether a character is forbidden in HTML, even if escaped: control characters other than whitespace, and Unicode noncharacters (HTML
+/// Standard, "Preprocessing the input stream").
 pub fn is_forbidden(letter: char) -> bool {
     let number = u32::from(letter);
     matches!(number, 0..=8 | 0xB | 0xE..=0x1F | 0x7F..=0x9F | 0xFDD0..=0xFDEF) || number & 0xFFFE == 0xFFFE
 }
 
-/// What gets into a hole, written so that neither an element nor an attribute can be broken out of.
+/// Escapes an interpolated value, so that it can't break out of an element or an attribute.
 #[doc(hidden)]
 pub struct Escaped<'a, T: ?Sized>(pub &'a T);
 
@@ -170,8 +171,7 @@ impl fmt::Write for Escaping<'_, '_> {
     }
 }
 
-/// An attribute without a value, such as `disabled`: a blank and its name, or nothing. For a hole right after what stands
-/// before it in the tag.
+/// A Boolean attribute, such as `disabled`. It writes a space and its name, or nothing, so its placeholder needs no space before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Flag(pub &'static str, pub bool);
 

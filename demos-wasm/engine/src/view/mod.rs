@@ -1,6 +1,6 @@
-//! What is seen, as [HTML](html::Html) made of literals, integers and text: the ring, the space-time diagram, tables.
+//! Renders the ring, the space-time diagram, and tables as [HTML](html::Html) built from literals, integers, and text.
 //!
-//! The same text becomes the still at build time and is patched into the page's document by `web`.
+//! The same markup becomes the static preview at build time, and is patched into the page's document by `web`.
 
 pub mod diagram;
 pub mod geometry;
@@ -17,21 +17,21 @@ use crate::names::Names;
 use crate::sim::{NodeId, Scheduler};
 use ring::Overlay;
 
-/// What a picture is drawn of.
+/// The context in which a picture is drawn.
 #[derive(Debug, Clone, Copy)]
 pub struct RenderContext<'a> {
-    /// Links, clocks, journeys.
+    /// The scheduler, which provides links, clocks, and message timings.
     pub scheduler: &'a Scheduler,
     /// Virtual time in microseconds, between the last step and the next.
     pub cursor: u64,
-    /// What the reader has selected.
+    /// The node that the reader has selected.
     pub selected: Option<NodeId>,
-    /// Who took the last step.
+    /// The node that took the last step.
     pub acted: Option<NodeId>,
-    /// Whether the picture can be acted on; false for a still.
+    /// Whether the picture is interactive; false for a static preview.
     pub live: bool,
-    /// What nodes are called.
+    /// The display names of the nodes.
     pub names: Names,
-    /// What is shown besides the cluster.
+    /// The annotations to draw over the cluster.
     pub overlay: &'a Overlay,
 }

@@ -1,15 +1,15 @@
-//! What every node holds, as cards in a row: its name, what it amounts to, and its parts one by one.
+//! A row of cards that show each node's data: the node's name, a summary, and the individual items.
 
 use super::{Flag, Html, RenderContext};
 use crate::put;
 use crate::sim::NodeId;
 
-/// Begins the row; cards follow, each from [`begin_card`] to [`end_card`], and then [`end`].
+/// Begins the row. Write each card between [`begin_card`] and [`end_card`], then call [`end`].
 pub fn begin(html: &mut Html, what: &str) {
     put!(html, "<ul class=\"holdings\" aria-label=\"{}\">", what);
 }
 
-/// Begins a node's card: how it stands, and what it holds in a word. Pressed, it selects the node. [`part`]s follow.
+/// Begins a node's card, given its status class and a short summary of its data. Its button selects the node. [`part`]s follow.
 pub fn begin_card(html: &mut Html, (id, class): (NodeId, &str), looking: &RenderContext<'_>, value: &str) {
     put!(
         html,
@@ -25,7 +25,7 @@ pub fn begin_card(html: &mut Html, (id, class): (NodeId, &str), looking: &Render
     );
 }
 
-/// One part: what it is, in the notation of the field, and what is said of it.
+/// Writes one item, in formal notation and in words.
 pub fn part(html: &mut Html, class: &str, notation: &str, words: &str) {
     put!(html, "<li class=\"{}\"><code>{}</code> <span>{}</span></li>", class, notation, words);
 }

@@ -1,5 +1,5 @@
-//! How a node presents itself, as plain data. The engine makes the ring, the cards, the table, the timeline and the spoken text
-//! of it, so that a demo says each thing once.
+//! A node's appearance, as plain data. The engine derives the ring, the cards, the table, the timeline, and the text for screen readers
+//! from it, so that a demo specifies each detail once.
 
 use std::fmt::Display;
 
@@ -8,31 +8,31 @@ use super::diagram::{Lane, MessageMark};
 use super::geometry::letters;
 use crate::names::Names;
 
-/// Letters that fit on a line of the timeline.
+/// The maximum length of a caption in the timeline, in characters.
 const LANE_MAX: i64 = 24;
 
-/// What a node is at the moment, as far as its colour and shape tell.
+/// A node's current role, which determines its color and shape.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Look {
-    /// It does what it always does.
+    /// A node in normal operation, such as a follower.
     #[default]
     Plain,
-    /// It tries to get something decided.
+    /// A node that is trying to get a decision, such as a candidate.
     Busy,
-    /// It is the one that others follow, or it has what was looked for.
+    /// A leader, or a node that has the data being looked up.
     Leading,
-    /// It asks before it does anything.
+    /// A node that is polling others before it acts.
     Asking,
-    /// It is there, but doesn't count.
+    /// A node that is present but doesn't participate.
     Outside,
-    /// It uses the others.
+    /// A client of the other nodes.
     Client,
-    /// It stands behind a curtain.
+    /// A node whose state is hidden from readers, drawn behind a curtain.
     Hidden,
 }
 
 impl Look {
-    /// Its class in the style sheet.
+    /// The CSS class of the style.
     pub fn class(self) -> &'static str {
         match self {
             Self::Plain => "follower",
@@ -46,125 +46,126 @@ impl Look {
     }
 }
 
-/// One thing that a node stores or knows.
+/// One field of a node's durable or volatile state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Field {
-    /// Its name, such as `term`; a guided run's words take its value with `{S1.term}`. A `role` has the node's colour in the table.
+    /// The name, such as `term`. A guided run's text can insert the value with `{S1.term}`. A field named `role` has the node's color
+    /// in the table.
     pub name: &'static str,
-    /// Its value, in words.
+    /// The value, as text.
     pub value: String,
-    /// The same for the table, where words alone don't show it all.
+    /// Markup that replaces the value in the table, if plain text isn't enough.
     pub html: Option<Html>,
     /// Whether it survives a crash.
     pub is_on_disk: bool,
 }
 
-/// How a block of a log stands.
+/// The status of a log entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BlockState {
-    /// It is stored, and may yet go. Drawn as an outline.
+    /// The entry is stored but may still be removed. Drawn as an outline.
     Stored,
-    /// It is there for good. Drawn filled.
+    /// The entry is permanent. Drawn filled.
     Committed,
-    /// It was there until the last step. Drawn struck through.
+    /// The last step removed the entry. Drawn struck through.
     Erased,
-    /// It stands for all entries before the next one, which the node no longer keeps.
+    /// A snapshot that replaces all entries before the next one, which the node has discarded.
     Snapshot,
 }
 
 /// One entry of a node's log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Block {
-    /// How it stands.
+    /// The entry's status.
     pub state: BlockState,
-    /// A few characters, such as `w3`.
+    /// A short label, such as `w3`.
     pub label: String,
-    /// What it is, in words.
+    /// A description of the entry.
     pub words: String,
-    /// Blocks of one group, such as a term, have one colour.
+    /// The entry's group, such as its term. Entries in the same group have the same color.
     pub group: u32,
 }
 
-/// One piece of what a node holds, such as a version of a cart.
+/// One item of a node's data, such as a version of a cart.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Item {
-    /// In the notation of the field.
+    /// The item in formal notation.
     pub notation: String,
-    /// In words.
+    /// A description of the item.
     pub words: String,
 }
 
-/// How a node presents itself.
+/// The appearance and description of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct NodeView {
-    /// What it is at the moment.
+    /// The node's current style.
     pub look: Look,
-    /// A few characters in its disc, under its name; that of a client has no room for them.
+    /// A short text inside the node's circle, below its name. A client's circle has no room for it.
     pub inside: String,
-    /// What stands beside it, the longest first: everywhere the first one that fits.
+    /// Alternative captions, longest first. Each view uses the first that fits.
     pub captions: Vec<String>,
-    /// What is said of it, where that isn't captions and fields one after the other.
+    /// The description for screen readers. By default, the caption and the fields are read in sequence.
     pub words: Option<String>,
-    /// What it stores and knows.
+    /// The node's durable and volatile fields.
     pub fields: Vec<Field>,
-    /// Its log, oldest first; empty where it has none.
+    /// The node's log, oldest entry first; empty if it has none.
     pub log: Vec<Block>,
-    /// Whether the table has room for its log as long as that is empty, too.
+    /// Whether the table shows a log column even while the log is empty.
     pub has_log: bool,
-    /// What it holds, piece by piece. Nodes that hold something get a card each.
+    /// The node's data items. If any node has items, every node gets a card.
     pub items: Vec<Item>,
 }
 
 impl NodeView {
-    /// A node that looks like this, with a word or two beside it.
+    /// Creates a view with this style and a caption of a word or two.
     pub fn new(look: Look, caption: impl Into<String>) -> Self {
         Self { look, captions: vec![caption.into()], ..Self::default() }
     }
 
-    /// A shorter caption, for where the one before has no room.
+    /// Adds a shorter caption, which is used where the previous one doesn't fit.
     #[must_use]
     pub fn or(mut self, shorter: impl Into<String>) -> Self {
         self.captions.push(shorter.into());
         self
     }
 
-    /// What it is in words, where those who hear it are served better than by captions and fields one after the other. Said of
-    /// a crashed node, too, so it must be on its disk.
+    /// Sets the description for screen readers, for cases where the caption and the fields read poorly in sequence. It is also used for
+    /// a crashed node, so it must describe only durable state.
     #[must_use]
     pub fn meaning(mut self, words: impl Into<String>) -> Self {
         self.words = Some(words.into());
         self
     }
 
-    /// Writes a few characters into its disc.
+    /// Sets the short text inside the node's circle.
     #[must_use]
     pub fn inside(mut self, text: impl Into<String>) -> Self {
         self.inside = text.into();
         self
     }
 
-    /// Adds something that it keeps in memory.
+    /// Adds a volatile field, which the node keeps in memory.
     #[must_use]
     pub fn knows(mut self, name: &'static str, value: impl Display) -> Self {
         self.fields.push(Field { name, value: value.to_string(), html: None, is_on_disk: false });
         self
     }
 
-    /// Adds something that it keeps on its disk.
+    /// Adds a durable field, which the node keeps on disk.
     #[must_use]
     pub fn stores(mut self, name: &'static str, value: impl Display) -> Self {
         self.fields.push(Field { name, value: value.to_string(), html: None, is_on_disk: true });
         self
     }
 
-    /// Shows its log, which may be empty.
+    /// Shows the node's log, which may be empty.
     #[must_use]
     pub fn logs(mut self, blocks: Vec<Block>) -> Self {
         (self.log, self.has_log) = (blocks, true);
         self
     }
 
-    /// Marks up the last field for the table, such as who wrote which part of it.
+    /// Sets the table markup of the last field, for example to show which node wrote each part of it.
     #[must_use]
     pub fn drawn(mut self, html: Html) -> Self {
         if let Some(field) = self.fields.last_mut() {
@@ -173,14 +174,14 @@ impl NodeView {
         self
     }
 
-    /// Adds a piece of what it holds.
+    /// Adds a data item.
     #[must_use]
     pub fn holds(mut self, notation: impl Into<String>, words: impl Into<String>) -> Self {
         self.items.push(Item { notation: notation.into(), words: words.into() });
         self
     }
 
-    /// The same with nodes' names in all that it says.
+    /// Replaces node IDs with display names in all of the view's text.
     #[must_use]
     pub fn named(mut self, names: Names) -> Self {
         if names.is_empty() {
@@ -196,23 +197,23 @@ impl NodeView {
         self
     }
 
-    /// A field by its name.
+    /// Looks up a field by name.
     pub fn get(&self, name: &str) -> Option<&Field> {
         self.fields.iter().find(|field| field.name == name)
     }
 
-    /// The first caption of so many letters at most, or else the last; 0 asks for the shortest.
+    /// The first caption with at most `letters_max` characters, or else the last one. Pass 0 to get the shortest.
     pub fn caption(&self, letters_max: i64) -> &str {
         let fits = self.captions.iter().find(|caption| letters(caption) <= letters_max);
         fits.or(self.captions.last()).map_or("", String::as_str)
     }
 
-    /// Its line in the timeline from here on.
+    /// The appearance of the node's line in the timeline.
     pub fn lane(&self) -> Lane {
         Lane { class: self.look.class(), label: join([self.caption(LANE_MAX), &self.inside]) }
     }
 
-    /// All of it in a phrase, for those who hear it. Of a node that has crashed: what is on its disk.
+    /// Describes the node in a phrase for screen readers. For a crashed node, only durable state is included.
     pub fn phrase(&self, is_up: bool) -> String {
         let crashed = if is_up { "" } else { "crashed" };
         if let Some(words) = &self.words {
@@ -225,50 +226,49 @@ impl NodeView {
     }
 }
 
-/// What there is of it, with commas between.
+/// Joins the nonempty parts with commas.
 fn join<'a>(parts: impl IntoIterator<Item = &'a str>) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
-/// How a message presents itself.
+/// The appearance and description of a message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MessageView {
-    /// How it looks on its way.
+    /// The message's appearance in flight.
     pub mark: MessageMark,
-    /// What it says, in words.
+    /// A description of the message.
     pub words: String,
 }
 
 impl MessageView {
-    /// A message that asks others for something, with a few characters on it.
+    /// A request, with a short label.
     pub fn asks(label: impl Into<String>) -> Self {
         Self::new("ask", label)
     }
 
-    /// One that agrees.
+    /// A response that accepts a request.
     pub fn agrees(label: impl Into<String>) -> Self {
         Self::new("yes", label)
     }
 
-    /// One that refuses.
+    /// A response that rejects a request.
     pub fn refuses(label: impl Into<String>) -> Self {
         Self::new("no", label)
     }
 
-    /// One that carries data.
+    /// A message that carries data.
     pub fn carries(label: impl Into<String>) -> Self {
         Self::new("entries", label)
     }
 
-    /// One of a class of the style sheet: `ask`, `yes`, `no`, `maybe`, `beat`, `entries`, `ack`, `client-ask`, `client-answer`,
-    /// `sync`.
+    /// A message with one of the style sheet's classes: `ask`, `yes`, `no`, `maybe`, `beat`, `entries`, `ack`, `client-ask`,
+    /// `client-answer`, or `sync`.
     pub fn new(class: &'static str, label: impl Into<String>) -> Self {
         let label = label.into();
         Self { words: label.clone(), mark: MessageMark { class, label } }
     }
 
-    /// What it says in words, where that is more than its label. Details stand behind a semicolon; what is said of a step
-    /// leaves them out.
+    /// Sets the description, which defaults to the label. Put details after a semicolon; the narration of a step omits them.
     #[must_use]
     pub fn meaning(mut self, words: impl Into<String>) -> Self {
         self.words = words.into();

@@ -1,25 +1,25 @@
-//! What the engine makes of the [`NodeView`]s of a cluster: a table, a card for each node, and words.
+//! Renders the [`NodeView`]s of a cluster as a table, as cards, and as a text description.
 
 use super::node_view::{Block, BlockState, NodeView};
 use super::{Html, RenderContext, node_cards, table};
 use crate::put;
 use crate::sim::{NodeId, Process, World};
 
-/// Colours for groups of log entries repeat after this many.
+/// The number of colors for groups of log entries, after which the colors repeat.
 const GROUP_COLOURS: u32 = 6;
 
-/// A node and how it presents itself.
+/// A node and its view.
 pub struct Shown {
-    /// Who it is.
+    /// The node's ID.
     pub id: NodeId,
-    /// Whether it is up.
+    /// Whether the node is up.
     pub is_up: bool,
-    /// How it presents itself.
+    /// The node's appearance and description.
     pub view: NodeView,
 }
 
 impl Shown {
-    /// Its class in the style sheet.
+    /// The node's CSS class.
     fn class(&self) -> &'static str {
         match (self.is_up, self.id.is_client()) {
             (true, _) => self.view.look.class(),
@@ -29,8 +29,8 @@ impl Shown {
     }
 }
 
-/// Writes what all nodes store and know, a row a node, in the order in which the first one that has a field names it; clients that
-/// have none have no row. `caption` says what that is.
+/// Writes a table of the nodes' durable and volatile fields, one row per node, with `caption` as its caption. Columns are in the order
+/// in which the fields first appear. Clients without fields have no row.
 pub fn table(nodes: &[Shown], caption: &str, html: &mut Html) {
     let columns = |is_on_disk: bool| {
         let mut names: Vec<&'static str> = Vec::new();
@@ -90,7 +90,7 @@ fn log(blocks: &[Block], html: &mut Html) {
     put!(html, "</td>");
 }
 
-/// Writes a card for each node, where any of them holds something piece by piece; `title` is what all of that is.
+/// Writes a card for each node if any node has data items. `title` is the accessible label of the row.
 pub fn cards(nodes: &[Shown], title: &str, context: &RenderContext<'_>, html: &mut Html) {
     if nodes.iter().all(|node| node.view.items.is_empty()) {
         return;
@@ -108,7 +108,7 @@ pub fn cards(nodes: &[Shown], title: &str, context: &RenderContext<'_>, html: &m
     node_cards::end(html);
 }
 
-/// The cluster in a few sentences.
+/// Describes the cluster in a few sentences.
 pub fn describe<P: Process>(world: &World<P>, nodes: &[Shown]) -> String {
     let mut text = String::new();
     for node in nodes {
@@ -117,7 +117,7 @@ pub fn describe<P: Process>(world: &World<P>, nodes: &[Shown]) -> String {
     text + under_way(world).as_str()
 }
 
-/// How many messages are on their way, in a sentence.
+/// A sentence that states the number of messages in flight.
 pub fn under_way<P: Process>(world: &World<P>) -> String {
     match world.flights().len() {
         0 => "No messages are in flight.".to_owned(),
@@ -126,7 +126,7 @@ pub fn under_way<P: Process>(world: &World<P>) -> String {
     }
 }
 
-/// A log under its node in the picture: the latest entries as small blocks.
+/// Draws the latest entries of a log as small blocks below its node.
 pub fn blocks(html: &mut Html, log: &[Block], (x, y): (i64, i64)) {
     const WIDTH: i64 = 11;
     const SHOWN_MAX: usize = 6;

@@ -1,4 +1,4 @@
-//! A cluster as a ring: nodes, the links between them, and the messages on their way.
+//! Draws a cluster as a ring: the nodes, the links between them, and the messages in flight.
 
 mod overlay;
 
@@ -20,47 +20,47 @@ pub const HEIGHT: i64 = 392;
 
 const CENTRE: Point = Point { x: WIDTH * 5, y: 1_880 };
 const RADIUS: (i64, i64) = (1_640, 1_310);
-/// Clients stand outside, where the ring has a gap, so that they see every server past the others.
+/// The radii of the clients' ring. Clients sit outside the gaps between servers, so that no server blocks their links to the others.
 const fn client_ring(servers: usize) -> (i64, i64) {
     match servers {
-        // Nobody stands at either side, so that clients there needn't go to the edge.
+        // The sides have no servers, so clients there don't need to be at the edge.
         ..=2 => (1_450, 1_500),
-        // Between others there is room only at the edge.
+        // With more servers, there is room only at the edge.
         _ => (1_880, 1_500),
     }
 }
 const NODE_RADIUS: i64 = 300;
 const CLIENT_RADIUS: i64 = 200;
-/// What a log under a node takes of the room for its caption.
+/// The distance by which a log below a node displaces its caption.
 const LOG_HEIGHT: i64 = 110;
-/// From the picture's foot to the middle of a client, whose caption stands below it.
+/// The distance from the bottom of the picture to the center of a client, which leaves room for the caption below it.
 const CLIENT_FOOT: i64 = 480;
 /// 2π in thousandths, rounded up so that a full circle closes.
 const CIRCLE_MILLIRADIANS: i64 = 6_284;
 
-/// How a node looks.
+/// The appearance of a node in the ring.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeMark {
-    /// Who it is.
+    /// The node's ID.
     pub id: NodeId,
-    /// What it is: `follower`, `leader`, `crashed` …; a class, and a shape by style sheet.
+    /// The CSS class, such as `follower`, `leader`, or `crashed`. The style sheet derives the shape from it.
     pub class: &'static str,
-    /// A few characters inside, under the name.
+    /// A short text inside the node, below its name.
     pub inside: String,
-    /// A word or two beside it, on the side away from the others.
+    /// A word or two next to the node, on the side away from the other nodes.
     pub caption: String,
-    /// What is left of its timer, in thousandths; none when it has none.
+    /// The remaining fraction of its timer, in thousandths; `None` if it has no timer.
     pub timer: Option<u64>,
-    /// Whether its disk holds what a power failure would take back.
+    /// Whether the node has unsynced writes that a power failure would lose.
     pub unsynced: bool,
-    /// Its log, drawn as blocks under it.
+    /// The node's log, drawn as blocks below it.
     pub log: Vec<Block>,
-    /// All of it in words.
+    /// The description for screen readers.
     pub words: String,
 }
 
 impl NodeMark {
-    /// One behind a curtain.
+    /// A node whose state is hidden behind a curtain.
     pub fn hidden(id: NodeId) -> Self {
         Self {
             id,
@@ -79,22 +79,22 @@ impl NodeMark {
     }
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MovingMessage {
-    /// Its number in the run.
+    /// The message's ID.
     pub id: u32,
-    /// From where.
+    /// The sender.
     pub from: NodeId,
-    /// To where.
+    /// The recipient.
     pub to: NodeId,
-    /// How far it has come, in thousandths.
+    /// The fraction of the distance covered, in thousandths.
     pub progress: u64,
-    /// How it looks.
+    /// The message's appearance.
     pub mark: MessageMark,
 }
 
-/// Draws the ring as an `svg` element. `title` says what is seen.
+/// Draws the ring as an `svg` element, with `title` as its accessible label.
 pub fn draw(
     html: &mut Html,
     nodes: &[NodeMark],
@@ -113,10 +113,10 @@ pub fn draw(
         if live { "group" } else { "img" },
         title
     );
-    // What messages don't run into.
+    // The areas that messages must avoid.
     let said = overlay.speech.as_ref().map_or(Vec::new(), |speech| speech.spots(servers));
     let mut taken = said.clone();
-    // A link that is cut would tell of a node behind a curtain.
+    // Draw the links of a hidden node as up, because a cut link would reveal its state.
     let whole = nodes.iter().any(NodeMark::is_hidden).then(|| {
         let mut links = scheduler.links().clone();
         for from in nodes {
@@ -129,8 +129,8 @@ pub fn draw(
             let links = whole.as_ref().filter(|_| a.is_hidden() || b.is_hidden());
             let links = links.unwrap_or(scheduler.links());
             let (a, b) = (a.id, b.id);
-            // Clients have nothing to say to each other, and to a server only now and then. Beside a link that is hurt the
-            // healthy ones are drawn, too, or the client would seem to have none.
+            // Clients never talk to each other, and only occasionally to a server. If one of a client's links is faulty, draw its
+            // healthy links too, or it would appear to have none.
             let is_seen = !b.is_client()
                 || nodes[..servers].iter().any(|server| !server.is_hidden() && is_hurt(links, server.id, b))
                 || couriers.iter().any(|on| (on.from == a && on.to == b) || (on.from == b && on.to == a));
@@ -146,7 +146,7 @@ pub fn draw(
         let state = if selected == Some(id) { " selected" } else { "" };
         let state = [state, if acted == Some(id) { " acted" } else { "" }];
         let fault = fault(scheduler.clock(id), scheduler.now());
-        // A curtain has the name of what is behind it.
+        // A hidden node's name is drawn on its curtain instead.
         let name = if mark.is_hidden() { String::new() } else { names.of(id) };
         taken.extend(node(html, (mark, &name), place(id, servers), state, &fault, live));
     }
@@ -162,7 +162,7 @@ pub fn draw(
     let is_passing = overlay.passing.is_some();
     for courier in couriers.iter().filter(|_| !is_passing) {
         let spot = stop(courier, place(courier.from, servers), place(courier.to, servers), &taken);
-        // What has just happened lies over whatever finds no other place.
+        // The callout takes precedence over a message that can't be placed anywhere else.
         if !said.iter().any(|other| spot.touches(*other)) {
             message(html, courier, spot, live);
             taken.push(spot);
@@ -180,7 +180,7 @@ fn is_hurt(links: &Links, a: NodeId, b: NodeId) -> bool {
     [links.get(a, b), links.get(b, a)].iter().any(|link| !link.up || link.is_troubled())
 }
 
-/// Covers a node, the ends of its links, and the messages at its door.
+/// Covers a node, the ends of its links, and the messages next to it.
 fn curtain(html: &mut Html, name: &str, at: Point) {
     const HALF: i64 = 740;
     put!(
@@ -193,7 +193,7 @@ fn curtain(html: &mut Html, name: &str, at: Point) {
     );
 }
 
-/// What is wrong with a clock, in a few characters; nothing when it is right.
+/// A short label for a clock's rate or offset; empty if the clock is correct.
 pub fn fault(clock: Clock, now: Tick) -> String {
     let rate = clock.rate();
     if rate != 100 {
@@ -210,25 +210,25 @@ pub fn fault(clock: Clock, now: Tick) -> String {
     }
 }
 
-/// What a line drawn across the picture does, its ends in the picture's own units.
+/// The partition made by a line drawn across the picture. The line's ends are in the picture's own units.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cut {
-    /// On which side each node is, 0 or 1, by its position.
+    /// The side of each node, 0 or 1, indexed by position in the roster.
     pub sides: Vec<u8>,
-    /// The links that it crosses.
+    /// The links that the line crosses.
     pub crossed: Vec<(NodeId, NodeId)>,
-    /// Whether these are all the links between the two sides.
+    /// Whether the line crosses every link between the two sides.
     pub is_whole: bool,
 }
 
-/// Finds what the line from one end to the other separates.
+/// Finds the nodes and links that the line between `ends` separates.
 pub fn cut(roster: Roster, ends: [Point; 2]) -> Cut {
     let servers = roster.ids().filter(|id| !id.is_client()).count();
     let ends = ends.map(|end| Point { x: end.x * 10, y: end.y * 10 });
     cut_between(roster, ends, &|id| Some(place(id, servers)))
 }
 
-/// Finds what a line separates, given where the nodes are. Nodes without a place stay on side 0 and keep their links.
+/// Finds what a line separates, given the nodes' positions. Nodes without a position stay on side 0 and keep their links.
 pub(crate) fn cut_between(
     roster: Roster,
     [from, to]: [Point; 2],
@@ -253,12 +253,12 @@ pub(crate) fn cut_between(
     cut
 }
 
-/// What lights up around a node. What is pressed is no smaller than a finger on the narrowest phone.
+/// The radius of a node's highlight. The minimum keeps the touch target as large as a fingertip on the narrowest phone.
 fn halo(radius: i64) -> i64 {
     (radius + 110).max(330)
 }
 
-/// Letters that a caption may have: clients stand closer to each other and to the rim.
+/// The maximum length of a caption, in characters. It is lower for clients, which are closer to each other and to the edge.
 pub fn caption_letters_max(id: NodeId) -> i64 {
     if id.is_client() { 12 } else { 24 }
 }
@@ -267,16 +267,17 @@ fn radius(id: NodeId) -> i64 {
     if id.is_client() { CLIENT_RADIUS } else { NODE_RADIUS }
 }
 
-/// Servers on the ring, clients outside before its gaps; the first before one between captions above and below.
+/// The position of a node. Servers are on the ring and clients are outside its gaps; the first client gets a gap between a caption
+/// above and a caption below.
 fn place(id: NodeId, servers: usize) -> Point {
-    // An odd number has nobody at the foot: the whole comes down a little.
+    // An odd number of servers leaves the bottom of the ring empty, so shift the ring down slightly.
     let low = on_ring(servers / 2, servers, CENTRE, RADIUS).y;
     let centre = Point { x: CENTRE.x, y: CENTRE.y + (CENTRE.y + RADIUS.1 - low) / 2 };
     if !id.is_client() {
         return on_ring(id.index(), servers, centre, RADIUS);
     }
     let ring = client_ring(servers);
-    // A single server stands in the middle.
+    // A single server is in the middle.
     if servers == 1 {
         return on_ring([3, 1, 2][id.index() % 3], 4, CENTRE, ring);
     }
@@ -308,7 +309,7 @@ fn line(html: &mut Html, class: &str, from: Point, to: Point) {
     );
 }
 
-/// The half of a link next to a node belongs to what that node sends.
+/// Draws a link. The half next to each node represents the direction in which that node sends.
 fn link(
     html: &mut Html,
     (a, from): (NodeId, Point),
@@ -330,7 +331,7 @@ fn link(
     put!(html, "</g>");
 }
 
-/// What is wrong with a direction is a pattern of its half, and a word on it.
+/// Draws one direction of a link. A fault appears as a line pattern and a label.
 fn half(html: &mut Html, near: Point, far: Point, link: &Link, taken: &mut Vec<Spot>) {
     let middle = near.towards(far, 500);
     if !link.up {
@@ -345,7 +346,7 @@ fn half(html: &mut Html, near: Point, far: Point, link: &Link, taken: &mut Vec<S
     let more = troubles.count();
     let label = if more == 0 { first.name().to_owned() } else { format!("{} +{more}", first.name()) };
     let length = (near.distance(far) / 2 - 150).min(NODE_RADIUS + 400);
-    // Towards the sender until there is room.
+    // Move the label toward the sender until there is room.
     let spot = |step: i64| tag_spot(near.step(far, length - step * 50).beside(far, near, 85), &label);
     let is_free = |step: &i64| !taken.iter().any(|other| spot(*step).touches(*other));
     let place = spot((0..8).find(is_free).unwrap_or(0));
@@ -358,7 +359,7 @@ fn tag_spot(at: Point, label: &str) -> Spot {
     Spot { at, wide: letters(label) * 31 + 45, high: 80 }
 }
 
-/// A word on what is wrong, on paper of its own.
+/// Draws a fault label on its own background.
 fn tag(html: &mut Html, Spot { at, wide, .. }: Spot, label: &str) {
     put!(
         html,
@@ -372,7 +373,7 @@ fn tag(html: &mut Html, Spot { at, wide, .. }: Spot, label: &str) {
     );
 }
 
-/// Draws a node with its name; where a word on what is wrong with it is.
+/// Draws a node with its name, and returns the area of its fault label, if it has one.
 fn node(
     html: &mut Html,
     (mark, name): (&NodeMark, &str),
@@ -411,7 +412,7 @@ fn node(
         Tenths(radius)
     );
     if let Some(timer) = mark.timer {
-        // `pathLength` would count the thousandths, but HTML validators know it on paths only.
+        // `pathLength` would allow thousandths directly, but HTML validators accept it only on paths.
         let timer_radius = radius + 55;
         let left = i64::try_from(timer.min(1_000)).unwrap_or(1_000);
         put!(
@@ -425,7 +426,7 @@ fn node(
     }
     let caption = caption_spot(mark, at).at;
     put!(html, "<text class=\"name\" y=\"{}\"", if mark.inside.is_empty() { 6 } else { 1 });
-    // Five letters fit into a server's disc; longer names are written smaller.
+    // Five characters fit in a server's circle; longer names are scaled down.
     let percent = radius * 19 / 10 / letters(name).max(1);
     if percent < 100 {
         put!(html, " transform=\"scale({})\"", format!("0.{percent:02}"));
@@ -449,7 +450,7 @@ fn node(
             ("", true) => "unsynced".to_owned(),
             (_, true) => format!("◷ {fault}, unsynced"),
         };
-        // On the side where the caption isn't.
+        // Place the label on the side opposite the caption.
         let y = if is_above(at) { radius + 70 } else { -radius - 70 };
         tag(html, tag_spot(Point { x: 0, y }, &label), &label);
         spot = Some(tag_spot(Point { x: at.x, y: at.y + y }, &label));
@@ -458,7 +459,7 @@ fn node(
     spot
 }
 
-/// Where something is, and half of its width and height.
+/// A bounding box, given by its center and half of its width and height.
 #[derive(Debug, Clone, Copy)]
 struct Spot {
     at: Point,
@@ -473,13 +474,13 @@ impl Spot {
     }
 }
 
-/// Whether a node's caption stands above it: on the side away from the ring, where no message passes.
+/// Whether a node's caption is above it. Captions go on the outside of the ring, where no messages pass.
 fn is_above(at: Point) -> bool {
     at.y < CENTRE.y
 }
 
 fn caption_spot(mark: &NodeMark, at: Point) -> Spot {
-    // Its log stands right under a node.
+    // The log is drawn directly below the node.
     let log = if mark.log.is_empty() || is_above(at) { 0 } else { LOG_HEIGHT };
     let clear = halo(radius(mark.id)) + 80 + log;
     let wide = letters(&mark.caption) * 48 + 20;
@@ -488,8 +489,8 @@ fn caption_spot(mark: &NodeMark, at: Point) -> Spot {
     Spot { at: Point { x: (at.x + outward).clamp(wide, WIDTH * 10 - wide), y }, wide, high: 65 }
 }
 
-/// Where a message is. It keeps to the right of its link, so that two that pass each other don't touch; it is clear of both
-/// nodes; and it gives way, ahead or behind on its own path first, to what has `taken` its place.
+/// Positions a message. It stays to the right of its link, so that opposing messages don't touch, and clear of both nodes. To avoid the
+/// areas in `taken`, it first moves forward or backward along its own path.
 fn stop(courier: &MovingMessage, from: Point, to: Point, taken: &[Spot]) -> Spot {
     let label = &*courier.mark.label;
     let (wide, high) = if label.is_empty() { (40, 40) } else { (letters(label) * 33 + 55, 90) };
@@ -507,7 +508,7 @@ fn stop(courier: &MovingMessage, from: Point, to: Point, taken: &[Spot]) -> Spot
         wide,
         high,
     };
-    // Where its own path is full, there are more beside it.
+    // If its own path is full, try parallel paths.
     for aside in [0, 190, 380, -190, 570, -380, 760] {
         for step in 0..=40 {
             for place in [spot(progress - step * 25, aside), spot(progress + step * 25, aside)] {
@@ -522,7 +523,7 @@ fn stop(courier: &MovingMessage, from: Point, to: Point, taken: &[Spot]) -> Spot
     spot(progress, 0)
 }
 
-/// A message as a pill with its label, or a dot where it has none.
+/// Draws a message as a pill with its label, or as a dot if it has no label.
 fn pill(html: &mut Html, mark: &MessageMark, Spot { at, wide, .. }: Spot) {
     put!(
         html,
@@ -551,7 +552,7 @@ fn message(html: &mut Html, courier: &MovingMessage, Spot { at, wide, .. }: Spot
     body(html, &courier.mark, wide);
 }
 
-/// What of a message is seen, and the end of its group.
+/// Draws the visible part of a message and closes its group.
 fn body(html: &mut Html, mark: &MessageMark, wide: i64) {
     if mark.label.is_empty() {
         put!(html, "<circle r=\"4\"/></g>");
@@ -580,7 +581,7 @@ mod tests {
 
     #[test]
     fn a_line_from_edge_to_edge_separates_the_cluster_in_two() {
-        // Between the two at the foot and the others.
+        // The line separates the two bottom servers from the others.
         let cut = through((0, 290), (420, 225));
         let roster = roster();
         let apart = |id: NodeId| cut.sides[roster.position(id)] != cut.sides[0];
@@ -600,7 +601,7 @@ mod tests {
         assert!(beside.crossed.is_empty() && !beside.is_whole);
     }
 
-    /// From the middle of a client to the rim of what lights up around it, and what is left of that among more than two servers.
+    /// The radius of a client's highlight, and the part of it that must fit in the picture if there are more than two servers.
     const HALO: [i64; 2] = [330, 220];
 
     #[test]

@@ -1,11 +1,11 @@
-//! The table of states: a row a node.
+//! The state table, with one row per node.
 
 use super::Html;
 use crate::put;
 use std::fmt::Display;
 
-/// Begins the table: what it shows, and its groups of columns, each a heading and the columns' names. Rows follow, a
-/// `tr` whose first cell is `<th scope="row">`, and then [`end`].
+/// Begins the table with a caption and groups of columns, each given as a heading and the column names. Write each row as a `tr` whose
+/// first cell is `<th scope="row">`, then call [`end`].
 pub fn begin(html: &mut Html, caption: &str, groups: &[(&str, &[&str])]) {
     put!(
         html,
@@ -29,8 +29,8 @@ pub fn end(html: &mut Html) {
     put!(html, "</tbody></table>");
 }
 
-/// Begins a cell with `count` boxes in a row, such as log entries; without any it says so. [`boxed`] writes each, and
-/// the caller ends the cell with `</td>`.
+/// Begins a cell for a row of `count` boxes, such as log entries. If `count` is 0, the cell reads “empty”. Write each box with
+/// [`boxed`], then close the cell with `</td>`.
 pub fn begin_boxes(html: &mut Html, count: usize) {
     if count == 0 {
         put!(html, "<td class=\"log empty\">empty");
@@ -39,7 +39,7 @@ pub fn begin_boxes(html: &mut Html, count: usize) {
     }
 }
 
-/// One box: its class, the few characters in it, and what it is in words.
+/// Writes one box, given its CSS class, a short label, and a description.
 pub fn boxed(html: &mut Html, class: &dyn Display, text: &dyn Display, words: &dyn Display) {
     put!(
         html,

@@ -1,4 +1,4 @@
-//! What is shown in a cluster besides the cluster: what a reader has said, what has just happened and why, and what counts.
+//! Annotations over a cluster: the reader's predictions, the latest event and its cause, and the evidence for a mission.
 
 use super::{CENTRE, NODE_RADIUS, NodeMark, Spot, caption_spot, halo, is_above, line, place, radius};
 use crate::put;
@@ -7,56 +7,56 @@ use crate::view::Html;
 use crate::view::diagram::MessageMark;
 use crate::view::geometry::{Point, Tenths, letters};
 
-/// Letters in a line of speech, which stands in the middle of the ring, where nobody else does.
+/// The maximum length of a line in the callout, in characters. The callout is in the empty middle of the ring.
 const LINE: i64 = 28;
-/// Height of such a line, in tenths.
+/// The line height of the callout, in tenths.
 const LEADING: i64 = 170;
-/// Half the width of speech, in tenths.
+/// Half the width of the callout, in tenths.
 const WIDE: i64 = 1_070;
 
-/// Something planted beside a node.
+/// A small flag next to a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Pennant {
-    /// Whose.
+    /// The node that it marks.
     pub node: NodeId,
-    /// `mine`, `right` or `wrong`: a class, and a colour by style sheet.
+    /// The CSS class, which determines the color: `mine`, `right`, or `wrong`.
     pub class: &'static str,
     /// A word or two.
     pub text: &'static str,
 }
 
-/// What has just happened.
+/// A callout that describes the latest event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Speech {
-    /// To whom; none for the network.
+    /// The node at which the event occurred; `None` for a network event.
     pub node: Option<NodeId>,
     /// The sentence.
     pub text: String,
-    /// Whose message was the cause, and how it looked; none where there was none.
+    /// The sender and appearance of the message that caused the event, if any.
     pub cause: Option<(NodeId, MessageMark)>,
 }
 
-/// Everything that a picture shows besides the cluster.
+/// The annotations that a picture shows over the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Overlay {
-    /// What the reader has said, and what came of it.
+    /// Flags for the reader's predictions and their outcomes.
     pub pennants: Vec<Pennant>,
-    /// Who shows that a mission is done.
+    /// The nodes that show that a mission is complete.
     pub evidence: Vec<NodeId>,
-    /// What has just happened.
+    /// The callout for the latest event.
     pub speech: Option<Speech>,
-    /// Milliseconds that pass quickly, without their messages.
+    /// The time being fast-forwarded, in milliseconds. Its messages aren't drawn.
     pub passing: Option<u64>,
-    /// Whether a server is to be chosen.
+    /// Whether the reader is choosing a server.
     pub is_choosing: bool,
 }
 
 impl Overlay {
-    /// Nothing but the cluster.
+    /// No annotations.
     pub const NONE: Self =
         Self { pennants: Vec::new(), evidence: Vec::new(), speech: None, passing: None, is_choosing: false };
 
-    /// Circles the evidence. That lies under the nodes, whose captions say what it is.
+    /// Circles the evidence nodes. The circles are drawn behind the nodes, whose captions explain the evidence.
     pub(super) fn circle(&self, html: &mut Html, servers: usize) {
         for &node in &self.evidence {
             let at = place(node, servers);
@@ -70,7 +70,7 @@ impl Overlay {
         }
     }
 
-    /// Writes all the rest, over the cluster.
+    /// Draws all other annotations, on top of the cluster.
     pub(super) fn draw(&self, html: &mut Html, servers: usize, nodes: &[NodeMark]) {
         put!(html, "<g class=\"overlay\" aria-hidden=\"true\">");
         if let Some(speech) = &self.speech {
@@ -92,7 +92,7 @@ impl Overlay {
 }
 
 impl Pennant {
-    /// At a node, on the side where its caption isn't.
+    /// Draws the flag next to its node, on the side opposite the caption.
     fn draw(&self, html: &mut Html, at: Point) {
         let wide = letters(self.text) * 72 + 130;
         let gap = halo(radius(self.node)) + 10;
@@ -112,7 +112,7 @@ impl Pennant {
 }
 
 impl Speech {
-    /// What it takes of the picture: for the sentence, and for the message that was the cause.
+    /// The areas occupied by the callout and by the message that caused the event.
     pub(super) fn spots(&self, servers: usize) -> Vec<Spot> {
         let mut spots = vec![Spot { at: CENTRE, wide: WIDE, high: half_height(lines(&self.text).len()) }];
         if let (Some(node), Some((from, mark))) = (self.node, &self.cause) {
@@ -130,7 +130,7 @@ impl Speech {
             if let Some((from, mark)) = &self.cause {
                 let sender = place(*from, servers);
                 line(html, "cause", sender.step(at, radius(*from)), at.step(sender, radius(node)));
-                // What the message has made of its receiver matters more than the message.
+                // The recipient's caption, which shows the message's effect, takes precedence over the message.
                 let spot = arrived(at, sender, mark);
                 if !nodes.iter().any(|one| {
                     one.id == node && !one.caption.is_empty() && caption_spot(one, at).touches(spot)
@@ -161,12 +161,12 @@ impl Speech {
     }
 }
 
-/// Half the height of so many lines of speech, in tenths.
+/// Half the height of a callout with this many lines, in tenths.
 fn half_height(lines: usize) -> i64 {
     (i64::try_from(lines).unwrap_or(1) * LEADING + 140) / 2
 }
 
-/// Where a message is that has just arrived: right before its receiver.
+/// The area of a message that has just arrived, directly in front of its recipient.
 fn arrived(at: Point, sender: Point, mark: &MessageMark) -> Spot {
     let wide = letters(&mark.label) * 33 + 55;
     let (dx, dy) = ((sender.x - at.x).abs(), (sender.y - at.y).abs());
@@ -174,7 +174,7 @@ fn arrived(at: Point, sender: Point, mark: &MessageMark) -> Spot {
     Spot { at: at.step(sender, NODE_RADIUS + 80 + along), wide, high: 90 }
 }
 
-/// A text in lines that are no longer than [`LINE`], as far as its words allow.
+/// Wraps text at spaces into lines of at most [`LINE`] characters. Longer words aren't split.
 fn lines(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ') {
@@ -197,7 +197,7 @@ mod tests {
     fn a_message_that_has_arrived_leaves_its_receivers_caption_free() {
         let id = NodeId::client(1);
         let client = [NodeMark { caption: "book, bread".to_owned(), ..NodeMark::hidden(id) }];
-        // From above, and from below, where the caption is.
+        // The message arrives from above, and then from below, where the caption is.
         for (from, is_drawn) in [(NodeId(0), true), (NodeId(1), false)] {
             let mark = MessageMark { class: "client-answer", label: "one version".to_owned() };
             let mut html = Html::new();
@@ -221,7 +221,7 @@ mod tests {
             for id in (0..servers).filter_map(|place| u8::try_from(place).ok()).map(NodeId) {
                 let at = place(id, servers);
                 let (x, y) = ((at.x - CENTRE.x).abs(), (at.y - CENTRE.y).abs());
-                // Where more than five stand, the longest sentences of all touch two of them.
+                // With more than five servers, the longest sentences touch two of them.
                 let rows = if servers > 5 { 4 } else { 5 };
                 let high = (rows * LEADING + 140) / 2;
                 assert!(x > WIDE + NODE_RADIUS || y > high + NODE_RADIUS, "S{} of {servers}", id.0 + 1);
