@@ -27,7 +27,7 @@ pub type DemoRun = History<dyn ClusterView>;
 pub struct RunText {
     /// Options and their values.
     pub values: Values,
-    /// The scenario's name, questions, and answer.
+    /// The scenario's ID, questions, and conclusion.
     pub lesson: ScenarioText,
     /// The invariants that must hold.
     pub invariants: Vec<InvariantInfo>,

@@ -1,7 +1,7 @@
 //! The search for a linearization of the operations on one key.
 //!
-//! The search scans the events and places operations *just in time*: some operation must take effect only when one that hasn't yet is
-//! about to return (Lowe 2017, §4). A *configuration* is the state at such a moment: the next event, the current value, the open
+//! The search scans the events and places operations *just in time*: it places nothing until an operation that has not taken effect yet
+//! is about to return (Lowe 2017, §4). A *configuration* is the state at such a moment: the next event, the current value, the open
 //! operations that have taken effect, and the operations with an unknown outcome that have been used. The search skips configurations
 //! that it has already visited (Lowe 2017, §3.2), and those that a visited one subsumes. Five more observations keep their number
 //! small. Each one only prunes orders that another order can replace:
@@ -16,10 +16,10 @@
 //! 5. An operation with an unknown outcome takes effect only if an open operation needs its result, since otherwise it may as well
 //!    never take effect. Those with the same effect are counted instead of distinguished, and using fewer is better.
 //!
-//! The hard part is tracking operations with an unknown outcome. There may be a hundred, and which of them have been used permanently
-//! distinguishes configurations that are otherwise equal. The search therefore starts without tracking them, as if each could take
-//! effect any number of times. If it finds no order even then, none exists. If the order that it finds uses none of them twice, the
-//! order is valid. Otherwise, the search restarts and tracks the ones that were overused.
+//! The hard part is tracking operations with an unknown outcome. There may be a hundred, and configurations that differ only in which
+//! of them have been used stay distinct forever. The search therefore starts without tracking them, as if each could take effect any
+//! number of times. If it finds no order even then, none exists. If the order that it finds uses none of them twice, the order is
+//! valid. Otherwise, the search restarts and tracks the ones that were overused.
 //!
 //! Proving that no order explains a response would require visiting every configuration before it, but the cause is usually recent.
 //! When the search is stuck, it therefore checks the most recent events alone, allowing any initial value and any open operations

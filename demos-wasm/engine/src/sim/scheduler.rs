@@ -127,7 +127,7 @@ impl Scheduler {
         self.clocks[self.roster.position(node)]
     }
 
-    /// The time of the next step; `None` if no event is ready to be scheduled, as when no message is in flight and no timer is armed.
+    /// The time of the next step; `None` if no event is pending, other than those that are held or waiting for a paused node.
     pub fn next_at(&self) -> Option<Tick> {
         self.soonest().map(|place| self.due[place].at.max(self.now))
     }

@@ -21,9 +21,9 @@ pub enum Look {
     Busy,
     /// A leader, or a node that has the data being looked up.
     Leading,
-    /// A node that is polling others before it acts.
+    /// A node that is waiting for responses before it acts, such as a pre-candidate.
     Asking,
-    /// A node that is present but doesn't participate.
+    /// A node outside the main protocol, such as a learner, a non-member, or an external service.
     Outside,
     /// A client of the other nodes.
     Client,
