@@ -16,11 +16,13 @@ pub mod paxos;
 pub mod quorum;
 pub mod raft;
 pub mod replication;
+mod signs;
 #[cfg(test)]
 mod text_snapshots;
 #[cfg(test)]
 pub mod token;
 pub mod uncertain_call;
+pub mod vector_clocks;
 pub mod version_vectors;
 #[cfg(test)]
 mod walk;
@@ -91,6 +93,7 @@ registry! {
             Entry::<crate::demos::uncertain_call::UncertainCall>::NEW,
             Entry::<crate::demos::failure_detector::FailureDetector>::NEW,
             Entry::<crate::demos::cap::Cap>::NEW,
+            Entry::<crate::demos::vector_clocks::VectorClocks>::NEW,
         ]
         replicas: [
             Entry::<crate::demos::replication::Replication>::NEW,

@@ -1,4 +1,4 @@
-//! The right answers to the questions of `version-vectors` and the CRDT demos.
+//! The right answers to the questions of `vector-clocks`, `version-vectors`, and the CRDT demos.
 
 use super::*;
 
@@ -6,7 +6,41 @@ fn milk(run: &DemoRun) -> Choice {
     first_if(cell(run, "S1", "merged").contains("milk"))
 }
 
+/// Whether a chain of messages leads from the last event of `from` to `to`. It consults the messages, never the vectors.
+fn influences(run: &DemoRun, from: NodeId, to: NodeId) -> bool {
+    let mut vectors: Vec<_> = run.flights().iter().filter(|flight| flight.mark.class != "ack").collect();
+    vectors.sort_by_key(|flight| flight.sent_by);
+    let last_send = vectors.iter().rev().find(|flight| flight.from == from).map(|flight| flight.sent_by);
+    let mut informed: Vec<(NodeId, usize)> = last_send.map(|step| (from, step)).into_iter().collect();
+    for flight in vectors {
+        if informed.iter().any(|&(node, since)| node == flight.from && since <= flight.sent_by) {
+            informed.extend(flight.ended_by.map(|step| (flight.to, step)));
+        }
+    }
+    informed.iter().any(|(node, _)| *node == to)
+}
+
+fn relation(run: &DemoRun, first: NodeId, second: NodeId) -> Choice {
+    Choice::Answer(
+        [influences(run, first, second), influences(run, second, first)]
+            .iter()
+            .position(|it| *it)
+            .unwrap_or(2),
+    )
+}
+
 pub(super) const TRUTHS: &[Truth] = &[
+    ("vector-clocks", "after-the-merge", |run| match cell(run, "S3", "clock").as_str() {
+        "[1,3,2]" => Choice::Answer(0),
+        "[2,3,1]" => Choice::Answer(1),
+        "[2,3,2]" => Choice::Answer(2),
+        _ => Choice::Answer(3),
+    }),
+    ("vector-clocks", "which-came-first", |run| relation(run, NodeId(0), NodeId(1))),
+    ("vector-clocks", "never-met", |run| relation(run, NodeId(0), NodeId(2))),
+    ("version-vectors", "after-the-merge", |run| {
+        Choice::Answer(cell(run, "S2", "versions").parse::<usize>().expect("it is a number").clamp(1, 3) - 1)
+    }),
     ("version-vectors", "two-writes", |run| match cell(run, "S1", "versions").as_str() {
         "1" => Choice::Answer(if cell(run, "S1", "merged").contains("milk") { 2 } else { 0 }),
         _ => Choice::Answer(1),

@@ -1,0 +1,26 @@
+//! Comparison signs for drawings that compare two vectors entry by entry.
+
+use std::cmp::Ordering;
+
+use crate::scene::drawing::Icon;
+
+const EQUAL: Icon = Icon::stroked("equals", "M5 8.5h14M5 15.5h14");
+
+/// The sign between two values that are side by side. `None` means that neither includes the other.
+pub(super) fn horizontal(order: Option<Ordering>) -> Icon {
+    match order {
+        Some(Ordering::Less) => Icon::stroked("is less than", "M18 5L6 12l12 7"),
+        Some(Ordering::Greater) => Icon::stroked("is greater than", "M6 5l12 7-12 7"),
+        Some(Ordering::Equal) => EQUAL,
+        None => Icon::stroked("differs from", "M5 8.5h14M5 15.5h14M16 3L8 21"),
+    }
+}
+
+/// The sign between a value and the one below it. It opens toward the larger value.
+pub(super) fn vertical(order: Ordering) -> Icon {
+    match order {
+        Ordering::Less => Icon::stroked("is less than", "M5 19l7-14 7 14"),
+        Ordering::Greater => Icon::stroked("is greater than", "M5 5l7 14 7-14"),
+        Ordering::Equal => EQUAL,
+    }
+}

@@ -1,0 +1,204 @@
+//! The drawing: a space-time diagram whose events are their vectors. Time runs to the right, or downward on a phone.
+
+use super::clock::{PROCESSES, Vector};
+use super::ghost::{GhostState, Kind, name};
+use super::node::Message;
+use super::{ANN, BEN, CARA, COLORS, EVERYONE, VectorClocks, worksheet};
+use crate::figure::Moment;
+use crate::scene::Scene;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Token, Transit, Wire,
+};
+use crate::sim::NodeId;
+
+/// How many steps of the time axis are visible.
+const SLOTS: i64 = 4;
+/// How many messages show their vectors. Any others are dots.
+const PAYLOADS_MAX: usize = 3;
+
+pub(super) fn draw(moment: &Moment<'_, VectorClocks>) -> Scene {
+    let ghost = moment.ghost;
+    let mut drawing = moment.drawing().with_height(420, 440);
+    let messages = undelivered(moment);
+    let mut diagram = Diagram { ghost, slots: slots(ghost), first: 0 };
+    let arrivals = messages.iter().map(|(send, transit)| diagram.arrival(*send, transit.to));
+    let last = arrivals.chain(diagram.slots.last().copied()).max().unwrap_or(0);
+    diagram.first = (last + 1 - SLOTS).max(0);
+
+    for process in EVERYONE {
+        diagram.lane(&mut drawing, process);
+        drawing.describe(format!("{process}’s clock is {}", moment.world.node(process).disk.clock));
+    }
+    links(&mut drawing);
+    for (index, (send, transit)) in messages.iter().enumerate() {
+        let [from, to] = diagram.ends(&drawing, *send, transit.to, diagram.arrival(*send, transit.to));
+        if index < PAYLOADS_MAX {
+            let color = drawing.color_of(transit.from);
+            drawing.line(Line::new(from, to).color(color).dashed().arrow());
+            let payload = vector(ghost.events[*send].timestamp).color(color).key(name(*send));
+            drawing.message_between(transit, Some(payload), from, to);
+        } else if transit.fate != Fate::Lost {
+            drawing.message_between(transit, None, from, to);
+        }
+    }
+    worksheet::draw(&mut drawing, moment);
+    drawing.into()
+}
+
+fn vector(vector: Vector) -> Token {
+    Token::vector(COLORS.into_iter().zip(vector.0))
+}
+
+/// One copy of each message that has not been received, in flight or lost, with the event that sent it.
+fn undelivered<'a>(moment: &Moment<'a, VectorClocks>) -> Vec<(usize, Transit<'a, Message>)> {
+    let mut messages: Vec<(usize, Transit<'a, Message>)> = Vec::new();
+    for transit in moment.messages().filter(|transit| transit.fate != Fate::Delivered) {
+        let Message::Data(number, _) = *transit.message else { continue };
+        let Some(send) = moment.ghost.send_of(number) else { continue };
+        let is_new = !moment.ghost.is_received(send) && messages.iter().all(|(shown, _)| *shown != send);
+        if is_new || (transit.is_duplicate && transit.fate != Fate::Lost) {
+            messages.push((send, transit));
+        }
+    }
+    messages
+}
+
+/// The position of each event on the time axis: after its causes, and not before any earlier event.
+fn slots(ghost: &GhostState) -> Vec<i64> {
+    let mut slots: Vec<i64> = Vec::with_capacity(ghost.events.len());
+    for event in &ghost.events {
+        let after_causes = event.causes().map(|cause| slots[cause] + 1);
+        slots.push(after_causes.chain(slots.last().copied()).max().unwrap_or(0));
+    }
+    slots
+}
+
+/// A point at a distance along the time axis and across the lanes.
+fn point(drawing: &Drawing, along: i64, across: i64) -> Point {
+    drawing.pick((along, across), (across, along)).into()
+}
+
+fn across(drawing: &Drawing, process: NodeId) -> i64 {
+    let lane = i64::from(process.0);
+    drawing.pick(58 + 142 * lane, 60 + 120 * lane)
+}
+
+/// The links are invisible, because messages cross between the lanes. A partition is a wall between two lanes.
+fn links(drawing: &mut Drawing) {
+    drawing.wire(Wire::new(ANN, BEN).quiet(true));
+    drawing.wire(Wire::new(BEN, CARA).quiet(true));
+    drawing.wire(Wire::new(ANN, CARA).bend(drawing.pick(-44, 36)).quiet(true));
+    for process in [ANN, BEN] {
+        let between = across(drawing, process) + drawing.pick(76, 52);
+        drawing.suggest_wall(point(drawing, 8, between), point(drawing, drawing.pick(596, 292), between));
+    }
+}
+
+struct Diagram<'a> {
+    ghost: &'a GhostState,
+    slots: Vec<i64>,
+    /// The first visible slot.
+    first: i64,
+}
+
+impl Diagram<'_> {
+    fn along(&self, drawing: &Drawing, slot: i64) -> i64 {
+        let slot = slot - self.first;
+        drawing.pick(148 + 136 * slot, 78 + 68 * slot)
+    }
+
+    /// The slot in which a message would be received now.
+    fn arrival(&self, send: usize, to: NodeId) -> i64 {
+        let causes = self.ghost.latest(to).into_iter().chain([send]);
+        causes.map(|cause| self.slots[cause] + 1).chain(self.slots.last().copied()).max().unwrap_or(0)
+    }
+
+    /// The ends of a message's arrow. A message that was sent before the first visible slot enters from the edge.
+    fn ends(&self, drawing: &Drawing, send: usize, to: NodeId, slot: i64) -> [Point; 2] {
+        let (start, end) = (across(drawing, self.ghost.events[send].process), across(drawing, to));
+        let (along, aside) = drawing.pick((22, 27), (19, 22));
+        let aside = aside * (end - start).signum();
+        let departure = (self.along(drawing, self.slots[send]) + along).max(drawing.pick(84, 50));
+        [
+            point(drawing, departure, start + aside),
+            point(drawing, self.along(drawing, slot) - along, end - aside),
+        ]
+    }
+
+    fn lane(&self, drawing: &mut Drawing, process: NodeId) {
+        let (across, color) = (across(drawing, process), drawing.color_of(process));
+        let actor = Actor::new(process, Silhouette::Person, point(drawing, drawing.pick(40, 24), across));
+        let size = drawing.pick((48, 52), (32, 34));
+        drawing.actor(actor.size(size).caption(drawing.pick(Side::Below, Side::Right)));
+
+        let own = (0..self.ghost.events.len()).filter(|&event| self.ghost.events[event].process == process);
+        let (earlier, visible): (Vec<usize>, Vec<usize>) =
+            own.partition(|&event| self.slots[event] < self.first);
+        let mut boxes = Vec::new();
+        // A lane that has no event in the first slot shows the clock that it had by then.
+        if visible.first().is_none_or(|&event| self.slots[event] > self.first) {
+            let clock = earlier.last().map(|&event| self.ghost.events[event].timestamp).unwrap_or_default();
+            let token = vector(clock).framed().color(Color::Gray).faded(self.ghost.comparison.is_some());
+            let at = point(drawing, self.along(drawing, self.first), across);
+            boxes.push(drawing.hold(process, token.key("earlier"), at));
+        }
+        boxes.extend(visible.into_iter().map(|event| self.event(drawing, event)));
+
+        // The line stops at each box, because it would show through those that are faded.
+        let mut start = point(drawing, drawing.pick(74, 46), across);
+        for rect in boxes {
+            let [near, far] = drawing.pick([rect.x, rect.right()], [rect.y, rect.bottom()]);
+            drawing.line(Line::new(start, point(drawing, near, across)).color(color));
+            start = point(drawing, far, across);
+        }
+        let end = point(drawing, drawing.pick(634, 312), across);
+        drawing.line(Line::new(start, end).color(color).arrow());
+        if process == CARA && drawing.pick(true, false) {
+            drawing.put(Token::note("time"), end.offset(-14, 40));
+        }
+    }
+
+    /// Draws an event with the message that it receives, and returns its area.
+    fn event(&self, drawing: &mut Drawing, index: usize) -> Rect {
+        let (event, slot, comparison) = (self.ghost.events[index], self.slots[index], self.ghost.comparison);
+        let is_latest = index + 1 == self.ghost.events.len();
+        let is_focus = comparison.map_or(is_latest, |comparison| comparison.events.contains(&index));
+        let mut token = vector(event.timestamp).framed().highlighted(is_focus).key(name(index));
+        if event.timestamp.0.iter().all(|count| *count < 10) {
+            token = token.scaled(drawing.pick(110, 100));
+        }
+        if self.ghost.misordered.is_some_and(|[_, later]| later == index) {
+            token = token.with_badge(Icon::CROSS, Color::Red);
+        }
+        let is_faded = comparison.is_some() && !is_focus;
+        let at = point(drawing, self.along(drawing, slot), across(drawing, event.process));
+        let rect = drawing.hold(event.process, token.faded(is_faded), at);
+        let label = Token::text(name(index)).bold().scaled(120).faded(is_faded);
+        let above = if event.process == CARA { rect.bottom() + 17 } else { rect.y - 17 };
+        if index < 26 || drawing.pick(true, false) {
+            drawing.put(label, drawing.pick((at.x, above), (rect.x - 10, at.y)));
+        }
+        if let Kind::Receive(send) = event.kind {
+            self.arrow(drawing, send, index);
+        }
+        rect
+    }
+
+    fn arrow(&self, drawing: &mut Drawing, send: usize, receive: usize) {
+        let (comparison, is_latest) = (self.ghost.comparison, receive + 1 == self.ghost.events.len());
+        // Until the last entry has been compared, the vectors have to speak for themselves.
+        if comparison.is_some_and(|comparison| comparison.entries < PROCESSES) {
+            return;
+        }
+        let [from, to] = self.ends(drawing, send, self.ghost.events[receive].process, self.slots[receive]);
+        let line = Line::new(from, to).color(drawing.color_of(self.ghost.events[send].process)).arrow();
+        let is_emphasized =
+            comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
+        drawing.line(if is_emphasized { line.thick() } else { line });
+    }
+
+    /// Whether a message is on a causal path between two events.
+    fn connects(&self, [a, b]: [usize; 2], send: usize, receive: usize) -> bool {
+        self.ghost.past(send)[a.min(b)] && self.ghost.past(a.max(b))[receive]
+    }
+}

@@ -1,0 +1,137 @@
+//! The true happened-before relation (Lamport 1978), kept as a graph of events that never consults their vectors.
+
+use std::cmp::Ordering;
+
+use super::clock::Vector;
+use super::node::{Command, Message, Node};
+use crate::sim::{Change, NodeId, World};
+
+/// What happens in an event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum Kind {
+    Local,
+    /// Sends the message with this number.
+    Send(NodeId, u32),
+    /// Receives the message that the event with this index sent.
+    Receive(usize),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct Event {
+    pub(super) process: NodeId,
+    pub(super) kind: Kind,
+    /// The index of the process's previous event.
+    pub(super) previous: Option<usize>,
+    /// The process's clock just before the event.
+    pub(super) before: Vector,
+    pub(super) timestamp: Vector,
+}
+
+impl Event {
+    /// The events that directly precede this one.
+    pub(super) fn causes(&self) -> impl Iterator<Item = usize> + use<> {
+        let send = if let Kind::Receive(send) = self.kind { Some(send) } else { None };
+        self.previous.into_iter().chain(send)
+    }
+}
+
+/// Two events that the reader is comparing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct Comparison {
+    pub(super) events: [usize; 2],
+    /// How many entries have been compared.
+    pub(super) entries: usize,
+}
+
+/// All events so far, in the order in which they occurred.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+pub struct GhostState {
+    pub(super) events: Vec<Event>,
+    /// It lasts until the next event.
+    pub(super) comparison: Option<Comparison>,
+    /// The first two events whose vectors contradict the graph, the earlier one first.
+    pub(super) misordered: Option<[usize; 2]>,
+}
+
+/// An event's name: `a` to `z`, then `a2` and so on.
+pub(super) fn name(event: usize) -> String {
+    let letter = ('a'..='z').nth(event % 26).unwrap_or('a');
+    if event < 26 { letter.to_string() } else { format!("{letter}{}", event / 26 + 1) }
+}
+
+impl GhostState {
+    pub(super) fn observe(&mut self, world: &World<Node>, change: &Change<Node>) {
+        let (Some(process), Some(before)) = (change.node, &change.before) else { return };
+        let message = change.envelope.as_ref().map(|envelope| envelope.message);
+        let kind = match (change.command, message) {
+            (Some(Command::Compare(other, entries)), _) => {
+                let events = self.latest(process).zip(self.latest(other));
+                self.comparison = events.map(|events| Comparison { events: events.into(), entries });
+                return;
+            }
+            _ if change.replies.is_empty() => return,
+            (Some(Command::Send(to, number)), _) => Kind::Send(to, number),
+            (_, Some(Message::Data(number, _))) => self.send_of(number).map_or(Kind::Local, Kind::Receive),
+            _ => Kind::Local,
+        };
+        let (previous, timestamp) = (self.latest(process), world.node(process).process.disk.clock);
+        self.events.push(Event { process, kind, previous, before: before.disk.clock, timestamp });
+        self.comparison = None;
+        self.misordered = self.misordered.or_else(|| self.contradiction(self.events.len() - 1));
+    }
+
+    pub(super) fn latest(&self, process: NodeId) -> Option<usize> {
+        self.events.iter().rposition(|event| event.process == process)
+    }
+
+    /// The event that sent the message with this number.
+    pub(super) fn send_of(&self, number: u32) -> Option<usize> {
+        self.events.iter().rposition(|event| matches!(event.kind, Kind::Send(_, sent) if sent == number))
+    }
+
+    pub(super) fn is_received(&self, send: usize) -> bool {
+        self.events[send..].iter().any(|event| event.kind == Kind::Receive(send))
+    }
+
+    /// For each event, whether it is `event` or happened before it.
+    pub(super) fn past(&self, event: usize) -> Vec<bool> {
+        let mut past = vec![false; self.events.len()];
+        past[event] = true;
+        for index in (0..=event).rev() {
+            if past[index] {
+                self.events[index].causes().for_each(|cause| past[cause] = true);
+            }
+        }
+        past
+    }
+
+    /// The latest earlier event whose vector is in the wrong relation to that of `event`.
+    fn contradiction(&self, event: usize) -> Option<[usize; 2]> {
+        let (past, timestamp) = (self.past(event), self.events[event].timestamp);
+        let is_wrong = |&earlier: &usize| {
+            self.events[earlier].timestamp.partial_cmp(&timestamp) != past[earlier].then_some(Ordering::Less)
+        };
+        (0..event).rev().find(is_wrong).map(|earlier| [earlier, event])
+    }
+
+    /// Describes the first contradiction.
+    pub(super) fn violation(&self) -> Option<String> {
+        let [earlier, later] = self.misordered?;
+        let [(a, first), (b, second)] =
+            [earlier, later].map(|event| (name(event), self.events[event].timestamp));
+        Some(if self.past(later)[earlier] {
+            format!("event {a} happened before event {b}, but {first} is not less than {second}")
+        } else {
+            format!("events {a} and {b} are concurrent, but their vectors {first} and {second} are not")
+        })
+    }
+
+    /// Describes a message that its receiver's clock doesn't cover yet.
+    pub(super) fn unmerged_message(&self, world: &World<Node>) -> Option<String> {
+        self.events.iter().enumerate().find_map(|(index, event)| {
+            let Kind::Send(to, _) = event.kind else { return None };
+            let is_merged = self.is_received(index) && event.timestamp < world.node(to).disk.clock;
+            (!is_merged).then(|| format!("{to} has not merged {} from {}", event.timestamp, event.process))
+        })
+    }
+}
