@@ -16,9 +16,9 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
             cues: &[BOOK_IS_ADDED, BOOK_IS_READ],
             ..Scenario::new("book-comes-back", "Bring the book back")
         },
-        task: "Remove the book on one device, and then make it reappear in the cart. You may not add the book again.",
+        task: "Remove the book on one device, and then make it reappear on that device. You may not add the book again.",
         standing: |now, _, _| book_is_back(now),
-        solution: Solution::Run("seed=0;do=18.200.w65-remove-book-S1,w66-add-bread-S1"),
+        solution: Solution::Run("seed=0;do=18.200.w65-remove-book-S1,w66-add-bread-S1,28.300.w65-read-S1"),
     },
     Mission {
         start: Scenario {
@@ -57,11 +57,21 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
 ];
 
 fn book_is_back(now: &NowOf<'_, VersionVectors>) -> Standing {
-    if let Some(server) = now.world.servers().find(|&id| now.ghost.is_resurrected(siblings(now, id), Book)) {
+    let is_back = |id| now.ghost.is_resurrected(siblings(now, id), Book);
+    let mut removers = now.ghost.trace.removals(Book).map(|removal| removal.client);
+    let name = |client| Names(NAMES).of(client).to_lowercase();
+    if let Some(client) = removers.clone().find(|&client| is_back(client)) {
         let because = format!(
-            "A device that had not seen the removal wrote a cart with the book. {server} keeps both carts as siblings, and their union contains the book."
+            "A device that had not seen the removal wrote a cart with the book. The {} read both carts as siblings, and their union contains the book.",
+            name(client)
         );
-        return Standing::Done { because, evidence: vec![server] };
+        return Standing::Done { because, evidence: vec![client] };
+    }
+    if let Some((server, client)) = now.world.servers().find(|&id| is_back(id)).zip(removers.next()) {
+        let client = name(client);
+        return Standing::Open(format!(
+            "{server} has a sibling with the book again. Now read from {server} on the {client}."
+        ));
     }
     let has_book = |id| siblings(now, id).union().0.contains(&Book);
     let mut clients = now.world.ids().filter(|id| id.is_client());
@@ -69,7 +79,7 @@ fn book_is_back(now: &NowOf<'_, VersionVectors>) -> Standing {
         _ if now.ghost.trace.removals(Book).next().is_none() => {
             "The book has not been removed yet.".to_owned()
         }
-        Some(client) => format!("The book was removed, but the {} still shows it. Edit the cart on that device before it reads again.", Names(NAMES).of(client).to_lowercase()),
+        Some(client) => format!("The book was removed, but the {} still shows it. Edit the cart on that device before it reads again.", name(client)),
         None if now.world.servers().any(has_book) => {
             "No device shows the book, but a server still has it. Read from that server, or undo.".to_owned()
         }

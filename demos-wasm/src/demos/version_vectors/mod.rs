@@ -5,7 +5,8 @@
 //! * [`node`]: servers and clients (after Dynamo: DeCandia and others, SOSP 2007, §4.4).
 //! * [`ghost`]: the causal history of every write, and what broke the three invariants first.
 //! * `scenarios` and `missions`: the guided runs and the missions.
-//! * `scene`: the picture, with `notation` for vectors and `trace` for discarded versions.
+//! * `drawing`: the picture, with its `tokens` and its `comparison` of two versions. `notation` writes vectors as text, and `trace`
+//!   records discarded versions.
 //!
 //! `Dotted` keeps all invariants whatever clients and network do, as long as disks do. `PerClient` does when clients remember and
 //! nothing is pruned. `PerServer` loses updates and puts conflicts in order; `PerObject` keeps what was replaced.
@@ -18,22 +19,24 @@
 //! sets (Almeida, Baquero, Gonçalves, Preguiça, Fonte, DAIS 2014), which say the same in less space, and interval version
 //! vectors.
 
+mod comparison;
+mod drawing;
 pub mod ghost;
 pub mod mechanism;
 mod missions;
 pub mod node;
 mod notation;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
+mod tokens;
 mod trace;
 pub mod vector;
 
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::order::in_order;
-use crate::scene::Scene;
+use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use crate::{choices, options};
@@ -158,6 +161,8 @@ impl Demo for VersionVectors {
     ];
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::mechanism.written("dotted")];
     const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
+    const COLORS: &'static [(NodeId, Color)] = tokens::COLORS;
+    const MAIN_OPTION: Option<&'static str> = Some("mechanism");
     const CARDS: bool = true;
     const HOLDINGS: &'static str = "The versions on each server and device";
 
@@ -230,7 +235,7 @@ impl Demo for VersionVectors {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::draw(self, moment)
+        drawing::draw(self, moment)
     }
 
     fn view(node: &Place<Node>) -> NodeView {
@@ -308,6 +313,7 @@ fn missing_write(world: &World<Node>, ghost: &GhostState, _: u64) -> Option<Stri
 
 /// What a deed is called on its button.
 fn button(server: NodeId, deed: Deed) -> String {
+    let server = notation::short_name(server);
     match deed {
         Deed::Read => format!("Read from {server}"),
         Deed::Merge => format!("Merge siblings via {server}"),

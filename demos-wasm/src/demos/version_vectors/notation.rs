@@ -15,10 +15,14 @@ pub(super) const NAMES: &[(NodeId, &str)] = &[
     (NodeId::client(2), "Tablet"),
 ];
 
+/// A node's name in vectors and on buttons, such as `A` or `Phone`.
+pub(super) fn short_name(node: NodeId) -> String {
+    crate::names::Names(NAMES).of(node).trim_start_matches("Server ").to_owned()
+}
+
 /// A dot or a vector entry, such as `A:2` or `Phone:1`.
 pub(super) fn dot(Dot { actor, counter }: Dot) -> String {
-    let name = crate::names::Names(NAMES).of(actor);
-    format!("{}:{counter}", name.trim_start_matches("Server "))
+    format!("{}:{counter}", short_name(actor))
 }
 
 /// A version vector, such as `[A:2 B:1]`. Entries that are 0 are left out.
@@ -29,13 +33,26 @@ pub(super) fn vector(vector: &VersionVector) -> String {
     format!("[{}]", vector.entries().map(dot).collect::<Vec<_>>().join(" "))
 }
 
-/// The metadata of a version, such as `(B:1) [A:1]`. It is empty if all siblings share one vector.
+/// Whether a version's dot has to be shown: its writer had missed an earlier write through the same server. Any other dot just
+/// extends the vector by one.
+pub(super) fn needs_dot(version: &Version) -> bool {
+    version.dot.is_some_and(|dot| dot.counter > version.past.get(dot.actor) + 1)
+}
+
+/// The metadata of a version, such as `[A:1 B:1]` or `[B:1] plus the dot A:2`. It is empty if all siblings share one vector.
 pub(super) fn metadata(version: &Version) -> String {
+    let mut known = version.past.clone();
     match version.dot {
-        Some(own) => format!("({}) {}", dot(own), vector(&version.past)),
-        None if version.past.is_empty() => String::new(),
-        None => vector(&version.past),
+        Some(own) if needs_dot(version) => return format!("{} plus the dot {}", vector(&known), dot(own)),
+        Some(own) => known.raise(own, 0),
+        None => {}
     }
+    if known.is_empty() { String::new() } else { vector(&known) }
+}
+
+/// A version's cart with its metadata, such as `“milk” [A:1]`.
+pub(super) fn version(version: &Version) -> String {
+    format!("“{}” {}", cart(&version.cart), metadata(version)).trim_end().to_owned()
 }
 
 /// The contents of a cart as a label.

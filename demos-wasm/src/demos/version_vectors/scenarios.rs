@@ -2,7 +2,7 @@
 
 use super::mechanism::Item::{Book, Bread, Eggs, Milk};
 use super::mechanism::{Mechanism, Siblings};
-use super::node::Deed::{self, Add, Forget, Read, Remove};
+use super::node::Deed::{self, Add, Forget, Merge, Read, Remove};
 use super::node::Message;
 use super::{Options, VersionVectors, notation, request};
 use crate::figure::{Cue, CueOf, NowOf, QuestionOf, Scenario, ScenarioOf};
@@ -11,7 +11,7 @@ use crate::sim::{Intervention, NodeId};
 
 /// All guided runs. The first is the default.
 pub(super) const ALL: &[ScenarioOf<VersionVectors>] =
-    &[ANCESTOR, LOST_UPDATE, EXPLOSION, RESURRECTION, PRUNING, FORGETFUL];
+    &[ANCESTOR, RECONCILIATION, LOST_UPDATE, EXPLOSION, RESURRECTION, PRUNING, FORGETFUL];
 
 pub(super) const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -39,6 +39,11 @@ fn told(now: &NowOf<'_, VersionVectors>) -> bool {
 fn s1_was_told(now: &NowOf<'_, VersionVectors>) -> bool {
     let is_telling = |message: &Message| matches!(message, Message::Sync(_));
     settled(now) && !now.world.flights().iter().any(|flight| flight.from == S2 && is_telling(&flight.message))
+}
+
+/// Whether all servers store the same versions.
+fn servers_agree(now: &NowOf<'_, VersionVectors>) -> bool {
+    now.world.servers().all(|id| siblings(now, id) == siblings(now, S1))
 }
 
 /// A client does something through a server; by their numbers.
@@ -91,10 +96,7 @@ pub(super) fn siblings<'a>(now: &NowOf<'a, VersionVectors>, id: NodeId) -> &'a S
 
 /// A server's versions with their metadata, as a clause.
 fn has(now: &NowOf<'_, VersionVectors>, id: NodeId) -> String {
-    let versions = siblings(now, id).versions.iter().map(|version| {
-        format!("“{}” {}", notation::cart(&version.cart), notation::metadata(version)).trim_end().to_owned()
-    });
-    let versions: Vec<String> = versions.collect();
+    let versions: Vec<String> = siblings(now, id).versions.iter().map(notation::version).collect();
     let all = if versions.is_empty() { "no versions".to_owned() } else { versions.join(" and ") };
     format!("{id} has {all}")
 }
@@ -107,11 +109,12 @@ fn sibling_count(now: &NowOf<'_, VersionVectors>) -> String {
 /// Explains the notation of the mechanism in force.
 fn legend(now: &NowOf<'_, VersionVectors>) -> &'static str {
     match now.world.node(S1).process.mechanism {
-        Mechanism::Dotted => {
-            "The dot in parentheses identifies a write, and the vector in brackets lists the writes that the device had seen."
+        Mechanism::Dotted | Mechanism::PerServer => {
+            "Each version has a vector that counts the writes it includes from each server."
         }
-        Mechanism::PerServer => "The vector in brackets counts writes per server.",
-        Mechanism::PerClient { .. } => "The vector in brackets counts writes per device.",
+        Mechanism::PerClient { .. } => {
+            "Each version has a vector that counts the writes it includes from each device."
+        }
         Mechanism::PerObject => {
             "Each server keeps a single vector for all the sibling versions that it stores."
         }
@@ -230,7 +233,7 @@ const FORGETFUL_ASKS: QuestionOf<VersionVectors> = Question {
 
 const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
     questions: &[ANCESTOR_ASKS],
-    answer: "Whichever mechanism you choose, the servers keep two siblings. The writes went through different servers, and neither device had seen the other’s write.",
+    answer: "Neither device had seen the other’s write, and the vectors show that without any timestamps. Both servers keep the two versions until a device merges them.",
     now_try: "On the phone, read from S1 and then add eggs. How many versions remain?",
     options: &[Options::mechanism.named("dotted")],
     opening: has_opened,
@@ -247,7 +250,7 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
         ),
         then(meet, |now| {
             format!(
-                "Each server has stored one write. {} The partition heals, and S2 sends its version.",
+                "S1 has stored the milk, and S2 has stored the bread. {} The partition heals, and S2 sends its version.",
                 legend(now)
             )
         }),
@@ -256,8 +259,18 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
             act: nothing,
             say: |now| {
                 format!(
-                    "{}. Neither version dominates the other, so they are concurrent and both are kept as siblings.",
+                    "S1 compares the vectors entry by entry. Each is ahead in one entry, so the versions are concurrent. Both stay, as siblings: {}.",
                     has(now, S1)
+                )
+            },
+        },
+        Cue {
+            when: servers_agree,
+            act: nothing,
+            say: |now| {
+                format!(
+                    "Another sync has brought the milk to S2, which reaches the same result. The servers now agree, and each has {}.",
+                    siblings(now, S2).count()
                 )
             },
         },
@@ -265,10 +278,68 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
     ..Scenario::new("ancestor-or-conflict", "Ancestor or conflict?")
 };
 
+const RECONCILIATION: ScenarioOf<VersionVectors> = Scenario {
+    questions: &[Question {
+        id: "after-the-merge",
+        text: "Each server stores two siblings. The phone reads them from S1 and writes back one cart with both items. How many versions does S2 store after the next sync?",
+        choices: Choices::Answers(&["One", "Two", "Three"]),
+        judge: |now, _, _| {
+            let stored = siblings(now, S2);
+            Judgement::answer(stored.versions.len().clamp(1, 3) - 1, format!("S2 has {}.", stored.count()))
+        },
+    }],
+    answer: "A version replaces another if its vector is at least as large in every entry. A write that includes all siblings therefore resolves the conflict on every server.",
+    now_try: "The laptop has not read the merged cart. Add eggs on the laptop. Does its write replace that cart?",
+    options: &[Options::mechanism.named("per-server")],
+    opening: |now| now.cues_given() >= 3,
+    cues: &[
+        silently(|_| [cut(), vec![ask(1, Add(Milk), 1), ask(2, Add(Bread), 2)]].concat()),
+        silently(meet),
+        Cue { when: servers_agree, ..silently(nothing) },
+        Cue {
+            when: |now| now.since_cue() > 100,
+            act: |_| vec![ask(1, Read, 1)],
+            say: |_| {
+                "The servers cannot choose between concurrent versions, so a read returns both. The phone reads from S1.".to_owned()
+            },
+        },
+        then(
+            |_| vec![ask(1, Merge, 1)],
+            |now| {
+                format!(
+                    "The phone combines the two carts and writes the result. The write carries {}, the vector of everything that the phone has read.",
+                    notation::vector(&siblings(now, C1).context())
+                )
+            },
+        ),
+        Cue {
+            when: |now| siblings(now, S1).versions.iter().any(|version| version.cart.0.len() == 2),
+            act: nothing,
+            say: |now| {
+                format!(
+                    "The write is counted on top of that vector, and {}. S1 sends that to S2.",
+                    has(now, S1)
+                )
+            },
+        },
+        Cue {
+            when: servers_agree,
+            act: nothing,
+            say: |now| {
+                match siblings(now, S2).versions.len() {
+                1 => "The new vector is behind in no entry, so the merged cart replaces both siblings on S2 too. The servers agree again.".to_owned(),
+                _ => format!("Pruning has removed an entry from the new vector, so it does not dominate both siblings: {}.", has(now, S2)),
+            }
+            },
+        },
+    ],
+    ..Scenario::new("reconciliation", "Resolving a conflict")
+};
+
 const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
     questions: &[LOST_UPDATE_ASKS],
     answer: "With one vector entry per server, the milk is lost. S1 counts the cart with bread as its second write, and [A:2] dominates [A:1] even though the laptop never saw the milk. A dotted version vector avoids this lost update by recording a write’s identity separately from what the device had seen.",
-    now_try: "Set the mechanism to “dotted”, and then to “per-client”. Why does each of these mechanisms keep the milk?",
+    now_try: "Change the versioning scheme to “Dotted version vectors”, and then to “One entry per client”. Why does each of them keep the milk?",
     options: &[Options::mechanism.named("per-server")],
     opening: has_opened,
     cues: &[
@@ -288,7 +359,9 @@ const LOST_UPDATE: ScenarioOf<VersionVectors> = Scenario {
             },
         ),
         then(nothing, |now| {
-            let what = if count(now) > 1 {
+            let what = if siblings(now, S1).versions.iter().any(notation::needs_dot) {
+                "A plain A:2 would claim to include the milk, so the write’s number goes into a separate dot, and the vector keeps only what the laptop had seen. Both versions survive"
+            } else if count(now) > 1 {
                 "The empty context shows that the laptop had not seen the milk, so the milk is kept as a sibling"
             } else {
                 "That vector dominates [A:1], so S1 discards the milk, which the laptop never saw"
@@ -407,7 +480,7 @@ const RESURRECTION: ScenarioOf<VersionVectors> = Scenario {
 const PRUNING: ScenarioOf<VersionVectors> = Scenario {
     questions: &[PRUNING_ASKS],
     answer: "Pruning a vector causes false conflicts. Without the entry for the phone, the newest version no longer records that its writer had seen the milk. The old version looks concurrent, and the union brings the milk back.",
-    now_try: "Set “entries” to 2, and then to 3. How many entries do three devices need? Then set “entries” to 0, select S1, and prune its vectors yourself.",
+    now_try: "Set “Vector size limit” to 2, and then to 3. How many entries do three devices need? Then set it to 0, select S1, and prune its vectors yourself.",
     options: &[Options::mechanism.named("per-client"), Options::clients.is(3), Options::entries.is(1)],
     requires: &[Options::clients.is(3)],
     opening: has_opened,
@@ -433,7 +506,14 @@ const PRUNING: ScenarioOf<VersionVectors> = Scenario {
         ),
         then(
             |_| vec![ask(3, Read, 1)],
-            |now| format!("{}. The tablet reads the cart and will add bread.", has(now, S1)),
+            |now| {
+                let cause = if count(now) > 1 {
+                    ", because the removal’s vector lost its entry for the phone"
+                } else {
+                    ""
+                };
+                format!("{}{cause}. The tablet reads the cart and will add bread.", has(now, S1))
+            },
         ),
         silently(|_| vec![ask(3, Add(Bread), 1)]),
         then(meet, |now| {

@@ -52,7 +52,7 @@ impl Trace {
     }
 
     /// The writes that removed an item.
-    pub(super) fn removals(&self, item: Item) -> impl Iterator<Item = &Edit> {
+    pub(super) fn removals(&self, item: Item) -> impl Iterator<Item = &Edit> + Clone {
         self.edits.iter().filter(move |edit| edit.action == Deed::Remove(item))
     }
 

@@ -62,7 +62,14 @@ fn the_milk_mission_needs_the_milk_to_be_lost() {
 
 #[test]
 fn the_book_mission_needs_a_concurrent_write() {
-    assert!(wins("book-comes-back", &[(C1, "remove-book-S1"), (C2, "add-bread-S2")]));
-    assert!(!wins("book-comes-back", &[(C1, "remove-book-S1"), (C1, "add-bread-S1")]));
-    assert!(!wins("book-comes-back", &[(C1, "remove-book-S1"), (C2, "read-S1"), (C2, "add-bread-S1")]));
+    let (remove, read) = ((C1, "remove-book-S1"), (C1, "read-S1"));
+    assert!(wins("book-comes-back", &[remove, (C2, "add-bread-S2"), read]));
+    assert!(!wins("book-comes-back", &[remove, (C1, "add-bread-S1"), read]));
+    assert!(!wins("book-comes-back", &[remove, (C2, "read-S1"), (C2, "add-bread-S1"), read]));
+}
+
+#[test]
+fn the_book_has_to_return_on_the_device_that_removed_it() {
+    let conflict = [(C1, "remove-book-S1"), (C2, "add-bread-S2"), (C2, "read-S1")];
+    assert!(!wins("book-comes-back", &conflict));
 }

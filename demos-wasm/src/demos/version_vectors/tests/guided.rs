@@ -112,11 +112,17 @@ fn when_the_book_is_back_both_devices_show_it_and_the_bread() {
 #[test]
 fn the_last_frame_shows_the_cause_and_the_outcome() {
     for (scenario, expected) in [
-        ("lost-update", &["bread [A:2]", "milk (struck out) [A:1] lost update"][..]),
         (
-            "resurrection",
-            &["book is back", "removed book", "empty cart (A:2) [A:1]", "book, bread (B:1) [A:1]"],
+            "ancestor-or-conflict",
+            &[
+                "Server A has 2 siblings: “milk” [A:1] and “bread” [B:1]",
+                "Server B has 2 siblings",
+                "keep both",
+            ][..],
         ),
+        ("reconciliation", &["Server B has one version: “milk, bread” [A:2 B:1]", "Replaced"]),
+        ("lost-update", &["“bread” [A:2]", "Server A lost “milk” [A:1]", "Lost update"]),
+        ("resurrection", &["the removed book is back", "“empty cart” [A:2] and “book, bread” [A:1 B:1]"]),
         ("sibling-explosion", &["6 siblings", "False conflict"]),
     ] {
         let scene = guided(scenario, Vec::new(), 7).describe();
@@ -125,11 +131,19 @@ fn the_last_frame_shows_the_cause_and_the_outcome() {
 }
 
 #[test]
+fn a_dot_appears_only_where_a_plain_vector_would_claim_too_much() {
+    let dotted = || vec![("mechanism".to_owned(), Value::Text("dotted".to_owned()))];
+    assert!(!guided("ancestor-or-conflict", dotted(), 7).describe().contains("dot"));
+    let scene = guided("lost-update", dotted(), 7).describe();
+    assert!(scene.contains("“milk” [A:1] and “bread” [ ] plus the dot A:2"), "{scene}");
+}
+
+#[test]
 fn the_liveness_property_is_unmet_while_a_server_lacks_a_write() {
     let mut run = guided("ancestor-or-conflict", Vec::new(), 7);
     let unmet = |run: &DemoRun| run.cluster().liveness(0).unwrap().unmet;
     run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(1)));
-    press(&mut run, NodeId::client(0), "Add eggs via Server A");
+    press(&mut run, NodeId::client(0), "Add eggs via A");
     run.seek(run.position() + 20);
     assert!(unmet(&run).is_some());
     run.intervene(run.now(), Intervention::Heal);
@@ -162,6 +176,7 @@ fn a_client_that_forgets_loses_its_own_update_with_entries_per_client() {
 fn every_guided_run_as_it_is_embedded_tells_all_of_itself_with_three_hundred_seeds() {
     let expected = [
         None,
+        None,
         Some("No lost updates"),
         Some("No false conflicts"),
         None,
@@ -174,8 +189,9 @@ fn every_guided_run_as_it_is_embedded_tells_all_of_itself_with_three_hundred_see
             assert_eq!(broken(&run), law, "{}, seed {seed}", scenario.id);
             let notes = run.records().iter().filter(|record| record.note.is_some()).count();
             assert!(notes >= 3, "{}: {notes}", scenario.id);
-            // That one asks about a book which is in the cart already.
-            assert_eq!(run.opening() > run.roster().len(), scenario.id == "resurrection", "{}", scenario.id);
+            // These two open with a cart that is already filled.
+            let has_prologue = ["resurrection", "reconciliation"].contains(&scenario.id);
+            assert_eq!(run.opening() > run.roster().len(), has_prologue, "{}", scenario.id);
         }
     }
 }
@@ -204,23 +220,15 @@ fn press(run: &mut DemoRun, node: NodeId, button: &str) {
 #[test]
 fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
     for (mechanism, _) in MECHANISMS {
-        let run = then_try(
-            "ancestor-or-conflict",
-            mechanism,
-            &[(0, "Read from Server A"), (0, "Add eggs via Server A")],
-        );
+        let run = then_try("ancestor-or-conflict", mechanism, &[(0, "Read from A"), (0, "Add eggs via A")]);
         assert_eq!(s1(&run), "one version: milk, bread, eggs");
-        let run = then_try("resurrection", mechanism, &[(0, "Remove book via Server A")]);
+        let run = then_try("resurrection", mechanism, &[(0, "Remove book via A")]);
         assert_eq!(s1(&run), "one version: bread", "{mechanism}");
     }
     for mechanism in ["dotted", "per-client"] {
         assert_eq!(s1(&then_try("lost-update", mechanism, &[])), "2 siblings: milk | bread");
     }
-    let run = then_try(
-        "sibling-explosion",
-        "per-object",
-        &[(0, "Read from Server A"), (0, "Add milk via Server A")],
-    );
+    let run = then_try("sibling-explosion", "per-object", &[(0, "Read from A"), (0, "Add milk via A")]);
     assert!(s1(&run).starts_with("one version: "), "{}", s1(&run));
     // Two entries are not enough for three clients; three are, until somebody prunes by hand.
     for (entries, end) in
@@ -242,7 +250,7 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
         {
             run.forward();
         }
-        press(&mut run, NodeId::client(0), "Read from Server A");
+        press(&mut run, NodeId::client(0), "Read from A");
         while run.cues().0 > run.cues().1 {
             assert!(run.forward());
         }
@@ -262,7 +270,7 @@ fn what_is_offered_can_be_done_and_the_usual_request_comes_first() {
     let mut run = guided("lost-update", Vec::new(), 4);
     let client = NodeId::client(0);
     let asks = run.asks(client);
-    assert_eq!((asks[0].0.as_str(), asks[0].1.as_str()), ("add-milk-S1", "Add milk via Server A"));
+    assert_eq!((asks[0].0.as_str(), asks[0].1.as_str()), ("add-milk-S1", "Add milk via A"));
     assert!(run.asks(NodeId(0)).is_empty(), "a server does nothing by itself");
     for (ask, label) in asks {
         let at = run.now();

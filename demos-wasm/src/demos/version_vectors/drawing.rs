@@ -1,0 +1,269 @@
+//! The drawing: devices with their carts, servers with their versions, and a comparison of two versions.
+
+use super::mechanism::{Mechanism, Siblings, Version};
+use super::node::{Deed, Message};
+use super::tokens::{Form, Tokens};
+use super::vector::VersionVector;
+use super::{VersionVectors, comparison, notation};
+use crate::figure::Moment;
+use crate::scene::Scene;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Rect, Side, Silhouette, Token, Transit, Wire,
+};
+use crate::sim::{NodeId, Weight};
+
+type View<'a> = Moment<'a, VersionVectors>;
+
+/// The space between two cards.
+const GAP: i64 = 8;
+/// How many of the latest deliveries remain visible as arrows.
+const TRACES: usize = 4;
+
+pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
+    let is_counted = |id: &NodeId| id.is_client() == demo.mechanism.is_counted_by_clients();
+    let actors = moment.world.ids().filter(is_counted).collect();
+    let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
+    let mut drawing = moment.drawing().with_height(420, 440);
+    for id in moment.world.ids() {
+        if id.is_client() {
+            device(&mut drawing, demo, &tokens, id, siblings(moment, id));
+        } else {
+            server(&mut drawing, demo, &tokens, id, siblings(moment, id));
+        }
+    }
+    wires(&mut drawing, demo, moment);
+    comparison::draw(&mut drawing, &tokens, moment);
+
+    let is_shown = |transit: &Transit<'_, Message>| {
+        let step = transit.ended_step.and_then(|step| moment.log.records().get(step));
+        transit.fate != Fate::Delivered || step.is_some_and(|step| step.weight == Weight::Important)
+    };
+    let is_wide = drawing.pick(true, false);
+    drawing.traffic(moment.messages().filter(is_shown), TRACES, |transit| {
+        payload(&tokens, transit, siblings(moment, transit.to), is_wide)
+    });
+    drawing.into()
+}
+
+/// What a message carries. Reads and syncs that bring the receiver nothing new are routine traffic.
+fn payload(
+    tokens: &Tokens<'_>,
+    transit: &Transit<'_, Message>,
+    known: &Siblings,
+    is_wide: bool,
+) -> Option<Token> {
+    let is_trace = transit.fate == Fate::Delivered;
+    let is_news = |sent: &Siblings| is_trace || sent.versions.iter().any(|version| !known.has(version.write));
+    let form = match (is_trace, is_wide && tokens.actors.len() == 2) {
+        (true, _) => Form::Bare,
+        (false, true) => Form::Flat,
+        (false, false) => Form::Small,
+    };
+    let bundle = |siblings, form| bundle(tokens, siblings, form).faded(is_trace);
+    match transit.message {
+        Message::Put(put) => {
+            let context = (!put.context.is_empty()).then(|| tokens.vector(&put.context, None, form));
+            let card = tokens.card(&put.cart, context, if is_trace { form } else { Form::Stacked });
+            Some(card.faded(is_trace).key(put.write.to_string()).message_label("write"))
+        }
+        Message::Got(read) if is_news(read) => Some(bundle(read, Form::Bare).message_label("read")),
+        // The wire between two servers is too short for a label above the payload.
+        Message::Sync(all) if is_news(all) && is_wide => {
+            let label = Token::text("sync").bold();
+            let counterweight = Token::text("").min_size(36, 0);
+            Some(Token::row([counterweight, bundle(all, form), label]))
+        }
+        Message::Sync(all) if is_news(all) => Some(bundle(all, form).message_label("sync")),
+        Message::Overtaken(_) => Some(Token::badge(Icon::CROSS).color(Color::Red).message_label("rejected")),
+        Message::Get | Message::Got(_) | Message::Sync(_) | Message::Stored(_) => None,
+    }
+}
+
+fn siblings<'a>(moment: &View<'a>, node: NodeId) -> &'a Siblings {
+    moment.world.node(node).disk.siblings()
+}
+
+/// The versions that a message carries.
+fn bundle(tokens: &Tokens<'_>, siblings: &Siblings, form: Form) -> Token {
+    match siblings.versions.as_slice() {
+        [only] => tokens.version(only, form),
+        [first, second] => Token::row([first, second].map(|version| tokens.version(version, form))),
+        all => Token::chip(format!("{} versions", all.len())),
+    }
+}
+
+fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
+    let (index, count) = (i64::from(id.0), i64::from(servers));
+    let (wide, narrow) = if count == 2 {
+        (Rect::new(316, 4 + 264 * index, 304, 148), Rect::new(2 + 190 * index, 170, 166, 128))
+    } else {
+        let height = if count == 3 { 104 } else { 84 };
+        let y = 4 + (412 - height) * index / (count - 1);
+        (Rect::new(316, y, 304, height), Rect::new(2 + 190 * (index % 2), 140 + 90 * (index / 2), 166, 72))
+    };
+    drawing.pick(wide, narrow)
+}
+
+fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
+    let area = server_area(drawing, demo.servers, id);
+    let side = if id.0 + 1 == demo.servers { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
+    let actor = Actor::new(id, Silhouette::Store, area.center()).size((area.width, area.height));
+    let inside = drawing.actor(actor.caption(side));
+
+    let ghost = tokens.ghost;
+    let is_outdated = |version: &Version| {
+        stored
+            .versions
+            .iter()
+            .any(|other| other.mark != version.mark && ghost.has_seen(other.mark, version.mark))
+    };
+    let lost = ghost.trace.discarded(id).iter().rfind(|old| old.is_lost).map(|old| &old.version);
+    let cards = |form: Form| {
+        let stored_card = |version| {
+            let card = tokens.version(version, form);
+            if is_outdated(version) { card.with_badge(Icon::CLOCK, Color::Red) } else { card }
+        };
+        let lost_card =
+            |version| tokens.version(version, form).faded(true).with_badge(Icon::CROSS, Color::Red);
+        let mut cards: Vec<Token> = lost.map(lost_card).into_iter().collect();
+        cards.extend(stored.versions.iter().map(stored_card));
+        let is_shared = tokens.mechanism == Mechanism::PerObject;
+        if stored.versions.is_empty() {
+            let zero = (!is_shared).then(|| tokens.vector(&VersionVector::default(), None, form));
+            cards.push(tokens.card(&stored.union(), zero, form).color(Color::Gray));
+        }
+        if is_shared {
+            let form = if form == Form::Bare && tokens.actors.len() > 2 { Form::Small } else { form };
+            cards.push(tokens.vector(&stored.shared, None, form).key("shared"));
+        }
+        cards
+    };
+    let enlarged = cards(Form::Large).into_iter().map(|card| card.scaled(drawing.pick(118, 108))).collect();
+    let alternatives: Vec<Vec<Token>> = [enlarged].into_iter().chain(Form::ALL.map(cards)).collect();
+    fill(drawing, id, inside, &alternatives);
+
+    let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
+    drawing.describe(format!(
+        "{id} has {}{}{versions}",
+        stored.count(),
+        if versions.is_empty() { "" } else { ": " }
+    ));
+    if let Some(lost) = lost {
+        drawing.describe(format!("{id} lost {}", notation::version(lost)));
+    }
+}
+
+/// Breaks tokens into lines that are at most `width` wide. Each line has its tokens, width, and height.
+fn lines(drawing: &Drawing, tokens: &[Token], width: i64) -> Vec<(Vec<Token>, i64, i64)> {
+    let mut lines: Vec<(Vec<Token>, i64, i64)> = Vec::new();
+    for token in tokens {
+        let size = drawing.size_of(token);
+        match lines.last_mut().filter(|line| line.1 + GAP + size.0 <= width) {
+            Some(line) => {
+                line.0.push(token.clone());
+                (line.1, line.2) = (line.1 + GAP + size.0, line.2.max(size.1));
+            }
+            None => lines.push((vec![token.clone()], size.0, size.1)),
+        }
+    }
+    lines
+}
+
+/// Centers the first list of tokens that fits into `area`. If none does, a count replaces the start of the last list.
+fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Token>]) {
+    let smallest = alternatives.last().map_or(&[][..], Vec::as_slice);
+    let shortened = (1..=smallest.len())
+        .map(|hidden| [&[Token::text(format!("+{hidden}")).bold()], &smallest[hidden..]].concat());
+    let height =
+        |lines: &[(Vec<Token>, i64, i64)]| lines.iter().map(|line| line.2 + GAP / 2).sum::<i64>() - GAP / 2;
+    let mut layouts =
+        alternatives.iter().cloned().chain(shortened).map(|tokens| lines(drawing, &tokens, area.width));
+    let layout =
+        layouts.find(|lines| height(lines) <= area.height && lines.iter().all(|line| line.1 <= area.width));
+    let layout = layout.unwrap_or_default();
+    let mut y = area.center().y - height(&layout) / 2;
+    for (tokens, width, height) in layout {
+        let mut x = area.center().x - width / 2;
+        for token in tokens {
+            let width = drawing.size_of(&token).0;
+            drawing.hold(node, token, (x + width / 2, y + height / 2));
+            x += width + GAP;
+        }
+        y += height + GAP / 2;
+    }
+}
+
+fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
+    // The silhouette, and its center and size in each arrangement.
+    let (silhouette, wide, narrow) = match (id.number(), demo.clients) {
+        (1, 2) => (Silhouette::Phone, ((84, 78), (100, 148)), ((42, 44), (60, 84))),
+        (2, 2) => (Silhouette::Laptop, ((84, 342), (164, 116)), ((300, 42), (112, 76))),
+        (1, _) => (Silhouette::Phone, ((84, 52), (72, 98)), ((30, 44), (56, 84))),
+        (2, _) => (Silhouette::Laptop, ((84, 334), (140, 88)), ((308, 42), (100, 72))),
+        _ => (Silhouette::Tablet, ((84, 196), (96, 96)), ((162, 40), (72, 76))),
+    };
+    let (center, size) = drawing.pick(wide, narrow);
+    let side = match (id.number(), demo.clients) {
+        (1, 2) => drawing.pick(Side::Below, Side::Right),
+        (2, 2) => drawing.pick(Side::Above, Side::Left),
+        _ => Side::Below,
+    };
+    let inside = drawing.actor(Actor::new(id, silhouette, center).size(size).caption(side));
+
+    let cart = view.union();
+    let removed =
+        match tokens.ghost.trace.edits.iter().rfind(|edit| edit.client == id).map(|edit| edit.action) {
+            Some(Deed::Remove(item)) if !cart.0.contains(&item) => Some(item),
+            _ => None,
+        };
+    let is_back = |item| tokens.ghost.is_resurrected(view, item);
+    let items = |(scale, has_name): (i64, bool)| {
+        let picture = |item| {
+            let color = if is_back(item) { Color::Red } else { Color::Ink };
+            let (icon, name) = match tokens.item(item).scaled(scale) {
+                icon if is_back(item) => (icon.color(color).highlighted(true), "is back".to_owned()),
+                icon if removed == Some(item) => (icon.struck().faded(true), "removed".to_owned()),
+                icon => (icon, item.to_string()),
+            };
+            let name = has_name.then(|| Token::text(name).bold().color(color));
+            Token::column([icon].into_iter().chain(name)).gap(1).key(item.to_string())
+        };
+        let items: Vec<Token> = cart.0.iter().copied().chain(removed).map(picture).collect();
+        if items.is_empty() { vec![tokens.cart(&cart, Form::Flat).scaled(scale)] } else { items }
+    };
+    fill(drawing, id, inside.grown(-2), &[(200, true), (150, true), (130, false), (95, false)].map(items));
+
+    let returned = cart.0.iter().find(|item| is_back(**item));
+    let remark = returned.map(|item| format!(", and the removed {item} is back")).unwrap_or_default();
+    drawing.describe(format!("{id} shows “{}”{remark}", notation::cart(&cart)));
+}
+
+fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
+    let mut used: Vec<(NodeId, NodeId)> =
+        moment.ghost.trace.edits.iter().map(|edit| (edit.client, edit.server)).collect();
+    used.extend(moment.messages().map(|transit| (transit.from, transit.to)));
+    for server in moment.world.servers() {
+        let area = server_area(drawing, demo.servers, server);
+        for client in moment.world.ids().filter(|id| id.is_client()) {
+            let is_nearest = (client.number() - 1) % demo.servers == server.0;
+            if is_nearest || used.contains(&(client, server)) {
+                drawing.wire((client, server));
+            }
+        }
+        for other in moment.world.servers().filter(|other| *other > server) {
+            let wire = Wire::new(server, other);
+            let far = server_area(drawing, demo.servers, other);
+            // Two servers that are side by side leave no room between them, so their wire arches above them.
+            let arch = wire.ends((area.right() - 44, area.y - 3), (far.x + 44, far.y - 3)).bend(-48);
+            drawing.wire(match (demo.servers, other.0 - server.0) {
+                (2, _) => drawing.pick(wire, arch),
+                (_, 1) => wire,
+                _ => drawing.pick(wire.bend(170), wire).quiet(true),
+            });
+        }
+    }
+    if demo.servers == 2 {
+        let [from, to] = drawing.pick([(340, 210), (596, 210)], [(180, 100), (180, 300)]);
+        drawing.suggest_wall(from, to);
+    }
+}

@@ -1,0 +1,146 @@
+//! The tokens of the drawing: items, vector entries, and the cards that combine them into versions.
+
+use super::ghost::GhostState;
+use super::mechanism::{Cart, Item, Mechanism, Version};
+use super::notation;
+use super::vector::{Dot, VersionVector};
+use crate::scene::drawing::{Color, Icon, Style, Token};
+use crate::sim::NodeId;
+
+/// A device has the color of its nearest server.
+pub(super) const COLORS: &[(NodeId, Color)] = &[
+    (NodeId(0), Color::Gold),
+    (NodeId(1), Color::Blue),
+    (NodeId(2), Color::Purple),
+    (NodeId(3), Color::Teal),
+    (NodeId::client(0), Color::Gold),
+    (NodeId::client(1), Color::Blue),
+    (NodeId::client(2), Color::Purple),
+];
+
+const CART: Icon = Icon::stroked("empty cart", "M1.5 4H5l3 12h11l2.5-9H6M9 20.5v.01M18 20.5v.01");
+
+pub(super) fn color(node: NodeId) -> Color {
+    COLORS.iter().find(|(id, _)| *id == node).map_or(Color::Ink, |(_, color)| *color)
+}
+
+fn icon(item: Item) -> Icon {
+    match item {
+        Item::Book => {
+            Icon::filled("book", "M1 4q6-1.5 10 1.5V21q-4-3-10-1.5zM23 4q-6-1.5-10 1.5V21q4-3 10-1.5z")
+        }
+        Item::Milk => Icon::filled(
+            "milk",
+            "M8 1h8v2.5H8zM8 4.5h8L19 9v14H5V9zM12 11q-3.5 5-3 6.5a3 2.5 0 0 0 6 0Q15.5 16 12 11z",
+        ),
+        Item::Bread => Icon::filled("bread", "M4 11C-1 8 2 3 12 3s13 5 8 8v10H4z"),
+        Item::Eggs => Icon::filled("eggs", "M12 2c4 0 8 7 8 12a8 8 0 0 1-16 0C4 9 8 2 12 2z"),
+    }
+}
+
+/// What a version knows of one actor's writes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Counter {
+    pub(super) actor: NodeId,
+    /// It includes every write up to this one.
+    pub(super) count: u32,
+    /// A later write that it also includes. A dot that directly follows `count` is part of the count instead.
+    pub(super) dot: Option<u32>,
+}
+
+impl Counter {
+    pub(super) fn of(actor: NodeId, vector: &VersionVector, dot: Option<Dot>) -> Self {
+        let count = vector.get(actor);
+        match dot.filter(|dot| dot.actor == actor && dot.counter > count) {
+            Some(dot) if dot.counter == count + 1 => Self { actor, count: dot.counter, dot: None },
+            dot => Self { actor, count, dot: dot.map(|dot| dot.counter) },
+        }
+    }
+
+    pub(super) fn includes(self, other: Self) -> bool {
+        other.count <= self.count && other.dot.is_none_or(|dot| dot <= self.count || self.dot == Some(dot))
+    }
+
+    pub(super) fn token(self, has_name: bool) -> Token {
+        let Self { actor, count, dot } = self;
+        let text =
+            |counter: u32| if has_name { notation::dot(Dot { actor, counter }) } else { counter.to_string() };
+        let cell = Token::chip(text(count)).style(if count == 0 { Style::Outline } else { Style::Solid });
+        let dot = dot.map(|dot| Token::emblem(Icon::DOT, dot.to_string()).scaled(70));
+        Token::row([cell].into_iter().chain(dot)).gap(2).color(color(actor))
+    }
+}
+
+/// How much room a card takes. Drawings use the first of [`Form::ALL`] that fits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    /// Items with their names, above the vector.
+    Large,
+    /// Items above the vector.
+    Stacked,
+    /// Items next to the vector.
+    Flat,
+    /// Items next to a vector without names.
+    Small,
+    /// Items only.
+    Bare,
+}
+
+impl Form {
+    pub(super) const ALL: [Self; 5] = [Self::Large, Self::Stacked, Self::Flat, Self::Small, Self::Bare];
+}
+
+/// Makes the tokens of one instant.
+pub(super) struct Tokens<'a> {
+    pub(super) ghost: &'a GhostState,
+    pub(super) mechanism: Mechanism,
+    /// The nodes that have an entry in vectors.
+    pub(super) actors: Vec<NodeId>,
+}
+
+impl Tokens<'_> {
+    /// An item, in the color of the device that first added it. The book was in the cart before the story began.
+    pub(super) fn item(&self, item: Item) -> Token {
+        let addition = self.ghost.trace.additions(item).next().filter(|_| item != Item::Book);
+        Token::icon(icon(item)).color(addition.map_or(Color::Ink, |edit| color(edit.client)))
+    }
+
+    pub(super) fn cart(&self, cart: &Cart, form: Form) -> Token {
+        let picture = |icon: Token, name: String| match form {
+            Form::Large => Token::row([icon.scaled(150), Token::text(name).bold().color(Color::Ink)]),
+            Form::Stacked => icon.scaled(130),
+            Form::Flat | Form::Small | Form::Bare => icon,
+        };
+        if cart.0.is_empty() {
+            return picture(Token::icon(CART).color(Color::Gray), "empty".to_owned());
+        }
+        let item = |&item: &Item| match (form, cart.0.len()) {
+            (Form::Large, 2..) => self.item(item).scaled(150),
+            _ => picture(self.item(item), item.to_string()),
+        };
+        Token::row(cart.0.iter().map(item)).gap(2)
+    }
+
+    /// A vector. Entries for devices have long names, so those that are 0 are left out.
+    pub(super) fn vector(&self, vector: &VersionVector, dot: Option<Dot>, form: Form) -> Token {
+        let has_name = form != Form::Small;
+        let counters = self.actors.iter().map(|&actor| Counter::of(actor, vector, dot));
+        let shown = counters.filter(|counter| counter.count > 0 || !counter.actor.is_client() || !has_name);
+        Token::row(shown.map(|counter| counter.token(has_name))).gap(3)
+    }
+
+    pub(super) fn card(&self, cart: &Cart, vector: Option<Token>, form: Form) -> Token {
+        let parts = [self.cart(cart, form)].into_iter().chain(vector.filter(|_| form != Form::Bare));
+        if matches!(form, Form::Large | Form::Stacked) { Token::column(parts) } else { Token::row(parts) }
+            .framed()
+    }
+
+    /// A version, with a border in the color of the device that wrote it.
+    pub(super) fn version(&self, version: &Version, form: Form) -> Token {
+        let vector =
+            self.mechanism.compares_versions().then(|| self.vector(&version.past, version.dot, form));
+        self.card(&version.cart, vector, form)
+            .color(color(version.write.client))
+            .key(version.write.to_string())
+    }
+}
