@@ -12,6 +12,7 @@ use super::sheet::{Drawing, Pulled};
 use super::words;
 use crate::demos::frame::{FIT_WIDTH, Frame, arrow};
 use crate::put;
+use crate::scene::Color;
 use crate::view::Html;
 use crate::view::geometry::{Point, letters};
 
@@ -21,9 +22,9 @@ const MARGIN: i64 = 24;
 const TOP: i64 = 26;
 /// From the top of a lane to its line, and from the line to the first clock under it.
 const ABOVE: i64 = 34;
-const BELOW: i64 = 22;
+const BELOW: i64 = 25;
 /// From one clock under an event to the next.
-const ROW: i64 = 15;
+const ROW: i64 = 19;
 /// How wide a character of 12 px is, at most, on the average of what is written here; in tenths.
 const LETTER: i64 = 66;
 /// Entries of a vector that still fit under an event.
@@ -215,9 +216,17 @@ impl Drawing {
     fn label_width(&self, event: EventId) -> i64 {
         let mut widest = 0;
         for clock in self.labels() {
-            widest = widest.max(letters(&self.label(clock, event)) * LETTER / 10);
+            widest = widest.max(match clock {
+                2 => self.stamps.vector(event).iter().map(|&count| cell_width(count) + 1).sum(),
+                _ => letters(&self.label(clock, event)) * LETTER / 10,
+            });
         }
         widest
+    }
+
+    /// The CSS class for the color of an event's process.
+    fn color_of(&self, event: EventId) -> &'static str {
+        self.diagram().place(event).map_or("", |place| color(place.process))
     }
 
     /// An event for those who don't see it: its name, what it does, its clocks, how it stands to the one chosen.
@@ -254,7 +263,14 @@ impl Drawing {
         let x = if grid.fits { 8 - grid.gutter } else { 8 };
         for process in (0..grid.rows.len()).map(ProcessId::at) {
             if let Some(y) = grid.y(process) {
-                put!(html, "<text class=\"name\" x=\"{}\" y=\"{}\">{}</text>", x, y + 5, self.name(process));
+                put!(
+                    html,
+                    "<text class=\"name process {}\" x=\"{}\" y=\"{}\">{}</text>",
+                    color(process),
+                    x,
+                    y + 5,
+                    self.name(process)
+                );
             }
         }
         put!(html, "</svg>");
@@ -287,7 +303,8 @@ impl Drawing {
             self.cone(html, &grid, &relations, process, y);
             put!(
                 html,
-                "<line class=\"lane\" x1=\"0\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/>",
+                "<line class=\"lane process {}\" x1=\"0\" x2=\"{}\" y1=\"{}\" y2=\"{}\"/>",
+                color(process),
                 grid.line_length(),
                 y,
                 y
@@ -444,9 +461,10 @@ impl Drawing {
         };
         put!(
             html,
-            "<g class=\"arrow{}{}\" data-key=\"{}-{}{}\">",
+            "<g class=\"arrow{}{} process {}\" data-key=\"{}-{}{}\">",
             class,
             way,
+            self.color_of(message.send),
             message.send.0,
             message.receive.0,
             way
@@ -474,10 +492,11 @@ impl Drawing {
         };
         put!(
             html,
-            "<g class=\"event {}{}{}\" transform=\"translate({} {})\" data-key=\"{}\"",
+            "<g class=\"event {}{}{} process {}\" transform=\"translate({} {})\" data-key=\"{}\"",
             class,
             if is_chosen { " chosen" } else { "" },
             if self.is_asked(event) { " asked" } else { "" },
+            self.color_of(event),
             x,
             y,
             event.0
@@ -518,12 +537,12 @@ impl Drawing {
             put!(html, "<path class=\"leader-line\" d=\"M0 {}V{}\"/>", SIGN, first - 11);
         }
         for (row, clock) in (0..).zip(self.labels()) {
-            put!(
-                html,
-                "<text class=\"stamp\" y=\"{}\">{}</text>",
-                first + ROW * row,
-                self.label(clock, event)
-            );
+            let y = first + ROW * row;
+            if clock == 2 {
+                cells(html, self.stamps.vector(event), y);
+            } else {
+                put!(html, "<text class=\"stamp\" y=\"{}\">{}</text>", y, self.label(clock, event));
+            }
         }
         put!(html, "</g>");
     }
@@ -659,6 +678,31 @@ impl Drawing {
         }
         put!(html, "<circle cx=\"{}\" cy=\"{}\" r=\"{}\"/></g>", to.x, to.y, SIGN);
     }
+}
+
+/// The CSS class for a process's color. The first three match the processes of `vector-clocks`.
+fn color(process: ProcessId) -> &'static str {
+    const COLORS: [Color; ENTRIES_MAX] =
+        [Color::Gold, Color::Blue, Color::Purple, Color::Teal, Color::Pink, Color::Gray];
+    COLORS[process.index() % ENTRIES_MAX].class()
+}
+
+fn cell_width(count: u32) -> i64 {
+    8 + 7 * letters(&count.to_string())
+}
+
+/// A vector as a centered row of cells in the colors of their processes, with its baseline at `y`.
+fn cells(html: &mut Html, vector: &[u32], y: i64) {
+    let mut x = -vector.iter().map(|&count| cell_width(count) + 1).sum::<i64>() / 2;
+    put!(html, "<g class=\"stamp\">");
+    for (index, &count) in vector.iter().enumerate() {
+        let (width, zero) = (cell_width(count), if count == 0 { " zero" } else { "" });
+        put!(html, "<g class=\"entry{} {}\">", zero, color(ProcessId::at(index)));
+        put!(html, "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"16\" rx=\"3\"/>", x, y - 12, width);
+        put!(html, "<text x=\"{}\" y=\"{}\">{}</text></g>", x + width / 2, y, count);
+        x += width + 1;
+    }
+    put!(html, "</g>");
 }
 
 /// A line with a head, from the rim of one event's sign to the rim of another's.

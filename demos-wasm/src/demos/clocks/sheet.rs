@@ -21,7 +21,7 @@ use super::stamps::Stamps;
 use super::text;
 use crate::editor::{Document as _, Reply};
 use crate::figure::{OptionKind, OptionSpec, Values};
-use crate::lesson::Standing;
+use crate::lesson::{Judgement, Standing};
 pub use demo::Clocks;
 pub(super) use logs::Log;
 pub(super) use pointer::Pulled;
@@ -56,6 +56,8 @@ pub(super) struct Drawing {
     is_revealed: bool,
     /// The index of the reader's answer to that question.
     answer: Option<usize>,
+    /// The verdict on that answer when it was given. Later edits don't change it.
+    verdict: Option<Judgement>,
     document: Document,
     /// What was drawn before logs and random drawings took its place, the latest last.
     before: Vec<(Document, Option<Log>)>,
@@ -109,6 +111,7 @@ impl Drawing {
             example,
             is_revealed: false,
             answer: None,
+            verdict: None,
             stamps: Stamps::of(&diagram),
             document: Document::new(diagram),
             before: Vec::new(),

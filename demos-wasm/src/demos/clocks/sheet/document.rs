@@ -122,9 +122,20 @@ impl editor::Document for Drawing {
     }
 
     fn judge(&self, answer: usize) -> Judgement {
-        match self.example.task {
-            Task::Answer { judge, .. } => judge(self, answer),
-            Task::Achieve { .. } => Judgement { right: None, because: String::new() },
+        let Task::Answer { judge, .. } = self.example.task else {
+            return Judgement { right: None, because: String::new() };
+        };
+        let current = judge(self, answer);
+        // The examples invite edits that change the outcome, which must not turn a right answer into a wrong one.
+        match self.verdict.as_ref().filter(|_| self.answer == Some(answer)) {
+            Some(verdict) if verdict.right.is_some() && verdict.right != current.right => Judgement {
+                right: verdict.right,
+                because: format!(
+                    "Since you answered, your edit has changed the outcome. {}",
+                    current.because
+                ),
+            },
+            _ => current,
         }
     }
 
@@ -133,7 +144,8 @@ impl editor::Document for Drawing {
     }
 
     fn play(&mut self, answer: Option<usize>) {
-        self.answer = answer;
+        (self.answer, self.verdict) = (answer, None);
+        self.verdict = answer.map(|answer| self.judge(answer));
     }
 
     fn standing(&self) -> Option<Standing> {

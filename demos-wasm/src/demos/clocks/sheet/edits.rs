@@ -2,7 +2,7 @@
 
 use super::{Drawing, process, said};
 use crate::demos::clocks::cut::Cut;
-use crate::demos::clocks::diagram::{EventId, LocalClock, Millis, ProcessId};
+use crate::demos::clocks::diagram::{EventId, LocalClock, Message, Millis, ProcessId};
 use crate::demos::clocks::edit::{Edit, End};
 use crate::demos::clocks::random::{Shape, random};
 use crate::demos::clocks::words;
@@ -96,7 +96,37 @@ impl Drawing {
         let (Some(first), Some(second)) = (self.first, self.second) else {
             return said("Select two events first: the sender, then the receiver.");
         };
-        self.edit(Edit::Draw(End::Event(first), End::Event(second)))
+        self.edit(self.message(End::Event(first), End::Event(second)))
+    }
+
+    /// The edit that draws a message. An event has at most one message, so if an end already has one, the new message leaves from
+    /// a new event just after the sender, or arrives at a new event just before the receiver.
+    pub(super) fn message(&self, from: End, to: End) -> Edit {
+        let diagram = self.diagram();
+        let is_drawn =
+            |message: &Message| (End::Event(message.send), End::Event(message.receive)) == (from, to);
+        let (Some(sent), Some(received)) = (self.place_of(from), self.place_of(to)) else {
+            return Edit::Draw(from, to);
+        };
+        if sent.at >= received.at || diagram.messages().iter().any(is_drawn) {
+            return Edit::Draw(from, to);
+        }
+        let has_message = |end| matches!(end, End::Event(event) if diagram.leaving(event).next().is_some() || !diagram.arriving(event).is_empty());
+        // The times of a process's events between the two ends.
+        let between = |process| {
+            let events = diagram.line(process).map_or(&[][..], |line| line.events());
+            let times = events.iter().filter_map(|&event| Some(diagram.place(event)?.at));
+            times.filter(|at| (sent.at + 1..received.at).contains(at))
+        };
+        let third = (received.at - sent.at) / 3;
+        let departure = (sent.at + third)
+            .min(between(sent.process).min().map_or(Millis::MAX, |next| sent.at.midpoint(next)));
+        let arrival = (received.at - third)
+            .max(between(received.process).max().map_or(0, |last| last.midpoint(received.at)));
+        Edit::Draw(
+            if has_message(from) { End::New(sent.process, departure) } else { from },
+            if has_message(to) { End::New(received.process, arrival) } else { to },
+        )
     }
 
     /// A message from the event chosen to a new one on a line.
@@ -105,7 +135,7 @@ impl Drawing {
         let Some((first, place)) = place else { return Reply::Quiet };
         let to = process(word);
         let at = self.after(to, Some(place.at));
-        self.add(Edit::Draw(End::Event(first), End::New(to, at)))
+        self.add(self.message(End::Event(first), End::New(to, at)))
     }
 
     pub(super) fn cut_to(&mut self, process: ProcessId, count: u32, is_over: bool) -> Reply {

@@ -69,7 +69,7 @@ impl Drawing {
                 self.focus = Some(event);
                 self.edit(Edit::MoveEvent(event, at))
             }
-            Some(Pulled::Message(from, to)) => self.add(Edit::Draw(from, to)),
+            Some(Pulled::Message(from, to)) => self.add(self.message(from, to)),
             Some(Pulled::Nowhere(..)) | None => Reply::Quiet,
         }
     }

@@ -208,7 +208,7 @@ fn a_cut_is_dragged_and_moved_by_sliders_and_says_what_breaks_it() {
 }
 
 #[test]
-fn a_judgement_is_about_the_drawing_as_it_is_now() {
+fn a_verdict_outlasts_edits_and_its_explanation_follows_them() {
     let mut sheet = sheet("order");
     act(&mut *sheet, &["choose:0"]);
     let way = "A path leads from event a to event h: along the line to b, by message to e, along the line to f, by message to h.";
@@ -224,7 +224,7 @@ fn a_judgement_is_about_the_drawing_as_it_is_now() {
     says(
         &*sheet,
         "story",
-        "<strong>After your edit, none of the answers is correct.</strong> A path leads from event c to event h: by message to i, along the line to h.",
+        "<strong>Correct.</strong> Since you answered, your edit has changed the outcome. A path leads from event c to event h: by message to i, along the line to h.",
     );
     act(&mut *sheet, &["let-go", "pick:7", "delete"]);
     says(&*sheet, "story", "Event h was deleted.");
@@ -233,19 +233,52 @@ fn a_judgement_is_about_the_drawing_as_it_is_now() {
 }
 
 #[test]
-fn the_answer_button_and_the_highlighted_path_follow_the_diagram() {
+fn following_the_prompt_changes_the_highlighted_path_but_not_the_verdict() {
     let mut sheet = sheet("converse");
     assert!(!part(&*sheet, "drawing").contains("trail"));
     act(&mut *sheet, &["choose:1"]);
     says(&*sheet, "story", "✓ No");
     says(&*sheet, "legend", "No path joins events a and d");
     act(&mut *sheet, &["pick:0", "pick:2", "join", "let-go"]);
-    says(&*sheet, "story", "✗ No");
+    says(&*sheet, "story", "✓ No");
     says(&*sheet, "legend", "a happened before d");
     let [(ax, ay), (cx, cy), (dx, dy)] = [0, 2, 3].map(|event| place(&*sheet, event));
     says(&*sheet, "drawing", &format!("class=\"trail\" d=\"M{ax} {ay}L{cx} {cy}M{cx} {cy}L{dx} {dy}\""));
-    act(&mut *sheet, &["pick:3", "delete"]);
-    assert!(!part(&*sheet, "story").contains(['✓', '✗']));
+    act(&mut *sheet, &["choose:1"]);
+    says(&*sheet, "story", "✗ No");
+}
+
+#[test]
+fn a_message_can_be_drawn_between_events_that_already_have_one() {
+    let (c, h) = (place(&*sheet("order"), 2), place(&*sheet("order"), 7));
+    let drag = format!("drop:e2 {} {} {} {}", h.0, h.1, c.0, c.1);
+    // Event h receives a message already, and b sends one.
+    for (commands, pair, expected) in [
+        (&[&*drag][..], ["pick:2", "pick:7"], "Event c happened before h"),
+        (&["pick:2", "pick:7", "join"], ["pick:2", "pick:7"], "Event c happened before h"),
+        (&["pick:1", "pick:7", "join"], ["pick:8", "pick:9"], "Event i happened before j"),
+        (&["pick:1", "send:2"], ["pick:8", "pick:9"], "Event i happened before j"),
+    ] {
+        let mut sheet = sheet("order");
+        let before = drawing(&*sheet);
+        act(&mut *sheet, commands);
+        says(&*sheet, "said", "Added a message");
+        act(&mut *sheet, &["let-go", pair[0], pair[1]]);
+        says(&*sheet, "legend", expected);
+        act(&mut *sheet, &["undo"]);
+        assert_eq!(drawing(&*sheet), before, "one gesture is one edit");
+    }
+}
+
+#[test]
+fn a_vector_is_a_row_of_cells_in_the_colors_of_the_processes() {
+    let mut sheet = sheet("telephone");
+    let drawing = part(&*sheet, "drawing");
+    // Three events on P1 and one on P2, without messages.
+    let counts = ["entry c-gold", "entry zero c-blue", "entry zero c-gold", "entry c-blue"];
+    assert_eq!(counts.map(|class| drawing.matches(class).count()), [3, 3, 1, 1]);
+    act(&mut *sheet, &["clock 1"]);
+    assert!(!part(&*sheet, "drawing").contains("entry"));
 }
 
 #[test]
@@ -387,10 +420,10 @@ fn what_passed_through_a_hidden_host_is_a_dashed_arrow() {
     assert!(!part(&*sheet, "drawing").contains(" via\""));
     act(&mut *sheet, &["hide:1"]);
     assert!(!part(&*sheet, "names").contains(">b<"));
-    says(&*sheet, "drawing", "<g class=\"arrow via\" data-key=\"0-2 via\">");
+    says(&*sheet, "drawing", "<g class=\"arrow via process c-gold\" data-key=\"0-2 via\">");
     says(&*sheet, "hosts", "A dashed arrow passes through hidden hosts.");
     act(&mut *sheet, &["pick:0"]);
-    says(&*sheet, "drawing", "<g class=\"arrow after via\"");
+    says(&*sheet, "drawing", "<g class=\"arrow after via process c-gold\"");
     act(&mut *sheet, &["hide"]);
     assert!(!part(&*sheet, "drawing").contains(" via\"") && !part(&*sheet, "hosts").contains("dashed"));
 }
@@ -413,8 +446,9 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
     let ((a, _), (e, _), (d, _)) = (place(&*sheet, 0), place(&*sheet, 4), place(&*sheet, 3));
     assert!(a + 14 < e && e + 14 < d, "{a} {e} {d}");
     act(&mut *sheet, &["send:2"]);
-    says(&*sheet, "said", "a already sends a message");
-    act(&mut *sheet, &["let-go", "pick:4", "send:2"]);
+    // Event a sends a message already, so the new one leaves just after it.
+    says(&*sheet, "said", "Added a message from event f to event g.");
+    act(&mut *sheet, &["undo", "let-go", "pick:4", "send:2"]);
     says(&*sheet, "said", "Added a message from event e to event f.");
     let (x, y) = place(&*sheet, 2);
     act(&mut *sheet, &[&format!("add:2 {} {y}", x + 200)]);
