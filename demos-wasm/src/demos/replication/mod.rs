@@ -1,12 +1,14 @@
 //! A log of orders on three replicas, in five replication modes: asynchronous, semi-synchronous, synchronous, multi-leader and leaderless.
 //!
-//! [`node`] is the protocol, [`Told`] the ghost state, `scene` the picture, and `scenarios` the guided runs and missions.
+//! [`node`] is the protocol, [`Told`] the ghost state, `drawing` the picture, and `scenarios` the guided runs and missions.
 //!
 //! Not modeled: incremental log replication (`raft-log`) and conflicting writes (`version-vectors`, `crdt`).
 
+mod drawing;
+mod facts;
 pub mod node;
+mod products;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 
@@ -16,7 +18,7 @@ use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
-use crate::scene::{Fact, Scene};
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::node_view::{Look, MessageView, NodeView};
 use node::{Command, Customer, Message, Node, Order, Reply, Rules, Way, told};
@@ -171,6 +173,8 @@ impl Demo for Replication {
         (NodeId(1), "Replica 2"),
         (NodeId(2), "Replica 3"),
     ];
+    const COLORS: &'static [(NodeId, Color)] = &[(ANN, Color::Gold), (BEN, Color::Blue)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::way.name);
     const MODEL: Model = Model {
         options: &[Options::way.named("synchronous")],
         bounds: Bounds {
@@ -243,11 +247,11 @@ impl Demo for Replication {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::draw(self.rules, moment)
+        drawing::draw(self.rules.way, moment)
     }
 
     fn facts(&self, world: &World<Node>, ghost: &Told, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        scene::facts(world, ghost, change)
+        facts::of(world, ghost, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {
@@ -268,7 +272,7 @@ impl Demo for Replication {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Order(order) => MessageView::carries(scene::label(order.number.into()))
+            Message::Order(order) => MessageView::carries(products::label(order.number))
                 .meaning(format!("place order {}", order.number)),
             Message::Confirmed(order) => MessageView::agrees(format!("OK #{}", order.number))
                 .meaning(format!("the acknowledgment for order {}", order.number)),

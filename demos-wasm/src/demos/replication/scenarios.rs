@@ -112,7 +112,7 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
         },
     }],
     answer: "With asynchronous replication, an acknowledgment means only that the leader has stored the write. Because of replication lag, a failover loses any write that hasn’t reached the new leader. PostgreSQL and MySQL replicate asynchronously by default.",
-    now_try: "Set “way” to “synchronous” and replay. What does the stronger guarantee cost Ben?",
+    now_try: "Set “Replication mode” to “Synchronous” and replay. What does the stronger guarantee cost Ben?",
     cues: &[
         Cue {
             when: is_running,
@@ -145,7 +145,14 @@ const LEADER_DIES: ScenarioOf<Replication> = Scenario {
         Cue {
             when: |_| true,
             act: |now| vec![Intervention::Restart(crashed(now))],
-            say: |_| "The crashed replica restarts with its disk intact.".to_owned(),
+            say: |now| {
+                let belief = if way(now).has_leader() {
+                    " It doesn’t know yet that it has been replaced."
+                } else {
+                    ""
+                };
+                format!("The crashed replica restarts with its disk intact.{belief}")
+            },
         },
         Cue {
             when: |now| now.since_cue() > 300,
@@ -192,7 +199,7 @@ const ONE_MORE: ScenarioOf<Replication> = Scenario {
     }],
     answer: "A second copy helps only if the new leader finds it. If two of three replicas store each write, and a new leader checks two \
              of three logs, the two sets always overlap. Consensus protocols rely on the same overlap.",
-    now_try: "Turn off the “latest” rule and replay.",
+    now_try: "Turn off “Catch up on failover” and replay.",
     options: &[Options::way.named("semi-synchronous")],
     requires: &[
         Options::way.named("asynchronous"),
@@ -302,7 +309,7 @@ const OWN_ORDER: ScenarioOf<Replication> = Scenario {
     }],
     answer: "A read can miss a write without any crash or data loss. Because of replication lag, the replica that serves the read may be \
              behind the one that acknowledged the write. The guarantee that rules this out is called read-your-writes consistency.",
-    now_try: "Set “way” to “semi-synchronous”. Is Ann now guaranteed to see her order?",
+    now_try: "Set “Replication mode” to “Semi-synchronous”. Is Ann now guaranteed to see her order?",
     cues: &[
         Cue {
             when: is_running,

@@ -1,11 +1,12 @@
 //! The guarantees of each replication mode. Tests for all demos are in `tests/every_demo.rs`.
 
-use super::{BEN, ORDER};
+use super::{BEN, ORDER, Replication};
 use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
 use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
 use crate::lesson::Standing;
+use crate::parts::testing::assert_final_scene;
 use crate::run::DemoRun;
 use crate::shell::{Shell, parse_settings};
 use crate::sim::{Groups, Intervention, NodeId};
@@ -107,6 +108,18 @@ fn without_a_single_leader_an_order_on_a_crashed_disk_is_unavailable_but_not_los
         play(&mut run, &holders.map(Intervention::Wipe), 200);
         assert_eq!(broken(&run), ["Durability"], "{way}");
     }
+}
+
+#[test]
+fn the_drawing_shows_which_replicas_have_an_acknowledged_order() {
+    let lost = ["Replica 2 (new leader) has order 1.", "order 2 is acknowledged but lost", "#2 is lost"];
+    assert_final_scene::<Replication>("leader-dies", &lost);
+    assert_final_scene::<Replication>(
+        "one-more",
+        &["Replica 3 (new leader) has orders 1 and 2", "Nothing lost"],
+    );
+    assert_final_scene::<Replication>("all-of-them", &["order 2 is not acknowledged yet", "2 of 3 copies"]);
+    assert_final_scene::<Replication>("own-order", &["Replica 3 (follower) has no orders", "Stale read"]);
 }
 
 #[test]

@@ -1,0 +1,381 @@
+//! The drawing: three replicas with a slot for each order, and two clients with the orders that were acknowledged to them.
+
+use std::collections::BTreeSet;
+
+use super::facts::{self, ACKNOWLEDGED, OVERWRITTEN, PROMOTED, READ_RETURNED, READ_SENT, STORED};
+use super::node::{Message, Order, Way, told};
+use super::{ANN, BEN, Replication, holders, leaders, products};
+use crate::figure::Moment;
+use crate::scene::drawing::{
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Side, Silhouette, Style, Token, Transit, Wire,
+};
+use crate::scene::{Fact, Scene};
+use crate::sim::{MessageId, NodeId, TimerId};
+
+/// The number of orders shown per replica.
+const SLOTS: usize = 3;
+
+/// An instant of a run, with the orders that are worth showing.
+struct View<'a, 'b> {
+    moment: &'b Moment<'a, Replication>,
+    way: Way,
+    leaders: Vec<NodeId>,
+    lost: Vec<Order>,
+    /// The orders that have a slot in every replica.
+    slots: BTreeSet<Order>,
+}
+
+pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
+    let world = moment.world;
+    let lost = moment.ghost.lost(world);
+    let stored: BTreeSet<Order> =
+        world.servers().flat_map(|id| world.node(id).disk.orders()).copied().collect();
+    // The first lost order keeps its slot, however many orders follow.
+    let others = stored.iter().rev().filter(|order| lost.first() != Some(*order));
+    let slots = lost.first().into_iter().chain(others).take(SLOTS).copied().collect();
+    let view = View { moment, way, leaders: leaders(world), lost, slots };
+
+    let mut drawing = moment.drawing().with_height(420, 440);
+    world.servers().for_each(|id| view.replica(&mut drawing, id));
+    [ANN, BEN].into_iter().for_each(|id| view.client(&mut drawing, id));
+    view.wires(&mut drawing);
+    view.missing_copies(&mut drawing);
+    view.copy_timer(&mut drawing);
+    view.messages(&mut drawing);
+    drawing.put(Token::note(mode(way)), drawing.pick((440, 400), (180, 428)));
+    if let Some((words, color)) = view.outcome() {
+        drawing.headline(Token::text(words).color(color), drawing.pick((440, 268), (180, 102)));
+    }
+    drawing.into()
+}
+
+fn mode(way: Way) -> &'static str {
+    match way {
+        Way::Asynchronous => "asynchronous",
+        Way::SemiSynchronous => "semi-synchronous",
+        Way::Synchronous => "synchronous",
+        Way::SeveralLeaders => "multi-leader",
+        Way::Leaderless => "leaderless",
+    }
+}
+
+/// Each client is above its nearest replica.
+fn position(drawing: &Drawing, node: NodeId) -> Point {
+    let (wide, narrow) = match node {
+        BEN => ((128, 80), (30, 56)),
+        ANN => ((752, 80), (330, 56)),
+        NodeId(0) => ((440, 80), (180, 184)),
+        NodeId(1) => ((150, 328), (73, 366)),
+        _ => ((730, 328), (287, 366)),
+    };
+    drawing.pick(wide, narrow).into()
+}
+
+/// An order as a replica or a client holds it.
+fn card(drawing: &Drawing, order: Order) -> Token {
+    let picture = Token::icon(products::icon(order.number)).scaled(drawing.pick(150, 115));
+    let face = Token::column([picture, Token::text(format!("#{}", order.number)).bold()]).gap(0);
+    face.framed().color(drawing.color_of(order.by)).key(products::label(order.number))
+}
+
+/// An order on a wire.
+fn parcel(order: Order) -> Token {
+    let color = if order.by == ANN { Color::Gold } else { Color::Blue };
+    Token::icon(products::icon(order.number)).framed().color(color).key(products::label(order.number))
+}
+
+/// The last of several orders on a wire, with the number of the others.
+fn parcels(orders: &[Order]) -> Option<Token> {
+    let (last, others) = orders.split_last()?;
+    let count = Token::text(format!("+{}", others.len()));
+    Some(if others.is_empty() { parcel(*last) } else { Token::row([parcel(*last), count]) })
+}
+
+impl<'a> View<'a, '_> {
+    fn log(&self, id: NodeId) -> &'a [Order] {
+        self.moment.world.node(id).disk.orders()
+    }
+
+    fn latest(&self, kind: &'static str, node: NodeId) -> Option<&'a Fact> {
+        self.moment.log.facts_of(kind).rfind(|fact| fact.node == node)
+    }
+
+    /// The message whose arrival a fact records.
+    fn cause(&self, fact: &Fact) -> Option<Transit<'a, Message>> {
+        self.moment.message(MessageId(u32::try_from(fact.number(0)).ok()?))
+    }
+
+    /// A client’s latest unacknowledged order, and the number of attempts.
+    fn pending(&self, client: NodeId) -> Option<(Order, u8)> {
+        let open = &self.moment.world.node(client).process.customer.as_ref()?.open;
+        open.last_key_value().map(|(order, (_, attempts))| (*order, *attempts))
+    }
+
+    /// The client’s own acknowledged order that its latest read missed.
+    fn missed(&self, client: NodeId) -> Option<Order> {
+        let sent = self.latest(READ_SENT, client)?;
+        let returned = self.latest(READ_RETURNED, client).filter(|fact| fact.step > sent.step)?;
+        let number = sent.numbers.iter().find(|number| !facts::orders(returned).contains(number))?;
+        Some(Order { number: u32::try_from(*number).ok()?, by: client })
+    }
+
+    fn is_new_leader(&self, id: NodeId) -> bool {
+        self.way.has_leader()
+            && self.leaders == [id]
+            && self.moment.log.facts_of(PROMOTED).any(|fact| fact.node != id)
+    }
+
+    fn role(&self, id: NodeId) -> &'static str {
+        let node = self.moment.world.node(id);
+        match self.way {
+            Way::Leaderless => "peer",
+            _ if self.is_new_leader(id) => "new leader",
+            _ if self.leaders.contains(&id) => "leader",
+            _ if node.up && node.process.copies.is_some() => "stale leader",
+            _ if node.up && node.process.is_candidate() => "taking over",
+            _ if self.latest(PROMOTED, id).is_none() => "follower",
+            _ if node.up && !self.moment.log.outages(id).is_empty() => "restarted",
+            _ => "old leader",
+        }
+    }
+
+    fn replica(&self, drawing: &mut Drawing, id: NodeId) {
+        let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
+        let side = if id == NodeId(0) { drawing.pick(Side::Below, Side::Above) } else { Side::Below };
+        let role = self.role(id);
+        let mut actor = Actor::new(id, Silhouette::Store, position(drawing, id))
+            .size(drawing.pick((208, 128), (128, 92)))
+            .caption(side)
+            .status(Token::text(role).bold());
+        if is_leader {
+            actor = actor.color(Color::Teal).filled(true);
+        }
+        let actor = if is_leader || role == "stale leader" { actor.icon(Icon::CROWN) } else { actor };
+        let inside = drawing.actor(actor);
+        let pitch = drawing.pick(if self.slots.len() < SLOTS { 76 } else { 62 }, 41);
+        let left = (1 - i64::try_from(self.slots.len()).unwrap_or(0)) * pitch / 2;
+        for (index, &order) in (0..).zip(&self.slots) {
+            drawing.hold(id, self.slot(drawing, id, order), inside.center().offset(left + index * pitch, -1));
+        }
+        let hidden = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
+        if hidden > 0 {
+            let (dx, dy) = drawing.pick(
+                (if id == NodeId(2) { -128 } else { 128 }, 44),
+                (if id == NodeId(2) { -80 } else { 80 }, 30),
+            );
+            drawing.hold(id, Token::note(format!("+{hidden}")), position(drawing, id).offset(dx, dy));
+        }
+        drawing.describe(format!("{id} ({role}) has {}", told(self.log(id))));
+    }
+
+    /// An order in a replica, or the gap where it belongs.
+    fn slot(&self, drawing: &Drawing, id: NodeId, order: Order) -> Token {
+        let card = card(drawing, order);
+        if self.log(id).contains(&order) {
+            return card;
+        }
+        let mut overwritten = self.moment.log.facts_of(OVERWRITTEN);
+        if overwritten.any(|fact| fact.node == id && facts::orders(fact).contains(&order.number.into())) {
+            return card.color(Color::Red).struck().with_badge(Icon::CROSS, Color::Red);
+        }
+        let (width, height) = drawing.size_of(&card);
+        let color = if self.lost.contains(&order) { Color::Red } else { Color::Gray };
+        Token::block(width, height).style(Style::Dashed).color(color).key(format!("gap {}", order.number))
+    }
+
+    fn client(&self, drawing: &mut Drawing, id: NodeId) {
+        let center = position(drawing, id);
+        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above));
+        let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
+        let (order, state, color) = match (self.pending(id), acknowledged) {
+            (Some((order, ..=1)), _) => (order, "waiting", Color::Gray),
+            (Some((order, _)), _) => (order, "retrying", Color::Ink),
+            (None, Some(order)) if self.lost.contains(order) => (*order, "lost", Color::Red),
+            (None, Some(order)) => (*order, "", Color::Green),
+            (None, None) => return,
+        };
+        let card = card(drawing, order).highlighted(color == Color::Red);
+        let card = if self.pending(id).is_some() {
+            card.style(Style::Dashed)
+        } else {
+            card.with_badge(Icon::CHECK, Color::Green)
+        };
+        let outward = if id == BEN { -1 } else { 1 };
+        let (dx, dy) = drawing.pick((76 * outward, 0), (-68 * outward, -18));
+        let area = drawing.hold(id, card, center.offset(dx, dy));
+        let below = (area.center().x, area.bottom() + drawing.pick(16, 11));
+        drawing.hold(id, Token::text(state).bold().color(color), below);
+        let state = match state {
+            "" => "acknowledged",
+            "lost" => "acknowledged but lost",
+            _ => "not acknowledged yet",
+        };
+        drawing.describe(format!("{id}’s order {} is {state}", order.number));
+    }
+
+    fn wires(&self, drawing: &mut Drawing) {
+        let is_idle = |id| self.way.has_leader() && !self.leaders.contains(&id);
+        for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
+            drawing.wire(Wire::new(a, b).quiet(is_idle(a) && is_idle(b)));
+        }
+        let bend = drawing.pick(14, 84);
+        for (client, near, far, bend) in
+            [(BEN, NodeId(1), NodeId(2), bend), (ANN, NodeId(2), NodeId(1), -bend)]
+        {
+            drawing.wire(Wire::new(client, NodeId(0)).quiet(is_idle(NodeId(0))));
+            drawing.wire(Wire::new(client, near).quiet(is_idle(near)));
+            drawing.wire(Wire::new(client, far).bend(bend).quiet(true));
+        }
+    }
+
+    /// Marks the way that a lost or unavailable order never took: from the replica that acknowledged it to the others.
+    fn missing_copies(&self, drawing: &mut Drawing) {
+        let unavailable = self.moment.ghost.unavailable(self.moment.world);
+        let Some(&order) = self.lost.first().or(unavailable.first()) else { return };
+        let facts = |kind| {
+            self.moment
+                .log
+                .facts_of(kind)
+                .filter(move |fact| facts::orders(fact).contains(&order.number.into()))
+        };
+        let Some(source) = facts(ACKNOWLEDGED).find_map(|fact| self.cause(fact)).map(|transit| transit.from)
+        else {
+            return;
+        };
+        let overwrite = facts(OVERWRITTEN).filter_map(|fact| self.cause(fact)).next_back();
+        if let Some(transit) = &overwrite {
+            drawing.message(transit, Some(Token::chip("overwrite").color(Color::Teal)));
+        }
+        for id in self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id)) {
+            let (from, to) = (position(drawing, source), position(drawing, id));
+            if from.y == to.y
+                || overwrite.as_ref().is_some_and(|transit| (transit.from, transit.to) == (id, source))
+            {
+                continue;
+            }
+            let [start, end] = [280, 520].map(|share| from.towards(to, share));
+            drawing.line(Line::new(start, end).color(Color::Red).dashed());
+            let copy = parcel(order).style(Style::Dashed).with_badge(Icon::CROSS, Color::Red);
+            let area = drawing.put(copy.key(format!("not copied to {id}")), end);
+            let side = if end.x < drawing.bounds().center().x { -1 } else { 1 };
+            let label = Token::text("not\ncopied").bold().color(Color::Red);
+            drawing.put(label, end.offset(side * (area.width / 2 + drawing.pick(44, 32)), -8));
+        }
+    }
+
+    /// Shows the time until an asynchronous leader sends an order that no follower has yet.
+    fn copy_timer(&self, drawing: &mut Drawing) {
+        let (Way::Asynchronous, &[leader]) = (self.way, &self.leaders[..]) else { return };
+        let Some(order) =
+            self.log(leader).last().filter(|order| holders(self.moment.world, **order).count() == 1)
+        else {
+            return;
+        };
+        let is_sent = self
+            .moment
+            .world
+            .flights()
+            .iter()
+            .any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(order)));
+        if let Some((left, total)) =
+            self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.lost.is_empty())
+        {
+            let timer =
+                Token::column([Token::gauge(left, total, "").scaled(130), Token::text("next copy")]).gap(0);
+            drawing.hold(leader, timer, drawing.pick((440, 204), (180, 290)));
+        }
+    }
+
+    /// Draws the messages in flight, the latest response to a client, and the copies of the newest order.
+    fn messages(&self, drawing: &mut Drawing) {
+        let is_current = |transit: &Transit<'_, Message>| match transit.message {
+            _ if transit.fate != Fate::Lost => true,
+            Message::Order(order) => !self.moment.ghost.confirmed.contains(order),
+            Message::Latest(_) => self.moment.world.node(transit.from).process.is_candidate(),
+            _ => self.moment.ghost.unavailable(self.moment.world).is_empty(),
+        };
+        drawing.traffic(self.moment.messages().filter(is_current), 0, |transit| self.payload(transit));
+        let Some(&newest) = self.slots.last() else { return };
+        let has_newest = |fact: &&Fact| facts::orders(fact).contains(&newest.number.into());
+        for id in self.moment.world.servers() {
+            let cause = self.latest(STORED, id).filter(has_newest).and_then(|fact| self.cause(fact));
+            let cause = cause.filter(|transit| self.moment.log.is_connected(transit.from, id));
+            if let Some(transit) =
+                cause.filter(|transit| !transit.from.is_client() && !self.lost.contains(&newest))
+            {
+                let label = if matches!(transit.message, Message::Has(..)) { "fetched" } else { "copied" };
+                drawing.message(&transit, Some(parcel(newest).message_label(label)));
+            }
+        }
+        for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {
+            // Without a leader, the last response is only one of several that were needed.
+            let acknowledgment =
+                self.latest(ACKNOWLEDGED, id).filter(|fact| has_newest(fact) && self.way != Way::Leaderless);
+            let began =
+                [READ_SENT, ACKNOWLEDGED].map(|kind| self.latest(kind, id).map_or(0, |fact| fact.step));
+            let read =
+                self.latest(READ_RETURNED, id).filter(|fact| began.iter().all(|step| fact.step > *step));
+            for transit in acknowledgment.into_iter().chain(read).filter_map(|fact| self.cause(fact)) {
+                drawing.message(&transit, self.payload(&transit));
+            }
+        }
+    }
+
+    fn payload(&self, transit: &Transit<'_, Message>) -> Option<Token> {
+        match transit.message {
+            Message::Order(order) => Some(parcel(*order).message_label("order")),
+            Message::Confirmed(_) => Some(Token::chip("OK").color(Color::Green)),
+            Message::Look(_) => Some(Token::badge(Icon::EYE).scaled(125).message_label("read")),
+            Message::Orders(_, orders) => {
+                let result = parcels(orders).unwrap_or_else(|| Token::chip("no orders").color(Color::Gray));
+                let is_stale = transit.fate == Fate::Delivered && self.missed(transit.to).is_some();
+                let result = if is_stale {
+                    result.color(Color::Red).with_badge(Icon::CROSS, Color::Red)
+                } else {
+                    result
+                };
+                Some(result.message_label("read"))
+            }
+            // A log that has nothing new for its receiver is only a heartbeat.
+            Message::Copy(epoch, orders, _) | Message::Has(epoch, (_, orders)) => {
+                let new: Vec<Order> =
+                    orders.iter().filter(|order| !self.log(transit.to).contains(order)).copied().collect();
+                let is_outdated = *epoch < self.moment.world.node(transit.to).process.epoch();
+                parcels(&new).map(|token| {
+                    if is_outdated {
+                        token.color(Color::Gray).message_label("outdated")
+                    } else {
+                        token.message_label("copy")
+                    }
+                })
+            }
+            Message::Latest(_) => Some(Token::badge(Icon::QUESTION).message_label("get log")),
+            Message::Stored(..) => None,
+        }
+    }
+
+    /// The most serious outcome so far.
+    fn outcome(&self) -> Option<(String, Color)> {
+        let (world, ghost) = (self.moment.world, self.moment.ghost);
+        if let Some(order) = self.lost.first() {
+            return Some((format!("#{} is lost", order.number), Color::Red));
+        }
+        if [ANN, BEN].into_iter().any(|id| self.missed(id).is_some()) {
+            return Some(("Stale read".to_owned(), Color::Red));
+        }
+        if let Some(order) = ghost.unavailable(world).first() {
+            return Some((format!("#{} unavailable", order.number), Color::Ink));
+        }
+        if let Some((order, _)) =
+            [ANN, BEN].into_iter().filter_map(|id| self.pending(id)).find(|(_, attempts)| *attempts > 1)
+        {
+            return Some((format!("{} of 3 copies", holders(world, order).count()), Color::Ink));
+        }
+        let leader =
+            self.leaders.first().filter(|id| self.is_new_leader(**id) && !ghost.confirmed.is_empty())?;
+        Some(match ghost.confirmed.iter().find(|order| !self.log(*leader).contains(order)) {
+            Some(order) => (format!("Leader lacks #{}", order.number), Color::Ink),
+            None => ("Nothing lost".to_owned(), Color::Green),
+        })
+    }
+}
