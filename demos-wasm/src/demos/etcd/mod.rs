@@ -11,9 +11,10 @@
 //!   library resumes from the next revision after a reconnect.
 //! - A lease lasts 500 ms. Real TTLs are whole seconds.
 
+mod drawing;
+mod facts;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
@@ -23,7 +24,7 @@ use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, Option
 use crate::lesson::Mission;
 use crate::options;
 use crate::parts::store::{Store, Version};
-use crate::scene::{Fact, Scene};
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use node::{
@@ -109,6 +110,9 @@ impl Demo for Etcd {
     ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(STORE, "etcd"), (SHOP, "shop"), (DESKS[0], "client 1"), (DESKS[1], "client 2")];
+    const COLORS: &'static [(NodeId, Color)] =
+        &[(DESKS[0], Color::Gold), (DESKS[1], Color::Blue), (SHOP, Color::Purple)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::resume.name);
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
@@ -200,11 +204,11 @@ impl Demo for Etcd {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(moment)
+        drawing::draw(self.rules, moment)
     }
 
     fn facts(&self, world: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        scene::facts(world, change).into_iter().collect()
+        facts::of(world, change).into_iter().collect()
     }
 
     fn view(node: &Place<Node>) -> NodeView {

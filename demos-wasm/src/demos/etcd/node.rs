@@ -125,7 +125,7 @@ pub struct Shop {
     /// The first revision that it knows nothing of; [`Revision::NONE`] while it knows nothing at all.
     pub next: Revision,
     /// From where it has asked last.
-    asked: Revision,
+    pub(super) asked: Revision,
 }
 
 /// A desk.

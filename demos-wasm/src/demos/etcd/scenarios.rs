@@ -1,6 +1,6 @@
 //! The guided runs and missions.
 
-use super::node::{DESKS, Raise, SHOP, STORE, key_of, price};
+use super::node::{DESKS, Message, Raise, SHOP, STORE, key_of, price};
 use super::{COMPACT, Etcd, OPEN, RAISE};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
@@ -28,6 +28,11 @@ fn all_idle(now: &NowOf<'_, Etcd>) -> bool {
     let is_idle =
         |id: &NodeId| now.world.node(*id).process.desk().is_some_and(|client| client.raise == Raise::Idle);
     DESKS.iter().all(is_idle)
+}
+
+fn both_write(now: &NowOf<'_, Etcd>) -> bool {
+    now.world.flights().iter().filter(|flight| matches!(flight.message, Message::Set(..))).count()
+        == DESKS.len()
 }
 
 /// Whether the price has reached this value and its writer knows, or the cue has waited too long.
@@ -62,8 +67,7 @@ const RAISED: CueOf<Etcd> = Cue {
     act: |_| vec![Request(DESKS[0], RAISE)],
     say: |_| {
         format!(
-            "{} raises the price. Each write gets a revision number, and the shop’s watch receives the \
-             write as an event.",
+            "{} reads the price in order to raise it. The write will get the next revision number, which the shop is watching for.",
             DESKS[0]
         )
     },
@@ -74,14 +78,47 @@ const PARTITIONED: CueOf<Etcd> = Cue {
     act: |_| vec![Intervention::Partition(Groups::alone(SHOP.index())), Request(DESKS[0], RAISE)],
     say: |now| {
         format!(
-            "The shop shows €{}. Now a partition isolates the shop, and the price keeps changing.",
+            "The shop has received the write as an event, and shows €{}. Now a partition isolates the shop, and the price keeps changing.",
             shown(now)
         )
     },
 };
 
 const SECOND: CueOf<Etcd> = silent(|now| has_reached(now, 12), |_| vec![Request(DESKS[1], RAISE)]);
-const THIRD: CueOf<Etcd> = silent(|now| has_reached(now, 13), |_| vec![Request(DESKS[0], RAISE)]);
+const THIRD: CueOf<Etcd> = Cue {
+    when: |now| has_reached(now, 13),
+    act: |_| vec![Request(DESKS[0], RAISE)],
+    say: |now| {
+        format!(
+            "The price has reached €{}, but no event gets through. The shop falls behind and still shows €{}.",
+            stored(now),
+            shown(now)
+        )
+    },
+};
+
+/// The message in flight that decides what the shop gets after the partition.
+fn decisive<'a>(now: &NowOf<'a, Etcd>) -> Option<&'a Message> {
+    let mut messages = now.world.flights().iter().map(|flight| &flight.message);
+    messages.find(|message| {
+        matches!(message, Message::News(..) | Message::Compacted(_) | Message::Watch(Revision::NONE))
+    })
+}
+
+const RESUMED: CueOf<Etcd> = Cue {
+    when: |now| decisive(now).is_some() || now.since_cue() > LONG,
+    act: |_| Vec::new(),
+    say: |now| match decisive(now) {
+        Some(Message::News(asked, ..)) => format!(
+            "The shop watches again from revision {asked}, and etcd sends the changes that it still has."
+        ),
+        Some(Message::Compacted(asked)) => {
+            format!("The shop watches again from revision {asked}, which is gone, so etcd returns an error.")
+        }
+        Some(_) => "The shop watches again, but doesn’t say where it left off.".to_owned(),
+        None => String::new(),
+    },
+};
 
 const RECONNECTED: CueOf<Etcd> = Cue {
     when: |now| shown(now) == stored(now) || now.since_cue() > LONG,
@@ -170,7 +207,7 @@ const AWAY: ScenarioOf<Etcd> = Scenario {
     }],
     answer: "Every change in etcd has a revision number, and old revisions are kept until compaction. A client that reconnects resumes its \
              watch from the revision after the last one that it received.",
-    now_try: "Turn off the “resume” rule and replay.",
+    now_try: "Turn off “Resume watches” and replay.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -188,6 +225,7 @@ const AWAY: ScenarioOf<Etcd> = Scenario {
                 )
             },
         },
+        RESUMED,
         RECONNECTED,
     ],
     ..Scenario::new("away", "A watcher reconnects")
@@ -216,7 +254,7 @@ const COMPACTED: ScenarioOf<Etcd> = Scenario {
     answer: "A watch never skips events silently. It either delivers every change or fails with an error. \
              After an error, the client must list the keys again. Kubernetes controllers recover in the \
              same way.",
-    now_try: "Turn off the “told” rule and replay.",
+    now_try: "Turn off “Report compaction” and replay.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -233,6 +271,7 @@ const COMPACTED: ScenarioOf<Etcd> = Scenario {
                 )
             },
         },
+        RESUMED,
         RECONNECTED,
     ],
     ..Scenario::new("compacted", "A watcher reconnects after compaction")
@@ -263,13 +302,21 @@ const RACE: ScenarioOf<Etcd> = Scenario {
     }],
     answer: "If both clients read €10 and write €11, one update is lost. To prevent that, each transaction names the revision that it \
              read, and fails if the key has changed since. This is compare-and-swap, a form of optimistic concurrency.",
-    now_try: "Turn off the “compare” rule and replay.",
+    now_try: "Turn off “Compare-and-swap” and replay.",
     opening: is_ready,
     cues: &[
         Cue {
             when: is_ready,
             act: |_| DESKS.map(|client| Request(client, RAISE)).to_vec(),
             say: |_| "Both clients read the price before raising it.".to_owned(),
+        },
+        Cue {
+            when: |now| both_write(now) || stored(now) > super::FIRST_PRICE || now.since_cue() > LONG,
+            act: |_| Vec::new(),
+            say: |now| {
+                if both_write(now) { "Both clients have read €10, so both try to write €11." } else { "" }
+                    .to_owned()
+            },
         },
         Cue {
             when: |now| now.ghost.beaten.is_some() || now.ghost.undone.is_some() || now.since_cue() > LONG,

@@ -61,8 +61,23 @@ fn a_write_whose_response_is_lost_is_not_retried() {
 
 #[test]
 fn the_final_scene_shows_cause_and_outcome() {
-    assert_final_scene::<Etcd>("away", &["reconnected", "caught up on revisions 4–6"]);
-    assert_final_scene::<Etcd>("compacted", &["4: missed; 5: missed", "listed again at rev 6"]);
-    assert_final_scene::<Etcd>("race", &["conflict", "€11→12"]);
-    assert_final_scene::<Etcd>("owner", &["paused for", "4: client 1 expired"]);
+    assert_final_scene::<Etcd>("away", &["shows €14 and waits for revision 7", "Caught up"]);
+    assert_final_scene::<Etcd>("compacted", &["missed revision 4", "missed revision 5", "Listed again"]);
+    assert_final_scene::<Etcd>("race", &["write of €11 failed with a conflict", "the price is €12"]);
+    assert_final_scene::<Etcd>("owner", &["at revision 5", "key has a lease"]);
+}
+
+#[test]
+fn a_pause_shows_the_shop_behind_the_partition() {
+    let mut run = find_run("etcd").unwrap().open(&Settings::default()).unwrap();
+    let mut pauses = Vec::new();
+    while run.is_guided() && run.forward() {
+        if run.records().last().is_some_and(|record| record.note.is_some()) {
+            pauses.push(run.describe());
+        }
+    }
+    let is_behind = |scene: &String| {
+        ["A partition separates", "shows €11", "2 behind"].iter().all(|words| scene.contains(words))
+    };
+    assert!(pauses.iter().any(is_behind), "{pauses:#?}");
 }

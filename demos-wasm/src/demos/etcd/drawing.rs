@@ -1,0 +1,413 @@
+//! The drawing: etcd’s revisions above those that the shop has received, in the same columns. The watch is the wire between them, at
+//! the next revision that the shop expects.
+
+use super::Etcd;
+use super::facts::{EVENTS, FAILED, LISTED, WRITE};
+use super::node::{DESKS, Message, Node, PRICE, Rules, SHOP, STORE, Server, Shop, Timer, key_of, price};
+use crate::figure::Moment;
+use crate::parts::store::{Revision, Version};
+use crate::scene::drawing::{
+    Actor, Align, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
+    Wire,
+};
+use crate::scene::{Fact, Scene};
+use crate::sim::world::place_of;
+use crate::sim::{Intervention, NodeId};
+
+/// The number of revisions that are shown. One more column holds the next revision.
+const REVISIONS: usize = 5;
+
+/// An instant of a run, and the areas of the two large actors.
+struct View<'a, 'b> {
+    moment: &'b Moment<'a, Etcd>,
+    rules: Rules,
+    server: &'a Server,
+    shop: &'a Shop,
+    /// The changes that have a column.
+    changes: &'a [Version],
+    store_body: Rect,
+    shop_body: Rect,
+    /// The width of a column.
+    pitch: i64,
+}
+
+pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
+    let (server, shop) = (moment.world.node(STORE).process.server(), moment.world.node(SHOP).process.shop());
+    let (Some(server), Some(shop)) = (server, shop) else { return Scene::new() };
+    let mut drawing = moment.drawing().with_height(420, 440);
+    let all = &moment.ghost.changes;
+    let view = View {
+        moment,
+        rules,
+        server,
+        shop,
+        changes: &all[all.len().saturating_sub(REVISIONS)..],
+        store_body: drawing.pick(Rect::new(250, 12, 620, 140), Rect::new(4, 126, 352, 104)),
+        shop_body: drawing.pick(Rect::new(250, 276, 620, 118), Rect::new(4, 326, 352, 92)),
+        pitch: drawing.pick(78, 45),
+    };
+    view.store(&mut drawing);
+    view.watcher(&mut drawing);
+    DESKS.into_iter().for_each(|id| view.client(&mut drawing, id));
+    view.watch(&mut drawing);
+    view.messages(&mut drawing);
+    if let Some((words, color)) = view.outcome() {
+        drawing.headline(Token::text(words).color(color), drawing.pick((125, 372), (180, 26)));
+    }
+    drawing.into()
+}
+
+fn euros(versions: &[Version]) -> String {
+    price(versions).map_or("–".to_owned(), |(price, _)| format!("€{price}"))
+}
+
+impl View<'_, '_> {
+    /// The center of a revision’s column, or of the nearest one that is shown.
+    fn column(&self, revision: Revision) -> i64 {
+        let index = self.changes.iter().filter(|change| change.revision < revision).count();
+        self.store_body.x + 6 + self.pitch * 11 / 20 + self.pitch * i64::try_from(index).unwrap_or(0)
+    }
+
+    fn write(&self, change: &Version) -> Option<&Fact> {
+        self.moment.log.facts_of(WRITE).rfind(|fact| fact.number(1) == u64::from(change.revision.0))
+    }
+
+    /// Whether a write succeeded although the price that it was based on had already been replaced.
+    fn is_lost_update(&self, write: &Fact) -> bool {
+        let previous =
+            self.moment.log.facts_of(WRITE).rfind(|other| other.step < write.step && other.number(1) > 0);
+        write.number(1) > 0 && previous.is_some_and(|previous| previous.number(0) + 1 != write.number(0))
+    }
+
+    /// A change, in the color of the client that caused it.
+    fn cell(&self, drawing: &Drawing, change: &Version) -> Token {
+        let cell = if let Some(owner) = DESKS.into_iter().find(|id| key_of(*id) == change.key) {
+            let key =
+                Token::icon(Icon::KEY).scaled(drawing.pick(120, 95)).framed().color(drawing.color_of(owner));
+            if change.value.is_some() { key } else { key.struck().with_badge(Icon::CLOCK, Color::Red) }
+        } else {
+            let write = self.write(change);
+            let color = write.map_or(Color::Gray, |write| drawing.color_of(write.node));
+            let chip =
+                Token::chip(euros(std::slice::from_ref(change))).color(color).scaled(drawing.pick(125, 100));
+            if write.is_some_and(|write| self.is_lost_update(write)) {
+                chip.with_badge(Icon::CROSS, Color::Red)
+            } else {
+                chip
+            }
+        };
+        let (width, height) = drawing.pick((64, 44), (39, 30));
+        cell.min_size(width, height).key(format!("revision {}", change.revision))
+    }
+
+    /// Draws a node’s current price and keys at its right end.
+    fn state(&self, drawing: &mut Drawing, id: NodeId, inside: Rect, price: Token, keys: Vec<Token>) {
+        let x = inside.right() - drawing.pick(118, 62);
+        drawing.line(Line::new((x, inside.y + 6), (x, inside.bottom() - 14)).faint().above_actors());
+        let price = price.bold().scaled(if keys.is_empty() {
+            drawing.pick(240, 170)
+        } else {
+            drawing.pick(150, 115)
+        });
+        let state = Token::column([price].into_iter().chain(keys)).gap(0).key("state");
+        drawing.hold(id, state, (x.midpoint(inside.right()), inside.center().y - drawing.pick(4, 3)));
+    }
+
+    fn store(&self, drawing: &mut Drawing) {
+        let (body, store) = (self.store_body, &self.server.store);
+        let actor = Actor::new(STORE, Silhouette::Store, body.center()).size((body.width, body.height));
+        let inside = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Above)));
+        let y = inside.y + drawing.pick(58, 41);
+        for change in self.changes {
+            let (x, is_kept) = (self.column(change.revision), store.versions().contains(change));
+            drawing.hold(
+                STORE,
+                Token::note(format!("rev {}", change.revision)),
+                (x, y - drawing.pick(36, 26)),
+            );
+            let cell = self.cell(drawing, change);
+            drawing.hold(
+                STORE,
+                if is_kept { cell } else { cell.color(Color::Gray).struck().faded(true) },
+                (x, y),
+            );
+        }
+        let is_compacted = |change: &&Version| change.key == PRICE && !store.versions().contains(change);
+        if let Some(last) = self.changes.iter().rfind(is_compacted) {
+            let x = self.column(Revision::NONE).midpoint(self.column(last.revision)).max(body.x + 44);
+            drawing.put(Token::text("compacted").bold(), (x, body.bottom() + 10));
+            drawing.describe(format!("Revisions up to {} are compacted", last.revision));
+        }
+        let keys = DESKS.into_iter().filter_map(|id| self.lease(drawing, id)).collect();
+        self.state(drawing, STORE, inside, Token::text(euros(store.versions())), keys);
+        drawing.describe(format!(
+            "etcd is at revision {}, and the price is {}",
+            store.revision(),
+            euros(store.versions())
+        ));
+    }
+
+    /// A client’s key in the store, with the time that its lease has left.
+    fn lease(&self, drawing: &mut Drawing, id: NodeId) -> Option<Token> {
+        self.server.store.get(&key_of(id))?;
+        let key = Token::icon(Icon::KEY);
+        let parts = if self.server.leases.contains_key(&id) {
+            drawing.describe(format!("{id}’s key has a lease"));
+            let (left, total) =
+                self.moment.log.countdown(STORE, place_of::<Node>(Timer::lease_of(id))).unwrap_or((1, 1));
+            vec![key, Token::gauge(left, total, ""), Token::text(drawing.pick("lease", ""))]
+        } else {
+            drawing.describe(format!("{id}’s key has outlived its lease"));
+            vec![key, Token::text(drawing.pick("no lease", "!")).bold().color(Color::Red)]
+        };
+        Some(Token::row(parts).color(drawing.color_of(id)))
+    }
+
+    fn has_received(&self, change: &Version) -> bool {
+        let (log, revision) = (&self.moment.log, u64::from(change.revision.0));
+        self.shop.heard.contains(change)
+            || change.revision < self.cursor()
+                && (log.facts_of(EVENTS).any(|fact| (fact.number(0)..=fact.number(1)).contains(&revision))
+                    || log.facts_of(LISTED).any(|fact| fact.number(0) == revision))
+    }
+
+    /// The first revision that the shop knows nothing about, even while it is listing the keys again.
+    fn cursor(&self) -> Revision {
+        self.shop.heard.iter().map(|change| change.revision.next()).fold(self.shop.next, Revision::max)
+    }
+
+    /// The revision at which the watch begins. A watch that names none begins in the future.
+    fn watched(&self) -> Revision {
+        let is_from_now = self.shop.asked == Revision::NONE && self.shop.next > Revision::NONE;
+        if is_from_now { self.server.store.revision().next() } else { self.cursor() }
+    }
+
+    fn watcher(&self, drawing: &mut Drawing) {
+        let body = self.shop_body;
+        let inside = drawing
+            .actor(Actor::new(SHOP, Silhouette::Server, body.center()).size((body.width, body.height)));
+        let (y, (width, height)) = (inside.center().y - drawing.pick(6, 5), drawing.pick((64, 44), (39, 30)));
+        for change in self.changes {
+            let gap = Token::block(width, height)
+                .style(Style::Dashed)
+                .color(Color::Gray)
+                .key(format!("gap {}", change.revision));
+            let token = if self.has_received(change) {
+                self.cell(drawing, change)
+            } else if change.revision < self.cursor() {
+                drawing.describe(format!("The shop missed revision {}", change.revision));
+                gap.color(Color::Red).with_badge(Icon::CROSS, Color::Red)
+            } else {
+                gap
+            };
+            drawing.hold(SHOP, token, (self.column(change.revision), y));
+        }
+        if self.shop.next > Revision::NONE {
+            let x = self.column(self.watched());
+            drawing.hold(SHOP, Token::icon(Icon::EYE).scaled(135), (x, y));
+            drawing.hold(SHOP, Token::text("watch").bold(), (x, y + drawing.pick(34, 24)));
+            drawing.describe(format!(
+                "The shop shows {} and waits for revision {}",
+                euros(&self.shop.heard),
+                self.watched()
+            ));
+        }
+        let shown = euros(&self.shop.heard);
+        let color = if self.is_stale() && !self.is_updating() { Color::Red } else { Color::Ink };
+        let is_online = |id: &NodeId| {
+            self.shop
+                .heard
+                .iter()
+                .rfind(|change| change.key == key_of(*id))
+                .is_some_and(|change| change.value.is_some())
+        };
+        let keys = DESKS
+            .into_iter()
+            .filter(is_online)
+            .map(|id| Token::icon(Icon::KEY).color(drawing.color_of(id)))
+            .collect();
+        self.state(drawing, SHOP, inside, Token::text(shown).color(color), keys);
+    }
+
+    fn is_stale(&self) -> bool {
+        !self.shop.heard.is_empty() && euros(&self.shop.heard) != euros(self.server.store.versions())
+    }
+
+    /// Whether the shop is only waiting for a single event that is on its way.
+    fn is_updating(&self) -> bool {
+        self.moment
+            .world
+            .flights()
+            .iter()
+            .any(|flight| matches!(&flight.message, Message::News(_, events, _) if events.len() == 1))
+    }
+
+    fn client(&self, drawing: &mut Drawing, id: NodeId) {
+        let is_first = id == DESKS[0];
+        let (center, end) = if is_first {
+            drawing.pick(((56, 54), (244, 54)), ((96, 32), (96, 124)))
+        } else {
+            drawing.pick(((56, 230), (244, 118)), ((264, 32), (264, 124)))
+        };
+        let side = drawing.pick(Side::Below, if is_first { Side::Left } else { Side::Right });
+        let mut actor = Actor::new(id, Silhouette::Person, center).caption(side);
+        let writes = self.moment.log.facts_of(WRITE).rev().filter(|fact| fact.node == id);
+        let is_open = self.moment.world.node(id).process.desk().is_some_and(|client| client.is_open);
+        if let Some((age, rejected)) = writes.take(2).enumerate().find(|(_, write)| write.number(1) == 0) {
+            let price = Token::chip(format!("€{}", rejected.number(0))).struck();
+            let verdict =
+                if age == 0 { Token::text("conflict").color(Color::Red) } else { Token::text("retried") };
+            actor = actor.status(Token::column([price, verdict.bold()]).gap(0));
+            drawing.describe(format!("{id}’s write of €{} failed with a conflict", rejected.number(0)));
+        } else if is_open {
+            actor = actor.status(if self.server.leases.contains_key(&id) { "online" } else { "no lease" });
+        }
+        drawing.actor(actor);
+        drawing
+            .wire(Wire::new(id, STORE).ends(Point::from(center).step(end.into(), drawing.pick(36, 27)), end));
+    }
+
+    /// The ends of a path from etcd down to the shop.
+    fn drop_at(&self, x: i64) -> [Point; 2] {
+        [(x, self.store_body.bottom() + 4).into(), (x, self.shop_body.y - 5).into()]
+    }
+
+    /// Whether a partition separated the shop from etcd at a step.
+    fn was_partitioned(&self, step: usize) -> bool {
+        let mut earlier = self.moment.log.interventions().iter().rev().filter(|event| event.step < step);
+        let state = earlier.find_map(|event| match event.what {
+            Intervention::Partition(groups) => Some(groups.of(SHOP.index()) != groups.of(STORE.index())),
+            Intervention::Heal | Intervention::Mend(..) => Some(false),
+            _ => None,
+        });
+        state.unwrap_or(false)
+    }
+
+    /// Draws the watch’s wire, the arrows of the latest events, and the place where a partition used to be.
+    fn watch(&self, drawing: &mut Drawing) {
+        let [top, bottom] = self.drop_at(self.column(self.watched()));
+        drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom));
+        let y = top.y.midpoint(bottom.y) + 8;
+        drawing.suggest_wall((self.store_body.x + 8, y), (self.store_body.right() - drawing.pick(8, 62), y));
+
+        let latest = self.moment.log.facts().iter().rfind(|fact| fact.node == SHOP);
+        let is_connected = self.moment.log.is_connected(SHOP, STORE);
+        if let Some(fact) = latest.filter(|_| is_connected && self.cursor() > self.server.store.revision()) {
+            let range = fact.number(0)..=fact.number(1).max(fact.number(0));
+            for change in self.changes.iter().filter(|change| range.contains(&change.revision.0.into())) {
+                let [from, to] = self.drop_at(self.column(change.revision));
+                drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).thick().arrow());
+            }
+            let first = self.column(Revision(u32::try_from(fact.number(0)).unwrap_or(0)));
+            if fact.kind == EVENTS
+                && fact.number(0) < fact.number(1)
+                && first - self.store_body.x > 2 * self.pitch
+            {
+                let label = Token::text(format!("resumed at rev {}", fact.number(0)))
+                    .bold()
+                    .color(drawing.color_of(SHOP));
+                drawing.put(label.align(Align::End), (first - 10, y - drawing.pick(34, 20)));
+            }
+        }
+        let is_delayed =
+            |change: &&Version| self.write(change).is_some_and(|write| self.was_partitioned(write.step));
+        let columns: Vec<i64> =
+            self.changes.iter().filter(is_delayed).map(|change| self.column(change.revision)).collect();
+        if let (true, Some(first)) = (is_connected, columns.first()) {
+            // What is left of the wall on both sides of the revisions that it held back.
+            let last = self.column(self.server.store.revision().next());
+            let (left, right) = (self.store_body.x + 8, self.store_body.right() - 8);
+            let remains = [(left, first - self.pitch / 2), (last + self.pitch / 2, right)];
+            for (from, to) in remains.into_iter().filter(|(from, to)| to - from > 60) {
+                drawing.region(Rect::new(from, y - 5, to - from, 10), Color::Gray, Style::Hatched);
+            }
+            if let Some((from, to)) = remains.into_iter().find(|(from, to)| to - from > 60) {
+                drawing.put(
+                    Token::note(if to - from > 120 { "partition healed" } else { "healed" }),
+                    (from.midpoint(to), y + 18),
+                );
+            }
+        }
+    }
+
+    fn messages(&self, drawing: &mut Drawing) {
+        let mut on_wires = Vec::new();
+        for transit in self.moment.messages() {
+            match (transit.message, transit.fate) {
+                // Events travel in their own columns.
+                (Message::News(_, events, last), Fate::InFlight(_)) => {
+                    let shown = &events[events.len().saturating_sub(REVISIONS)..];
+                    let cells = shown.iter().map(|event| self.cell(drawing, event));
+                    let payload = Token::row(cells).gap(drawing.pick(14, 6)).color(drawing.color_of(SHOP));
+                    let first = shown.first().map_or(*last, |event| event.revision);
+                    let [from, to] = self.drop_at(self.column(first).midpoint(self.column(*last)));
+                    drawing.message_between(
+                        &transit,
+                        Some(payload.key(format!("revision {last}"))),
+                        from,
+                        to,
+                    );
+                }
+                (Message::Watch(_), Fate::Lost) | (Message::News(..), Fate::Delivered) => {}
+                _ => on_wires.push(transit),
+            }
+        }
+        let lost_events: Vec<(Revision, Token)> = self
+            .changes
+            .iter()
+            .map(|change| (change.revision, self.cell(drawing, change).scaled(80).min_size(0, 0)))
+            .collect();
+        drawing.traffic(on_wires, 0, |transit| match transit.message {
+            Message::News(_, _, last) => {
+                lost_events.iter().find(|(revision, _)| revision == last).map(|(_, cell)| cell.clone())
+            }
+            _ => self.payload(transit),
+        });
+    }
+
+    fn payload(&self, transit: &Transit<'_, Message>) -> Option<Token> {
+        let rejection = |words| Token::chip(words).color(Color::Red);
+        Some(match transit.message {
+            Message::Get => Token::badge(Icon::QUESTION).message_label("read"),
+            Message::Price(price, revision) => {
+                Token::chip(format!("€{price}")).color(Color::Gray).message_label(format!("rev {revision}"))
+            }
+            Message::Set(price, read) if self.rules.compare => {
+                Token::chip(format!("€{price}")).message_label(format!("if rev {read}"))
+            }
+            Message::Set(price, _) => Token::chip(format!("€{price}")).message_label("write"),
+            Message::Answer(true, _) => Token::badge(Icon::CHECK).color(Color::Green),
+            Message::Answer(false, _) => rejection("conflict"),
+            Message::Open => Token::icon(Icon::KEY).framed().message_label("register"),
+            Message::Alive(_) => Token::icon(Icon::HEART).message_label("keep-alive"),
+            Message::Expired(_) => rejection("expired"),
+            Message::List => Token::badge(Icon::QUESTION).message_label("list"),
+            Message::All(all, _) => Token::chip(euros(all)).message_label("all keys"),
+            Message::Watch(Revision::NONE) => Token::badge(Icon::EYE).message_label("from now"),
+            Message::Watch(revision) if *revision <= self.server.store.revision() => {
+                Token::badge(Icon::EYE).message_label(format!("from rev {revision}"))
+            }
+            Message::Compacted(_) => rejection("error"),
+            Message::Opened(_) | Message::Watch(_) | Message::News(..) => return None,
+        })
+    }
+
+    fn outcome(&self) -> Option<(String, Color)> {
+        let mut recent = self.moment.log.facts().iter().rev().filter(|fact| fact.node == SHOP);
+        let behind = self.server.store.revision().next().0.saturating_sub(self.cursor().0);
+        let last_write = self.moment.log.facts_of(WRITE).next_back();
+        let (words, color) = match (recent.next(), recent.next()) {
+            _ if last_write.is_some_and(|write| self.is_lost_update(write)) => ("Lost update", Color::Red),
+            _ if self.is_stale() && !self.is_updating() => {
+                return Some((format!("{behind} behind"), Color::Red));
+            }
+            _ if self.moment.ghost.missed.is_some() => ("Silent gap", Color::Red),
+            (_, Some(previous)) if previous.kind == FAILED => ("Listed again", Color::Ink),
+            (Some(last), _) if last.kind == EVENTS && last.number(0) < last.number(1) => {
+                ("Caught up", Color::Green)
+            }
+            _ => return None,
+        };
+        Some((words.to_owned(), color))
+    }
+}
