@@ -13,9 +13,9 @@
 //!   watches again when they reconnect.
 //! - What a client does with the lock is the subject of [`lock`](crate::demos::lock).
 
+mod drawing;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
@@ -24,13 +24,18 @@ use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::options;
-use crate::scene::Scene;
+use crate::scene::drawing::Icon;
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, Till, number, znode};
 use truth::Truth;
 
 const LEAVE: CommandId = CommandId::new("leave");
+
+/// A watch that has fired, and its notification.
+pub(super) const BELL: Icon =
+    Icon::filled("bell", "M12 1.5q7 .8 7 8.5v4l3 4H2l3-4v-4q0-7.7 7-8.5zM9 19.5h6a3 3 0 0 1-6 0z");
 
 options! {
     struct Options {
@@ -127,6 +132,14 @@ impl Demo for ZooKeeper {
         (NodeId(7), "client 7"),
         (NodeId(8), "client 8"),
     ];
+    const COLORS: &'static [(NodeId, Color)] = &[
+        (NodeId(1), Color::Gold),
+        (NodeId(2), Color::Blue),
+        (NodeId(3), Color::Purple),
+        (NodeId(4), Color::Teal),
+        (NodeId(5), Color::Pink),
+    ];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::predecessor.name);
     const MODEL: Model = Model {
         options: &[Options::tills.is(3)],
         bounds: Bounds {
@@ -191,7 +204,11 @@ impl Demo for ZooKeeper {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(moment)
+        drawing::draw(self.rules, moment)
+    }
+
+    fn facts(&self, _: &World<Node>, _: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
+        drawing::facts(change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -16,7 +16,7 @@ pub const QUEUE: &str = "/lock";
 const PLACE: &str = "/lock/n-";
 
 /// How long a session goes on without a sign of life, in milliseconds, as all times here.
-const TIMEOUT: u64 = 800;
+pub(super) const TIMEOUT: u64 = 800;
 /// How long a client waits for any message from the server before it considers itself disconnected. As in ZooKeeper’s `ClientCnxn`,
 /// this is two thirds of the session timeout.
 const READ_TIMEOUT: u64 = TIMEOUT * 2 / 3;
@@ -109,7 +109,7 @@ pub struct Client {
     /// Who it is.
     pub id: NodeId,
     /// When it is given up, by the server’s clock.
-    until: u64,
+    pub(super) until: u64,
     /// What it was given last, and the number of that request.
     created: (u32, String),
 }

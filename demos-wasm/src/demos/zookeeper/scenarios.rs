@@ -53,6 +53,18 @@ const RELEASED: CueOf<ZooKeeper> = Cue {
     say: |now| format!("{} releases the lock by deleting its znode.", first(now)),
 };
 
+const NOTIFIED: CueOf<ZooKeeper> = Cue {
+    when: |now| now.ghost.deletion.is_some() || now.since_cue() > LONG,
+    act: |_| Vec::new(),
+    say: |now| match now.ghost.woken {
+        0 => String::new(),
+        1 => "The deletion fires one watch, so ZooKeeper sends one notification.".to_owned(),
+        all => format!(
+            "The deletion fires the watches of all {all} waiting clients, and ZooKeeper notifies each of them."
+        ),
+    },
+};
+
 const HANDED_OVER: CueOf<ZooKeeper> = Cue {
     when: |now| now.ghost.woken > 0 && is_held(now) || now.since_cue() > LONG,
     act: |_| Vec::new(),
@@ -61,7 +73,7 @@ const HANDED_OVER: CueOf<ZooKeeper> = Cue {
         match now.ghost.woken {
             0 => "No client was woken.".to_owned(),
             1 => format!("Only {holder} was woken, and it now holds the lock."),
-            all => format!("All {all} waiting clients were woken, but only {holder} got the lock."),
+            all => format!("All {all} waiting clients were notified, but only {holder} got the lock."),
         }
     },
 };
@@ -95,9 +107,9 @@ const NEXT: ScenarioOf<ZooKeeper> = Scenario {
     )],
     answer: "In ZooKeeper’s lock recipe, each client creates a sequential znode and watches only the znode \
              just ahead of its own. A release therefore wakes exactly one client, the next in line.",
-    now_try: "Turn off the “predecessor” rule and count again.",
+    now_try: "Turn off “Watch the predecessor” and count again.",
     opening: is_held,
-    cues: &[QUEUED, RELEASED, HANDED_OVER],
+    cues: &[QUEUED, RELEASED, NOTIFIED, HANDED_OVER],
     ..Scenario::new("next", "Releasing the lock")
 };
 
@@ -108,10 +120,10 @@ const HERD: ScenarioOf<ZooKeeper> = Scenario {
     )],
     answer: "If every client watches the whole queue, every change wakes them all, although only one can get the lock. With a thousand \
              clients, that means a thousand notifications and a thousand reads. This is called a thundering herd.",
-    now_try: "Add more clients with the “tills” option.",
+    now_try: "Increase “Clients” and replay.",
     options: &[Options::predecessor.off()],
     opening: is_held,
-    cues: &[QUEUED, RELEASED, HANDED_OVER],
+    cues: &[QUEUED, RELEASED, NOTIFIED, HANDED_OVER],
     ..Scenario::new("herd", "Watching the whole queue")
 };
 

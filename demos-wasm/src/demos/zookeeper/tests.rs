@@ -116,8 +116,12 @@ fn a_watch_on_the_whole_queue_fires_even_if_the_notification_was_lost() {
 
 #[test]
 fn the_final_scene_shows_cause_and_outcome() {
-    assert_final_scene::<ZooKeeper>("next", &["deleted", "watching lock-1", "by the last deletion: 1"]);
-    assert_final_scene::<ZooKeeper>("herd", &["by the last deletion: 4"]);
+    assert_final_scene::<ZooKeeper>(
+        "next",
+        &["lock-0 has been deleted", "1 holds the lock", "watching lock-1", "1 woken"],
+    );
+    assert_final_scene::<ZooKeeper>("herd", &["4 woken"]);
+    assert_final_scene::<ZooKeeper>("middle", &["lock-2 has been deleted", "3 holds the lock", "1 woken"]);
 }
 
 #[test]
