@@ -10,9 +10,9 @@
 //!   elections. A real follower stops serving clients once it has lost the leader for `syncLimit` ticks; this one keeps serving.
 //! - Sessions don’t expire. The follower detects a broken connection when a notification goes unacknowledged; real clients use heartbeats.
 
+mod drawing;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
@@ -20,7 +20,7 @@ pub mod truth;
 use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
-use crate::scene::{Fact, Scene};
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use crate::{choices, options};
@@ -108,6 +108,9 @@ impl Demo for ZooKeeperReads {
     ];
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(LEADER, "leader"), (FOLLOWER, "follower"), (OFFICE, "admin"), (SHOP, "shop")];
+    const COLORS: &'static [(NodeId, Color)] =
+        &[(LEADER, Color::Teal), (OFFICE, Color::Gold), (SHOP, Color::Blue)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::sync.name);
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
@@ -186,11 +189,11 @@ impl Demo for ZooKeeperReads {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(moment)
+        drawing::draw(moment)
     }
 
     fn facts(&self, world: &World<Node>, truth: &Truth, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        scene::facts(world, truth, change).into_iter().collect()
+        drawing::facts(world, truth, change).into_iter().collect()
     }
 
     fn view(node: &Place<Node>) -> NodeView {

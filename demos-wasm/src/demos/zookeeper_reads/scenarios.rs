@@ -1,6 +1,6 @@
 //! The guided runs and missions.
 
-use super::node::{FOLLOWER, LEADER, Node, OFFICE, Phase, SHOP};
+use super::node::{FIRST_PRICE, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, SHOP};
 use super::truth::latest;
 use super::{Options, RAISE, READ, SYNC, ZooKeeperReads};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
@@ -28,6 +28,14 @@ fn has_read(now: &NowOf<'_, ZooKeeperReads>, times: usize) -> bool {
 fn is_acknowledged(now: &NowOf<'_, ZooKeeperReads>) -> bool {
     matches!(now.world.node(OFFICE).process, Node::Office(writes, done) if done > 0 && done == writes)
         || now.since_cue() > LONG
+}
+
+fn is_sync_forwarded(now: &NowOf<'_, ZooKeeperReads>) -> bool {
+    now.world.flights().iter().any(|flight| flight.to == LEADER && matches!(flight.message, Message::Sync(_)))
+}
+
+fn has_synced(now: &NowOf<'_, ZooKeeperReads>) -> bool {
+    now.world.node(SHOP).process.shop().is_some_and(|shop| shop.phase() != Phase::Syncs)
 }
 
 fn is_ready(now: &NowOf<'_, ZooKeeperReads>) -> bool {
@@ -66,7 +74,7 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
     }],
     answer: "A ZooKeeper server answers reads from its own copy, without contacting the leader. Reads are therefore fast, but replication \
              lag can make them stale.",
-    now_try: "Select “Sync, then read” on the shop while the follower is behind.",
+    now_try: "Select “Sync, then read” while the follower is behind.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -75,7 +83,7 @@ const STALE: ScenarioOf<ZooKeeperReads> = Scenario {
             act: |_| vec![Intervention::Request(SHOP, READ)],
             say: |_| {
                 format!(
-                    "The leader has committed €{{{LEADER}.price}} and acknowledged the write. Now the shop \
+                    "The leader has committed €{{{LEADER}.price}} as transaction (zxid) {{{LEADER}.zxid}} and acknowledged it. Now the shop \
                      reads from the follower."
                 )
             },
@@ -114,7 +122,7 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
     answer: "A sync makes the follower catch up with the leader, at the cost of a round trip. A sync is \
              not a quorum operation, so in a real ensemble a read can still be stale in the rare case that \
              the leader has just been replaced.",
-    now_try: "Turn off the “sync” rule and replay.",
+    now_try: "Turn off “Sync waits for the leader” and replay.",
     opening: is_ready,
     cues: &[
         RAISED,
@@ -125,6 +133,15 @@ const SYNCED: ScenarioOf<ZooKeeperReads> = Scenario {
                 format!(
                     "The leader has committed €{{{LEADER}.price}}, but the follower is behind. The shop calls sync."
                 )
+            },
+        },
+        Cue {
+            when: |now| {
+                is_sync_forwarded(now) || has_synced(now) && now.since_cue() > 0 || now.since_cue() > LONG
+            },
+            act: |_| Vec::new(),
+            say: |now| {
+                if is_sync_forwarded(now) { "The follower asks the leader for its latest zxid, and makes the shop wait until it has caught up." } else { "" }.to_owned()
             },
         },
         Cue {
@@ -159,7 +176,7 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
     }],
     answer: "A notification says that a znode has changed, but doesn’t include the new value. A client that needs every change, not just the \
              latest state, needs a log.",
-    now_try: "Set “watch” to “persistent” and replay. Does the shop now see both prices?",
+    now_try: "Set “Watch type” to “Persistent” and replay. Does the shop now see both prices?",
     opening: is_ready,
     cues: &[
         Cue {
@@ -169,7 +186,7 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
         },
         Cue {
             when: |now| {
-                now.world.node(SHOP).process.shop().is_some_and(|shop| shop.told > 0)
+                now.world.flights().iter().any(|flight| flight.message == Message::Event)
                     || now.since_cue() > LONG
             },
             act: |_| Vec::new(),
@@ -183,7 +200,7 @@ const TWICE: ScenarioOf<ZooKeeperReads> = Scenario {
             act: |_| Vec::new(),
             say: |now| match now.ghost.skipped {
                 Some(zxid) => {
-                    format!("The shop read €{}. It never saw the price at zxid {zxid}.", read(now).1)
+                    format!("The shop read €{}. It never saw €{}.", read(now).1, FIRST_PRICE + zxid)
                 }
                 None => "The shop happened to read between the two writes, so it saw both prices.".to_owned(),
             },
@@ -256,12 +273,12 @@ fn stale_read_hint(now: &NowOf<'_, ZooKeeperReads>, links: &Links) -> &'static s
         "The partition also cuts off a client from its server. Select Heal, and cut only the link between \
          the leader and the follower."
     } else if applied < acknowledged {
-        "A write has been acknowledged, but the follower hasn’t applied it. Select “Read” on the shop now."
+        "A write has been acknowledged, but the follower hasn’t applied it. Select “Read the price” now."
     } else if acknowledged < writes {
         "The write hasn’t been acknowledged yet, so it is too early to read."
     } else if links.get(LEADER, FOLLOWER).up {
         "The follower is up to date. Select the link between the leader and the follower, and cut it."
     } else {
-        "New writes can’t reach the follower. Select “Raise the price” on the admin."
+        "New writes can’t reach the follower. Select “Raise the price”."
     }
 }

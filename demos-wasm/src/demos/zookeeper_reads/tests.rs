@@ -98,9 +98,12 @@ fn a_watch_survives_a_restart_of_its_server() {
 
 #[test]
 fn the_final_scene_shows_cause_and_outcome() {
-    assert_final_scene::<ZooKeeperReads>("old-price", &["read €10 stale", "replication lag 1 write"]);
-    assert_final_scene::<ZooKeeperReads>("synced", &["sync up to zxid 1", "read €11"]);
-    assert_final_scene::<ZooKeeperReads>("twice", &["never seen", "read €12"]);
+    assert_final_scene::<ZooKeeperReads>(
+        "old-price",
+        &["returned €10", "€10 at zxid 0, 1 behind", "Stale read"],
+    );
+    assert_final_scene::<ZooKeeperReads>("synced", &["follower has €11 at zxid 1", "returned €11"]);
+    assert_final_scene::<ZooKeeperReads>("twice", &["never saw €11", "returned €12"]);
 }
 
 #[test]
@@ -112,8 +115,8 @@ fn the_hints_lead_from_an_isolated_follower_to_a_stale_read() {
             ("The follower is up to date", &["tool:cut", "select:2"]),
             ("Select Heal", &["heal"]),
             ("Select the link", &["link:1:2", "cut-both:1:2"]),
-            ("Select “Raise the price”", &["request:3:raise"]),
-            ("Select “Read”", &["request:4:read"]),
+            ("Select “Raise the price”", &["tool:ask:raise"]),
+            ("Select “Read the price”", &["tool:ask:read"]),
         ],
     );
 }
