@@ -7,10 +7,13 @@
 //!
 //! What this leaves out: renewing a lease, and a lock service of more than one server.
 
+mod drawing;
+mod facts;
 pub(crate) mod intervals;
+pub(crate) mod lanes;
 pub mod node;
+pub(crate) mod products;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 pub mod truth;
@@ -19,15 +22,14 @@ use crate::explore::{Bounds, Fault, Hint, Model};
 use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, OptionSpec, Scenario, Values};
 use crate::lesson::Mission;
 use crate::parts::store::{Revision, Store};
-use crate::scene::{Fact, Scene};
+use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
 use crate::{choices, options};
 use node::{FILE, File, LOCK, Message, Node, Order, Phase, Rules, Till};
 use truth::Truth;
 
-/// How many tills there are.
-const TILLS: usize = 2;
+const CLIENTS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 
 options! {
     /// The options of the demo.
@@ -105,7 +107,9 @@ impl Demo for Lock {
         Options::clock.label_choices("Lease check", &["Before each write", "None"]),
     ];
     const NAMES: &'static [(NodeId, &'static str)] =
-        &[(LOCK, "Lock service"), (FILE, "Storage"), (NodeId(2), "Client 1"), (NodeId(3), "Client 2")];
+        &[(LOCK, "Lock service"), (FILE, "Storage"), (CLIENTS[0], "Client 1"), (CLIENTS[1], "Client 2")];
+    const COLORS: &'static [(NodeId, Color)] = &[(CLIENTS[0], Color::Gold), (CLIENTS[1], Color::Blue)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::fencing.name);
     // Its first guided run is without fencing.
     const MODEL: Model = Model {
         options: &[Options::fencing.on()],
@@ -134,7 +138,7 @@ impl Demo for Lock {
         let rules = self.rules;
         let till = Node::Till(rules, Till::new(Revision::NONE));
         let servers = [Node::Lock(rules, Store::default()), Node::File(rules, File::default())];
-        World::new(servers.into_iter().chain(vec![till; TILLS]))
+        World::new(servers.into_iter().chain(vec![till; CLIENTS.len()]))
     }
 
     fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
@@ -186,7 +190,7 @@ impl Demo for Lock {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(self.rules, moment)
+        drawing::draw(self.rules, moment)
     }
 
     fn facts(
@@ -196,7 +200,7 @@ impl Demo for Lock {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        scene::facts(world, action, change)
+        facts::facts(world, action, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

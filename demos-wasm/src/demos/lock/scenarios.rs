@@ -90,7 +90,7 @@ const WAKE: CueOf<Lock> = Cue {
     say: |now| {
         let [frozen, _] = both(now);
         format!(
-            "{frozen} resumes, unaware that its lease has expired, and writes{}.",
+            "{frozen} resumes, unaware that its lease has expired, and is about to write{}.",
             with_old_token(now, frozen)
         )
     },
@@ -205,7 +205,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         answer: "The lock service can’t wait forever for a client that may have crashed, so the lease expires \
             and another client gets the lock. The lock service has no way to stop the paused client from \
             writing.",
-        now_try: "Set “clock” to “looks”, so that clients check their lease before they write, then replay.",
+        now_try: "Set “Lease check” to “Before each write”, then replay.",
         options: &[Options::fencing.off(), Options::clock.named("ignores")],
         cues: LATE,
         ..scenario("frozen", "A lock holder pauses")
@@ -222,7 +222,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         ],
         answer: "There is always a gap between the check and the write, and the client can pause during \
             that gap. A delayed packet has the same effect.",
-        now_try: "Turn on the “fencing” rule, then replay.",
+        now_try: "Turn on “Fencing tokens”, then replay.",
         options: &[Options::fencing.off()],
         cues: LATE,
         ..scenario("looked", "Checking the lease before writing")
@@ -252,7 +252,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
         answer: "Writes can arrive in token order and still cause a lost update, if the second client read the \
             file before the first one wrote. In a read-modify-write cycle, the read must present the token \
             too.",
-        now_try: "Turn the “reads” rule back on, and watch when the highest token changes.",
+        now_try: "Turn “Fence on reads” back on, and watch when the highest token changes.",
         options: &[Options::reads.off()],
         cues: &[
             NORMAL,
@@ -264,7 +264,7 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
                     let [frozen, other] = both(now);
                     format!(
                         "{other} now holds the lock and has read the file. At that moment, {frozen} resumes \
-                         and writes{}.",
+                         and is about to write{}.",
                         with_old_token(now, frozen)
                     )
                 },

@@ -55,13 +55,9 @@ fn while_nobody_is_late_the_lock_is_enough() {
 #[test]
 fn the_scene_shows_the_cause_and_the_outcome() {
     for (scenario, expected, absent) in [
-        (
-            "frozen",
-            &["lease expires", "fencing off", "desk (struck out)", "overwrote the desk order"][..],
-            "rejected",
-        ),
-        ("refused", &["lease expires", "highest token seen 4", "token 2 is lower than 4"], "struck out"),
-        ("read-first", &["writes only", "lamp (struck out)"], "rejected"),
+        ("frozen", &["its lease is over", "contains lamp", "overwrote the desk order"][..], "rejected"),
+        ("refused", &["contains desk", "has seen is 4", "token 2 is lower than 4"], "overwrote"),
+        ("read-first", &["contains desk", "overwrote the lamp order"], "rejected"),
     ] {
         let mut run = open(scenario, 0, &[]);
         while run.is_guided() && run.forward() {}
@@ -81,8 +77,19 @@ fn tokens_are_mentioned_only_while_fencing_is_on() {
         while run.is_guided() && run.forward() {
             run.picture(run.now().0 * 1_000, None, false, &mut html);
         }
-        let mut text = html.into_string();
+        let mut text = html.into_string().replace("class=\"token", "");
         text.extend(run.records().iter().filter_map(|record| record.note.as_deref()));
         assert_eq!(text.contains("token"), has_fencing, "{scenario}");
+    }
+}
+
+#[test]
+fn labels_fit_when_the_file_is_long() {
+    for scenario in ["frozen", "refused", "read-first"] {
+        let mut run = open(scenario, 0, &[]);
+        while run.now().0 < 8_000 && run.forward() {
+            assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{scenario} at {}", run.now());
+        }
+        assert!(run.describe().contains(" more"), "{}", run.describe());
     }
 }

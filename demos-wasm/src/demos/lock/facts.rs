@@ -1,0 +1,63 @@
+//! What the drawing needs to know about the past.
+
+use super::node::{Message, Node, Phase, holder};
+use crate::scene::Fact;
+use crate::sim::{Action, Change, NodeId, World};
+
+/// The lock changed hands. The text is the holder, and the number is the token.
+pub(super) const HOLDER: &str = "holder";
+/// A client's lease expired. The number is its token.
+pub(super) const EXPIRED: &str = "expired";
+/// A client read the file and added its order. The numbers are the length of its copy, and then the token and the client of each of
+/// the last orders, newest first.
+pub(super) const READ: &str = "read";
+/// A client checked its lease. The number is 1 if the lease was still valid.
+pub(super) const CHECKED: &str = "checked";
+/// A client's write reached Storage. The numbers are its token, the highest token, and the token and client of an order that it
+/// erased. The text is the outcome.
+pub(super) const WRITE: &str = "write";
+pub(super) const SAVED: &str = "saved";
+pub(super) const REJECTED: &str = "rejected";
+pub(super) const ERASED: &str = "erased";
+
+/// How many of a file's orders are drawn.
+pub(super) const ORDERS_SHOWN: usize = 2;
+
+pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) -> Vec<Fact> {
+    let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
+    let is_timeout = matches!(action, Action::Fire(..));
+    let mut facts = Vec::new();
+    match (before, &world.node(id).process) {
+        (Node::Lock(_, before), Node::Lock(_, after)) if holder(before) != holder(after) => {
+            let (client, token) = holder(after).map_or(("", 0), |(client, token, _)| (client, token.0));
+            facts.push(Fact::new(HOLDER, id).with_text(client).with_number(token));
+            facts.extend(holder(before).filter(|_| is_timeout).and_then(|(client, token, _)| {
+                Some(Fact::new(EXPIRED, NodeId::read(client)?).with_number(token.0))
+            }));
+        }
+        (_, Node::File(_, file)) => facts.extend(change.sent.iter().filter_map(|reply| {
+            let (Message::Written(token) | Message::Refused(token)) = reply.message else { return None };
+            let fact = Fact::new(WRITE, reply.to).with_number(token.0).with_number(file.seen.0);
+            Some(match (&reply.message, file.lost.last()) {
+                (Message::Refused(_), _) => fact.with_text(REJECTED),
+                (_, Some(order)) => {
+                    fact.with_text(ERASED).with_number(order.token.0).with_number(order.till.0)
+                }
+                (_, None) => fact.with_text(SAVED),
+            })
+        })),
+        (Node::Till(rules, before), Node::Till(_, after)) => match (&before.phase, &after.phase) {
+            (Phase::Reads, Phase::Adds(orders)) => {
+                let fact = Fact::new(READ, id).with_number(orders.len() as u64);
+                let newest = orders.iter().rev().take(ORDERS_SHOWN);
+                facts.push(newest.fold(fact, |fact, it| fact.with_number(it.token.0).with_number(it.till.0)));
+            }
+            (Phase::Adds(_), next) if rules.looks && is_timeout => {
+                facts.push(Fact::new(CHECKED, id).with_number(matches!(next, Phase::Sends(_))));
+            }
+            _ => {}
+        },
+        _ => {}
+    }
+    facts
+}

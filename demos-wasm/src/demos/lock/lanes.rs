@@ -1,0 +1,115 @@
+//! Lanes along a time axis, for the drawings of `lock` and `leader-election`.
+
+use crate::scene::drawing::{Color, Drawing, Line, Point, Rect, Style, Token};
+use crate::scene::{Align, EventLog, OutageKind};
+use crate::sim::{Intervention, NodeId};
+
+/// The time that the lanes show, in milliseconds.
+const SPAN: u64 = 820;
+
+/// A window of time that follows the present. Labels that have no room are omitted, so add the important ones first.
+pub(crate) struct Lanes {
+    left: i64,
+    right: i64,
+    /// The thickness of a bar.
+    thickness: i64,
+    start: u64,
+    now: u64,
+    labels: Vec<Rect>,
+}
+
+impl Lanes {
+    /// Lanes between two horizontal positions, which begin no earlier than the time `origin`.
+    pub(crate) fn new((left, right): (i64, i64), thickness: i64, origin: u64, now: u64) -> Self {
+        let start = origin.max(now.saturating_sub(SPAN * 86 / 100));
+        Self { left, right, thickness, start, now, labels: Vec::new() }
+    }
+
+    /// The position of a time, unless it has left the window.
+    pub(crate) fn x(&self, time: u64) -> Option<i64> {
+        let share = i64::try_from(time.checked_sub(self.start)? * 1_000 / SPAN).ok()?;
+        Some(self.left + (self.right - self.left) * share.min(1_000) / 1_000)
+    }
+
+    /// The visible part of an interval on the lane at `y`. An interval without an end lasts until now.
+    pub(crate) fn interval(&self, y: i64, from: u64, to: Option<u64>) -> Option<Rect> {
+        let (left, right) = (self.x(from).unwrap_or(self.left), self.x(to.unwrap_or(self.now))?);
+        Some(Rect::new(left, y - self.thickness / 2, (right - left).max(6), self.thickness))
+    }
+
+    /// Draws a node's name and lane, with its crashes and pauses. Returns their areas and names.
+    pub(crate) fn lane(
+        &mut self,
+        drawing: &mut Drawing,
+        log: &EventLog<'_>,
+        node: NodeId,
+        y: i64,
+    ) -> Vec<(Rect, &'static str)> {
+        let name = Token::text(node.to_string()).bold().color(drawing.color_of(node)).align(Align::End);
+        self.labels.push(drawing.put(name, (self.left - 8, y)));
+        drawing.line(Line::new((self.left, y), (self.right, y)).faint().arrow());
+        let mut outages = Vec::new();
+        for outage in log.outages(node) {
+            let Some(bar) = self.interval(y, outage.from.0, outage.to.map(|to| to.0)) else { continue };
+            let rect = Rect::new(bar.x, bar.y - 5, bar.width, bar.height + 10);
+            drawing.region(rect, Color::Gray, Style::Hatched);
+            outages.push((rect, if outage.kind == OutageKind::Paused { "paused" } else { "crashed" }));
+        }
+        outages
+    }
+
+    /// Draws a bar, with a label inside it if that fits.
+    pub(crate) fn bar(&mut self, drawing: &mut Drawing, rect: Rect, color: Color, label: &str) {
+        drawing.region(rect, color, Style::Solid);
+        self.label_inside(drawing, Token::chip(label).color(color).scaled(94), rect);
+    }
+
+    /// Writes a label at the first free place inside an area, starting from its middle.
+    pub(crate) fn label_inside(&mut self, drawing: &mut Drawing, label: Token, area: Rect) {
+        let slack = (area.width - drawing.size_of(&label).0) / 2;
+        if slack >= 0 {
+            let mut places = [0, slack / 2, slack, -slack].into_iter().map(|dx| area.center().offset(dx, 0));
+            places.any(|at| self.label(drawing, label.clone(), at));
+        }
+    }
+
+    /// Writes a label if there is room, and returns whether there was.
+    pub(crate) fn label(&mut self, drawing: &mut Drawing, label: Token, at: impl Into<Point>) -> bool {
+        let ((width, height), at) = (drawing.size_of(&label), at.into());
+        let at = Point { x: at.x.min(drawing.bounds().right() - width / 2 - 2), ..at };
+        let rect = Rect::around(at, width + 4, height - 2);
+        let is_free = !self.labels.iter().any(|other| other.overlaps(rect));
+        if is_free {
+            drawing.put(label, at);
+            self.labels.push(rect);
+        }
+        is_free
+    }
+
+    /// Draws a labeled line from `top` to `bottom` at a time.
+    pub(crate) fn instant(
+        &mut self,
+        drawing: &mut Drawing,
+        time: u64,
+        label: &str,
+        (top, bottom): (i64, i64),
+    ) {
+        let Some(x) = self.x(time) else { return };
+        if self.label(drawing, Token::text(label).bold().scaled(94), (x, top - 10)) {
+            drawing.line(Line::new((x, top), (x, bottom)).color(Color::Ink).dashed());
+        }
+    }
+
+    /// Marks the times at which the network broke and healed.
+    pub(crate) fn network_faults(&mut self, drawing: &mut Drawing, log: &EventLog<'_>, extent: (i64, i64)) {
+        for event in log.interventions() {
+            let label = match event.what {
+                Intervention::Partition(_) => "partition",
+                Intervention::Cut(..) => "link fails",
+                Intervention::Heal | Intervention::Mend(..) => "healed",
+                _ => continue,
+            };
+            self.instant(drawing, event.at.0, label, extent);
+        }
+    }
+}
