@@ -5,9 +5,10 @@
 //!
 //! What this leaves out: a log of many decisions (§3), and learners that ask what was chosen while they were down.
 
+mod ballots;
+mod drawing;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 pub mod votes;
@@ -120,6 +121,7 @@ impl Demo for Paxos {
         (NodeId(5), "Server 6"),
         (NodeId(6), "Server 7"),
     ];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::adopt.name);
     const CARDS: bool = true;
     const MODEL: Model = Model { options: &[], bounds: Bounds { asks: 2, timeouts: [0; 4], ..Bounds::FEW } };
     const HINTS: &'static [Hint] = &[Hint {
@@ -185,11 +187,11 @@ impl Demo for Paxos {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(moment)
+        drawing::draw(moment)
     }
 
     fn facts(&self, world: &World<Node>, _: &Votes, _: Action, change: &Change<Node>) -> Vec<Fact> {
-        scene::facts(world, change)
+        ballots::facts(world, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

@@ -171,8 +171,8 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
             when: |now| accepted(now, S1).is_some(),
             act: |_| Vec::new(),
             say: |_| {
-                "A majority of acceptors have promised, and none of them has accepted a value. In phase 2, \
-                 S1 may therefore propose its own value."
+                "A majority of acceptors have promised, and none of them reported an accepted value. In \
+                 phase 2, S1 may therefore propose its own value."
                     .to_owned()
             },
         },
@@ -194,7 +194,7 @@ const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "S3 needs promises from a majority, and every majority includes an acceptor that accepted Ann. \
              That acceptor reports the value, and S3 must propose Ann too.",
-    now_try: "Turn off the “adopt” rule and replay the run.",
+    now_try: "Turn off “Adopt accepted values” and replay the run.",
     opening: all_started,
     cues: &[
         A_IS_CHOSEN,
@@ -207,13 +207,29 @@ const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {
             },
         },
         Cue {
+            when: |now| {
+                let vote = now.world.node(S3).process.disk.accepted;
+                quiet(now) || vote.is_some_and(|(ballot, _)| ballot.proposer == S3)
+            },
+            act: |_| Vec::new(),
+            say: |now| {
+                match now.world.node(S3).process.attempt() {
+                    Some((_, 'a')) => {
+                        "A majority has promised, and the promises report that Ann was accepted. S3 must \
+                         adopt Ann for phase 2."
+                    }
+                    Some(_) => "A majority has promised. S3 ignores what they report and proposes Ben.",
+                    None => "",
+                }
+                .to_owned()
+            },
+        },
+        Cue {
             when: quiet,
             act: |_| Vec::new(),
             say: |now| match now.ghost.two_values() {
                 None => {
-                    "The promises reported that Ann had been accepted, so S3 had to propose Ann instead of \
-                     Ben. The chosen value did not change."
-                        .to_owned()
+                    "Both ballots chose Ann. The second proposal could not change the decision.".to_owned()
                 }
                 Some(both) => format!(
                     "S3 proposed Ben even though the promises reported that Ann had been \
@@ -368,7 +384,7 @@ const DISK: ScenarioOf<Paxos> = Scenario {
     }],
     answer: "An acceptor must sync its promise to disk before it replies. Otherwise, it could accept a \
              ballot that it had promised to reject, and two values could be chosen.",
-    now_try: "Turn off the “durable” rule and search for a counterexample.",
+    now_try: "Turn off “Durable acceptors” and search for a counterexample.",
     opening: all_started,
     cues: &[
         Cue {

@@ -103,19 +103,31 @@ fn the_duel_is_one_with_every_seed() {
 #[test]
 fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
     for (settings, expected) in [
-        ("second-value", ["Ben → Ann", "chosen: Ann", "set out to propose Ben but had to adopt Ann"]),
-        ("second-value", ["already accepted Ann", "overrides Ben", "ballot 2.3 means round 2"]),
-        ("second-value;adopt=false", ["Ann was chosen in ballot 1.1", "Ben in ballot 2.3", "Ben @ 2.3"]),
-        ("minority", ["crashed", "Ann → Ben", "chosen: Ben"]),
-        ("minority;nodes=5", ["crashed", "Ann → Ben", "1 of 5"]),
-        ("duel", ["preempted", "4.3", "A majority accepted"]),
+        ("second-value", ["wants Ben, and 3 of 3 have promised", "It adopts Ann", "Ann is chosen"]),
+        (
+            "second-value;adopt=false",
+            ["It proposes Ben", "Ann was chosen in ballot 1.1", "Ben in ballot 2.3"],
+        ),
+        ("minority", ["It proposes Ann, and 1 of 3 have accepted", "It adopts Ben", "Ben is chosen"]),
+        ("minority;nodes=5", ["It proposes Ann, and 1 of 5 have accepted", "It adopts Ben", "Ben is chosen"]),
+        ("duel", ["In ballot 1.1", "In ballot 4.3", "1 of 3 have accepted"]),
     ] {
         let settings = crate::shell::parse_settings(&format!("scenario={settings}"));
         let run = crate::shell::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
-        let mut picture = crate::view::Html::new();
-        run.picture(run.now().0 * 1_000, None, false, &mut picture);
+        let scene = run.describe();
         for words in expected {
-            assert!(picture.as_str().contains(words), "{words}: {}", picture.as_str());
+            assert!(scene.contains(words), "{words}: {scene}");
+        }
+    }
+}
+
+#[test]
+fn labels_fit_with_any_number_of_servers() {
+    for (scenario, nodes) in ["minority", "duel"].into_iter().flat_map(|id| [(id, 4), (id, 7)]) {
+        let settings = crate::shell::parse_settings(&format!("scenario={scenario};nodes={nodes}"));
+        let mut run = crate::demos::find_run("paxos").unwrap().open(&settings).unwrap();
+        while run.is_guided() && run.forward() {
+            assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{scenario}, {nodes} servers");
         }
     }
 }

@@ -25,11 +25,6 @@ impl Votes {
         &self.chosen
     }
 
-    /// How many servers have ever accepted this value in this ballot.
-    pub(super) fn acceptances(&self, ballot: Ballot, value: Value) -> usize {
-        self.accepted.get(&(ballot, value)).map_or(0, BTreeSet::len)
-    }
-
     /// Whether every server has started.
     pub fn all_started(&self, world: &World<Node>) -> bool {
         self.promised.len() == world.servers().count()
