@@ -6,9 +6,9 @@
 //!
 //! What this leaves out: mending the ring after a crash, and a store of more than one server.
 
+mod drawing;
 pub mod node;
 mod scenarios;
-mod scene;
 #[cfg(test)]
 mod tests;
 
@@ -150,6 +150,7 @@ impl Demo for LeaderElection {
         Options::algorithm.label_choices("Algorithm", &["Bully", "Ring", "Lease"]),
         Options::nodes.label("Servers"),
     ];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::algorithm.name);
     // The others assume things of the network and of clocks that readers can take away.
     const SOUND: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
     const MODEL: Model = Model {
@@ -209,7 +210,7 @@ impl Demo for LeaderElection {
     }
 
     fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
-        scene::scene(self, moment)
+        drawing::draw(self, moment)
     }
 
     fn facts(
@@ -219,7 +220,7 @@ impl Demo for LeaderElection {
         action: Action,
         change: &Change<Node>,
     ) -> Vec<Fact> {
-        scene::facts(world, action, change)
+        drawing::facts(world, action, change)
     }
 
     fn view(node: &Place<Node>) -> NodeView {

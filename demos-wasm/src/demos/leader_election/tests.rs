@@ -176,9 +176,29 @@ fn every_algorithm_settles_on_one_leader_once_faults_stop() {
 fn the_scene_shows_the_lease_record_and_the_time_with_two_leaders() {
     let settings = Settings { scenario: Some("frozen-holder".to_owned()), ..Settings::default() };
     let mut run = find_run("leader-election").unwrap().open(&settings).unwrap();
-    assert!(run.describe().contains("lease 1: S") && !run.describe().contains("brain"), "{}", run.describe());
+    assert!(
+        run.describe().contains("lease 1 to S") && !run.describe().contains("brain"),
+        "{}",
+        run.describe()
+    );
     play_until(&mut run, 800);
     let scene = run.describe();
-    assert!(scene.contains("lease 2: S") && scene.contains("Split brain from"), "{scene}");
-    assert!(scene.ends_with("acts as leader."), "{scene}");
+    assert!(scene.contains("lease 2 to S") && scene.contains("Split brain began"), "{scene}");
+    assert!(scene.contains("acts as leader") && scene.contains("1 leader"), "{scene}");
+}
+
+#[test]
+fn labels_fit_with_every_algorithm_and_size() {
+    for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|name| [(name, 3), (name, 4), (name, 5)]) {
+        for scenario in ["cut-off", "frozen-holder"] {
+            let settings = Settings { scenario: Some(scenario.to_owned()), ..settings(algorithm, nodes, 0) };
+            let mut run = find_run("leader-election").unwrap().open(&settings).unwrap();
+            while run.now().0 < 900 && run.forward() {
+                if run.position().is_multiple_of(5) {
+                    let problems = run.scene_problems(run.now().0 * 1_000);
+                    assert_eq!(problems, [""; 0], "{scenario}, {algorithm}, {nodes} servers");
+                }
+            }
+        }
+    }
 }
