@@ -17,6 +17,15 @@ const BOTH_VOTE: Cue<Node, ()> = Cue {
 };
 
 const COMMIT: Scenario<Node, ()> = Scenario {
+    questions: &[Question {
+        id: "what-changes",
+        text: "Ann orders a €30 lamp, and both participants vote yes. Which databases change?",
+        choices: Choices::Answers(&["Neither", "Only one", "Both"]),
+        judge: |now, _, _| {
+            let changed = nodes_in(now.world, State::Committed).iter().filter(|id| **id != CHECKOUT).count();
+            Judgement::answer(changed, format!("{changed} of the 2 participants committed."))
+        },
+    }],
     requires: &[Options::lamps.is(1), Options::lamps.is(2)],
     opening: |now| !now.world.flights().is_empty(),
     cues: &[

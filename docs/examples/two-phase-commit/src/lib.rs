@@ -6,6 +6,7 @@ mod properties;
 mod scene;
 
 use demos_engine::prelude::*;
+use demos_engine::scene::Color;
 
 use node::{CHECKOUT, Message, Node, PAYMENT, STOCK, State};
 
@@ -42,6 +43,8 @@ impl Demo for TwoPhaseCommitDemo {
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const NAMES: &'static [(NodeId, &'static str)] =
         &[(CHECKOUT, "checkout"), (PAYMENT, "payment"), (STOCK, "stock")];
+    const COLORS: &'static [(NodeId, Color)] = &[(PAYMENT, Color::Gold), (STOCK, Color::Purple)];
+    const MAIN_OPTION: Option<&'static str> = Some(Options::wait.name);
 
     fn new(values: &Values) -> Self {
         Self { options: Options::read(values) }
@@ -87,11 +90,14 @@ impl Demo for TwoPhaseCommitDemo {
         scene::scene(moment)
     }
 
-    /// Records when a participant takes its lock.
+    /// Records when a participant takes and releases its lock.
     fn facts(&self, world: &World<Node>, (): &(), _: Action, change: &Change<Node>) -> Vec<Fact> {
         let (Some(id), Some(before)) = (change.node, &change.before) else { return Vec::new() };
         match (before.state(), world.node(id).process.state()) {
             (None, Some(State::Prepared)) => vec![Fact::new("locked", id)],
+            (Some(State::Prepared), Some(State::Committed | State::Aborted)) => {
+                vec![Fact::new("unlocked", id)]
+            }
             _ => Vec::new(),
         }
     }
