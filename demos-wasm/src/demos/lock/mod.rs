@@ -9,7 +9,7 @@
 
 mod drawing;
 mod facts;
-pub(crate) mod intervals;
+mod intervals;
 pub(crate) mod lanes;
 pub mod node;
 pub(crate) mod products;

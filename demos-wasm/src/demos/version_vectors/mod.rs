@@ -163,6 +163,7 @@ impl Demo for VersionVectors {
     const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
     const COLORS: &'static [(NodeId, Color)] = tokens::COLORS;
     const MAIN_OPTION: Option<&'static str> = Some("mechanism");
+    const MAIN_REQUESTS: &'static [&'static str] = &["add-milk-S1", "add-bread-S2", "merge-S1"];
     const CARDS: bool = true;
     const HOLDINGS: &'static str = "The versions on each server and device";
 
