@@ -3,16 +3,16 @@
 use crate::scene::Fact;
 
 /// The time for which a state lasted, in milliseconds.
-pub(super) struct Interval<'a> {
-    pub(super) from: u64,
+pub(crate) struct Interval<'a> {
+    pub(crate) from: u64,
     /// `None` while the state lasts.
-    pub(super) to: Option<u64>,
+    pub(crate) to: Option<u64>,
     /// The fact that began it.
-    pub(super) fact: &'a Fact,
+    pub(crate) fact: &'a Fact,
 }
 
 /// Reads facts as changes of one state: each ends the previous interval, and begins a new one unless its text is empty.
-pub(super) fn intervals<'a>(changes: impl Iterator<Item = &'a Fact>) -> Vec<Interval<'a>> {
+pub(crate) fn intervals<'a>(changes: impl Iterator<Item = &'a Fact>) -> Vec<Interval<'a>> {
     let mut intervals: Vec<Interval<'a>> = Vec::new();
     for fact in changes {
         if let Some(last) = intervals.last_mut() {

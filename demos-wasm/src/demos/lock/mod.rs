@@ -9,7 +9,7 @@
 
 mod drawing;
 mod facts;
-mod intervals;
+pub(crate) mod intervals;
 pub(crate) mod lanes;
 pub mod node;
 pub(crate) mod products;
