@@ -13,6 +13,7 @@ pub mod serve;
 mod site;
 
 pub use api::*;
+pub use base::date::BuildDate;
 pub use base::diagnostic::{Diagnostic, Severity};
 pub use base::error::Error;
 pub use base::options::{BuildOptions, DemoMode};
@@ -20,6 +21,8 @@ pub use base::output::Output;
 pub use base::progress::{Progress, Silent};
 pub use lints::ModuleTime;
 pub use pipeline::demo_list::{DemoList, list_demos};
+pub use pipeline::files::FileList;
 pub use pipeline::renew::{Renewal, renew};
 pub use pipeline::template_copy::{copy_template, template_names};
-pub use pipeline::{BuildReport, Builder, Generated, Made, build, generate};
+pub use pipeline::{Build, BuildReport, Builder, Generated, Made, Outcome, build, generate};
+pub use site::inventory::{FileEntry, FileStatus};

@@ -4,46 +4,94 @@ mod build_record;
 mod builder;
 pub(crate) mod demo_list;
 pub(crate) mod discover;
+pub(crate) mod files;
 pub(crate) mod renew;
 mod report;
 mod stages;
 pub(crate) mod template_copy;
 
 pub use builder::{Builder, generate};
-pub use report::{BuildReport, Generated, Made};
+pub use report::{BuildReport, Generated, Made, Outcome};
 
 use self::build_record::Record;
-use self::discover::discover;
+use self::discover::{Found, discover};
 use self::stages::{Checked, Inputs};
-use crate::base::output::{self, Staged};
+use crate::base::output::{self, Memory, Staged};
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
-use crate::{BuildOptions, Error, Progress};
+use crate::{BuildDate, BuildOptions, Error, Progress};
 
 /// Generates the site and, unless it has errors, replaces the output folder in one step. Does nothing if no input has changed.
 ///
 /// # Errors
 /// If the environment is broken, or the output folder was not made by `site-gen`. Problems of the content are in the report.
 pub fn build(options: &BuildOptions, progress: &dyn Progress) -> Result<BuildReport, Error> {
-    let out = options.out_dir();
-    let found = discover(options)?;
-    output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
-    let inputs = stages::load(found, &mut Loader::new(Purpose::Build), options, progress)?;
+    Ok(Build::new(options).run(progress)?.report)
+}
 
-    let mut cache = Cache::default();
-    let (mut record, ()) = rayon::join(|| Record::of(options, &inputs), || cache.open(options));
-    if let Some(unchanged) = record.as_ref().and_then(|record| record.unchanged_report(&out)) {
-        return Ok(unchanged);
+/// A build with the inputs that [`BuildOptions`] lacks.
+#[derive(Debug, Clone, Copy)]
+pub struct Build<'a> {
+    options: &'a BuildOptions,
+    date: Option<BuildDate>,
+}
+
+impl<'a> Build<'a> {
+    /// A build whose date is `SOURCE_DATE_EPOCH`, or else the current time.
+    #[must_use]
+    pub fn new(options: &'a BuildOptions) -> Self {
+        Self { options, date: None }
     }
 
-    let mut checked = prepare(inputs, options, progress, &cache)?;
-    let staged = Staged::begin(&out, record.as_mut().map(Record::take_files).unwrap_or_default())?;
-    let mut report = stages::render(&mut checked, options, progress, &cache, &staged);
-    if !report.failed(options.strict) {
-        stages::index(&checked, progress, &cache, &staged);
-        stages::write(checked, staged, cache, record, &mut report, progress)?;
+    /// Sets the date that decides which pages are scheduled or expired.
+    #[must_use]
+    pub fn with_date(self, date: Option<BuildDate>) -> Self {
+        Self { date, ..self }
     }
-    Ok(report)
+
+    fn discover(&self) -> Result<Found, Error> {
+        Ok(Found { date: self.date, ..discover(self.options)? })
+    }
+
+    /// Like [`build`].
+    ///
+    /// # Errors
+    /// If the environment is broken, or the output folder was not made by `site-gen`.
+    pub fn run(&self, progress: &dyn Progress) -> Result<Outcome, Error> {
+        let (options, out) = (self.options, self.options.out_dir());
+        let found = self.discover()?;
+        output::refuse_foreign(&out, &[found.folders.content.clone(), options.config.clone()])?;
+        let inputs = stages::load(found, &mut Loader::new(Purpose::Build), options, progress)?;
+
+        let mut cache = Cache::default();
+        let (mut record, ()) = rayon::join(|| Record::of(options, &inputs), || cache.open(options));
+        if let Some(unchanged) = record.as_ref().and_then(|record| record.unchanged_outcome(&out)) {
+            return Ok(unchanged);
+        }
+
+        let mut checked = prepare(inputs, options, progress, &cache)?;
+        let staged = Staged::begin(&out, record.as_mut().map(Record::take_files).unwrap_or_default())?;
+        let report = stages::render(&mut checked, options, progress, &cache, &staged);
+        let mut outcome = checked.outcome(report);
+        if !outcome.report.failed(options.strict) {
+            stages::index(&checked, progress, &cache, &staged);
+            stages::write(checked, staged, cache, record, &mut outcome, progress)?;
+        }
+        Ok(outcome)
+    }
+
+    /// Reports what [`Build::run`] would, and writes nothing.
+    ///
+    /// # Errors
+    /// If the environment is broken.
+    pub fn check(&self, progress: &dyn Progress) -> Result<Outcome, Error> {
+        let (options, cache) = (self.options, Cache::default());
+        let inputs = stages::load(self.discover()?, &mut Loader::default(), options, progress)?;
+        let mut checked = prepare(inputs, options, progress, &cache)?;
+        let report = stages::render(&mut checked, options, progress, &cache, &Memory::default());
+        let outcome = checked.outcome(report);
+        Ok(Outcome { times: checked.times, ..outcome })
+    }
 }
 
 /// The stages from the text of the pages to a site that is ready to be rendered.

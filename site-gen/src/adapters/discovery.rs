@@ -2,10 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
+use super::nested::Nested;
+use super::shared::exclusions::Exclusion;
 use super::shared::files::{Files, Folder, Located};
 use super::shared::folders::content_outside;
+use super::shared::publisher::Generator;
 use super::shared::{hosts, scripts};
-use super::{ADAPTERS, Detection, plain_repository};
+use super::{ADAPTERS, Detection, Rules, jekyll, plain_repository};
 use crate::base::language;
 use crate::base::path::linked_path;
 use crate::base::url::is_address;
@@ -24,6 +27,8 @@ const CONTENT_FOLDERS: [(&str, &str); 3] =
 #[derive(Debug)]
 pub(crate) struct Discovery {
     pub(crate) project: Project,
+    /// What decides which files are published.
+    pub(crate) rules: Rules,
     /// The content folder.
     pub(crate) content: PathBuf,
     /// Problems of the configuration. If one is an error, `project` is incomplete and nothing may be published.
@@ -48,11 +53,12 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
         }),
         is_content_overridden: options.content.is_some() || given.is_some() && folder.is_some(),
         has_other_tool: false,
+        withhold: &config.withhold,
         folder: folder.unwrap_or_else(|| root.clone()),
         root,
     };
     let mut diagnostics = Vec::new();
-    let mut project = load(&site, &mut diagnostics);
+    let (mut project, generators) = load(&site, &mut diagnostics);
     project.layout.lacks_site_toml = !has_site_toml;
     if config.title.is_empty() && project.metadata.title.as_ref().is_none_or(String::is_empty) {
         project.metadata.project_name = plain_repository::name(&site.root, has_site_toml);
@@ -63,7 +69,45 @@ pub(crate) fn discover(options: &BuildOptions, config: &Config) -> Discovery {
             content_outside(&site.root, config.as_ref().unwrap_or(&site.root.path), &name)
         }));
     }
-    Discovery { project, content: site.content, diagnostics, files: files.requested() }
+    let file = options.config.display().to_string();
+    let withhold = config
+        .withhold
+        .iter()
+        .map(|(name, patterns)| Exclusion::of_site(file.clone(), name, patterns.clone()));
+    let is_repository = (!has_site_toml || site.content == site.root.path)
+        && generators.iter().all(|it| it.name == jekyll::NAME);
+    let nested =
+        is_repository.then(|| Nested { root: site.root.path.clone(), content: site.content.clone() });
+    let rules = Rules { generators, withhold: withhold.collect(), nested };
+    Discovery { project, rules, content: site.content, diagnostics, files: files.requested() }
+}
+
+/// Reads the project in a subfolder of a repository; `None` if the folder has none.
+pub(super) fn discover_nested(root: &Path, path: &Path, config: &Config) -> Option<Discovery> {
+    let files = Files::new(root);
+    let [root, folder] = [root, path].map(|path| Folder { path: path.to_owned(), files: &files });
+    let folder = Some(folder).filter(|folder| {
+        root.contains(&folder.path) && (is_site(folder) || detect(folder).any(|found| found.has_pages_here))
+    })?;
+    let content = content_folder(&folder, false);
+    let site = Located {
+        root,
+        folder,
+        content,
+        is_content_overridden: false,
+        has_other_tool: false,
+        withhold: &config.withhold,
+    };
+    let mut diagnostics = Vec::new();
+    let (project, generators) = load(&site, &mut diagnostics);
+    let rules = Rules { generators, ..Rules::default() };
+    project.has_tool().then(|| Discovery {
+        project,
+        rules,
+        content: site.content,
+        diagnostics,
+        files: Vec::new(),
+    })
 }
 
 fn detect<'a>(folder: &'a Folder<'_>) -> impl Iterator<Item = Detection> + 'a {
@@ -110,10 +154,11 @@ fn content_folder(folder: &Folder<'_>, has_site_toml: bool) -> PathBuf {
             name => folder.subfolder(&linked_path("", name)),
         }
     });
-    // A `site.toml` implies `content/`. Without one, a folder of Markdown is a site.
+    // A `site.toml` implies `content/`. Without one, or with a tool that says so, a folder of Markdown is a site.
+    let is_site = || !has_site_toml || detect(folder).any(|found| found.has_pages_here);
     named
         .or_else(|| conventional_content(folder))
-        .unwrap_or_else(|| if has_site_toml { folder.join("content") } else { folder.path.clone() })
+        .unwrap_or_else(|| if is_site() { folder.path.clone() } else { folder.join("content") })
 }
 
 fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
@@ -133,13 +178,14 @@ fn conventional_content(folder: &Folder<'_>) -> Option<PathBuf> {
 }
 
 /// Runs the adapters, and adds what applies to every project.
-fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Project {
-    let mut projects = Vec::new();
+fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<Generator>) {
+    let mut loaded = Vec::new();
     for adapter in ADAPTERS {
-        projects.extend(
-            adapter.load(&Located { has_other_tool: !projects.is_empty(), ..site.clone() }, diagnostics),
+        loaded.extend(
+            adapter.load(&Located { has_other_tool: !loaded.is_empty(), ..site.clone() }, diagnostics),
         );
     }
+    let (projects, generators): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
     let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
     project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
     // Templates of new projects say English, whatever the pages are later written in.
@@ -163,16 +209,17 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Project {
             && to.len() <= scripts::TARGET_MAX
             && (is_address(to) || is_literal(to))
     });
-    project
+    project.layout.watched.extend(project.layout.copied.iter().map(|mount| mount.source.clone()));
+    (project, generators)
 }
 
 /// Combines the configurations of two tools, as in a project that is being migrated. The conventions are those of `first`;
-/// `second` adds its settings, including everything that it hides.
+/// `second` adds its settings.
 fn merge(mut first: Project, second: Project) -> Project {
     let Project { layout, metadata, branding, dialect, includes, navigation, redirects, .. } = second;
     first.layout.mounts.extend(layout.mounts);
     first.layout.statics.extend(layout.statics);
-    first.layout.exclusions.extend(layout.exclusions);
+    first.layout.watched.extend(layout.watched);
     first.layout.tool_templates = first.layout.tool_templates.or(layout.tool_templates);
     first.metadata.title = first.metadata.title.or(metadata.title);
     first.metadata.language = first.metadata.language.or(metadata.language);

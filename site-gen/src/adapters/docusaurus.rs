@@ -1,31 +1,41 @@
 //! Docusaurus: `docusaurus.config.js` and `sidebars.js`, at the root or in `website/`.
 
 mod branding;
+mod instances;
+mod publisher;
 
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use super::shared::exclusions::Setting;
-use super::shared::files::{Folder, Located};
-use super::shared::folders::{content_outside, file_routes, scripted_front_page, use_static_folder};
-use super::shared::scripts::{Script, Scripts};
+use self::instances::Configuration;
+use self::publisher::DocusaurusPublisher;
+use super::shared::exclusions::undecided;
+use super::shared::files::{ConfigFile, Folder, Located};
+use super::shared::folders::{
+    content_outside, copy_folders, file_routes, scripted_front_page, use_static_folder,
+};
+use super::shared::publisher::{Generator, lost_urls};
+
+use super::shared::scripts::{Script, Scripts, literal};
 use super::shared::sidebar::{Context, Format, Reader};
-use super::shared::{base_path, generated};
+use super::shared::{base_path, generated, plugins};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
-use crate::base::glob::PatternSyntax;
-use crate::base::javascript::{self, Node};
+use crate::base::javascript;
 use crate::base::language;
 use crate::markdown::{Syntax, is_plain, title_of_name};
 use crate::site::navigation::Sidebar;
 use crate::site::plain_title;
-use crate::site::project::{Absence, Exclusion, ExclusionScope, Mount, Project};
+use crate::site::project::{Absence, Mount, Project};
 use crate::site::source::has_pages;
 
 const FILES: &[&str] = &["docusaurus.config", "website/docusaurus.config", "sidebars", "website/sidebars"];
 
-/// Where the pages of a language are, below `i18n/<language>/`.
-const TRANSLATED_DOCS: &str = "docusaurus-plugin-content-docs/current";
+/// Where the versions of a language are, below `i18n/<language>/`.
+const TRANSLATED_DOCS: &str = "docusaurus-plugin-content-docs";
+
+/// Parts of the names of plugins that we read, or that are known not to hide pages.
+const KNOWN_PLUGINS: [&str; 6] = ["client-redirects", "content-", "ideal-image", "pwa", "sass", "search"];
 
 const SIDEBAR: Format = Format {
     label: &["label"],
@@ -54,7 +64,7 @@ impl Adapter for Docusaurus {
         }
     }
 
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let scripts = Scripts::read(&site.folder, FILES);
         scripts.0.first()?;
         diagnostics.extend(scripts.errors());
@@ -62,8 +72,6 @@ impl Adapter for Docusaurus {
         scripts.read_common("", &mut project);
         project.branding = branding::read(site, &scripts);
         project.dialect.has_components = true;
-        project.layout.exclusions = exclusions(&scripts, diagnostics);
-        project.pages.underscore_partials = true;
         project.pages.translations_are_mounted = true;
         project.navigation.sidebar = sidebar(&scripts);
 
@@ -77,6 +85,7 @@ impl Adapter for Docusaurus {
         links.relative_to_root = true;
         links.index_without_slash = true;
         links.prefers_translations = true;
+        links.has_fallback_urls = true;
 
         if let Some(main) = scripts.main().next() {
             let pages = main.path.with_file_name("src/pages");
@@ -90,19 +99,32 @@ impl Adapter for Docusaurus {
             }
         }
         use_static_folder(site, &mut project);
-        Some(project)
+        let generator = generator(site, &scripts, &mut project, diagnostics)?;
+        Some((project, generator))
     }
 }
 
-/// The `path` of the docs plugin, or the newest version of a site that has only versions.
+/// The `path` of the docs plugin, or the newest version of a site that publishes only versions.
 fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
-    let named = scripts.main().find_map(|script| {
-        let path =
-            javascript::objects(script.nodes()).find_map(|object| javascript::text(object, "docs.path"))?;
-        let parent = if script.path.starts_with(folder.join("website")) { "website/" } else { "" };
-        Some(parent.to_owned() + path.trim_start_matches("./"))
+    let main = scripts.main().next();
+    let config = main.map(|main| Configuration::read(folder, main));
+    let parent =
+        if main.is_some_and(|main| main.path.starts_with(folder.join("website"))) { "website/" } else { "" };
+    let named = config.as_ref().and_then(|config| {
+        let options = config.instances.first()?;
+        match config.released_versions(options).first() {
+            Some(newest) if config.publishes_current(options) == Ok(false) => {
+                Some(format!("versioned_docs/version-{newest}"))
+            }
+            _ => options.get("path").text().map(str::to_owned),
+        }
     });
-    named.or_else(|| {
+    let written = || {
+        javascript::objects(main?.nodes())
+            .find_map(|object| javascript::text(object, "docs.path"))
+            .map(str::to_owned)
+    };
+    named.or_else(written).map(|path| parent.to_owned() + path.trim_start_matches("./")).or_else(|| {
         let has_docs = folder.has("docs") || folder.has("../docs");
         let versions = folder.file_at(&folder.join("versions.json")).filter(|_| !has_docs)?;
         let versions: Vec<String> = serde_json::from_str(&versions.text).ok()?;
@@ -110,39 +132,64 @@ fn content_folder(folder: &Folder<'_>, scripts: &Scripts) -> Option<String> {
     })
 }
 
-/// Reads `exclude` and `include` of the docs plugin, in a preset or on its own.
-fn exclusions(scripts: &Scripts, diagnostics: &mut Vec<Diagnostic>) -> Vec<Exclusion> {
-    let mut all = Vec::new();
-    for script in scripts.main() {
-        let in_preset = script.group("docs").map(|(_, options)| options);
-        for options in in_preset.into_iter().chain(docs_plugin(script)) {
-            for (key, is_allow_list) in [("exclude", false), ("include", true)] {
-                let setting = Setting { key, syntax: PatternSyntax::Glob, scope: ExclusionScope::Pages };
-                let rule = javascript::property(options, key)
-                    .and_then(|value| setting.evaluate(scripts, script, value, diagnostics));
-                all.extend(rule.map(|rule| Exclusion { is_allow_list, ..rule }));
-            }
-        }
+/// Reads what decides which files are published, and adds the static folders to the project.
+fn generator(
+    site: &Located<'_>,
+    scripts: &Scripts,
+    project: &mut Project,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Option<Generator> {
+    let main = scripts.main().next().or(scripts.0.first())?;
+    let config = Configuration::read(&site.folder, main);
+    let names = config.plugin_names();
+    let is_unknown = |name: &&str| {
+        !name.is_empty()
+            && !name.starts_with("@docusaurus/")
+            && !KNOWN_PLUGINS.iter().any(|known| name.contains(known))
+    };
+    diagnostics.extend(plugins::report(
+        site,
+        &main.file,
+        names.iter().map(String::as_str).filter(is_unknown).collect(),
+    ));
+    let sets_visibility =
+        |file: &&ConfigFile| ["draft", "unlisted"].iter().any(|key| file.text.contains(key));
+    if let Some(file) = config.evaluator.mention("parseFrontMatter").filter(sets_visibility) {
+        let message = "cannot evaluate `parseFrontMatter`, which may turn pages into drafts".to_owned();
+        diagnostics.extend(undecided(site, file, "parseFrontMatter", message));
     }
-    all
-}
-
-/// The options of the default instance of the docs plugin in `plugins`.
-fn docs_plugin(script: &Script) -> Option<&[Node]> {
-    javascript::items(script.group("plugins")?.1).find_map(|plugin| {
-        let [Node::Group('[', entry)] = plugin else { return None };
-        let [Node::Text(name), rest @ ..] = &entry[..] else { return None };
-        let options = javascript::objects(rest).next().filter(|_| name.ends_with("content-docs"))?;
-        javascript::text(options, "id").is_none_or(|id| id == "default").then_some(options)
-    })
+    if main.is_main() {
+        let named = config.values.get("staticDirectories");
+        let names = if config.evaluator.mention("staticDirectories").is_none() {
+            vec!["static".to_owned()]
+        } else {
+            named.strings().unwrap_or_default()
+        };
+        copy_folders(site, &config.folder, names.iter().map(String::as_str), project);
+    }
+    if let Some(script) = scripts
+        .0
+        .iter()
+        .find(|script| script.values("type").any(|kind| literal(kind) == Some("generated-index")))
+    {
+        diagnostics.push(lost_urls(
+            script.path.display().to_string(),
+            "the category pages that this sidebar generates",
+        ));
+    }
+    let publisher = DocusaurusPublisher::read(site, &config, &project.layout.translations, diagnostics);
+    Some(Generator::new("Docusaurus", Vec::new(), publisher))
 }
 
 /// The folders in `i18n/` that have pages, by language.
 fn translations(site: &Located<'_>, config: &Path, project: &Project) -> Vec<Mount> {
     let own = project.metadata.language.as_deref().unwrap_or("en");
+    let is_released = site.content.parent().is_some_and(|parent| parent.ends_with("versioned_docs"));
+    let version = site.content.file_name().filter(|_| is_released).unwrap_or(instances::CURRENT.as_ref());
     let entries = config.with_file_name("i18n").read_dir().into_iter().flatten().flatten();
     let found = entries.filter(|_| !site.is_content_overridden).filter_map(|entry| {
-        let (tag, source) = (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED_DOCS));
+        let (tag, source) =
+            (entry.file_name().into_string().ok()?, entry.path().join(TRANSLATED_DOCS).join(version));
         let is_language = language::is_tag(&tag) || project.metadata.locales.contains_key(&tag);
         (is_language && tag != own && site.folder.contains(&source) && has_pages(&source))
             .then_some(Mount { target: tag, source })

@@ -1,18 +1,26 @@
 //! mdBook: `book.toml`. Its navigation, `SUMMARY.md`, is a page of the content and is read in any project.
 
+use std::path::Path;
+
 use super::shared::branding::Collector;
-use super::shared::files::{Folder, Located};
+use super::shared::files::{ConfigFile, Folder, Located};
+use super::shared::publisher::{Context, Generator, Publisher, Source, Verdicts, each, page};
 use super::shared::settings::{Settings, strings};
-use super::shared::{base_path, generated};
+use super::shared::{base_path, generated, plugins};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, linked_path};
+use crate::base::path::{SourcePath, linked_path, normal};
 use crate::base::url::is_address;
-use crate::markdown::{Brackets, Syntax};
+use crate::markdown::{Brackets, IdStyle, Syntax};
 use crate::site::branding::Branding;
-use crate::site::project::{Project, Redirect, UrlForm};
+use crate::site::project::{Project, Redirect};
+use crate::site::publication::Verdict;
 
 const FILES: &[&str] = &["book.toml"];
+
+/// The preprocessors that are known not to hide content.
+const KNOWN_PREPROCESSORS: [&str; 9] =
+    ["admonish", "alerts", "gettext", "index", "katex", "links", "mermaid", "tabs", "toc"];
 
 pub(super) struct MdBook;
 
@@ -22,13 +30,14 @@ impl Adapter for MdBook {
         Detection::of(&settings, settings.text(&["book.src", "src"]), &[])
     }
 
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let settings = Settings::read(&site.folder, FILES);
-        settings.main()?;
-        diagnostics.extend(settings.errors());
+        let file = settings.main()?;
+        diagnostics.extend(settings.errors().chain(preprocessors(site, &settings, file)));
         let mut project = Project::for_tool(Syntax {
             tab_and_term_ids: true,
             preprocessor_directives: true,
+            heading_ids: Some(IdStyle::Alphanumeric),
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["book.title", "title"]);
@@ -45,14 +54,70 @@ impl Adapter for MdBook {
         project.pages.not_found = settings.text(&["output.html.input-404"]);
         project.navigation.ignores_nested_summaries = false;
         project.links.routes.extend(settings.text(&["output.html.site-url"]).as_deref().map(base_path));
-        project.links.published_urls = Some(UrlForm::File);
         project.links.absent = generated(&["print"]);
         // Books are often published next to each other, and link to each other with `../`.
         project.links.stops_at_root = false;
         project.redirects = redirects(&settings);
         project.branding = branding(&site.folder, &settings);
-        Some(project)
+        Some((project, Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings))))
     }
+}
+
+/// mdBook copies every file that is not a chapter. Unlike mdBook, we also publish the chapters that the summary lacks.
+#[derive(Debug)]
+struct MdBookPublisher {
+    /// Whether `README.md` is written as `index.html`.
+    renames_readme: bool,
+    /// The chapters and folders that have their own search setting, and its value.
+    search: Vec<(String, bool)>,
+}
+
+impl MdBookPublisher {
+    fn of(settings: &Settings) -> Self {
+        let has_defaults =
+            settings.get("build.use-default-preprocessors").is_none_or(|value| *value != false);
+        let chapters = settings.entries("output.html.search.chapter");
+        let search =
+            chapters.filter_map(|(path, options)| Some((normal("", path), options["enable"].as_bool()?)));
+        Self {
+            renames_readme: has_defaults || settings.get("preprocessor.index").is_some(),
+            search: search.collect(),
+        }
+    }
+}
+
+impl Publisher for MdBookPublisher {
+    fn publish(&self, sources: &[&Source<'_>], _: &mut Context<'_>) -> Verdicts {
+        each(sources, |Source { path, .. }| {
+            if !path.is_markdown() {
+                return Verdict::File;
+            }
+            let is_index = self.renames_readme && path.stem().eq_ignore_ascii_case("readme");
+            let url =
+                normal(path.folder(), &format!("{}.html", if is_index { "index" } else { path.stem() }));
+            let settings =
+                self.search.iter().filter(|(prefix, _)| Path::new(path.as_str()).starts_with(prefix));
+            page(
+                [url],
+                settings.max_by_key(|(prefix, _)| prefix.len()).is_none_or(|(_, is_enabled)| *is_enabled),
+            )
+        })
+    }
+}
+
+/// Reports the preprocessors that may hide content.
+fn preprocessors(site: &Located<'_>, settings: &Settings, file: &ConfigFile) -> Vec<Diagnostic> {
+    let (mut found, mut unknown) = (Vec::new(), Vec::new());
+    for (name, options) in settings.entries("preprocessor") {
+        match name.as_str() {
+            "private" if options["remove"] != true => {}
+            "hide" if options["hide"] != false => found.extend(plugins::hiding_plugin(site, file, name)),
+            _ if KNOWN_PREPROCESSORS.contains(&name.as_str()) => {}
+            _ => unknown.push(name.as_str()),
+        }
+    }
+    found.extend(plugins::report(site, file, unknown));
+    found
 }
 
 fn branding(folder: &Folder<'_>, settings: &Settings) -> Branding {

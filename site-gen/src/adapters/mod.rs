@@ -1,4 +1,5 @@
-//! One adapter per generator. Each reads its tool's configuration and returns a plain [`Project`].
+//! One adapter per generator. Each reads its tool's configuration and returns a plain [`Project`], and the rules
+//! that say which files the tool publishes.
 //!
 //! To support another tool, add a module that implements [`Adapter`] and list it in [`ADAPTERS`].
 
@@ -8,7 +9,9 @@ mod hugo;
 mod jekyll;
 mod mdbook;
 mod mkdocs;
+mod nested;
 mod plain_repository;
+mod selection;
 mod shared;
 mod starlight;
 mod vitepress;
@@ -16,8 +19,10 @@ mod vitepress;
 use std::path::{Path, PathBuf};
 
 pub(crate) use discovery::{Discovery, discover};
+pub(crate) use selection::{Rules, Selected};
 
 use self::shared::files::{Folder, Located};
+use self::shared::publisher::Generator;
 use self::shared::scripts::Scripts;
 use self::shared::settings::Settings;
 use crate::Diagnostic;
@@ -42,7 +47,7 @@ trait Adapter {
     /// Reads the project once its folders are known. Returns `None` if it was not written for this tool.
     ///
     /// An error in `diagnostics` stops the build before any page is read.
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project>;
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)>;
 }
 
 /// What a tool's files in a folder say about the location of the content.

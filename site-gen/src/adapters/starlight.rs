@@ -1,16 +1,20 @@
 //! Starlight: `astro.config.mjs`.
 
 mod branding;
+mod publisher;
 
 use super::shared::files::{Folder, Located};
-use super::shared::folders::{file_routes, scripted_front_page};
+use super::shared::folders::{copy_folders, file_routes, scripted_front_page};
+use super::shared::publisher::Generator;
+use super::shared::script_evaluator::Evaluator;
+use super::shared::script_values::Js;
 use super::shared::scripts::Scripts;
 use super::shared::sidebar::{Context, Format, Reader};
-use super::shared::{base_path, generated};
+use super::shared::{base_path, generated, plugins};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
 use crate::base::javascript::{self, Node};
-use crate::markdown::Syntax;
+use crate::markdown::{IdStyle, Syntax};
 use crate::site::navigation::Sidebar;
 use crate::site::project::{Absence, Project, UrlNames};
 
@@ -31,14 +35,15 @@ impl Adapter for Starlight {
         Detection::of_scripts(&Scripts::read(folder, FILES))
     }
 
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let scripts = Scripts::read(&site.folder, FILES);
-        let pages = scripts.main_path()?.with_file_name("src/pages");
+        let main = scripts.main().next()?;
+        let pages = main.path.with_file_name("src/pages");
         diagnostics.extend(scripts.errors());
-        let mut project = Project::for_tool(Syntax::default());
+        let mut project =
+            Project::for_tool(Syntax { heading_ids: Some(IdStyle::Trimmed), ..Syntax::default() });
         scripts.read_common("starlight", &mut project);
         project.branding = branding::read(site, &scripts);
-        project.pages.underscore_partials = true;
         project.navigation.sidebar = sidebar(&scripts);
         project.navigation.groups_named_by_folder = true;
 
@@ -50,9 +55,36 @@ impl Adapter for Starlight {
         links.parent_links_use_url = true;
         links.sibling_links_use_url = true;
         links.index_without_slash = true;
+        links.has_fallback_urls = true;
         diagnostics.extend(scripted_front_page(&site.folder, &pages));
-        Some(project)
+
+        let mut evaluator = Evaluator::new(&site.folder);
+        let config = evaluator.export(&main.file, "default");
+        diagnostics.extend(plugins::report(
+            site,
+            &main.file,
+            unknown_plugins(&config).iter().map(String::as_str).collect(),
+        ));
+        let public = evaluator.mention("publicDir").map_or(Js::Undefined, |_| config.get("publicDir"));
+        copy_folders(site, &site.folder, public.texts_or("public").unwrap_or_default(), &mut project);
+        Some((project, publisher::read(site, &config, diagnostics)))
     }
+}
+
+/// The functions that are called in Starlight's `plugins`, except those that are known not to hide pages.
+fn unknown_plugins(config: &Js) -> Vec<String> {
+    const KNOWN: [&str; 6] =
+        ["autodrafts", "docsearch", "imagezoom", "linksvalidator", "sidebartopics", "theme"];
+    let mut names = Vec::new();
+    for integration in
+        config.get("integrations").items().filter(|it| matches!(it, Js::Call(name, _) if name == "starlight"))
+    {
+        for plugin in integration.get("plugins").items() {
+            names.extend(if let Js::Call(name, _) = plugin { Some(name.clone()) } else { None });
+        }
+    }
+    names.retain(|name| !KNOWN.iter().any(|known| name.to_lowercase().contains(known)));
+    names
 }
 
 fn sidebar(scripts: &Scripts) -> Option<Sidebar> {

@@ -1,23 +1,23 @@
 //! VitePress: the scripts in `.vitepress/`.
 
 mod branding;
+mod publisher;
+mod rewrites;
 
 use std::path::{Path, PathBuf};
 
 use walkdir::WalkDir;
 
-use super::shared::exclusions::Setting;
 use super::shared::files::{Folder, Located};
+use super::shared::publisher::Generator;
 use super::shared::scripts::{EXTENSIONS, Scripts};
 use super::shared::sidebar::{Context, Format, Reader};
 use super::shared::{base_path, generated};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
-use crate::base::glob::PatternSyntax;
-use crate::base::javascript::Node;
-use crate::markdown::Syntax;
+use crate::markdown::{IdStyle, Syntax};
 use crate::site::navigation::Sidebar;
-use crate::site::project::{Exclusion, ExclusionScope, Project};
+use crate::site::project::Project;
 
 const FOLDER: &str = ".vitepress";
 
@@ -42,19 +42,18 @@ impl Adapter for VitePress {
         }
     }
 
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
         let own = own_folder(site)?;
         let scripts = read(&site.folder, &own);
         diagnostics.extend(scripts.errors());
-        let mut project = Project::for_tool(Syntax::default());
+        let mut project =
+            Project::for_tool(Syntax { heading_ids: Some(IdStyle::Dashed), ..Syntax::default() });
         scripts.read_common("", &mut project);
         project.branding = branding::read(site, &own, &scripts);
         project.dialect.has_macros = true;
         project.dialect.has_components = true;
 
-        project.layout.exclusions = exclusions(&scripts, diagnostics);
         project.pages.readme_beside_index = true;
-        project.pages.route_templates = true;
         project.pages.public_folder = true;
         project.navigation.sidebar = sidebar(&scripts);
 
@@ -62,7 +61,7 @@ impl Adapter for VitePress {
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.rejects_dead_links = !scripts.is_true("ignoreDeadLinks");
         project.links.rewrites = scripts.0.iter().any(|script| script.has_key("rewrites"));
-        Some(project)
+        Some((project, publisher::read(site, &own.with_file_name(""), &scripts, diagnostics)))
     }
 }
 
@@ -81,28 +80,6 @@ fn read(folder: &Folder<'_>, own: &Path) -> Scripts {
     let inside = inside
         .filter_entry(|entry| ["theme", "cache", "dist"].iter().all(|other| entry.file_name() != *other));
     Scripts::at(folder, beside.into_iter().chain(inside.flatten().map(walkdir::DirEntry::into_path)))
-}
-
-fn exclusions(scripts: &Scripts, diagnostics: &mut Vec<Diagnostic>) -> Vec<Exclusion> {
-    let setting = Setting { key: "srcExclude", syntax: PatternSyntax::Glob, scope: ExclusionScope::Pages };
-    let mut all = Vec::new();
-    for script in &scripts.0 {
-        for value in script.values(setting.key).chain(assignments(script.nodes(), setting.key)) {
-            all.extend(setting.evaluate(scripts, script, value, diagnostics));
-        }
-    }
-    all
-}
-
-/// Every `.key` in some code, as in `config.key = …`. None of these evaluates to a list.
-fn assignments<'a>(nodes: &'a [Node], key: &str) -> Vec<&'a [Node]> {
-    let here = nodes
-        .windows(3)
-        .filter(|code| matches!(code, [Node::Name(_), Node::Sign('.'), Node::Name(name)] if name == key));
-    let inside = nodes.iter().flat_map(|node| {
-        if let Node::Group(_, inside) = node { assignments(inside, key) } else { Vec::new() }
-    });
-    here.chain(inside).collect()
 }
 
 fn sidebar(scripts: &Scripts) -> Option<Sidebar> {

@@ -93,6 +93,18 @@ impl Patterns {
         Ok(Self { source: (syntax, patterns), matcher })
     }
 
+    /// Each pattern by itself, with its text. Negations and comments are skipped.
+    pub(crate) fn each(&self) -> impl Iterator<Item = (&str, Self)> {
+        let (syntax, patterns) = &self.source;
+        let is_skipped = move |pattern: &str| {
+            pattern.is_empty() || *syntax == PatternSyntax::Gitignore && pattern.starts_with(['!', '#'])
+        };
+        let patterns = patterns.iter().filter(move |pattern| !is_skipped(pattern));
+        patterns.filter_map(move |pattern| {
+            Some((pattern.as_str(), Self::new(*syntax, vec![pattern.clone()]).ok()?))
+        })
+    }
+
     /// Whether a pattern matches this relative path. Patterns may start with `/`.
     pub(crate) fn matches(&self, path: &str) -> bool {
         match &self.matcher {

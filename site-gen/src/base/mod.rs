@@ -4,6 +4,7 @@ pub(crate) mod allow_list;
 pub(crate) mod catalog;
 pub(crate) mod color;
 pub(crate) mod css;
+pub(crate) mod date;
 pub(crate) mod diagnostic;
 pub(crate) mod disk_cache;
 pub(crate) mod error;

@@ -72,6 +72,20 @@ pub(crate) fn is_hidden(name: &std::ffi::OsStr) -> bool {
     name.to_string_lossy().starts_with('.')
 }
 
+/// Whether a file is a backup or a temporary copy made by an editor or by `patch`, such as `a.md~`, `#a.md#` or `a.md.bak`.
+pub(crate) fn is_backup(path: &str) -> bool {
+    const EXTENSIONS: [&str; 8] = ["bak", "backup", "orig", "rej", "save", "swo", "swp", "kate-swp"];
+    let is_marked = |name: &str| {
+        name.ends_with('~') || name.starts_with("~$") || name.starts_with('#') && name.ends_with('#')
+    };
+    let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension);
+    let is_page_copy =
+        [".md.old", ".md.tmp", "___jb_old___", "___jb_tmp___"].iter().any(|end| path.ends_with(end));
+    is_page_copy
+        || path.split('/').any(is_marked)
+        || EXTENSIONS.iter().any(|known| known.eq_ignore_ascii_case(extension))
+}
+
 /// The path from the content folder that a relative link in a folder names.
 pub(crate) fn linked_path(folder: &str, written: &str) -> String {
     normal(folder, &decoded(written))

@@ -1,6 +1,7 @@
 //! Arguments → command → diagnostics → exit code.
 
 mod demo_list;
+mod file_list;
 mod init;
 mod new;
 mod progress_line;
@@ -12,7 +13,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
-use site_gen::{BuildOptions, BuildReport, DemoMode, Error, Generated, ModuleTime, Renewal};
+use site_gen::{Build, BuildDate, BuildOptions, DemoMode, Error, ModuleTime, Outcome, Renewal};
 
 use progress_line::ProgressLine;
 
@@ -51,6 +52,8 @@ enum Command {
     Build {
         #[command(flatten)]
         build: BuildArguments,
+        #[command(flatten)]
+        date: DateArgument,
         /// Output format for diagnostics
         #[arg(long, value_enum, default_value_t)]
         format: Format,
@@ -70,7 +73,22 @@ enum Command {
     Check {
         #[command(flatten)]
         source: SourceArguments,
+        #[command(flatten)]
+        date: DateArgument,
         /// Output format for diagnostics
+        #[arg(long, value_enum, default_value_t)]
+        format: Format,
+    },
+    /// List every source file as published, unlisted or withheld, with the reason and the URL
+    Files {
+        #[command(flatten)]
+        source: SourceArguments,
+        #[command(flatten)]
+        date: DateArgument,
+        /// Include drafts
+        #[arg(long)]
+        drafts: bool,
+        /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: Format,
     },
@@ -123,6 +141,13 @@ struct SourceArguments {
 }
 
 #[derive(Debug, Default, Args)]
+struct DateArgument {
+    /// Date that decides which pages are scheduled or expired, such as 2030-01-31 [default: `SOURCE_DATE_EPOCH`, or now]
+    #[arg(long, value_name = "DATE")]
+    date: Option<BuildDate>,
+}
+
+#[derive(Debug, Default, Args)]
 struct BuildArguments {
     #[command(flatten)]
     source: SourceArguments,
@@ -171,16 +196,23 @@ enum Format {
 
 /// Runs the command that the arguments name.
 pub(crate) fn run() -> ExitCode {
-    let build = || Command::Build { build: BuildArguments::default(), format: Format::Human };
+    let build = || Command::Build {
+        build: BuildArguments::default(),
+        date: DateArgument::default(),
+        format: Format::Human,
+    };
     let outcome = match Arguments::parse().command.unwrap_or_else(build) {
         Command::New(new) => new.run().and_then(|text| printed(&text)).map(|()| ExitCode::SUCCESS),
         Command::Init { folder, origin } => begun(&folder, &origin.or_built_from()),
-        Command::Build { build, format } => built(&build.options(), format),
+        Command::Build { build, date, format } => built(&build.options(), date.date, format),
         Command::Serve { build, port, open } => {
             let progress = ProgressLine::default();
             site_gen::serve::run(&build.options(), port, open, &progress).map(|()| ExitCode::SUCCESS)
         }
-        Command::Check { source, format } => checked(&source.options(), format),
+        Command::Check { source, date, format } => checked(&source.options(), date.date, format),
+        Command::Files { source, date, drafts, format } => {
+            list_files(&BuildOptions { drafts, ..source.options() }, date.date, format)
+        }
         Command::Renew { source } => renewed(&source.options()),
         Command::Demos { config, format } => {
             listed(&SourceArguments { config, ..SourceArguments::default() }.options(), format)
@@ -208,28 +240,38 @@ fn begun(folder: &Path, origin: &workflow::Origin) -> Result<ExitCode, Error> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn built(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
-    let report = site_gen::build(options, &ProgressLine::default())?;
-    let outcome = match (report.failed(options.strict), report.files_written) {
+fn built(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
+    let built = Build::new(options).with_date(date).run(&ProgressLine::default())?;
+    let outcome = match (built.report.failed(options.strict), built.report.files_written) {
         (true, _) => "nothing written".to_owned(),
         (false, files) => format!("{files} files in {}", options.out_dir().display()),
     };
-    shown(&report, &[], format, options.strict, &outcome)
+    shown(&built, format, options.strict, &outcome)
 }
 
-fn checked(options: &BuildOptions, format: Format) -> Result<ExitCode, Error> {
-    let Generated { report, times, .. } = site_gen::generate(options, &ProgressLine::default())?;
-    shown(&report, &times, format, options.strict, "checked only")
+fn checked(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
+    let checked = Build::new(options).with_date(date).check(&ProgressLine::default())?;
+    shown(&checked, format, options.strict, "checked only")
+}
+
+fn list_files(options: &BuildOptions, date: Option<BuildDate>, format: Format) -> Result<ExitCode, Error> {
+    let list = Build::new(options).with_date(date).files(&ProgressLine::default())?;
+    if !list.diagnostics.is_empty() {
+        for text in site_gen::diagnostic::for_people(&list.diagnostics, false) {
+            eprintln!("{text}\n");
+        }
+        return Ok(ExitCode::from(CONTENT_FAULT));
+    }
+    printed(&match format {
+        Format::Human => file_list::for_people(&list.files),
+        Format::Json => file_list::for_programs(&list.files),
+    })?;
+    Ok(ExitCode::SUCCESS)
 }
 
 /// Shows a report, with the times of modules if they are asked for, and says how the program ends.
-fn shown(
-    report: &BuildReport,
-    times: &[ModuleTime],
-    format: Format,
-    strict: bool,
-    outcome: &str,
-) -> Result<ExitCode, Error> {
+fn shown(built: &Outcome, format: Format, strict: bool, outcome: &str) -> Result<ExitCode, Error> {
+    let Outcome { report, withheld, times, .. } = built;
     match format {
         Format::Human => {
             let color = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
@@ -248,13 +290,18 @@ fn shown(
             let counts = [(report.pages, "page"), (report.errors(), "error"), (report.warnings(), "warning")];
             let counts =
                 counts.map(|(count, noun)| format!("{count} {noun}{}", if count == 1 { "" } else { "s" }));
-            eprintln!("{}: {outcome}", counts.join(", "));
+            let withheld = match withheld {
+                0 => String::new(),
+                1 => "; 1 source file withheld (see `site-gen files`)".to_owned(),
+                count => format!("; {count} source files withheld (see `site-gen files`)"),
+            };
+            eprintln!("{}: {outcome}{withheld}", counts.join(", "));
         }
         Format::Json => {
             let mut lines: Vec<String> =
                 report.diagnostics.iter().map(site_gen::Diagnostic::to_json).collect();
             lines.extend(times.iter().map(time));
-            lines.push(summary(report));
+            lines.push(summary(built));
             printed(&(lines.join("\n") + "\n"))?;
         }
     }
@@ -278,13 +325,14 @@ fn time(module: &ModuleTime) -> String {
     .to_string()
 }
 
-fn summary(report: &BuildReport) -> String {
+fn summary(Outcome { report, withheld, .. }: &Outcome) -> String {
     serde_json::json!({
         "summary": {
             "pages": report.pages,
             "errors": report.errors(),
             "warnings": report.warnings(),
             "files_written": report.files_written,
+            "withheld": withheld,
         }
     })
     .to_string()

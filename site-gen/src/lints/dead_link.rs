@@ -51,6 +51,9 @@ pub(super) fn check(site: &Site) -> Vec<Diagnostic> {
         if site.absence(path) == Some(Absence::Draft) {
             return draft(document, link).one_of("links to drafts");
         }
+        if site.absence(path) == Some(Absence::Withheld) {
+            return withheld(document, link).one_of("links to withheld pages");
+        }
         let slip = backslashes(document, link).or_else(|| {
             slip(link, defined.entry(document.path.as_str()).or_insert_with(|| labels(document)))
         });
@@ -145,6 +148,13 @@ fn outside(document: &Document, link: &Link) -> Diagnostic {
         .warning("dead-link", link.span.clone(), message)
         .hint("run `site-gen` from a folder that contains both the link and its target, and select the pages with `--content`")
         .one_of("such symbolic links")
+}
+
+fn withheld(document: &Document, link: &Link) -> Diagnostic {
+    let message = format!("link to `{}` points to a page that is withheld", link.destination);
+    document
+        .warning("dead-link", link.span.clone(), message)
+        .hint("run `site-gen files` to see why, or remove this link")
 }
 
 fn draft(document: &Document, link: &Link) -> Diagnostic {

@@ -22,10 +22,11 @@ const ADVICE: [RuleId; 5] = [
 ];
 
 /// Rules whose notes can be caused by a change in the generator, not in the site. They never become warnings by default.
-const UPGRADE_NOTES: [RuleId; 5] = [
+const UPGRADE_NOTES: [RuleId; 6] = [
     RuleId::BlockedResource,
     RuleId::IgnoredSetting,
     RuleId::LongLine,
+    RuleId::LostUrl,
     RuleId::PromisedTime,
     RuleId::SavedRun,
 ];
@@ -39,11 +40,13 @@ pub(crate) struct Problems {
     pub(crate) elsewhere: Vec<Diagnostic>,
 }
 
-/// Of the files that were omitted because they could run script, keeps those worth a diagnostic. In a project that is read as a
-/// whole, only linked files are published, so nobody misses the others.
-pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site) {
-    let missed = site.missed_files();
-    omitted.retain(|problem| missed.contains(published_at(&problem.file)));
+/// Of the files that were omitted because they could run script, keeps those worth a diagnostic. A file that would only be
+/// published if a page linked to it is not missed otherwise. That applies to all files of a project that is read as a whole.
+pub(crate) fn retain_linked(omitted: &mut Vec<Diagnostic>, site: &Site, is_whole_project: bool) {
+    let missed = if omitted.is_empty() { BTreeSet::new() } else { site.missed_files() };
+    omitted.retain(|Diagnostic { file, .. }| {
+        !is_whole_project && !site.needs_link(file) || missed.contains(published_at(file))
+    });
 }
 
 impl Problems {

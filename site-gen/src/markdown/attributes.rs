@@ -4,6 +4,9 @@ use std::ops::Range;
 
 use linkify::{LinkFinder, LinkKind};
 
+/// The only attribute without a value that we know. It keeps content out of the search index.
+pub(super) const SEARCH_EXCLUDE: &str = "data-search-exclude";
+
 /// Whether a paragraph is only a list of attributes for the one beside it, as kramdown, Python-Markdown and Hugo have them.
 pub(super) fn is_list(paragraph: &str) -> bool {
     let paragraph = paragraph.trim();
@@ -22,7 +25,7 @@ pub(super) fn length(text: &str) -> usize {
         let name = word.split('=').next().unwrap_or(word);
         match word.strip_prefix(['.', '#']) {
             Some(name) => name.split('.').all(is_name),
-            None => word.contains('=') && is_name(name),
+            None => word.contains('=') && is_name(name) || word == SEARCH_EXCLUDE,
         }
     };
     let is_list = words.peek().is_some() && words.all(is_attribute);
@@ -35,7 +38,8 @@ fn is_name(name: &str) -> bool {
 
 /// Whether a line under some text is only the list of its attributes.
 pub(super) fn is_line(line: &str) -> bool {
-    length(line) == line.len() && line.trim_start_matches(['{', ' ']).starts_with([':', '#', '.'])
+    let first = line.trim_start_matches(['{', ' ']);
+    length(line) == line.len() && (first.starts_with([':', '#', '.']) || first.starts_with(SEARCH_EXCLUDE))
 }
 
 /// The id in a list of attributes.

@@ -139,14 +139,22 @@ pub(super) fn split(path: &SourcePath, text: &str) -> (FrontMatter, usize, Vec<D
     }
 }
 
+/// The keys and values of a page's front matter as they are written; `None` if it has none, or if it cannot be parsed.
+pub(crate) fn values(text: &str) -> Option<BTreeMap<String, Value>> {
+    let (mark, range, _) = locate(text)?;
+    if mark == "---" { yaml(&text[range]) } else { toml(&text[range]) }.ok()
+}
+
 /// The keys that distinguish JSON front matter from a page that starts with a brace.
 const TELLTALE_KEYS: [&str; 2] = ["title", "draft"];
 
 /// The fence's mark, the range between the fences, and the offset behind them.
 fn locate(text: &str) -> Option<(&'static str, Range<usize>, usize)> {
     // Hugo reads JSON, too, which is YAML.
-    if text.starts_with("{\n") {
-        let end = text.find("\n}")? + 2;
+    if text.starts_with('{') {
+        let mut objects = serde_json::Deserializer::from_str(text).into_iter::<serde::de::IgnoredAny>();
+        let strict = objects.next().and_then(Result::ok).map(|_| objects.byte_offset());
+        let end = strict.or_else(|| Some(text.find("\n}").filter(|_| text.starts_with("{\n"))? + 2))?;
         return yaml(&text[..end])
             .is_ok_and(|values| TELLTALE_KEYS.iter().any(|key| values.contains_key(*key)))
             .then_some(("---", 0..end, end));

@@ -28,6 +28,7 @@ mod marked_lines;
 mod marks;
 mod math;
 mod metadata;
+mod original_ids;
 mod packed;
 mod prepare;
 mod raw_html;
@@ -52,10 +53,12 @@ pub(crate) use embeds::ALLOWED_HOSTS;
 pub use fence::Fence;
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
+pub(crate) use front_matter::values as front_matter_values;
 pub(crate) use html::{PlainText, Request, is_harmless_address, requests_in};
 pub use include::Included;
 pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes};
 pub(crate) use marks::MARKS;
+pub(crate) use original_ids::{IdStyle, dashed_slug};
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 pub use syntax::Syntax;
@@ -101,6 +104,10 @@ pub struct Document {
     pub metadata: Vec<Field>,
     /// Ids of raw HTML elements: anchors that aren't headings.
     pub ids: Vec<String>,
+    /// The ids that the project's generator gave to headings, where they differ from ours, each with the index of its heading.
+    pub(crate) original_ids: Vec<(usize, String)>,
+    /// The sections that search omits, each as the number of headings before its text.
+    pub(crate) unsearchable: Vec<usize>,
     /// Where each `<summary>` stands, in order.
     pub summaries: Vec<Range<usize>>,
     /// Words of prose; code doesn't count.
@@ -458,6 +465,8 @@ pub(crate) fn parse_for_site(
         body.title_pieces.push(Piece::Markdown(Event::Text(title.clone().into())));
     }
     let pieces = structure::structured(body.pieces, &body.headings);
+    let style = options.dialect.syntax().heading_ids;
+    let original_ids = style.map(|style| style.original_ids(&body.derived_ids, &body.headings, &body.ids));
     // All documents of a site are in memory at once.
     body.headings.shrink_to_fit();
     body.links.shrink_to_fit();
@@ -476,6 +485,8 @@ pub(crate) fn parse_for_site(
         fences: body.fences,
         metadata: body.metadata,
         ids: body.ids,
+        original_ids: original_ids.unwrap_or_default(),
+        unsearchable: body.unsearchable,
         summaries: body.summaries,
         words: body.words,
         is_incomplete: is_incomplete || body.is_incomplete,

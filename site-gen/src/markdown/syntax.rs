@@ -1,5 +1,7 @@
 //! Feature flags for the Markdown of other generators.
 
+use super::IdStyle;
+
 /// The features that an adapter enables for a project. Each is named after what it does, never after a tool.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -8,6 +10,10 @@ pub struct Syntax {
     pub(crate) code_language_prefix: bool,
     /// Tabs and defined terms get ids.
     pub(crate) tab_and_term_ids: bool,
+    /// How the generator derives the ids of headings, if that differs from our way.
+    pub(crate) heading_ids: Option<IdStyle>,
+    /// The attribute `data-search-exclude` keeps a section out of the search index.
+    pub(crate) search_attributes: bool,
     /// A table's header row may have fewer cells than its delimiter row.
     pub(crate) short_table_headers: bool,
     /// Blocks follow the looser rules of Python-Markdown, and `*[…]:` defines an abbreviation.

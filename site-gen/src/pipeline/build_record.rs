@@ -9,7 +9,7 @@ use crate::base::disk_cache::Kept;
 use crate::base::hash::{Key, Parts, key, program};
 use crate::base::output::Manifest;
 use crate::base::parallel;
-use crate::{BuildOptions, BuildReport, Diagnostic, demos};
+use crate::{BuildOptions, BuildReport, Diagnostic, Outcome, demos};
 
 /// How many output folders are remembered.
 const KEPT_MAX: usize = 40;
@@ -26,6 +26,7 @@ pub(super) struct Record {
 struct Done {
     inputs: Option<Key>,
     pages: usize,
+    withheld: usize,
     files: Manifest,
     said: Vec<Diagnostic>,
 }
@@ -62,6 +63,12 @@ impl Record {
         for (path, bytes) in &inputs.tree.files {
             parts.add(path.as_str()).add(bytes);
         }
+        // The date of the build is an input only through what it selects.
+        parts.add(format!("{:?}", inputs.context.selection));
+        for file in &inputs.context.static_files {
+            parts.add(format!("{:?}{}{:?}", file.source, file.url, file.bytes.as_ref().err()));
+            parts.add(file.bytes.as_deref().unwrap_or_default());
+        }
         if inputs.tree.pages.values().any(|text| text.contains("demo")) {
             parts.add(demos::state(options, inputs.context.folders.statics.as_deref())?);
         }
@@ -70,12 +77,13 @@ impl Record {
     }
 
     /// What the last build said, if it read the same and its site still stands in the output folder.
-    pub(super) fn unchanged_report(&self, out: &Path) -> Option<BuildReport> {
-        let Done { inputs, pages, files, said } = &self.last;
+    pub(super) fn unchanged_outcome(&self, out: &Path) -> Option<Outcome> {
+        let Done { inputs, pages, withheld, files, said } = &self.last;
         if (*inputs)? != self.inputs? || !files.describes(out) {
             return None;
         }
-        Some(BuildReport { pages: *pages, diagnostics: said.clone(), files_written: files.len() })
+        let report = BuildReport { pages: *pages, diagnostics: said.clone(), files_written: files.len() };
+        Some(Outcome { report, withheld: *withheld, times: Vec::new() })
     }
 
     /// The files that the last build wrote.
@@ -84,9 +92,10 @@ impl Record {
     }
 
     /// Remembers a build whose site was written. `is_final` is false where the same inputs may give another site next time.
-    pub(super) fn keep(&self, files: Manifest, report: &BuildReport, is_final: bool) {
-        let said = report.diagnostics.clone();
-        let done = Done { inputs: self.inputs.filter(|_| is_final), pages: report.pages, files, said };
+    pub(super) fn keep(&self, files: Manifest, outcome: &Outcome, is_final: bool) {
+        let (said, pages, withheld) =
+            (outcome.report.diagnostics.clone(), outcome.report.pages, outcome.withheld);
+        let done = Done { inputs: self.inputs.filter(|_| is_final), pages, withheld, files, said };
         if let Ok(bytes) = postcard::to_allocvec(&done) {
             self.kept.write(&bytes);
         }

@@ -2,17 +2,21 @@
 
 use std::path::PathBuf;
 
-use crate::adapters::{self, Discovery};
+use crate::adapters::{self, Discovery, Rules};
 use crate::base::rules::RuleId;
 use crate::base::text::{self, ReadError};
 use crate::site::config::Config;
 use crate::site::project::Project;
-use crate::{BuildOptions, Diagnostic, Error, Severity};
+use crate::{BuildDate, BuildOptions, Diagnostic, Error, Severity};
 
 /// The complete configuration of a build.
 pub(crate) struct Found {
     pub(crate) config: Config,
     pub(crate) folders: Folders,
+    /// What decides which files are published.
+    pub(crate) rules: Rules,
+    /// The date of the build, if the caller has set one.
+    pub(crate) date: Option<BuildDate>,
     /// Problems of the configuration files.
     pub(crate) diagnostics: Vec<Diagnostic>,
     /// Whether a configuration file could not be read, so that we do not know which pages may be published.
@@ -67,12 +71,20 @@ fn site_toml(options: &BuildOptions) -> Result<(Config, Vec<Diagnostic>), Error>
 }
 
 fn complete(options: &BuildOptions, config: Config, mut diagnostics: Vec<Diagnostic>) -> Found {
-    let Discovery { project, content, diagnostics: of_tools, files } = adapters::discover(options, &config);
-    let is_incomplete = diagnostics.iter().any(|problem| problem.is(RuleId::Encoding))
-        || of_tools.iter().any(|problem| problem.severity == Severity::Error);
+    let Discovery { project, rules, content, diagnostics: of_tools, files } =
+        adapters::discover(options, &config);
+    let is_incomplete =
+        diagnostics.iter().any(|problem| problem.is(RuleId::Encoding) || may_withhold(problem))
+            || of_tools.iter().any(|problem| problem.severity == Severity::Error);
     diagnostics.extend(of_tools);
     let folders = folders(options, &config, &project, content);
-    Found { config: config.with_project(project, options), folders, diagnostics, is_incomplete, files }
+    let config = config.with_project(project, options);
+    Found { config, folders, rules, date: None, diagnostics, is_incomplete, files }
+}
+
+/// Whether a problem of `site.toml` concerns `[withhold]`.
+fn may_withhold(problem: &Diagnostic) -> bool {
+    problem.message.contains("`withhold")
 }
 
 fn folders(options: &BuildOptions, config: &Config, project: &Project, content: PathBuf) -> Folders {

@@ -34,6 +34,8 @@ pub struct Renewal {
 /// # Errors
 /// When the configuration or the content can't be read, a pack fails, or a page can't be written.
 pub fn renew(options: &BuildOptions, progress: &dyn Progress) -> Result<Vec<Renewal>, Error> {
+    // Saved runs in drafts are updated too.
+    let options = &BuildOptions { drafts: true, ..options.clone() };
     let found = discover(options)?;
     if found.is_incomplete {
         return Err(Error::Environment(

@@ -37,6 +37,18 @@ impl BuildReport {
     }
 }
 
+/// The result of a [`Build`](crate::Build).
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The diagnostics, and the number of pages and files.
+    pub report: BuildReport,
+    /// The number of source files that are not published.
+    pub withheld: usize,
+    /// The estimated duration of each module that states one. Only a check computes these.
+    pub times: Vec<ModuleTime>,
+}
+
 /// A site in memory, and what was found on the way.
 #[derive(Debug, Clone, Default)]
 pub struct Generated {

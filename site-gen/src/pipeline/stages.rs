@@ -3,9 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::BuildReport;
 use super::build_record::Record;
 use super::discover::{Folders, Found};
+use super::files::FileList;
+use super::{BuildReport, Outcome};
+use crate::adapters::Selected;
+use crate::base::date::Clock;
 use crate::base::output::{Destination, Staged};
 use crate::base::path::SourcePath;
 use crate::base::rules::RuleId;
@@ -16,7 +19,10 @@ use crate::lints::policy::{self, Problems};
 use crate::markdown::{Document, Included, ParseOptions};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
+use crate::site::inventory::{FileEntry, FileStatus};
+use crate::site::publication::Selection;
 use crate::site::source::{SourceTree, Theme};
+use crate::site::static_files::StaticFile;
 use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
 
@@ -29,6 +35,14 @@ pub(super) struct Context {
     pub(super) problems: Problems,
     /// The date of each page's last commit, until the site takes them.
     pub(super) dates: last_updated::Dates,
+    /// What the project publishes, until the site takes it.
+    pub(super) selection: Selection,
+    /// The files of the project's static folders, until the site takes them.
+    pub(super) static_files: Vec<StaticFile>,
+    /// What became of each source file, once the site is linked.
+    inventory: Vec<FileEntry>,
+    /// Whether the configuration does not say for certain what may be published, so that no page was read.
+    is_incomplete: bool,
     /// The text of each page that has an `allow` comment.
     allowing: BTreeMap<SourcePath, String>,
 }
@@ -47,20 +61,24 @@ pub(super) fn load(
     progress: &dyn Progress,
 ) -> Result<Inputs, Error> {
     progress.stage("reading content");
+    let (mut tree, selected) =
+        if found.is_incomplete { Default::default() } else { select(&found, options)? };
+    let Selected { selection, static_files, diagnostics: of_selection } = selected;
     let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
+    let is_incomplete =
+        is_incomplete || of_selection.iter().any(|problem| problem.severity == Severity::Error);
+    diagnostics.extend(of_selection);
     let at_root =
         (folders.templates.clone().unwrap_or_default(), folders.statics.clone().unwrap_or_default());
     let own = folders.theme.as_ref().map(|folder| (folder.join("templates"), folder.join("static")));
     let theme_folders = Vec::from_iter([at_root].into_iter().chain(own));
     let mut theme = Theme::read_all(&theme_folders)?;
-    let (mut tree, mut dates) = (SourceTree::default(), last_updated::Dates::new());
+    let mut dates = last_updated::Dates::new();
     if is_incomplete {
         // No page is read, and `[rules]` cannot turn these errors into warnings.
-        config = Config::default();
+        (config, tree) = Default::default();
         diagnostics.retain(|problem| problem.severity == Severity::Error);
     } else {
-        tree = SourceTree::read(&folders.content, &folders.not_content)?;
-        tree.apply_layout(&folders.content, &config)?;
         tree.include(&folders.content, options.root(), &config);
         config.wants_advice |= tree.pages.keys().any(|path| site::module_number(path.name()).is_some());
         diagnostics.append(&mut theme.problems);
@@ -71,7 +89,33 @@ pub(super) fn load(
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
     let problems = Problems { content: std::mem::take(&mut tree.problems), elsewhere: diagnostics };
     let allowing = lints::silencing(&tree.pages);
-    Ok(Inputs { context: Context { config, folders, theme, demos, problems, dates, allowing }, tree })
+    let inventory = Vec::new();
+    let context = Context {
+        config,
+        folders,
+        theme,
+        demos,
+        problems,
+        dates,
+        selection,
+        static_files,
+        inventory,
+        is_incomplete,
+        allowing,
+    };
+    Ok(Inputs { context, tree })
+}
+
+/// Reads the content, and keeps only what the project publishes.
+fn select(found: &Found, options: &BuildOptions) -> Result<(SourceTree, Selected), Error> {
+    let Found { config, folders, rules, .. } = found;
+    let mut tree = SourceTree::read(&folders.content, &folders.not_content)?;
+    tree.apply_layout(&folders.content, options.root(), &config.project)?;
+    let clock = Clock::new(found.date);
+    let selected = rules.select(&tree, &folders.content, config, &clock);
+    clock.check()?;
+    tree.apply_selection(&selected.selection, config);
+    Ok((tree, selected))
 }
 
 /// The pages as documents.
@@ -115,12 +159,9 @@ pub(super) struct Linked {
 /// Decides which documents and files are published, places them, and resolves their links.
 pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress: &dyn Progress) -> Linked {
     progress.stage("resolving links");
-    let Context { config, folders, mut problems, dates, .. } = context;
-    let mut omitted = if config.trust_raw_html {
-        Vec::new()
-    } else {
-        active_content::without_script(&mut tree, &config.project)
-    };
+    let Context { config, folders, mut problems, dates, selection, .. } = context;
+    let mut omitted =
+        if config.trust_raw_html { Vec::new() } else { active_content::without_script(&mut tree) };
     let mut non_pages = if config.project.pages.skips_non_documentation {
         site::remove_non_documentation(&mut documents)
     } else {
@@ -130,13 +171,19 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     non_pages.extend(site::remove_partials(&mut documents, &tree.brought, &config));
     problems.content.extend(documents.iter().flat_map(|document| document.problems.clone()));
 
-    let (mut site, assembly) = Site::new(documents, tree.files, &config);
+    let (mut site, assembly) = Site::of_selection(documents, tree.files, selection, &config);
     site.dates = dates;
     problems.elsewhere.append(&mut site.menus.problems);
     if folders.is_whole_project {
         site.keep_linked_files();
-        policy::retain_linked(&mut omitted, &site);
     }
+    let unreadable = problems.content.iter().filter(|problem| {
+        [RuleId::Encoding, RuleId::Symlink, RuleId::Unreadable].iter().any(|rule| problem.is(*rule))
+    });
+    let omissions = assembly.iter().filter(|problem| !problem.is(RuleId::UnlistedChapter));
+    let omissions = omissions.chain(unreadable).chain(&omitted).chain(&non_pages);
+    let inventory = site.inventory(&folders.content, &config, omissions);
+    policy::retain_linked(&mut omitted, &site, folders.is_whole_project);
     site.mark_reported(&omitted);
     let undecodable: Vec<_> =
         problems.content.iter().filter(|problem| problem.is(RuleId::Encoding)).cloned().collect();
@@ -146,9 +193,26 @@ pub(super) fn link(Parsed { context, mut documents, mut tree }: Parsed, progress
     problems.add_assembly(assembly, &site, &config);
     problems.content.extend(non_pages);
     problems.elsewhere.extend(unread_sidebar.into_iter().chain(site.missing_entries(&config.contents)));
-    Linked {
-        context: Context { config, folders, problems, dates: last_updated::Dates::new(), ..context },
-        site,
+    let (dates, selection) = Default::default();
+    Linked { context: Context { config, folders, problems, dates, selection, inventory, ..context }, site }
+}
+
+impl Context {
+    /// Adds the files of the static folders. They yield to everything else, and the lints do not apply to them.
+    fn add_static_files(&mut self, site: &mut Site) {
+        let files = std::mem::take(&mut self.static_files);
+        self.inventory.extend(site.add_static_files(files, &self.config, &mut self.problems.elsewhere));
+    }
+}
+
+impl Linked {
+    /// What becomes of each source file.
+    pub(super) fn into_file_list(self) -> FileList {
+        let Self { mut context, mut site } = self;
+        context.add_static_files(&mut site);
+        context.inventory.sort_by(|left, right| left.file.cmp(&right.file));
+        let diagnostics = if context.is_incomplete { context.problems.elsewhere } else { Vec::new() };
+        FileList { files: context.inventory, diagnostics }
     }
 }
 
@@ -160,6 +224,14 @@ pub(super) struct Checked {
     pub(super) times: Vec<ModuleTime>,
     /// Whether the same inputs will always give this site. A commit that git lacks today may be fetched tomorrow.
     is_final: bool,
+}
+
+impl Checked {
+    /// Adds the number of withheld files to a report.
+    pub(super) fn outcome(&self, report: BuildReport) -> Outcome {
+        let withheld = self.context.inventory.iter().filter(|file| file.status == FileStatus::Withheld);
+        Outcome { report, withheld: withheld.count(), times: Vec::new() }
+    }
 }
 
 /// Runs the lints, and compiles the demos that the site publishes.
@@ -194,6 +266,7 @@ pub(super) fn check(
         let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
         live = Some(LiveDemos { demos: published, bundle });
     }
+    context.add_static_files(&mut site);
     Ok(Checked { context, site, live, times, is_final })
 }
 
@@ -236,16 +309,16 @@ pub(super) fn write(
     staged: Staged,
     mut cache: Cache,
     record: Option<Record>,
-    report: &mut BuildReport,
+    outcome: &mut Outcome,
     progress: &dyn Progress,
 ) -> Result<(), Error> {
     progress.stage("writing");
     let is_final = checked.is_final;
     cache.end_build();
     let files = rayon::join(|| staged.commit(), || drop((checked, cache))).0?;
-    report.files_written = files.len();
+    outcome.report.files_written = files.len();
     if let Some(record) = record {
-        record.keep(files, report, is_final);
+        record.keep(files, outcome, is_final);
     }
     Ok(())
 }

@@ -307,6 +307,9 @@ impl<'a> Writer<'a> {
         self.close_task_label();
         let heading = &self.sheet.document.headings[index];
         self.block(format!("<h{} id=\"{}\">", heading.level, escaped(&heading.id)));
+        if !self.sheet.document.original_ids.is_empty() {
+            self.block(original_anchors(self.sheet.document, index));
+        }
     }
 
     fn heading_end(&mut self, index: usize) {
@@ -614,4 +617,11 @@ fn note_back(note: usize, references: usize, back: &str) -> String {
 
 fn is_inline(tag: &Tag<'_>) -> bool {
     matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Strikethrough | Tag::Superscript | Tag::Subscript)
+}
+
+/// Empty elements with the ids that the project's generator gave to a heading.
+pub(super) fn original_anchors(document: &Document, heading: usize) -> String {
+    let first = document.original_ids.partition_point(|(index, _)| *index < heading);
+    let ids = document.original_ids[first..].iter().take_while(|(index, _)| *index == heading);
+    ids.map(|(_, id)| format!("<span id=\"{}\"></span>", escaped(id))).collect()
 }

@@ -9,6 +9,7 @@ use crate::base::output::Destination;
 use crate::base::parallel;
 use crate::markdown::Document;
 use crate::site::config::Config;
+use crate::site::publication::Visibility;
 use crate::site::{AnchorState, Page, Site, Target, relative_url};
 
 /// Where the Markdown of a page lies.
@@ -16,9 +17,9 @@ pub(super) fn url(page: &Page) -> String {
     format!("{}.md", page.url.trim_end_matches(".html"))
 }
 
-/// Generated indexes and pages that wait for their translation have no Markdown of their own.
-fn has_copy(page: &Page) -> bool {
-    page.document.is_some() && !page.is_borrowed
+/// Generated indexes, untranslated pages and unlisted pages have no Markdown copy.
+fn has_copy(site: &Site, page: &Page) -> bool {
+    page.document.is_some() && !page.is_borrowed && site.visibility(page) != Visibility::Unlisted
 }
 
 /// Adds them. What the author wrote by hand stays.
@@ -28,13 +29,14 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     if !config.description.is_empty() {
         head.push_str(&format!("\n> {}\n", config.description));
     }
-    let pages = site.pages.iter().filter(|page| has_copy(page));
+    let pages = site.pages.iter().filter(|page| has_copy(site, page));
     let copies: Vec<_> =
         parallel::map(pages, |page| PageCopy::of(site, config, page)).into_iter().flatten().collect();
     // The format has its lists of files under headings of the second level.
     let mut list = format!("{head}\n## Pages\n\n");
     let mut all = Parts::default();
-    for copy in &copies {
+    let searchable = || copies.iter().filter(|copy| copy.is_searchable);
+    for copy in searchable() {
         let (description, key) = (&copy.document.description, copy.key());
         let colon = if description.is_empty() { "" } else { ": " };
         list.push_str(&format!("- [{}]({}){colon}{description}\n", copy.title, copy.address));
@@ -43,7 +45,7 @@ pub(crate) fn add(site: &Site, config: &Config, destination: &dyn Destination) {
     let key = all.add(&list).key();
     if config.markdown_copies && is_free("llms-full.txt") && !destination.reuse("llms-full.txt", key) {
         let texts =
-            copies.iter().flat_map(|copy| [format!("\n---\n\nSource: {}\n\n", copy.address), copy.text()]);
+            searchable().flat_map(|copy| [format!("\n---\n\nSource: {}\n\n", copy.address), copy.text()]);
         destination.put_parts("llms-full.txt", key, &mut std::iter::once(head).chain(texts));
     }
     parallel::map(copies.iter().filter(|copy| config.markdown_copies && is_free(&copy.url)), |copy| {
@@ -61,6 +63,8 @@ struct PageCopy<'a> {
     title: &'a str,
     document: &'a Document,
     url: String,
+    /// Whether the lists include it.
+    is_searchable: bool,
     /// How the lists name it.
     address: String,
     links: Vec<(Range<usize>, String)>,
@@ -77,6 +81,7 @@ impl<'a> PageCopy<'a> {
             document,
             links: moved_links(site, page, document, &url),
             url,
+            is_searchable: site.is_searchable(page),
             address,
         })
     }
@@ -117,7 +122,7 @@ fn moved_links(site: &Site, page: &Page, document: &Document, url: &str) -> Vec<
                 let anchor = anchor.as_ref().filter(|anchor| anchor.state != AnchorState::Dead);
                 let fragment = anchor.map_or(String::new(), |anchor| format!("#{}", anchor.id));
                 let page = &site.pages[*page];
-                let to = if has_copy(page) { self::url(page) } else { page.url.clone() };
+                let to = if has_copy(site, page) { self::url(page) } else { page.url.clone() };
                 relative_url(url, &to) + &fragment
             }
             Target::File(path) => relative_url(url, path),

@@ -23,6 +23,7 @@ mod widget;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::sync::{Mutex, PoisonError};
 
 use bytes::Bytes;
 
@@ -104,6 +105,8 @@ pub(crate) fn render(
     let surroundings = surroundings(site, config, theme, &assets, bundle);
     // Of two pages with one address, which is reported, the later one stays.
     let pages: BTreeMap<&str, usize> = site.pages.iter().map(|page| page.url.as_str()).zip(0..).collect();
+    let is_respelled: BTreeSet<usize> = site.other_spellings.values().copied().collect();
+    let respelled = Mutex::new(BTreeMap::new());
     let mut rendered = parallel::map(pages, |(url, index)| {
         let page = &site.pages[index];
         let template = match page.kind {
@@ -112,18 +115,26 @@ pub(crate) fn render(
         };
         guarded(page.file(), || {
             let key = shared.key(index, card(index), &surroundings);
-            if !destination.reuse(url, key) {
+            if is_respelled.contains(&index) || !destination.reuse(url, key) {
                 let nav = navigation.html(site, page, index);
                 let html = templates.render(
                     template,
                     &shared.page(index, card(index), &nav),
                     site.language(page),
                 )?;
-                destination.put(url, key, html.into());
+                if is_respelled.contains(&index) {
+                    let html = Bytes::from(site_files::for_any_spelling(&html, page));
+                    destination.add(url, html.clone());
+                    respelled.lock().unwrap_or_else(PoisonError::into_inner).insert(index, html);
+                } else {
+                    destination.put(url, key, html.into());
+                }
             }
             Ok(())
         })
     });
+    let respelled = respelled.into_inner().unwrap_or_else(PoisonError::into_inner);
+    site_files::add_old_urls(site, config, &respelled, destination);
     rendered.extend(own_pages(&shared, live.map_or(&[], |live| &live.demos), theme, &templates, destination));
     rendered.extend(playgrounds.iter().flat_map(|it| playground_pages(&shared, it, &templates, destination)));
     // The search needs the room.

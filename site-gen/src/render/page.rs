@@ -13,7 +13,7 @@ use tera::{Context, Value};
 
 pub(super) use self::brand::menu_destinations;
 use super::assets::{AssetUrls, NOT_FOUND_SHEET};
-use super::body::Sheet;
+use super::body::{Sheet, original_anchors};
 use super::navigation::Navigation;
 use super::outline;
 use super::text::escaped;
@@ -27,6 +27,7 @@ use crate::demos::Bundle;
 use crate::markdown::{Asked, DemoFence, Document, Fence, Piece};
 use crate::site::cache::Cache;
 use crate::site::config::Config;
+use crate::site::publication::Visibility;
 use crate::site::{Page, PageIndex, PageKind, Site, Target, relative_url};
 
 /// No inline script or style, nothing from elsewhere.
@@ -109,7 +110,7 @@ impl Shared<'_> {
             .add(format!("{card:?}{:?}", self.whole_url(page)));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
-        parts.add(site.last_updated(page).unwrap_or_default());
+        parts.add(site.last_updated(page).unwrap_or_default()).add([site.visibility(page) as u8]);
         parts.add(self.written_listing(page).unwrap_or_default());
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
@@ -327,7 +328,11 @@ impl Shared<'_> {
         let heading =
             heading.map_or_else(|| page.title.clone(), |heading| self.config.set(&page.language, heading));
         let title_html = match document {
-            Some(document) if !document.title_id.is_empty() => pieces(&document.title_pieces),
+            Some(document) if !document.title_id.is_empty() => {
+                let index = document.headings.iter().position(|heading| heading.id == document.title_id);
+                index.map(|index| original_anchors(document, index)).unwrap_or_default()
+                    + &pieces(&document.title_pieces)
+            }
             _ => escaped(&page.title),
         };
         let source = document.map_or("", |document| document.path.as_str());
@@ -349,6 +354,7 @@ impl Shared<'_> {
             ("language_name", Value::from(language::name(&page.language))),
             ("direction", Value::from(language::direction(&page.language).unwrap_or("ltr"))),
             ("is_borrowed", Value::from(page.is_borrowed)),
+            ("is_unlisted", Value::from(self.site.visibility(page) == Visibility::Unlisted)),
             ("is_outdated", Value::from(page.is_outdated)),
             ("canonical", site_files::canonical(self.config, page).map_or_else(Value::none, Value::from)),
             ("card", card.map_or_else(Value::none, Value::from)),
@@ -368,7 +374,9 @@ impl Shared<'_> {
             (
                 "markdown",
                 document
-                    .filter(|_| self.config.markdown_copies)
+                    .filter(|_| {
+                        self.config.markdown_copies && self.site.visibility(page) != Visibility::Unlisted
+                    })
                     .map_or_else(Value::none, |_| Value::from(relative_url(&page.url, &markdown::url(page)))),
             ),
             ("last_updated", self.site.last_updated(page).map_or_else(Value::none, Value::from)),

@@ -1,13 +1,18 @@
 //! Files for machines: redirects from old addresses, `sitemap.xml`, `robots.txt`, `.nojekyll`.
 
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
 use percent_encoding::{CONTROLS, utf8_percent_encode};
 
 use super::page::CONTENT_SECURITY_POLICY;
 use super::text::{escaped, sound};
 use crate::Output;
-use crate::base::language;
+use crate::base::hash::hashed_name;
+use crate::base::output::Destination;
+use crate::base::{language, minify, parallel};
 use crate::site::config::Config;
-use crate::site::{Page, Site, relative_url};
+use crate::site::{Page, PageIndex, Site, relative_url};
 
 /// Where a page will be published; none when nobody said.
 #[must_use]
@@ -25,9 +30,6 @@ pub(super) fn published(config: &Config, file: &str) -> Option<String> {
 
 /// Adds them. What the author wrote by hand stays.
 pub(super) fn add(site: &Site, config: &Config, output: &mut Output) {
-    for (url, page) in &site.redirects {
-        output.files.insert(url.clone(), sound(redirect(url, &site.pages[*page], config)).into());
-    }
     // GitHub would leave out whatever begins with an underscore or a dot.
     output.files.entry(".nojekyll".to_owned()).or_default();
     let Some(base) = &config.base_url else { return };
@@ -38,8 +40,46 @@ pub(super) fn add(site: &Site, config: &Config, output: &mut Output) {
     add("robots.txt", format!("User-agent: *\nAllow: /\n\nSitemap: {base}sitemap.xml\n"));
 }
 
-/// A page that only leads on, also where a reader has switched such things off.
+/// The script that keeps the fragment of an old URL.
+const SCRIPT: &str = include_str!("redirect.js");
+
+/// The URL of that script, as seen from a file of the site.
+fn script_url(from: &str) -> String {
+    escaped(&relative_url(from, &hashed_name("redirect.js", SCRIPT.as_bytes())))
+}
+
+/// Writes the redirects, and the pages that are `respelled`, at their other URLs.
+///
+/// This comes after the pages, because a case-insensitive file system keeps the first spelling of a folder's name.
+pub(super) fn add_old_urls(
+    site: &Site,
+    config: &Config,
+    respelled: &BTreeMap<PageIndex, Bytes>,
+    destination: &dyn Destination,
+) {
+    if site.redirects.is_empty() && site.other_spellings.is_empty() {
+        return;
+    }
+    destination.add(&hashed_name("redirect.js", SCRIPT.as_bytes()), minify::script(SCRIPT).into());
+    parallel::map(&site.redirects, |(url, page)| {
+        destination.add(url, sound(redirect(url, &site.pages[*page], config)).into());
+    });
+    for (url, html) in site.other_spellings.iter().filter_map(|(url, page)| Some((url, respelled.get(page)?)))
+    {
+        destination.add(url, html.clone());
+    }
+}
+
+/// Adds the script that lets the HTML of a page work at a URL that differs in case.
+pub(super) fn for_any_spelling(html: &str, page: &Page) -> String {
+    let own = escaped(&(page.root() + &relative_url("", &page.url)));
+    let script = format!("<script src=\"{}\" data-page=\"{own}\"></script>\n</head>", script_url(&page.url));
+    html.replacen("</head>", &script, 1)
+}
+
+/// A redirect page. It works without scripts, and has a link in case the browser does not follow it.
 fn redirect(from: &str, page: &Page, config: &Config) -> String {
+    let script = script_url(from);
     let to = escaped(&relative_url(from, &page.url));
     let canonical = canonical(config, page)
         .map_or_else(String::new, |url| format!("<link rel=\"canonical\" href=\"{}\">\n", escaped(&url)));
@@ -49,7 +89,7 @@ fn redirect(from: &str, page: &Page, config: &Config) -> String {
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"color-scheme\" content=\"light dark\">\n\
          <meta name=\"robots\" content=\"noindex\">\n\
-         <meta http-equiv=\"refresh\" content=\"0; url={to}\">\n{canonical}\
+         <meta http-equiv=\"refresh\" content=\"0; url={to}\">\n<script src=\"{script}\"></script>\n{canonical}\
          <link rel=\"icon\" href=\"data:,\">\n<title>{title}</title>\n</head>\n<body>\n\
          <main>\n<h1>{title}</h1>\n<p>This page has moved: <a href=\"{to}\">{title}</a></p>\n</main>\n</body>\n</html>\n",
         language = escaped(&page.language),
@@ -63,7 +103,7 @@ fn sitemap(site: &Site, config: &Config) -> String {
     let mut xml = String::from(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n",
     );
-    for page in site.pages.iter().filter(|page| !page.is_borrowed) {
+    for page in site.pages.iter().filter(|page| site.is_in_sitemap(page)) {
         let Some(url) = canonical(config, page) else { continue };
         let date =
             site.last_updated(page).map(|date| format!("<lastmod>{date}</lastmod>")).unwrap_or_default();

@@ -6,8 +6,6 @@
 
 use crate::Diagnostic;
 use crate::base::images::is_picture;
-use crate::site::is_html_page;
-use crate::site::project::Project;
 use crate::site::source::SourceTree;
 
 /// Endings of what browsers show as a document of its own, with its scripts.
@@ -16,12 +14,9 @@ const ACTIVE: &[&str] = &["htm", "html", "mht", "mhtml", "shtml", "svg", "svgz",
 /// Elements that run script, or show what does.
 const ELEMENTS: [&str; 8] = ["script", "iframe", "frame", "object", "embed", "applet", "base", "handler"];
 
-/// Takes the files away that could run script, and says so. Hugo's pages in HTML are left out anyway, as what they are.
-pub(crate) fn without_script(tree: &mut SourceTree, project: &Project) -> Vec<Diagnostic> {
-    let active = tree.files.extract_if(.., |path, bytes| {
-        could_run_script(path.name(), bytes)
-            && !(project.pages.html_pages && is_html_page(path.as_str(), bytes))
-    });
+/// Takes the files away that could run script, and says so.
+pub(crate) fn without_script(tree: &mut SourceTree) -> Vec<Diagnostic> {
+    let active = tree.files.extract_if(.., |path, bytes| could_run_script(path.name(), bytes));
     let reported = active.map(|(path, _)| {
         let message = "this file is not published because it could run scripts on the site's origin";
         let diagnostic = Diagnostic::warning("raw-html", path.as_str(), message);

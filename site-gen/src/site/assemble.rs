@@ -6,9 +6,9 @@ use std::sync::Arc;
 use super::branding::Menus;
 use super::config::Config;
 use super::navigation::take_contents;
+use super::publication::{Selection, Verdict};
 use super::{
     Contents, Page, PageIndex, Site, Target, folders, languages, linked_files, links, missing_targets,
-    unpublished,
 };
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
@@ -24,41 +24,52 @@ impl Site {
         files: BTreeMap<SourcePath, Vec<u8>>,
         config: &Config,
     ) -> (Self, Vec<Diagnostic>) {
+        let pages = documents.iter().map(|document| (document.path.clone(), Verdict::page(None)));
+        let verdicts = pages.chain(files.keys().map(|path| (path.clone(), Verdict::File))).collect();
+        Self::of_selection(documents, files, Selection { verdicts, ..Selection::default() }, config)
+    }
+
+    /// Like [`Site::new`], but publishes only what `selection` allows.
+    pub(crate) fn of_selection(
+        mut documents: Vec<Arc<Document>>,
+        files: BTreeMap<SourcePath, Vec<u8>>,
+        selection: Selection,
+        config: &Config,
+    ) -> (Self, Vec<Diagnostic>) {
         let project = &config.project;
         let mut site = Self {
             files: files.into_iter().map(|(path, bytes)| (path.as_str().to_owned(), bytes.into())).collect(),
-            beside: missing_targets::beside(&documents, config),
+            selection,
             routes: project.links.routes.clone(),
             rejects_dead_links: project.links.rejects_dead_links,
             ..Self::default()
         };
-        let mut problems = Vec::new();
-        let (mut documents, bundles) = unpublished::published(documents, config, &mut problems);
+        let mut problems = site.take_drafts(&mut documents, config);
+        site.beside = missing_targets::beside(&site.selection, config);
         let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
         documents = documents.into_iter().map(|page| page.with_widgets(&widgets, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
         let contents = take_contents(&mut documents, config);
+        // A withheld list of pages was only read for the navigation.
+        documents.retain(|document| site.selection.allows(&document.path));
 
-        problems.extend(site.prepare_files(config));
+        if project.pages.public_folder {
+            site.publish_public_folder();
+        }
+        site.mark_unconverted();
         problems.extend(site.add_pages(documents, &contents, config));
         let moved = site.resolve_links(config);
         problems.extend(site.missing_summary_entries(&contents, config));
+        if project.pages.summary_defines_pages {
+            problems.extend(site.unlisted_chapters(&contents));
+        }
 
-        site.keep_linked_files_in(OUTSIDE);
-        site.withhold_files(&bundles);
         problems.extend(site.unread_pages());
+        site.drop_unlinked_files(|selection, path| {
+            path.starts_with(OUTSIDE) || selection.verdict(path) == Some(&Verdict::IfLinked)
+        });
         problems.extend(site.resolve_url_conflicts(project, moved));
         (site, problems)
-    }
-
-    /// Applies the project's rules for files that are not Markdown.
-    fn prepare_files(&mut self, config: &Config) -> Vec<Diagnostic> {
-        if config.project.pages.public_folder {
-            self.publish_public_folder();
-        }
-        let problems = if config.project.pages.html_pages { self.take_html_pages() } else { Vec::new() };
-        self.mark_reported(&problems);
-        problems
     }
 
     /// Creates the pages, the folders and the navigation.
@@ -140,7 +151,8 @@ impl Site {
     /// Reports pages in other markup languages. One that is linked is meant as a download.
     fn unread_pages(&self) -> Vec<Diagnostic> {
         let linked = linked_files(self.pages.iter().chain(&self.not_found));
-        let unlinked = self.files.keys().filter(|file| !linked.contains(file.as_str()));
+        let unlinked =
+            self.files.keys().filter(|file| !linked.contains(file.as_str()) && !file.starts_with(OUTSIDE));
         let unread = unlinked.filter_map(|file| {
             let ending = [".rst", ".adoc", ".ipynb"].into_iter().find(|ending| file.ends_with(ending))?;
             let message = format!("`{ending}` files are not Markdown and are not converted to pages");

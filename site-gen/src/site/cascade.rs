@@ -16,15 +16,16 @@ const RULES_MAX: usize = 200;
 const TARGET_KEYS: [&str; 4] = ["path", "kind", "lang", "environment"];
 
 /// One entry of a cascade.
-pub(super) struct Rule<'a> {
-    pub(super) values: &'a Value,
+pub(crate) struct Rule<'a> {
+    pub(crate) values: &'a Value,
     /// A part of the target that we cannot evaluate. The rule may then apply to fewer pages than it is returned for.
-    pub(super) unknown: Option<String>,
+    pub(crate) unknown: Option<String>,
     target: Vec<(&'a str, Patterns)>,
 }
 
 impl<'a> Rule<'a> {
-    fn all(cascade: &'a Value) -> Vec<Self> {
+    /// The entries of a cascade, which is a table or a list of tables.
+    pub(crate) fn all(cascade: &'a Value) -> Vec<Self> {
         values::list(cascade)
             .iter()
             .enumerate()
@@ -54,7 +55,8 @@ impl<'a> Rule<'a> {
         rule
     }
 
-    fn matches(&self, page: &SourcePath, language: &str) -> bool {
+    /// Whether the target includes a page. Its path does not start with the folder of its language.
+    pub(crate) fn matches(&self, page: &SourcePath, language: &str) -> bool {
         let (kind, path) = match name_and_language(page).0 {
             "_index" if page.folder().is_empty() => ("home", String::new()),
             "_index" => ("section", page.folder().to_owned()),
@@ -101,7 +103,7 @@ impl<'a> Cascades<'a> {
     }
 
     /// The rules that apply to a page, nearest first.
-    pub(super) fn rules(&'a self, path: &'a SourcePath) -> impl Iterator<Item = &'a Rule<'a>> {
+    fn rules(&'a self, path: &'a SourcePath) -> impl Iterator<Item = &'a Rule<'a>> {
         let tag = name_and_language(path).1;
         let above = folders_above(path.as_str()).filter_map(move |folder| {
             self.sections.get(&(folder, tag)).or_else(|| self.sections.get(&(folder, "")))
@@ -124,7 +126,7 @@ pub(super) fn is_section(path: &SourcePath) -> bool {
 }
 
 /// The folders that contain a path, nearest first.
-pub(super) fn folders_above(path: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn folders_above(path: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(parent(path), |folder| parent(folder))
 }
 

@@ -13,6 +13,7 @@ use super::pack_config::{EmitDemos, PackConfig, PackKeys};
 use super::project::Project;
 use crate::base::allow_list::AllowList;
 use crate::base::diagnostic::alternatives;
+use crate::base::glob::{PatternError, PatternSyntax, Patterns};
 use crate::base::rules::RULES;
 use crate::base::typography::Typography;
 use crate::base::url::is_address;
@@ -62,6 +63,8 @@ pub struct Config {
     pub typography: bool,
     /// Path prefixes relative to the content folder that aren't ours → where they are published. Both end with `/`.
     pub external: BTreeMap<String, String>,
+    /// Patterns of files that are never published, by the name of the setting that they replace, or any other name.
+    pub(crate) withhold: BTreeMap<String, Patterns>,
     /// Whether drafts are pages, too: asked for with a build, and no key.
     pub drafts: bool,
     /// The order that another tool's configuration has: no key either.
@@ -114,6 +117,7 @@ impl Default for Config {
             trust_raw_html: false,
             typography: true,
             external: BTreeMap::new(),
+            withhold: BTreeMap::new(),
             drafts: false,
             contents: Contents::default(),
             project: Project::default(),
@@ -153,6 +157,7 @@ const KEYS: &[&str] = &[
     "typography",
     "allow",
     "external",
+    "withhold",
     "widgets",
     "rules",
 ];
@@ -255,6 +260,7 @@ impl Reader<'_> {
             "markdown_copies" => self.flag_into(&mut config.markdown_copies, key, value),
             "allow" => self.allow(config, value),
             "external" => self.external(config, value),
+            "withhold" => self.withhold(config, value),
             "widgets" => {
                 config.widgets = super::widgets::read(self.file, self.text, value, &mut self.problems)
             }
@@ -286,6 +292,32 @@ impl Reader<'_> {
             if let Some(address) = self.url(prefix.get_ref(), address) {
                 let prefix = prefix.get_ref().trim_start_matches("./").trim_end_matches('/');
                 config.external.insert(format!("{prefix}/"), address);
+            }
+        }
+    }
+
+    fn withhold(&mut self, config: &mut Config, value: &Value<'_>) {
+        let Some(table) = value.get_ref().as_table() else {
+            let message = "`withhold` must be a table of lists, as in `withhold.private = [\"notes/\"]`";
+            return self.problem(value.span(), message.to_owned());
+        };
+        for (name, list) in table {
+            let name: &str = name.get_ref();
+            let texts = list.get_ref().as_array().and_then(|items| {
+                items
+                    .iter()
+                    .map(|item| item.get_ref().as_str().map(str::to_owned))
+                    .collect::<Option<Vec<_>>>()
+            });
+            match texts.map(|texts| Patterns::new(PatternSyntax::Gitignore, texts)) {
+                Some(Ok(patterns)) => drop(config.withhold.insert(name.to_owned(), patterns)),
+                Some(Err(PatternError { pattern, reason })) => {
+                    self.problem(
+                        list.span(),
+                        format!("invalid pattern `{pattern}` in `withhold.{name}`: {reason}"),
+                    );
+                }
+                None => self.problem(list.span(), format!("`withhold.{name}` must be a list of patterns")),
             }
         }
     }

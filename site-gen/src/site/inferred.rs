@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-use super::Contents;
 use super::config::Config;
 use super::not_found::is_not_found;
 use super::titles::is_generic;
+use super::{Contents, is_draft};
 use crate::Diagnostic;
 use crate::base::language;
 use crate::markdown::Document;
@@ -21,7 +21,9 @@ const REMARK_WORDS_MAX: usize = 15;
 impl Config {
     /// Fills in the language, the navigation and the title. Returns a warning if the project's sidebar names none of the pages.
     pub(crate) fn completed_by(mut self, documents: &[Arc<Document>]) -> (Self, Option<Diagnostic>) {
-        let originals = documents
+        let published: Vec<_> =
+            documents.iter().filter(|document| !is_draft(document, &self)).cloned().collect();
+        let originals = published
             .iter()
             .filter(|document| !document.path.as_str().split(['/', '.']).any(language::is_tag));
         if let Some(tag) = language::by_letters(originals.map(|document| &*document.description))
@@ -37,7 +39,7 @@ impl Config {
                 Err(problem) => warning = Some(*problem),
             }
         }
-        (self.named_by(documents), warning)
+        (self.named_by(&published), warning)
     }
 
     /// Names a site without a title after its first page or its project.

@@ -161,7 +161,9 @@ fn beside(path: &SourcePath, paths: &BTreeSet<&str>, declared: &Homes) -> Option
             .take_while(|other| other.starts_with(&start))
             .any(|other| *other != path.as_str())
     };
-    ((language::is_tag(tag) || declared.contains_key(tag)) && has_sibling())
+    // The original of a section may be withheld.
+    let is_section = name == "_index" && declared.len() > 1 && declared.contains_key(tag);
+    (is_section || (language::is_tag(tag) || declared.contains_key(tag)) && has_sibling())
         .then(|| (tag.replace('_', "-"), format!("{start}{extension}")))
 }
 

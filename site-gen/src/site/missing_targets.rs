@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
 
 use super::{Contents, Site, Target, join};
 use crate::Diagnostic;
 use crate::base::images::OUTSIDE;
-use crate::markdown::Document;
 use crate::site::config::Config;
 use crate::site::project::{Absence, Project};
+use crate::site::publication::{Selection, Verdict};
 
 /// Where so many files are missed in one folder, or headings on one page, that has one cause: they have moved together, or a program
 /// was to write them.
@@ -100,16 +99,18 @@ pub(super) const DEPTH_MAX: usize = 8;
 /// What entries of the navigation are one of, where it is told already that their pages aren't read.
 const UNREAD: &str = "entries for ignored pages";
 
-/// What has an address and is no page here: what the other tool has beside the content, and drafts.
-pub(super) fn beside(documents: &[Arc<Document>], config: &Config) -> BTreeMap<String, Absence> {
-    let drafts = documents.iter().filter(|document| document.front_matter.draft && !config.drafts);
-    let names = drafts.flat_map(|document| {
-        let path = &document.path;
-        let address =
-            if path.is_index() { path.folder().to_owned() } else { join(path.folder(), path.stem()) };
-        [path.as_str().to_owned(), address]
+/// The URLs that have no page here: what the other tool has beside the content, and the pages that are withheld.
+pub(super) fn beside(selection: &Selection, config: &Config) -> BTreeMap<String, Absence> {
+    let withheld = selection.verdicts.iter().filter_map(|(path, verdict)| match verdict {
+        Verdict::Draft => Some((path, Absence::Draft)),
+        Verdict::Withheld(_) if path.is_markdown() => Some((path, Absence::Withheld)),
+        _ => None,
     });
-    names.map(|name| (name, Absence::Draft)).chain(config.project.links.absent.clone()).collect()
+    let names = withheld.flat_map(|(path, absence)| {
+        let url = if path.is_index() { path.folder().to_owned() } else { join(path.folder(), path.stem()) };
+        [(path.as_str().to_owned(), absence), (url, absence)]
+    });
+    names.chain(config.project.links.absent.clone()).collect()
 }
 
 /// Why there is no page at a path, by what lies beside the content.
@@ -136,7 +137,9 @@ fn explained(site: &Site, path: &str) -> Option<Absence> {
         })
     });
     // No draft lies outside the content.
-    found.filter(|absence| *absence != Absence::Draft || !path.starts_with("../")).or_else(in_its_folder)
+    found
+        .filter(|absence| !matches!(absence, Absence::Draft | Absence::Withheld) || !path.starts_with("../"))
+        .or_else(in_its_folder)
 }
 
 /// The paths of dead links that are no slips.
@@ -167,10 +170,15 @@ impl Site {
 
     /// Notes files of which it is told that they are left out.
     pub(crate) fn mark_reported(&mut self, reported: &[Diagnostic]) {
-        let paths = reported.iter().flat_map(|Diagnostic { file, .. }| {
+        self.mark_reported_files(reported.iter().map(|problem| problem.file.as_str()));
+    }
+
+    /// Like [`Site::mark_reported`], by the paths of the files.
+    pub(super) fn mark_reported_files<'a>(&mut self, files: impl Iterator<Item = &'a str>) {
+        let paths = files.flat_map(|file| {
             let address =
                 ["/index.html", "/_index.html", ".html"].iter().find_map(|end| file.strip_suffix(end));
-            address.into_iter().chain([file.as_str()]).chain([published_at(file)])
+            address.into_iter().chain([file]).chain([published_at(file)])
         });
         self.absent.extend(paths.map(|path| (path.to_owned(), Absence::Reported)));
     }

@@ -4,12 +4,13 @@ pub(crate) mod active_content;
 mod assemble;
 pub(crate) mod branding;
 pub(crate) mod cache;
-mod cascade;
+pub(crate) mod cascade;
 mod categories;
 pub(crate) mod config;
 mod folders;
 pub(crate) mod history;
 mod inferred;
+pub(crate) mod inventory;
 mod languages;
 pub(crate) mod last_updated;
 mod links;
@@ -20,8 +21,10 @@ mod not_found;
 pub(crate) mod pack_config;
 mod page;
 pub(crate) mod project;
+pub(crate) mod publication;
 mod redirects;
 pub(crate) mod source;
+pub(crate) mod static_files;
 mod time;
 mod titles;
 mod unpublished;
@@ -44,7 +47,7 @@ pub(crate) use non_pages::{is_non_documentation, remove_non_documentation, remov
 pub use page::{Folder, Page, PageIndex, PageKind};
 pub use time::Time;
 pub(crate) use titles::plain_title;
-pub(crate) use unpublished::is_html_page;
+pub(crate) use unpublished::is_draft;
 
 use self::project::Absence;
 use crate::base::path::SourcePath;
@@ -66,6 +69,13 @@ pub struct Site {
     pub files: BTreeMap<String, bytes::Bytes>,
     /// Old addresses: the URL of a file that only leads on → the page it leads to.
     pub redirects: BTreeMap<String, PageIndex>,
+    /// Original URLs that differ from their page's only in case. A redirect would overwrite the page on some file systems, so the
+    /// page itself is written to both.
+    pub(crate) other_spellings: BTreeMap<String, PageIndex>,
+    /// What the project publishes.
+    selection: publication::Selection,
+    /// The URLs of the files that had to make way for a page, by their paths.
+    moved_files: BTreeMap<String, String>,
     /// Where each language begins; empty for a site in one.
     pub homes: Homes,
     /// The author's own page for missing URLs. It is not one of `pages`.
@@ -124,14 +134,15 @@ impl Site {
 
     /// Forgets files that no page shows or links to.
     pub fn keep_linked_files(&mut self) {
-        self.keep_linked_files_in("");
+        self.drop_unlinked_files(|_, _| true);
     }
 
-    fn keep_linked_files_in(&mut self, folder: &str) {
+    /// Forgets the files that no page shows or links to, among those that `needs_link`.
+    fn drop_unlinked_files(&mut self, needs_link: impl Fn(&publication::Selection, &str) -> bool) {
         let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));
         linked.extend(self.menus.files());
-        self.files.retain(|path, _| !path.starts_with(folder) || linked.contains(path.as_str()));
+        self.files.retain(|path, _| !needs_link(&self.selection, path) || linked.contains(path.as_str()));
     }
 
     /// The date of a page's last commit, if it is known.

@@ -10,7 +10,6 @@ use serde_json::Value;
 
 use super::branding::Branding;
 use super::navigation::{Contents, Sidebar};
-use crate::base::glob::Patterns;
 use crate::base::values;
 use crate::markdown::{Dialect, Syntax};
 
@@ -84,6 +83,8 @@ pub(crate) struct Layout {
     pub(crate) mounts: Vec<Mount>,
     /// Folders and files that the tool publishes unchanged. Only the files that pages link to are copied.
     pub(crate) statics: Vec<Mount>,
+    /// The project's own static folders. All their files are copied to the site.
+    pub(crate) copied: Vec<Mount>,
     /// Path prefixes in imports and links that stand for folders.
     pub(crate) aliases: Vec<Mount>,
     /// Folders whose images are published as if they were in the content folder.
@@ -94,8 +95,6 @@ pub(crate) struct Layout {
     pub(crate) watched: Vec<PathBuf>,
     /// Whether `static/` holds the authors' files. It then cannot override our theme.
     pub(crate) owns_static: bool,
-    /// Rules that keep files out of the site.
-    pub(crate) exclusions: Vec<Exclusion>,
 }
 
 impl Layout {
@@ -110,26 +109,6 @@ impl Layout {
         let (first, rest) = path.split_once('/').unwrap_or((path, ""));
         self.translations.iter().find(|mount| mount.target == first).map(|mount| mount.source.join(rest))
     }
-}
-
-/// A rule that keeps files out of the site.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Exclusion {
-    pub(crate) patterns: Patterns,
-    pub(crate) scope: ExclusionScope,
-    /// Whether the files that do not match are the ones excluded.
-    pub(crate) is_allow_list: bool,
-    /// The folder on disk that the patterns are relative to, and limited to; `None` for the content.
-    pub(crate) relative_to: Option<PathBuf>,
-}
-
-/// What an [`Exclusion`] applies to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ExclusionScope {
-    AllFiles,
-    Pages,
-    /// All files, unless the build includes drafts.
-    Drafts,
 }
 
 /// What the project says about the site as a whole. `site.toml` takes precedence.
@@ -180,18 +159,12 @@ impl IncludeRules {
 pub(crate) struct PageRules {
     /// Test data, vendored packages and similar files are pages only if another page links to them.
     pub(crate) skips_non_documentation: bool,
-    /// Files and folders whose names start with `_` are partials, not pages.
-    pub(crate) underscore_partials: bool,
-    /// A file such as `[name].md` is a template for generated pages.
-    pub(crate) route_templates: bool,
     /// Only `SUMMARY.md` makes an included file a page, and it may list chapters that are not written yet.
     pub(crate) summary_defines_pages: bool,
     /// A README next to an index is a page of its own.
     pub(crate) readme_beside_index: bool,
     /// `_index.md` takes precedence over `index.md`.
     pub(crate) section_indexes: bool,
-    /// An HTML file with front matter is the source of a page, not a static file.
-    pub(crate) html_pages: bool,
     /// The files in `public/` are also published at the root.
     pub(crate) public_folder: bool,
     /// `Some` if sections pass front matter down to their pages. The value is the site-wide cascade, or null.
@@ -200,8 +173,8 @@ pub(crate) struct PageRules {
     pub(crate) translations_are_mounted: bool,
     /// `page.en.md` is `page.md` on an English site, even if there is no translation.
     pub(crate) language_suffixes: bool,
-    /// `published: false` in the front matter makes a page a draft.
-    pub(crate) published_key: bool,
+    /// The generator is configured to publish some drafts, and the adapter withholds the others.
+    pub(crate) publishes_drafts: bool,
     /// The page for missing URLs, if it is not `404.md`.
     pub(crate) not_found: Option<String>,
 }
@@ -240,8 +213,8 @@ pub(crate) struct LinkPolicy {
     pub(crate) absent: BTreeMap<String, Absence>,
     /// How the tool turns file names into URL segments.
     pub(crate) url_names: UrlNames,
-    /// The form of the URLs that the tool published, if they should redirect to ours.
-    pub(crate) published_urls: Option<UrlForm>,
+    /// The tool publishes an untranslated page in every language, with the language before its URL.
+    pub(crate) has_fallback_urls: bool,
     /// The tool fails on dead links, so it must have had a page for each of them.
     pub(crate) rejects_dead_links: bool,
     /// URLs follow patterns such as `/:year/:slug`.
@@ -272,15 +245,6 @@ pub(crate) struct LinkPolicy {
     pub(crate) relative_aliases: bool,
 }
 
-/// The URL that a tool gives to `guide.md`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum UrlForm {
-    /// `guide.html`
-    File,
-    /// `guide/`
-    Folder,
-}
-
 /// How file names become URL segments.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum UrlNames {
@@ -304,6 +268,8 @@ pub(crate) enum Absence {
     Outside,
     /// The target is a draft.
     Draft,
+    /// The target is a page that the project does not publish.
+    Withheld,
 }
 
 /// An old URL and its replacement.

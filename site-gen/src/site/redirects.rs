@@ -1,25 +1,24 @@
-//! Aliases: old addresses of a page, each the URL of a file that only leads on.
+//! The old URLs of pages: their aliases, and the URLs that another generator gave them.
 
 use std::collections::BTreeMap;
 
 use foldhash::{HashMap, HashSet};
 
-use super::{Page, PageIndex, Site};
+use super::{Page, PageIndex, Site, join};
 use crate::Diagnostic;
-use crate::base::path::{SourcePath, normal};
+use crate::base::path::normal;
 use crate::markdown::{Document, is_plain};
 use crate::site::EMBEDDED;
-use crate::site::project::{Project, UrlForm};
+use crate::site::project::Project;
 
 /// Files that a build makes beside the pages.
 const OURS: &[&str] = &["404.html", "sitemap.xml", "robots.txt"];
 
-/// Every alias that is free, by its URL; and what is wrong with the others. `moved` has those of a tool's configuration.
-pub(super) fn redirects(
-    site: &Site,
-    project: &Project,
-    moved: Vec<(String, PageIndex)>,
-) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
+/// The only file in `assets/` whose name has no hash.
+const SEARCH_INDEX: &str = "assets/search/index.js";
+
+/// The aliases that are free, by their URLs, and the problems of the others.
+pub(super) fn aliases(site: &Site, project: &Project) -> (BTreeMap<String, PageIndex>, Vec<Diagnostic>) {
     let pages: HashMap<&str, &Page> = site.pages.iter().map(|page| (page.url.as_str(), page)).collect();
     let mut redirects: BTreeMap<String, PageIndex> = BTreeMap::new();
     let mut problems = Vec::new();
@@ -58,54 +57,109 @@ pub(super) fn redirects(
             }
         }
     }
-    add_free(site, &mut redirects, moved.into_iter().chain(published_urls(site, project)).collect());
     (redirects, problems)
 }
 
-/// The URL at which the project's own tool published each page. For an index, that is already ours.
-fn published_urls(site: &Site, project: &Project) -> Vec<(String, PageIndex)> {
-    let ending = match project.links.published_urls {
-        Some(UrlForm::File) => ".html",
-        Some(UrlForm::Folder) => "/index.html",
-        None => return Vec::new(),
-    };
-    let urls = site.pages.iter().enumerate().filter_map(|(index, page)| {
-        let source = &page.document.as_ref()?.path;
-        let place = if page.place.is_empty() { source.stem() } else { page.place.trim_end_matches('/') };
-        let is_index = source.is_index()
-            || page.is_index()
-                && SourcePath::new(format!("{}.md", source.stem().split('.').next()?)).is_index();
-        (!is_index).then(|| (format!("{place}{ending}"), index))
-    });
-    urls.filter(|(url, index)| *url != site.pages[*index].url).collect()
+impl Site {
+    /// Adds redirects from the URLs that the project's generator gave to the pages, and from those that its configuration has
+    /// `moved`. An existing page or file wins, as on a host; an original URL that is lost this way is reported.
+    pub(super) fn add_old_urls(
+        &mut self,
+        project: &Project,
+        moved: Vec<(String, PageIndex)>,
+    ) -> Vec<Diagnostic> {
+        let original = self.original_urls(project);
+        if original.is_empty() && moved.is_empty() {
+            return Vec::new();
+        }
+        let mut taken = TakenUrls::of(self);
+        let mut problems = Vec::new();
+        for (old, index) in original {
+            let page = &self.pages[index];
+            // A released alias or an earlier redirect may already lead there.
+            if old == page.url || self.redirects.get(&old) == Some(&index) {
+                continue;
+            }
+            if old.to_lowercase() == page.url.to_lowercase() && taken.has_only(&page.url) {
+                self.other_spellings.insert(old, index);
+            } else if is_plain(&old) && taken.claim(&old) {
+                self.redirects.insert(old, index);
+            } else if !page.is_borrowed {
+                let message = format!(
+                    "the original URL `/{}` does not lead to this page",
+                    old.trim_end_matches("index.html")
+                );
+                let problem = Diagnostic::warning("lost-url", page.file(), message);
+                let hint = "that URL is reserved, or belongs to another page or file; rename one of them";
+                problems.push(problem.hint(hint).one_of("such URLs").note());
+            }
+        }
+        let moved = moved.into_iter().filter_map(|(old, page)| Some((url(&old)?, page)));
+        self.redirects.extend(moved.filter(|(url, _)| taken.claim(url)));
+        problems
+    }
+
+    /// The original URLs of all pages. Those of untranslated pages come last.
+    fn original_urls(&self, project: &Project) -> Vec<(String, PageIndex)> {
+        let (mut own, mut fallbacks) = (Vec::new(), Vec::new());
+        for (index, page) in self.pages.iter().enumerate() {
+            let urls = self.publication(page).into_iter().flat_map(|publication| &publication.original_urls);
+            if !page.is_borrowed {
+                own.extend(urls.map(|url| (url.clone(), index)));
+            } else if project.links.has_fallback_urls {
+                let urls = urls.filter(|url| self.home(url) == self.own_home);
+                // The original URL may start with the default language, although ours does not.
+                let prefix = format!("{}/", page.language.to_lowercase());
+                let below = urls.map(|url| url.strip_prefix(&prefix).unwrap_or(url));
+                fallbacks.extend(below.map(|url| (join(self.home(&page.folder), url), index)));
+            }
+        }
+        let folders = self.selection.folder_urls.iter();
+        own.extend(folders.filter_map(|(url, folder)| Some((url.clone(), self.folders.get(folder)?.index))));
+        own.into_iter().chain(fallbacks).collect()
+    }
 }
 
-/// Adds old addresses where nothing is in their way, on a disk that doesn't mind capitals either. What is there wins, as with hosts.
-fn add_free(site: &Site, redirects: &mut BTreeMap<String, PageIndex>, moved: Vec<(String, PageIndex)>) {
-    if moved.is_empty() {
-        return;
+/// The URLs that a site uses, compared as a case-insensitive file system would.
+pub(super) struct TakenUrls {
+    /// How many files have each URL.
+    files: HashMap<String, usize>,
+    folders: HashSet<String>,
+}
+
+impl TakenUrls {
+    pub(super) fn of(site: &Site) -> Self {
+        let mut taken = Self { files: HashMap::default(), folders: HashSet::default() };
+        let urls =
+            site.pages.iter().map(|page| &page.url).chain(site.files.keys()).chain(site.redirects.keys());
+        urls.map(String::as_str).chain(OURS.iter().copied()).for_each(|url| taken.add(url.to_lowercase()));
+        taken.folders.insert("assets".to_owned());
+        taken
     }
-    let folders_of = |url: &str| Vec::from_iter(url.match_indices('/').map(|(end, _)| url[..end].to_owned()));
-    let urls = site.pages.iter().map(|page| &page.url).chain(site.files.keys()).chain(redirects.keys());
-    let mut files: HashSet<_> =
-        urls.map(String::as_str).chain(OURS.iter().copied()).map(str::to_lowercase).collect();
-    let mut folders: HashSet<_> =
-        site.pages.iter().flat_map(|page| folders_of(&page.url.to_lowercase())).collect();
-    folders.extend(site.files.keys().chain(redirects.keys()).flat_map(|url| folders_of(&url.to_lowercase())));
-    for (old, page) in moved {
-        let Some(url) = url(&old).filter(|url| url.len() <= super::NAME_MAX && !url.starts_with(EMBEDDED))
-        else {
-            continue;
-        };
-        let small = url.to_lowercase();
-        let above = folders_of(&small);
-        if !folders.contains(&small)
-            && !above.iter().any(|folder| files.contains(folder))
-            && files.insert(small)
-        {
-            folders.extend(above);
-            redirects.insert(url, page);
+
+    fn add(&mut self, url: String) {
+        self.folders.extend(url.match_indices('/').map(|(end, _)| url[..end].to_owned()));
+        *self.files.entry(url).or_default() += 1;
+    }
+
+    /// Whether no other file has this URL in any spelling.
+    fn has_only(&self, url: &str) -> bool {
+        self.files.get(&url.to_lowercase()) == Some(&1)
+    }
+
+    /// Takes a URL, unless it is reserved or something is in its way.
+    pub(super) fn claim(&mut self, url: &str) -> bool {
+        let url = url.to_lowercase();
+        let is_reserved = url.len() > super::NAME_MAX || url.starts_with(EMBEDDED) || url == SEARCH_INDEX;
+        let mut above = url.match_indices('/').map(|(end, _)| &url[..end]);
+        let is_free = !is_reserved
+            && !self.files.contains_key(&url)
+            && !self.folders.contains(&url)
+            && !above.any(|folder| self.files.contains_key(folder));
+        if is_free {
+            self.add(url);
         }
+        is_free
     }
 }
 

@@ -1,211 +1,129 @@
-//! Markdown in the content that is not published: drafts, partials, pages that are not rendered, and their bundles.
+//! Applies the [`Selection`](super::publication::Selection) to a site, and withholds drafts in any project.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use foldhash::HashMap;
-use serde_json::Value;
-
-use super::cascade::{Cascades, folders_above, name_and_language};
+use super::cascade::name_and_language;
 use super::config::Config;
-use super::{Page, Site, linked_files};
-use crate::base::path::{SourcePath, normal};
+use super::publication::{Publication, Verdict, Visibility};
+use super::{Contents, Page, Site};
+use crate::base::path::normal;
 use crate::base::rules::RuleId;
-use crate::base::values::member;
-use crate::markdown::{Document, FrontMatter};
+use crate::markdown::Document;
 use crate::{Diagnostic, Severity};
 
-/// Removes drafts, partials, and pages that a cascade withholds. Reports the pages for which that is in doubt.
-pub(super) fn published(
-    documents: Vec<Arc<Document>>,
-    config: &Config,
-    problems: &mut Vec<Diagnostic>,
-) -> (Vec<Arc<Document>>, Bundles) {
-    let rules = &config.project.pages;
-    let (mut documents, bundles) = match rules.cascade.is_some() && !config.drafts {
-        true => apply_cascades(&documents, config, problems),
-        false => (documents, Bundles::default()),
-    };
-    let is_partial = |path: &SourcePath| {
-        rules.underscore_partials && path.as_str().split('/').any(|name| name.starts_with('_'))
-    };
-    let is_draft = |page: &FrontMatter| {
-        page.draft || rules.published_key && page.extra.get("published") == Some(&Value::Bool(false))
-    };
-    documents.retain(|document| {
-        !is_partial(&document.path)
-            && (config.drafts || !is_draft(&document.front_matter) && !may_be_draft(document, problems))
-    });
-    (documents, bundles)
+/// Whether a page is withheld as a draft.
+pub(crate) fn is_draft(document: &Document, config: &Config) -> bool {
+    !config.drafts
+        && !config.project.pages.publishes_drafts
+        && (document.front_matter.draft || may_be_draft(document))
 }
 
 /// Whether front matter that could not be read has a draft flag.
-fn may_be_draft(document: &Document, problems: &mut Vec<Diagnostic>) -> bool {
-    let Some(problem) = document.problems.iter().find(|problem| problem.is(RuleId::FrontMatter)) else {
+fn may_be_draft(document: &Document) -> bool {
+    if !document.problems.iter().any(|problem| problem.is(RuleId::FrontMatter)) {
         return false;
-    };
+    }
     // Front matter that is never closed ends with its paragraph.
     let end = if document.start > 0 {
         document.start
     } else {
         document.text.find("\n\n").unwrap_or(document.text.len())
     };
-    let mut flags = document
-        .text
-        .get(..end)
-        .unwrap_or_default()
-        .lines()
-        .filter_map(|line| line.strip_prefix("draft")?.trim_start().strip_prefix([':', '=']));
-    let has_flag = flags.any(|value| !value.trim_start().starts_with("false"));
-    if has_flag && problem.severity != Severity::Error {
-        let message = "this page is not published: it has a `draft` flag in front matter that cannot be read";
-        problems.push(
-            Diagnostic::warning("front-matter", document.path.as_str(), message).hint("fix the front matter"),
-        );
-    }
-    has_flag
+    let head = document.text.get(..end).unwrap_or_default().to_lowercase();
+    let mut flags =
+        head.lines().filter_map(|line| line.strip_prefix("draft")?.trim_start().strip_prefix([':', '=']));
+    flags.any(|value| !value.trim_start().starts_with("false"))
 }
 
-/// What a page's front matter or a cascade says about publishing it; `None` where it says nothing.
-#[derive(Clone, Copy, Default)]
-struct Visibility {
-    is_draft: Option<bool>,
-    is_unrendered: Option<bool>,
-}
-
-impl Visibility {
-    fn of<'a>(get: impl Fn(&str) -> Option<&'a Value>) -> Self {
-        // Any value but a clear "no" hides the page.
-        let flag =
-            |key| get(key).filter(|value| !value.is_null()).map(|value| *value != false && *value != "false");
-        let render = ["build", "_build"].into_iter().find_map(|key| member(get(key)?, "render"));
-        let is_unrendered = render.map(|mode| *mode != "always" && *mode != "true" && *mode != true);
-        Self { is_draft: flag("draft"), is_unrendered: flag("headless").filter(|is| *is).or(is_unrendered) }
-    }
-
-    fn own(page: &FrontMatter) -> Self {
-        let own = Self::of(|key| {
-            page.extra.iter().find(|(name, _)| name.eq_ignore_ascii_case(key)).map(|(_, value)| value)
-        });
-        Self { is_draft: page.says_draft.then_some(page.draft).or(own.is_draft), ..own }
-    }
-
-    fn or(self, other: Self) -> Self {
-        Self {
-            is_draft: self.is_draft.or(other.is_draft),
-            is_unrendered: self.is_unrendered.or(other.is_unrendered),
-        }
-    }
-
-    fn is_withheld(self) -> bool {
-        self.is_draft == Some(true) || self.is_unrendered == Some(true)
-    }
-}
-
-/// Whether a page is withheld. If that depends on a target that we cannot evaluate, it is, with a warning.
-fn is_withheld<'a>(
-    document: &'a Document,
-    cascades: &'a Cascades<'a>,
-    problems: &mut Vec<Diagnostic>,
-) -> bool {
-    let (mut visibility, mut doubt) = (Visibility::own(&document.front_matter), None);
-    for rule in cascades.rules(&document.path) {
-        let with_rule = visibility.or(Visibility::of(|key| member(rule.values, key)));
-        match &rule.unknown {
-            None => visibility = with_rule,
-            Some(unknown) if with_rule.is_withheld() => doubt = Some(unknown),
-            Some(_) => {}
-        }
-    }
-    if let Some(unknown) = doubt.filter(|_| !visibility.is_withheld()) {
-        let message = format!(
-            "this page is not published: a `cascade` may hide it, and `{unknown}` in its target cannot be evaluated"
-        );
-        let hint = "use only `path`, `kind`, `lang` and `environment` in the target, or set `draft` in the page's own front matter";
-        problems.push(Diagnostic::warning("unsupported", document.path.as_str(), message).hint(hint));
-    }
-    visibility.is_withheld() || doubt.is_some()
-}
-
-/// Keeps the pages that neither their own front matter nor a cascade withholds.
-fn apply_cascades(
-    documents: &[Arc<Document>],
-    config: &Config,
-    problems: &mut Vec<Diagnostic>,
-) -> (Vec<Arc<Document>>, Bundles) {
-    let declared = documents
-        .iter()
-        .filter_map(|document| Some((&document.path, document.front_matter.extra.get("cascade")?)));
-    let cascades = Cascades::new(declared, config);
-    let (mut kept, mut bundles) = (Vec::new(), Bundles::default());
-    for document in documents {
-        let (folder, name) = (document.path.folder(), name_and_language(&document.path).0);
-        let is_withheld = is_withheld(document, &cascades, problems);
-        if matches!(name, "index" | "_index") && !folder.is_empty() {
-            let bundle = bundles.0.entry(folder.to_owned()).or_insert(Bundle { is_leaf: true, is_withheld });
-            bundle.is_leaf &= name == "index";
-            bundle.is_withheld &= is_withheld;
-        }
-        kept.extend((!is_withheld).then(|| Arc::clone(document)));
-    }
-    kept.retain(|document| {
-        !bundles.around(document.path.as_str()).is_some_and(|bundle| bundle.is_leaf && bundle.is_withheld)
-    });
-    (kept, bundles)
-}
-
-/// The folders that have an `index.md` or an `_index.md`.
-#[derive(Default)]
-pub(super) struct Bundles(HashMap<String, Bundle>);
-
-struct Bundle {
-    /// Whether the Markdown in it is a part of its page.
-    is_leaf: bool,
-    /// In every language.
-    is_withheld: bool,
-}
-
-impl Bundles {
-    /// The nearest around a file.
-    fn around(&self, path: &str) -> Option<&Bundle> {
-        folders_above(path).find_map(|folder| self.0.get(folder))
-    }
-}
-
-/// Whether a file is HTML with front matter.
-pub(crate) fn is_html_page(path: &str, bytes: &[u8]) -> bool {
-    let text = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
-    (path.ends_with(".html") || path.ends_with(".htm"))
-        && (text.starts_with(b"---") || text.starts_with(b"+++"))
+/// A warning for a draft whose front matter could not be read, unless that is already an error.
+fn doubtful_draft(document: &Document) -> Option<Diagnostic> {
+    let problem = document.problems.iter().find(|problem| problem.is(RuleId::FrontMatter))?;
+    let message = "this page is not published: it has a `draft` flag in front matter that cannot be read";
+    (problem.severity != Severity::Error).then(|| {
+        Diagnostic::warning("front-matter", document.path.as_str(), message).hint("fix the front matter")
+    })
 }
 
 impl Site {
-    /// Forgets the files of withheld bundles, but for those that a published page uses: that is what a headless bundle is for.
-    pub(super) fn withhold_files(&mut self, bundles: &Bundles) {
-        let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
-        linked.extend(self.menus.files());
-        self.files.retain(|path, _| {
-            linked.contains(path.as_str()) || !bundles.around(path).is_some_and(|bundle| bundle.is_withheld)
-        });
+    /// Removes the drafts from `documents`, and hides the unlisted pages from the navigation.
+    pub(super) fn take_drafts(
+        &mut self,
+        documents: &mut Vec<Arc<Document>>,
+        config: &Config,
+    ) -> Vec<Diagnostic> {
+        let drafts: Vec<_> = documents.extract_if(.., |document| is_draft(document, config)).collect();
+        self.selection.verdicts.extend(drafts.iter().map(|draft| (draft.path.clone(), Verdict::Draft)));
+        for document in documents {
+            let publication = self.selection.publication(&document.path);
+            if publication.is_some_and(|publication| publication.visibility == Visibility::Unlisted) {
+                Arc::make_mut(document).front_matter.is_hidden = true;
+            }
+        }
+        drafts.iter().filter_map(|draft| doubtful_draft(draft)).collect()
     }
 
-    /// Takes away HTML with front matter, and says so: to Hugo it is the text of a page, with shortcodes and without a frame.
-    pub(super) fn take_html_pages(&mut self) -> Vec<Diagnostic> {
-        let pages = self.files.extract_if(.., |path, bytes| is_html_page(path, bytes));
-        let paths: BTreeSet<_> = pages.map(|(path, _)| SourcePath::new(path)).collect();
+    /// How the project's generator publishes a page; `None` for a generated index.
+    pub(crate) fn publication(&self, page: &Page) -> Option<&Publication> {
+        self.selection.publication(&page.document.as_ref()?.path)
+    }
+
+    /// Whether a file is only published if a page refers to it.
+    pub(crate) fn needs_link(&self, file: &str) -> bool {
+        self.selection.verdict(file) == Some(&Verdict::IfLinked)
+    }
+
+    /// Where a page can be found.
+    pub(crate) fn visibility(&self, page: &Page) -> Visibility {
+        self.publication(page).map_or(Visibility::Listed, |publication| publication.visibility)
+    }
+
+    /// Whether a page is in the search index and the `llms` files.
+    pub(crate) fn is_searchable(&self, page: &Page) -> bool {
+        self.visibility(page) == Visibility::Listed
+    }
+
+    /// Whether a page is in the sitemap.
+    pub(crate) fn is_in_sitemap(&self, page: &Page) -> bool {
+        !page.is_borrowed
+            && self
+                .publication(page)
+                .is_none_or(|it| !it.skips_sitemap && it.visibility != Visibility::Unlisted)
+    }
+
+    /// Records the pages that cannot be converted, so that links to them are not reported as well.
+    pub(super) fn mark_unconverted(&mut self) {
+        let unconverted =
+            self.selection.verdicts.iter().filter(|(_, verdict)| **verdict == Verdict::Unconverted);
+        let paths: Vec<_> = unconverted.map(|(path, _)| path.clone()).collect();
         let indexes = paths.iter().filter(|path| matches!(name_and_language(path).0, "index" | "_index"));
         self.unread_indexes = indexes.map(|path| path.folder().to_owned()).collect();
-        let reported = paths.iter().map(|path| {
-            let message = "this page is not published because HTML pages with front matter are not supported";
-            Diagnostic::warning("unsupported", path.as_str(), message).hint("convert it to Markdown")
-        });
-        reported.collect()
+        self.mark_reported_files(paths.iter().map(|path| path.as_str()));
     }
 
-    /// Whether a generated index stands in for such a page, whose anchors nobody knows.
+    /// Whether a generated index stands in for such a page, whose anchors are unknown.
     pub(super) fn stands_in(&self, page: &Page) -> bool {
         page.document.is_none()
             && (self.unread_indexes.contains(&page.folder)
                 || self.unread_indexes.contains(&normal(&page.language, &page.folder)))
+    }
+
+    /// A note that names the pages that are published although the book's summary does not list them.
+    pub(super) fn unlisted_chapters(&self, contents: &Contents) -> Option<Diagnostic> {
+        const NAMED_MAX: usize = 10;
+        self.selection.verdict("SUMMARY.md")?;
+        let pages = self.pages.iter().filter(|page| page.document.is_some() && !page.is_borrowed);
+        let unlisted: Vec<_> = pages.map(Page::file).filter(|file| contents.place(file).is_none()).collect();
+        let names: Vec<_> = unlisted.iter().take(NAMED_MAX).map(|file| format!("`{file}`")).collect();
+        let rest = match unlisted.len() - names.len() {
+            0 => String::new(),
+            more => format!(" and {more} more"),
+        };
+        let message = format!(
+            "these pages are published although they are not listed here: {}{rest}",
+            names.join(", ")
+        );
+        let hint = "to withhold a page, set `draft: true` in its front matter or add it to `[withhold]` in `site.toml`";
+        (!names.is_empty())
+            .then(|| Diagnostic::warning("unlisted-chapter", "SUMMARY.md", message).hint(hint).note())
     }
 }

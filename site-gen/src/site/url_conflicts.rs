@@ -26,8 +26,8 @@ impl Site {
         let is_foreign = project.is_foreign();
         let mut problems = if is_foreign { self.move_files() } else { Vec::new() };
         problems.extend(self.same_urls());
-        let (redirects, taken) = redirects::redirects(self, project, moved);
-        self.redirects = redirects;
+        let (aliases, taken) = redirects::aliases(self, project);
+        self.redirects = aliases;
         // In other tools, what is there wins over an alias.
         problems.extend(taken.into_iter().map(|problem| match is_foreign {
             true => Diagnostic { is_advice: project.has_tool(), ..problem.one_of("such aliases").note() },
@@ -37,6 +37,7 @@ impl Site {
             self.drop_blocked_aliases();
         }
         problems.extend(self.files_as_folders());
+        problems.extend(self.add_old_urls(project, moved));
         problems
     }
 
@@ -90,6 +91,7 @@ impl Site {
                 url.clone_from(new);
             }
         }
+        self.moved_files.clone_from(&moved);
         let reported = moved.into_iter().map(|(old, new)| {
             let message =
                 format!("this file has the same URL as a page, so it is published as `{new}` instead");

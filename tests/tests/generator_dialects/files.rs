@@ -46,9 +46,10 @@ fn a_readme_beside_an_index_is_a_page_where_its_tool_makes_one() {
         (("docs/.vitepress/config.ts", "export default { srcExclude: ['README.md'] }"), "docs", false),
         (("mkdocs.yml", ""), "docs", false),
     ] {
+        let index = if config.0 == "hugo.toml" { "_index" } else { "index" };
         let site = project(&[
             config,
-            (&format!("{folder}/index.md"), "Front [a](README.md) [b](./README)"),
+            (&format!("{folder}/{index}.md"), "Front [a](README.md) [b](./README)"),
             (&format!("{folder}/README.md"), "Notes"),
         ]);
         assert_eq!(site.output.files.contains_key("readme/index.html"), is_page, "{config:?}");
@@ -145,7 +146,7 @@ fn the_content_lies_where_the_configuration_says() {
 #[test]
 fn hugo_mounts_folders_of_the_project_and_no_others() {
     let mounts = "module:\n  mounts:\n  - {source: more, target: content/b}\n  - {source: art, target: static/i}\n  \
-        - {source: ../far, target: content/far}";
+        - {source: ../far, target: content/far}\n  - {source: content, target: content}";
     let files =
         [("content/a.md", "![x](/i/x.png)"), ("more/c.md", ""), ("art/x.png", ""), ("../far/d.md", "")];
     let site = project(&[&files[..], &[("hugo.yaml", mounts)]].concat());
@@ -362,7 +363,7 @@ fn plugins_of_mkdocs_look_for_files_where_they_are_told_to() {
         "```\n{% include 'a.txt' %}\n```\n",
         &["include"],
         &[],
-        &[],
+        &["not run"],
     );
 }
 

@@ -112,7 +112,7 @@ fn translations_of_docusaurus_are_pages_with_the_same_navigation() {
     let folder = "i18n/uk/docusaurus-plugin-content-docs/current";
     let site = project(&[
         (PAGE, "{{ nav | safe }}{{ page.html | safe }}"),
-        ("docusaurus.config.js", ""),
+        ("docusaurus.config.js", "export default { i18n: { locales: ['en', 'uk'] } }"),
         ("sidebars.js", "export default { docs: [{ Begin: ['b', 'a'] }] }"),
         ("docs/a.md", "# A"),
         ("docs/b.md", "# B"),

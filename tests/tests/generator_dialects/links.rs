@@ -229,7 +229,7 @@ fn pages_that_share_an_address_in_their_own_tool_are_all_published() {
         ("content/a.md", "Leaf"),
         alias,
     ]);
-    assert_eq!(rules(&site), [""; 0]);
+    assert_eq!((rules(&site), site.report.warnings()), (vec!["lost-url"], 0));
     assert!(page(&site, "a-2/").contains("Leaf"));
 }
 
@@ -310,7 +310,7 @@ fn a_numbered_address_is_one_that_no_page_has() {
         ("content/c.md", &numbered),
         ("content/d.md", &plain),
     ]);
-    assert_eq!(rules(&site), [""; 0]);
+    assert_eq!((rules(&site), site.report.warnings()), (vec!["lost-url"], 0));
     for (folder, text) in [("a-2/", "At x."), ("b/", "At x."), ("a-1/", "At a-1."), ("a/", "At a.")] {
         assert!(page(&site, folder).contains(text), "{folder}");
     }
@@ -328,8 +328,7 @@ fn an_address_in_html_is_escaped_once() {
 
 #[test]
 fn links_and_old_addresses_lead_through_a_tools_redirects() {
-    let docusaurus =
-        "export default { plugins: [['r', { redirects: [{ from: ['/docs/old'], to: '/docs/new' }] }]] }";
+    let docusaurus = "export default { plugins: [['client-redirects', { redirects: [{ from: ['/docs/old'], to: '/docs/new' }] }]] }";
     for (config, old) in [
         (("book.toml", "[output.html.redirect]\n'/old.html' = 'new.html'"), "old.html"),
         (
@@ -430,7 +429,8 @@ fn an_address_means_what_a_browser_makes_of_it_in_the_tools_own_site() {
         ("hugo.toml", "content", "x/a", "../", "../"),
     ] {
         let [page_file, target, index] =
-            [from, "x/net.recon", "x/index"].map(|name| format!("{content}/{name}.md"));
+            [from, "x/net.recon", if config == "hugo.toml" { "x/_index" } else { "x/index" }]
+                .map(|name| format!("{content}/{name}.md"));
         let site =
             project(&[(config, ""), (&page_file, &format!("[a]({link})")), (&target, "b"), (&index, "c")]);
         let html = page(&site, &format!("{}/", from.trim_end_matches("/index")));

@@ -135,7 +135,7 @@ fn a_site_has_the_name_and_the_root_that_its_tool_gives_it() {
     ] {
         let site = project(&[
             (config, text),
-            (&format!("{folder}/index.md"), "[a](/a/)"),
+            (&format!("{folder}/b.md"), "[a](/a/)"),
             (&format!("{folder}/a.md"), ""),
         ]);
         assert!(page(&site, "a/").starts_with("Logs|") && rules(&site).is_empty(), "{config}");

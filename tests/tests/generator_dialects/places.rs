@@ -63,7 +63,12 @@ fn what_is_only_brought_in_is_no_page() {
 fn hugo_has_single_mounts_and_the_files_of_its_theme_but_nothing_hidden() {
     let mount =
         |from: &str, to: &str| format!("[[module.mounts]]\nsource = '{from}'\ntarget = 'content/{to}'\n");
-    let config = format!("theme = 't'\n{}{}", mount("NEWS.md", "news.md"), mount(".own/a.md", "own.md"));
+    let config = format!(
+        "theme = 't'\n{}{}{}",
+        mount("content", ""),
+        mount("NEWS.md", "news.md"),
+        mount(".own/a.md", "own.md")
+    );
     let site = project(&[
         ("hugo.toml", &config),
         ("content/_index.md", "[n](/news/) [o](/own/) ![p](/p.png) [d]({{% ref \"/\" %}}d.json)"),

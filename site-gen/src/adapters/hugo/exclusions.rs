@@ -2,70 +2,56 @@
 
 use serde_json::{Value, json};
 
-use super::mounts::{self, Declared};
 use crate::Diagnostic;
-use crate::adapters::shared::exclusions::{Setting, verbatim};
+use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, undecided, verbatim};
 use crate::adapters::shared::files::Located;
-use crate::adapters::shared::settings::Settings;
+use crate::adapters::shared::publisher::Location;
+use crate::adapters::shared::settings::{Settings, strings};
 use crate::base::glob::PatternSyntax;
 use crate::base::values::{self, member};
-use crate::site::project::{Exclusion, ExclusionScope};
 
-/// The settings that apply only to the published site.
-const PRODUCTION: &[&str] = &[
-    "config/production/hugo.toml",
-    "config/production/hugo.yaml",
-    "config/production/config.toml",
-    "config/production/config.yaml",
-];
-
-/// The keys that filter the files of a mount.
-const FILTERS: [&str; 3] = ["excludeFiles", "includeFiles", "files"];
-
+/// Reads `ignoreFiles`, and reports the settings that hide pages in ways that we do not evaluate.
 pub(super) fn read(
     site: &Located<'_>,
     settings: &Settings,
     diagnostics: &mut Vec<Diagnostic>,
 ) -> Vec<Exclusion> {
-    let production = Settings::read(&site.folder, PRODUCTION);
-    diagnostics.extend(production.errors());
-    let setting =
-        Setting { key: "ignoreFiles", syntax: PatternSyntax::Regex, scope: ExclusionScope::AllFiles };
-    let ignored = [settings, &production]
-        .map(|settings| setting.read(settings, settings.get(setting.key), verbatim, diagnostics));
-    let mut all: Vec<_> = ignored
-        .into_iter()
-        .flatten()
-        .map(|rule| Exclusion { relative_to: Some(site.folder.path.clone()), ..rule })
-        .collect();
-
-    let is_filtered = |mount: &Declared<'_>| FILTERS.iter().any(|key| member(mount.entry, key).is_some());
-    for mount in mounts::under(settings, "content") {
-        // A folder may be mounted once per language. What one of its mounts publishes is not hidden.
-        if mounts::under(settings, "content")
-            .filter(|other| other.source == mount.source)
-            .all(|other| is_filtered(&other))
-        {
-            let rules = filters(settings, mount.entry, diagnostics).into_iter();
-            all.extend(
-                rules.map(|rule| Exclusion { relative_to: Some(site.folder.join(mount.source)), ..rule }),
-            );
-        }
+    let has_computed_expiry = strings(settings.get("frontmatter.expiryDate"))
+        .any(|key| [":git", ":filemodtime"].contains(&key.to_lowercase().as_str()));
+    let unevaluated = [
+        ("renderSegments", strings(settings.get("renderSegments")).next().is_some()),
+        ("expiryDate", has_computed_expiry),
+    ];
+    for (key, _) in unevaluated.into_iter().filter(|(_, is_set)| *is_set) {
+        let message = format!("cannot evaluate `{key}`, which decides which pages are published");
+        diagnostics.extend(settings.file_with(key).and_then(|file| undecided(site, file, key, message)));
     }
-    all
+    let setting = Setting { key: "ignoreFiles", syntax: PatternSyntax::Regex, scope: Scope::Files };
+    let ignored = setting.read(site, settings, settings.get(setting.key), verbatim, diagnostics);
+    // Hugo compares absolute paths, so a content folder outside the project is covered too.
+    let is_inside = Location::of(&site.content).below(&Location::of(&site.folder.path)).is_some();
+    let base = if is_inside { site.folder.path.clone() } else { site.content.join("..") };
+    Vec::from_iter(ignored.map(|rule| rule.in_folder(&Location::of(&base))))
 }
 
-/// Reads the filters of a mount. In `files`, a pattern that starts with `! ` excludes, and any other includes.
-fn filters(settings: &Settings, mount: &Value, diagnostics: &mut Vec<Diagnostic>) -> Vec<Exclusion> {
-    let mut read = |key, is_allow_list, expand: fn(&str) -> Vec<String>| {
-        let setting = Setting { key, syntax: PatternSyntax::CaselessGlob, scope: ExclusionScope::AllFiles };
-        Some(Exclusion { is_allow_list, ..setting.read(settings, member(mount, key), expand, diagnostics)? })
+/// Reads the filters of a mount of the folder `source`. In `files`, a pattern that starts with `! ` excludes, and any other includes.
+pub(super) fn filters(
+    site: &Located<'_>,
+    settings: &Settings,
+    (mount, source): (&Value, &Location),
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Vec<Exclusion> {
+    let mut read = |key, scope, expand: fn(&str) -> Vec<String>| {
+        let setting = Setting { key, syntax: PatternSyntax::CaselessGlob, scope };
+        Some(setting.read(site, settings, member(mount, key), expand, diagnostics)?.in_folder(source))
     };
     let rules = [
-        read("excludeFiles", false, verbatim),
-        read("includeFiles", true, verbatim),
-        read("files", false, |pattern| pattern.strip_prefix("! ").map(verbatim).unwrap_or_default()),
-        read("files", true, |pattern| if pattern.starts_with("! ") { Vec::new() } else { verbatim(pattern) }),
+        read("excludeFiles", Scope::Files, verbatim),
+        read("includeFiles", Scope::OtherFiles, verbatim),
+        read("files", Scope::Files, |pattern| pattern.strip_prefix("! ").map(verbatim).unwrap_or_default()),
+        read("files", Scope::OtherFiles, |pattern| {
+            if pattern.starts_with("! ") { Vec::new() } else { verbatim(pattern) }
+        }),
     ];
     rules.into_iter().flatten().collect()
 }

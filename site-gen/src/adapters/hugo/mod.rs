@@ -1,73 +1,55 @@
-//! Hugo: `hugo.toml` or `config.toml`, also in YAML or JSON, or split up in `config/_default/`.
+//! Hugo: `hugo.toml` or `config.toml`, also in YAML or JSON, or split up in `config/`.
 
 mod branding;
+mod config;
 mod exclusions;
+mod front_matter;
 mod menus;
 mod mounts;
+mod publisher;
 mod shortcodes;
+mod urls;
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-
+use self::mounts::ContentMount;
+use self::publisher::HugoPublisher;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::folders::use_static_folder;
-use super::shared::settings::{Settings, Table, strings};
+use super::shared::publisher::Generator;
+use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated, locales};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
 use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::base::values::{self, member};
-use crate::markdown::{Brackets, Syntax};
+use crate::markdown::{Brackets, IdStyle, Syntax};
 use crate::site::project::{Absence, LinkPolicy, PageRules, Project, UrlNames, Variables};
-
-const FILES: &[&str] = &[
-    "hugo.toml",
-    "hugo.yaml",
-    "hugo.yml",
-    "hugo.json",
-    "config.toml",
-    "config/_default/config.toml",
-    "config.yaml",
-    "config.yml",
-    "config/_default/config.yaml",
-    "config/_default/hugo.toml",
-    "config/_default/hugo.yaml",
-    "config/_default/markup.toml",
-    "config/_default/markup.yaml",
-    "config/_default/languages.toml",
-    "config/_default/languages.yaml",
-    "config/_default/module.toml",
-    "config/_default/module.yaml",
-    "config/_default/params.toml",
-    "config/_default/params.yaml",
-    "config/_default/cascade.toml",
-    "config/_default/cascade.yaml",
-    "config/_default/hugo.yml",
-    "config/_default/config.yml",
-    "config/_default/hugo.json",
-];
 
 pub(super) struct Hugo;
 
 impl Adapter for Hugo {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        let settings = read(folder);
+        let settings = config::read(folder);
         let detection = Detection::of(&settings, content_folder(&settings), &[]);
         // Many programs have a `config.toml`.
         let is_known = folder.has("content") || settings.files.iter().any(|file| is_named_hugo(file));
-        Detection { is_ambiguous: !is_known, ..detection }
+        // The folders of the languages may be next to the configuration, such as `content.en`.
+        let has_pages_here =
+            settings.entries("languages").any(|(name, _)| folder.has(&format!("content.{name}")));
+        Detection { is_ambiguous: !is_known, has_pages_here, ..detection }
     }
 
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
-        let settings = read(&site.folder);
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
+        let settings = config::read(&site.folder);
         settings.main().filter(|_| is_site(site, &settings))?;
         diagnostics.extend(settings.errors());
         let own = default_language(&settings);
         let mut project = Project::for_tool(Syntax {
             short_table_headers: true,
             theme_front_matter: true,
+            heading_ids: Some(id_style(&settings)),
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["title", &format!("languages.{own}.title"), "params.title"]);
@@ -88,7 +70,7 @@ impl Adapter for Hugo {
         project.pages = PageRules {
             readme_beside_index: true,
             section_indexes: true,
-            html_pages: true,
+            publishes_drafts: settings.get("buildDrafts").is_some_and(|value| *value == true),
             cascade: Some(exclusions::cascade(&settings)),
             language_suffixes: true,
             ..project.pages
@@ -99,21 +81,16 @@ impl Adapter for Hugo {
         project.navigation.ignores_link_titles = false;
         project.links = link_policy(&settings, project.links);
         mounts::read(site, &settings, &mut project, diagnostics);
-        project.layout.exclusions = exclusions::read(site, &settings, diagnostics);
         project.branding = branding::read(site, &settings, &menu_files);
         use_static_folder(site, &mut project);
-        Some(project)
+        let generator = generator(site, &settings, &mut project, diagnostics);
+        Some((project, generator))
     }
-}
-
-fn read(folder: &Folder<'_>) -> Settings {
-    Settings::read_with(folder, FILES, keys)
 }
 
 /// Whether a file that cannot be parsed is likely to be Hugo's, although it cannot say so.
 fn is_broken_site(site: &Located<'_>, settings: &Settings) -> bool {
-    let has_own_folders =
-        ["archetypes", "layouts", "config/_default"].iter().any(|name| site.folder.has(name));
+    let has_own_folders = config::has_own_folders(&site.folder);
     let mut broken = settings.files.iter().filter(|file| file.table_error().is_some());
     broken.any(|file| has_own_folders || is_named_hugo(file) || file.text.to_lowercase().contains("baseurl"))
 }
@@ -130,15 +107,38 @@ fn is_named_hugo(file: &ConfigFile) -> bool {
     file.path.file_stem().is_some_and(|stem| stem == "hugo")
 }
 
-/// The top-level keys of a file. A file such as `params.toml` holds the value of the key that it is named after.
-fn keys(file: &ConfigFile) -> Table {
-    let table = file.table();
-    match file.path.file_stem().and_then(|stem| stem.to_str()) {
-        Some(key) if !matches!(key, "hugo" | "config") && !table.contains_key(key) => {
-            Table::from_iter([(key.to_owned(), Value::Object(table))])
-        }
-        _ => table,
+/// How Goldmark derives the ids of headings.
+fn id_style(settings: &Settings) -> IdStyle {
+    let keys = ["markup.goldmark.parser.autoIDType", "markup.goldmark.parser.autoHeadingIDType"];
+    match settings.text(&keys).as_deref() {
+        Some("blackfriday") => IdStyle::Words,
+        style => IdStyle::Letters { is_ascii: style == Some("github-ascii") },
     }
+}
+
+/// Reads what decides which files are published, and adds the static folders to the project.
+fn generator(
+    site: &Located<'_>,
+    settings: &Settings,
+    project: &mut Project,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Generator {
+    let is_certain = is_set(settings, "baseURL")
+        || config::has_own_folders(&site.folder)
+        || settings.files.iter().any(|file| is_named_hugo(file));
+    let publisher = HugoPublisher {
+        file: settings.main().map(|file| file.path.display().to_string()).unwrap_or_default(),
+        settings: settings.values.clone(),
+        default_language: default_language(settings).to_lowercase(),
+        mounts: ContentMount::all(site, settings, diagnostics),
+        cascade: exclusions::cascade(settings),
+        has_leaf_bundles: is_certain,
+    };
+    let ignored = exclusions::read(site, settings, diagnostics);
+    let static_exclusions =
+        [mounts::read_static(site, settings, project, diagnostics), ignored.clone()].concat();
+    project.layout.watched.extend(site.folder.subfolder("config"));
+    Generator { static_exclusions, ..Generator::new("Hugo", ignored, publisher) }
 }
 
 fn default_language(settings: &Settings) -> String {

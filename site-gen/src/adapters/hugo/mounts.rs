@@ -1,13 +1,20 @@
-//! `module.mounts`, and the static files of themes.
+//! `module.mounts`, the content folders of the languages, and the static folders.
+
+use std::cmp::Reverse;
 
 use serde_json::Value;
 
+use super::exclusions;
 use crate::Diagnostic;
+use crate::adapters::shared::exclusions::Exclusion;
 use crate::adapters::shared::files::Located;
+use crate::adapters::shared::folders::copy_folders;
+use crate::adapters::shared::publisher::{Location, Source};
 use crate::adapters::shared::settings::{Settings, strings};
-use crate::base::values::member;
+use crate::base::values::{self, member};
 use crate::markdown::is_plain;
 use crate::site::project::{Absence, Mount, Project};
+use crate::site::publication::Verdict;
 
 /// The most mounts, and the most themes, that are read.
 const MOUNTS_MAX: usize = 200;
@@ -69,4 +76,126 @@ fn resolve(site: &Located<'_>, settings: &Settings, component: &str) -> Vec<Moun
             .then(|| Mount { target: target.to_owned(), source })
     });
     mounts.collect()
+}
+
+/// A folder or file that is part of Hugo's content.
+#[derive(Debug)]
+pub(super) struct ContentMount {
+    source: Location,
+    /// The path below `content`.
+    pub(super) target: String,
+    /// In lowercase; `None` for the default language.
+    pub(super) language: Option<String>,
+    pub(super) filters: Vec<Exclusion>,
+}
+
+impl ContentMount {
+    /// The declared content mounts, or else the content folder of each language.
+    pub(super) fn all(
+        site: &Located<'_>,
+        settings: &Settings,
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Vec<Self> {
+        let plain = |source, language| Self { source, target: String::new(), language, filters: Vec::new() };
+        let mut all = Vec::new();
+        for Declared { source, target, entry } in under(settings, "content") {
+            let source = Location::of(&site.folder.join(source));
+            let filters = exclusions::filters(site, settings, (entry, &source), diagnostics);
+            let named =
+                strings(member(entry, "lang")).chain(strings(values::at(entry, "sites.matrix.languages")));
+            let mut languages: Vec<_> = named
+                .filter(|name| !name.contains(['*', '{', '!']))
+                .map(|name| Some(name.to_lowercase()))
+                .collect();
+            languages.resize(languages.len().max(1), None);
+            let in_language = |language| Self {
+                target: target.to_owned(),
+                filters: filters.clone(),
+                ..plain(source.clone(), language)
+            };
+            all.extend(languages.into_iter().map(in_language));
+        }
+        let are_declared = !all.is_empty();
+        if !are_declared {
+            let base = settings.text(&["contentDir"]).unwrap_or_else(|| "content".to_owned());
+            let mut folders: Vec<_> = settings
+                .entries("languages")
+                .map(|(name, language)| match member(language, "contentDir").and_then(Value::as_str) {
+                    Some(own) if own != base => (own, Some(name.to_lowercase())),
+                    _ => (base.as_str(), None),
+                })
+                .collect();
+            folders.resize(folders.len().max(1), (base.as_str(), None));
+            all.extend(
+                folders
+                    .into_iter()
+                    .map(|(name, language)| plain(Location::of(&site.folder.join(name)), language)),
+            );
+        }
+        // The user has chosen another folder, which then takes the place of `content`.
+        let content = Location::of(&site.content);
+        if (site.is_content_overridden || !are_declared)
+            && !all.iter().any(|mount| mount.source.overlaps(&content))
+        {
+            all.push(plain(content, None));
+        }
+        // The innermost mount of a file counts, and the default language comes first.
+        let default = super::default_language(settings).to_lowercase();
+        all.sort_by_key(|mount| {
+            (
+                Reverse(mount.source.canonical.iter().count()),
+                mount.language.as_ref().is_some_and(|it| *it != default),
+            )
+        });
+        all
+    }
+
+    /// The mount that provides a file, and the file's path in it. The error is the verdict on a file that no mount provides.
+    pub(super) fn of<'a>(
+        mounts: &'a [Self],
+        source: &Source<'_>,
+        is_enabled: impl Fn(&str) -> bool,
+    ) -> Result<(&'a Self, String), Verdict> {
+        let mut refusal = None;
+        let mut providing = Vec::new();
+        for (mount, rest) in
+            mounts.iter().filter_map(|mount| Some((mount, source.location.below(&mount.source)?)))
+        {
+            match mount.filters.iter().find_map(|filter| filter.verdict(source, false)) {
+                Some(verdict) => refusal = refusal.or(Some(verdict)),
+                None => providing.push((mount, rest)),
+            }
+        }
+        let is_usable = |(mount, _): &&(&Self, String)| {
+            mount.source.canonical == providing[0].0.source.canonical
+                && mount.language.as_deref().is_none_or(&is_enabled)
+        };
+        let found = providing.iter().find(is_usable).or(providing.first()).cloned();
+        found.ok_or_else(|| {
+            refusal.unwrap_or_else(|| Verdict::withheld("it is outside Hugo's content folders and mounts"))
+        })
+    }
+}
+
+/// Sets the folders that Hugo copies to the site, and returns the filters of their mounts.
+pub(super) fn read_static(
+    site: &Located<'_>,
+    settings: &Settings,
+    project: &mut Project,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Vec<Exclusion> {
+    let mut filters = Vec::new();
+    for Declared { source, entry, .. } in under(settings, "static") {
+        let source = Location::of(&site.folder.join(source));
+        filters.extend(exclusions::filters(site, settings, (entry, &source), diagnostics));
+    }
+    if under(settings, "static").next().is_some() {
+        project.layout.copied = resolve(site, settings, "static");
+    } else {
+        let mut names: Vec<_> = strings(settings.get("staticDir")).collect();
+        names.resize(names.len().max(1), "static");
+        // A later folder overrides an earlier one.
+        copy_folders(site, &site.folder, names.into_iter().rev(), project);
+    }
+    filters
 }

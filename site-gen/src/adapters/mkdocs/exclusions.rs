@@ -1,44 +1,59 @@
 //! `exclude_docs`, `draft_docs` and the `exclude` plugin.
 
+use serde_json::Value;
+
 use crate::Diagnostic;
-use crate::adapters::shared::exclusions::{Setting, verbatim};
-use crate::adapters::shared::settings::{Settings, without_tag};
+use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, verbatim};
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::publisher::Location;
+use crate::adapters::shared::settings::Settings;
 use crate::base::glob::PatternSyntax;
-use crate::site::project::{Exclusion, ExclusionScope};
+use crate::base::values;
 
-pub(super) fn read(settings: &Settings, diagnostics: &mut Vec<Diagnostic>) -> Vec<Exclusion> {
-    let mut all = Vec::new();
-    for (key, scope) in [("exclude_docs", ExclusionScope::AllFiles), ("draft_docs", ExclusionScope::Drafts)] {
-        let setting = Setting { key, syntax: PatternSyntax::Gitignore, scope };
-        if settings.get(key).is_some_and(serde_json::Value::is_null) && has_tag(settings, key) {
-            diagnostics.extend(setting.not_literal(settings));
-        }
-        all.extend(setting.read(settings, settings.get(key), lines, diagnostics));
-    }
-    let plugins = super::enabled(settings, "plugins");
-    for (_, options) in plugins.into_iter().filter(|(name, _)| *name == "exclude") {
-        let setting = |key, syntax| Setting { key, syntax, scope: ExclusionScope::AllFiles };
-        all.extend(setting("glob", PatternSyntax::Fnmatch).read(
-            settings,
-            options.get("glob"),
-            verbatim,
-            diagnostics,
-        ));
+/// MkDocs puts this before the patterns of `exclude_docs`, which can include the folder again.
+const DEFAULT: &str = "/templates/";
+
+/// `settings` must have the values from the environment marked.
+pub(super) fn read(
+    site: &Located<'_>,
+    settings: &Settings,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Vec<Exclusion> {
+    let setting = |key, syntax, scope| Setting { key, syntax, scope };
+    let excluded = setting("exclude_docs", PatternSyntax::Gitignore, Scope::Files);
+    let own = settings.get(excluded.key).filter(|value| !value.is_null()).into_iter().flat_map(values::list);
+    // If the setting is computed and `site.toml` replaces it, the default still applies.
+    let lists =
+        [Value::from_iter([Value::from(DEFAULT)].into_iter().chain(own.cloned())), Value::from(DEFAULT)];
+    let drafts = setting("draft_docs", PatternSyntax::Gitignore, Scope::Drafts);
+    let mut rules = vec![
+        lists.iter().find_map(|list| excluded.read(site, settings, Some(list), lines, diagnostics)),
+        drafts.read(site, settings, settings.get(drafts.key), lines, diagnostics),
+    ];
+    for (_, options) in super::plugins(settings).into_iter().filter(|(name, _)| *name == "exclude") {
         let anchored = |pattern: &str| vec![format!("^(?:{pattern})")];
-        all.extend(setting("regex", PatternSyntax::Regex).read(
-            settings,
-            options.get("regex"),
-            anchored,
-            diagnostics,
-        ));
+        rules.extend([
+            setting("glob", PatternSyntax::Fnmatch, Scope::Files).read(
+                site,
+                settings,
+                options.get("glob"),
+                verbatim,
+                diagnostics,
+            ),
+            setting("regex", PatternSyntax::Regex, Scope::Files).read(
+                site,
+                settings,
+                options.get("regex"),
+                anchored,
+                diagnostics,
+            ),
+        ]);
     }
-    all
-}
-
-/// Whether a top-level key is null only because its value, such as `!ENV NAME`, was removed before parsing.
-fn has_tag(settings: &Settings, key: &str) -> bool {
-    let mut lines = settings.files.iter().flat_map(|file| file.text.lines());
-    lines.any(|line| line.starts_with(key) && without_tag(line) != line)
+    // The user may build only a part of `docs_dir`.
+    let docs =
+        Location::of(&site.folder.join(&settings.text(&["docs_dir"]).unwrap_or_else(|| "docs".to_owned())));
+    let is_part = Location::of(&site.content).below(&docs).is_some();
+    rules.into_iter().flatten().map(|rule| if is_part { rule.in_folder(&docs) } else { rule }).collect()
 }
 
 /// The patterns in a block of text. The MkDocs manual puts comments after them.

@@ -1,21 +1,25 @@
 //! MkDocs and Zensical: `mkdocs.yml` or `zensical.toml`.
 
+mod blog;
 mod branding;
 mod exclusions;
 mod navigation;
+mod publisher;
 
 use serde_json::Value;
 
+use self::publisher::MkDocsPublisher;
 use super::shared::files::{ConfigFile, Folder, Located};
-use super::shared::settings::{Settings, Table, strings};
+use super::shared::publisher::Generator;
+use super::shared::settings::{Settings, Table, strings, with_marks};
 use super::shared::{base_path, generated, locales};
 use super::{Adapter, Detection};
 use crate::Diagnostic;
 
 use crate::base::path::{SourcePath, linked_path};
 use crate::base::values;
-use crate::markdown::{Brackets, Dialect, MARKS, Syntax};
-use crate::site::project::{IncludeRules, Mount, Project, Redirect, UrlForm, Variables};
+use crate::markdown::{Brackets, Dialect, IdStyle, MARKS, Syntax};
+use crate::site::project::{IncludeRules, Mount, Project, Redirect, Variables};
 
 const FILES: &[&str] = &["mkdocs.yml", "mkdocs.yaml", "zensical.toml"];
 
@@ -29,12 +33,12 @@ pub(super) struct MkDocs;
 
 impl Adapter for MkDocs {
     fn detect(&self, folder: &Folder<'_>) -> Detection {
-        let settings = read(folder);
+        let settings = read(folder, ConfigFile::table);
         Detection::of(&settings, settings.text(&["docs_dir"]), &["docs"])
     }
 
-    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<Project> {
-        let settings = read(&site.folder);
+    fn load(&self, site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> Option<(Project, Generator)> {
+        let settings = read(&site.folder, ConfigFile::table);
         let file = settings.main()?;
         diagnostics.extend(settings.errors().chain(missing_parent(&settings)));
         let mut project = Project::for_tool(Syntax {
@@ -43,6 +47,8 @@ impl Adapter for MkDocs {
             lenient_blocks: true,
             snippets: true,
             page_templates: true,
+            search_attributes: true,
+            heading_ids: Some(id_style(&settings)),
             ..Syntax::default()
         });
         project.metadata.title = settings.text(&["site_name"]);
@@ -56,7 +62,6 @@ impl Adapter for MkDocs {
         diagnostics.extend(custom_delimiters(&settings, file));
         project.includes = includes(&settings);
         read_theme_folder(&site.folder, &settings, &mut project);
-        project.layout.exclusions = exclusions::read(&settings, diagnostics);
 
         project.navigation.contents =
             navigation::read(&settings.values).written_in(file.path.display().to_string(), file.text.clone());
@@ -66,15 +71,21 @@ impl Adapter for MkDocs {
         project.links.routes.extend(settings.text(&["site_url"]).as_deref().map(base_path));
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.self_links_use_url = true;
-        let form = url_form(&settings);
-        project.links.published_urls = Some(form);
-        project.redirects = redirects(&settings, form);
-        Some(project)
+        project.links.has_fallback_urls = true;
+        let has_file_urls = has_file_urls(&settings);
+        project.redirects = redirects(&settings, has_file_urls);
+
+        // The default of an environment variable must not decide what is published.
+        let marked = read(&site.folder, with_marks);
+        let publisher = MkDocsPublisher::read(site, &marked, has_file_urls, diagnostics);
+        project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
+        Some((project, Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher)))
     }
 }
 
-fn read(folder: &Folder<'_>) -> Settings {
-    let mut settings = Settings::read_with(folder, FILES, keys);
+/// Reads the configuration and the files that it inherits from. `parse` returns the table of a file.
+fn read(folder: &Folder<'_>, parse: fn(&ConfigFile) -> Table) -> Settings {
+    let mut settings = Settings::read_with(folder, FILES, |file| keys(file, parse(file)));
     let mut child = settings.files.first().cloned();
     for _ in 0..PARENTS_MAX {
         let name = settings.values["INHERIT"].as_str();
@@ -87,7 +98,7 @@ fn read(folder: &Folder<'_>) -> Settings {
         if let Value::Object(table) = &mut settings.values {
             table.remove("INHERIT");
         }
-        inherit(&mut settings.values, Value::Object(parent.table()));
+        inherit(&mut settings.values, Value::Object(parse(&parent)));
         settings.files.push(parent.clone());
         child = Some(parent);
     }
@@ -113,8 +124,7 @@ fn missing_parent(settings: &Settings) -> Option<Diagnostic> {
 }
 
 /// The top-level keys of a file. Zensical has them in the table `project`.
-fn keys(file: &ConfigFile) -> Table {
-    let mut table = file.table();
+fn keys(file: &ConfigFile, mut table: Table) -> Table {
     match table.remove("project") {
         Some(Value::Object(project)) if file.path.ends_with("zensical.toml") => project,
         _ => table,
@@ -123,8 +133,21 @@ fn keys(file: &ConfigFile) -> Table {
 
 /// The entries of `plugins` or `markdown_extensions` that are not disabled, with their options. Either may be a list or a table.
 fn enabled<'a>(settings: &'a Settings, key: &str) -> Vec<(&'a str, &'a Value)> {
+    enabled_in(settings.get(key))
+}
+
+/// The enabled plugins, including those in groups, without the prefix of their theme.
+fn plugins(settings: &Settings) -> Vec<(&str, &Value)> {
+    let mut all = enabled(settings, "plugins");
+    let groups = all.iter().filter(|(name, _)| name.trim_start_matches("material/") == "group");
+    let grouped: Vec<_> = groups.flat_map(|(_, options)| enabled_in(options.get("plugins"))).collect();
+    all.extend(grouped);
+    all.into_iter().map(|(name, options)| (name.trim_start_matches("material/"), options)).collect()
+}
+
+fn enabled_in(entries: Option<&Value>) -> Vec<(&str, &Value)> {
     let mut all = Vec::new();
-    for entry in settings.get(key).into_iter().flat_map(values::list) {
+    for entry in entries.into_iter().flat_map(values::list) {
         all.extend(entry.as_str().map(|name| (name, &Value::Null)));
         all.extend(entry.as_object().into_iter().flatten().map(|(name, options)| (name.as_str(), options)));
     }
@@ -195,26 +218,36 @@ fn read_theme_folder(folder: &Folder<'_>, settings: &Settings, project: &mut Pro
     }
 }
 
-/// The `offline` plugin turns `use_directory_urls` off.
-fn url_form(settings: &Settings) -> UrlForm {
-    let is_offline = enabled(settings, "plugins").iter().any(|(name, _)| *name == "offline");
-    if is_offline || settings.get("use_directory_urls").is_some_and(|value| *value == false) {
-        UrlForm::File
-    } else {
-        UrlForm::Folder
-    }
+/// Whether `a.md` is published as `a.html`. The `offline` plugin turns `use_directory_urls` off.
+fn has_file_urls(settings: &Settings) -> bool {
+    plugins(settings).iter().any(|(name, _)| *name == "offline")
+        || settings.get("use_directory_urls").is_some_and(|value| *value == false)
+}
+
+/// How the `toc` extension derives ids.
+fn id_style(settings: &Settings) -> IdStyle {
+    let options = extension(settings, "toc").or_else(|| extension(settings, "markdown.extensions.toc"));
+    let separator = options.and_then(|options| options["separator"].as_str()?.chars().next()).unwrap_or('-');
+    // The value is a Python tag, which is removed before parsing.
+    let text =
+        settings.file_with("slugify").and_then(|file| file.text.split_once("slugify:")).unwrap_or_default().1;
+    let function = Vec::from_iter(text.lines().take(3)).join(" ");
+    let is_custom = options.is_some_and(|options| options.get("slugify").is_some());
+    let is_pymdownx = is_custom && function.contains("pymdownx");
+    let keeps_case = is_pymdownx
+        && (function.contains("_cased") || function.contains("slugs.slugify") && !function.contains("case"));
+    IdStyle::Numbered { separator, is_ascii: !is_custom, squeezes: !is_pymdownx, keeps_case }
 }
 
 /// Reads the `redirects` plugin. It names an old URL by the Markdown file that used to produce it.
-fn redirects(settings: &Settings, form: UrlForm) -> Vec<Redirect> {
+fn redirects(settings: &Settings, has_file_urls: bool) -> Vec<Redirect> {
     let mut all = Vec::new();
     for (from, to) in settings
         .entries("plugins.redirects.redirect_maps")
         .filter_map(|(from, to)| Some((from, to.as_str()?)))
     {
         all.push(Redirect::new(from, to));
-        let stem =
-            from.strip_suffix(".md").filter(|_| form == UrlForm::File && !SourcePath::new(from).is_index());
+        let stem = from.strip_suffix(".md").filter(|_| has_file_urls && !SourcePath::new(from).is_index());
         all.extend(stem.map(|stem| Redirect::new(format!("{stem}.html"), to)));
     }
     all

@@ -1,160 +1,230 @@
-//! Reads rules that hide pages. If a rule cannot be evaluated, any page might be hidden by it, so that is an error.
+//! Reads patterns that hide files. If a setting cannot be evaluated, any page might be hidden by it, so that is an error.
 
-use foldhash::HashMap;
+use std::sync::Arc;
+
 use serde_json::Value;
 
-use super::scripts::{Script, Scripts, literal};
-use super::settings::Settings;
+use super::files::{ConfigFile, Located};
+use super::publisher::{Location, Source};
+use super::script_values::Js;
+use super::settings::{COMPUTED, Settings};
 use crate::base::glob::{PatternError, PatternSyntax, Patterns};
-use crate::base::javascript::{self, Node};
 use crate::base::values;
-use crate::site::project::{Exclusion, ExclusionScope};
+use crate::site::publication::Verdict;
 use crate::{Diagnostic, Severity};
 
-const HINT: &str =
-    "use a list of simple patterns; the site is not built until the excluded pages can be determined";
+/// How many patterns of a setting are checked for a match.
+const CHECKED_MAX: usize = 200;
 
-/// How many expressions are evaluated for one setting. Variables can refer to each other.
-const STEPS_MAX: usize = 10_000;
-const DEPTH_MAX: usize = 32;
+/// Patterns that keep files out of the site.
+#[derive(Debug, Clone)]
+pub(in crate::adapters) struct Exclusion {
+    /// The name of the setting.
+    key: String,
+    /// The name and the text of the file that has the setting.
+    origin: (String, Arc<str>),
+    patterns: Patterns,
+    scope: Scope,
+    /// The folder on disk that the patterns are relative to, and limited to; `None` for the content.
+    pub(in crate::adapters) relative_to: Option<Location>,
+}
+
+/// The files that an [`Exclusion`] hides.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::adapters) enum Scope {
+    /// All files that match.
+    Files,
+    /// The pages that match.
+    Pages,
+    /// All files that match, unless the build includes drafts.
+    Drafts,
+    /// All files that do not match.
+    OtherFiles,
+    /// The pages that do not match.
+    OtherPages,
+}
+
+impl Exclusion {
+    /// An entry of `[withhold]` in the `site.toml` named `file`.
+    pub(in crate::adapters) fn of_site(file: String, name: &str, patterns: Patterns) -> Self {
+        let key = format!("withhold.{name}");
+        Self { key, origin: (file, Arc::default()), patterns, scope: Scope::Files, relative_to: None }
+    }
+
+    /// The same, for the files in a folder.
+    pub(in crate::adapters) fn in_folder(self, folder: &Location) -> Self {
+        Self { relative_to: Some(folder.clone()), ..self }
+    }
+
+    /// The path that the patterns are compared with; `None` if they do not apply to the file.
+    fn subject(&self, source: &Source<'_>) -> Option<String> {
+        match &self.relative_to {
+            Some(folder) => source.location.below(folder),
+            // A translation is excluded along with its original.
+            None => Some(source.untranslated().to_owned()),
+        }
+    }
+
+    /// The verdict on a file, if this hides it. `drafts` says whether the build includes drafts.
+    pub(in crate::adapters) fn verdict(&self, source: &Source<'_>, drafts: bool) -> Option<Verdict> {
+        let Self { key, origin: (file, _), patterns, scope, .. } = self;
+        let is_skipped = match scope {
+            Scope::Pages | Scope::OtherPages => !source.path.is_markdown(),
+            Scope::Drafts => drafts,
+            Scope::Files | Scope::OtherFiles => false,
+        };
+        let subject = self.subject(source).filter(|_| !is_skipped)?;
+        let is_covered = || {
+            patterns.covers(&subject) || self.relative_to.is_none() && patterns.covers(source.path.as_str())
+        };
+        match scope {
+            Scope::Drafts => is_covered().then_some(Verdict::Draft),
+            Scope::Files | Scope::Pages => {
+                is_covered().then(|| Verdict::withheld(format!("`{key}` in `{file}` excludes it")))
+            }
+            Scope::OtherFiles | Scope::OtherPages => (!patterns.matches(&subject))
+                .then(|| Verdict::withheld(format!("`{key}` in `{file}` does not include it"))),
+        }
+    }
+
+    /// A note for each pattern that hides none of `sources`. It may be misspelled, so that a private page is published.
+    pub(in crate::adapters) fn unmatched(&self, sources: &[&Source<'_>]) -> Vec<Diagnostic> {
+        if matches!(self.scope, Scope::OtherFiles | Scope::OtherPages) {
+            return Vec::new();
+        }
+        let own = sources.iter().filter(|source| source.is_translation).map(|source| source.path.to_string());
+        let subjects: Vec<_> = sources.iter().filter_map(|source| self.subject(source)).chain(own).collect();
+        let (file, text) = &self.origin;
+        let checked = self.patterns.each().take(CHECKED_MAX).filter(|(pattern, _)| !is_precaution(pattern));
+        let unmatched = checked.filter(|(_, alone)| !subjects.iter().any(|subject| alone.covers(subject)));
+        let notes = unmatched.map(|(pattern, _)| {
+            let message = format!("the pattern `{pattern}` in `{}` matches no file", self.key);
+            let note = Diagnostic::warning("ignored-setting", file, message).note();
+            let note = note.hint("check its spelling; run `site-gen files` to see what is published");
+            match text.find(pattern) {
+                Some(start) => note.at(text, start..start + pattern.len()),
+                None => note,
+            }
+        });
+        notes.collect()
+    }
+}
+
+/// Whether a pattern is a generator's default, or names files that are never read, so that it is expected to match nothing.
+fn is_precaution(pattern: &str) -> bool {
+    const COMMON: [&str; 9] = [
+        "node_modules",
+        "__tests__",
+        "__pycache__",
+        ".test.",
+        "**/_*",
+        "/templates/",
+        "Gemfile",
+        "vendor",
+        "gemspec",
+    ];
+    let is_hidden = |name: &str| name.starts_with('.') && name[1..].starts_with(char::is_alphabetic);
+    COMMON.iter().any(|common| pattern.contains(common)) || pattern.split('/').any(is_hidden)
+}
 
 /// A setting that holds patterns.
 #[derive(Clone, Copy)]
 pub(in crate::adapters) struct Setting {
-    /// Its name, for diagnostics.
+    /// Its name, for diagnostics and in `[withhold]`.
     pub(in crate::adapters) key: &'static str,
     pub(in crate::adapters) syntax: PatternSyntax,
-    pub(in crate::adapters) scope: ExclusionScope,
+    pub(in crate::adapters) scope: Scope,
 }
 
 impl Setting {
     /// Reads a value that is a string or a list of strings. `expand` turns each string into patterns.
     pub(in crate::adapters) fn read(
         self,
+        site: &Located<'_>,
         settings: &Settings,
         value: Option<&Value>,
         expand: impl Fn(&str) -> Vec<String>,
         diagnostics: &mut Vec<Diagnostic>,
     ) -> Option<Exclusion> {
-        let items = values::list(value.filter(|value| !value.is_null())?);
-        let Some(strings) = items.iter().map(values::scalar).collect::<Option<Vec<_>>>() else {
-            diagnostics.extend(self.not_literal(settings));
-            return None;
-        };
-        let compiled = self.compile(strings.iter().flat_map(|text| expand(text)).collect());
-        compiled
-            .map_err(|error| {
-                diagnostics.extend(
-                    settings.error_at(self.key, self.message(&error)).map(|problem| problem.hint(HINT)),
-                )
-            })
-            .ok()?
+        let items = values::list(value.filter(|value| !value.is_null())?).iter();
+        let strings = items.map(|item| values::scalar(item).filter(|text| text != COMPUTED));
+        let patterns =
+            strings.collect::<Option<Vec<_>>>().map(|all| all.iter().flat_map(|text| expand(text)).collect());
+        self.compile(site, settings.file_with(self.key)?, patterns, diagnostics)
     }
 
-    /// The error for a value that is computed, or has another form than expected.
-    pub(in crate::adapters) fn not_literal(self, settings: &Settings) -> Option<Diagnostic> {
-        Some(settings.error_at(self.key, self.computed_message())?.hint(HINT))
-    }
-
-    /// Reads a JavaScript expression in `script`. Of a conditional, both branches count.
+    /// Reads a JavaScript value in `file`. If it depends on a condition, the patterns of all branches hide pages.
     pub(in crate::adapters) fn evaluate(
         self,
-        scripts: &Scripts,
-        script: &Script,
-        value: &[Node],
+        site: &Located<'_>,
+        file: &ConfigFile,
+        value: &Js,
         diagnostics: &mut Vec<Diagnostic>,
     ) -> Option<Exclusion> {
-        let declared =
-            scripts.0.iter().chain([script]).flat_map(|script| javascript::declarations(script.nodes()));
-        let declared = declared.filter(|(name, _)| !is_modified(script.nodes(), name)).collect();
-        let mut evaluator = Evaluator { declared, patterns: Vec::new(), is_conditional: false, steps: 0 };
-        let error = |message| script.file.error_at(self.key, message).hint(HINT);
-        if evaluator.add(value, 0).is_none() {
-            diagnostics.push(error(self.computed_message()));
+        let is_allow_list = self.scope == Scope::OtherPages;
+        let mut patterns = value.strings().filter(|_| !(is_allow_list && value.is_conditional()));
+        if let Some(patterns) = patterns.as_mut().filter(|_| is_allow_list) {
+            let folders = patterns.iter().filter(|pattern| !pattern.contains(['*', '.']));
+            let inside: Vec<_> =
+                folders.map(|folder| format!("{}/**", folder.trim_end_matches('/'))).collect();
+            patterns.extend(inside);
+            // An empty list includes nothing.
+            patterns.extend((patterns.is_empty() && *value != Js::Undefined).then(String::new));
+        }
+        if patterns.is_some() && value.is_conditional() {
+            let message =
+                format!("`{}` depends on a condition, so the patterns of all its branches apply", self.key);
+            let problem = file
+                .error_at(self.key, message)
+                .hint("remove the condition and keep only the patterns that you want");
+            diagnostics.push(Diagnostic { severity: Severity::Warning, ..problem });
+        }
+        self.compile(site, file, patterns, diagnostics)
+    }
+
+    /// `patterns` is `None` if the value is computed. Returns `None` if the setting hides nothing that we know of.
+    pub(in crate::adapters) fn compile(
+        self,
+        site: &Located<'_>,
+        file: &ConfigFile,
+        patterns: Option<Vec<String>>,
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Option<Exclusion> {
+        let Self { key, syntax, scope } = self;
+        if patterns.as_ref().is_some_and(Vec::is_empty) {
             return None;
         }
-        if evaluator.is_conditional {
-            let problem = error(format!(
-                "`{}` depends on a condition, so the patterns of all its branches apply",
-                self.key
-            ));
-            diagnostics.push(Diagnostic {
-                severity: Severity::Warning,
-                ..problem.hint("remove the condition and keep only the patterns that you want")
-            });
-        }
-        self.compile(evaluator.patterns)
-            .map_err(|reason| diagnostics.push(error(self.message(&reason))))
-            .ok()?
+        let message = match patterns.map(|patterns| Patterns::new(syntax, patterns)) {
+            Some(Ok(patterns)) => {
+                let origin = (file.path.display().to_string(), file.text.as_str().into());
+                return Some(Exclusion { key: key.to_owned(), origin, patterns, scope, relative_to: None });
+            }
+            Some(Err(PatternError { pattern, reason })) => {
+                format!("cannot evaluate the pattern `{pattern}` in `{key}`: {reason}")
+            }
+            None => format!("cannot evaluate `{key}`: it is not a list of literal patterns"),
+        };
+        diagnostics.extend(undecided(site, file, key, message));
+        None
     }
+}
 
-    /// Returns `None` for an empty list.
-    fn compile(self, patterns: Vec<String>) -> Result<Option<Exclusion>, PatternError> {
-        let compiled = (!patterns.is_empty()).then(|| Patterns::new(self.syntax, patterns)).transpose()?;
-        Ok(compiled.map(|patterns| Exclusion {
-            patterns,
-            scope: self.scope,
-            is_allow_list: false,
-            relative_to: None,
-        }))
-    }
-
-    fn message(self, PatternError { pattern, reason }: &PatternError) -> String {
-        format!("cannot evaluate the pattern `{pattern}` in `{}`: {reason}", self.key)
-    }
-
-    fn computed_message(self) -> String {
-        format!("cannot evaluate `{}`: it is not a list of literal patterns", self.key)
-    }
+/// The error for a setting that controls what is published and cannot be evaluated; `None` if `site.toml` settles it.
+pub(in crate::adapters) fn undecided(
+    site: &Located<'_>,
+    file: &ConfigFile,
+    key: &str,
+    message: String,
+) -> Option<Diagnostic> {
+    let is_bare = key.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'));
+    let name = if is_bare { key.to_owned() } else { format!("{key:?}") };
+    let hint = format!(
+        "list the files that it hides at the top of `site.toml`, as in `withhold.{name} = [\"private/\"]`, or use `[]` if it hides none"
+    );
+    (!site.withhold.contains_key(key)).then(|| file.error_at(key, message).hint(hint))
 }
 
 /// For [`Setting::read`]: each string is one pattern.
 pub(in crate::adapters) fn verbatim(pattern: &str) -> Vec<String> {
     vec![pattern.to_owned()]
-}
-
-/// Whether some code adds to the array in a variable.
-fn is_modified(nodes: &[Node], variable: &str) -> bool {
-    let is_call = |nodes: &[Node]| matches!(nodes, [Node::Name(name), Node::Sign('.'), Node::Name(method)] if name == variable && matches!(&**method, "push" | "unshift" | "splice"));
-    nodes.windows(3).any(is_call)
-        || nodes.iter().any(|node| matches!(node, Node::Group(_, inside) if is_modified(inside, variable)))
-}
-
-/// Collects the strings that an expression may have.
-struct Evaluator<'a> {
-    declared: HashMap<&'a str, &'a [Node]>,
-    patterns: Vec<String>,
-    is_conditional: bool,
-    steps: usize,
-}
-
-impl Evaluator<'_> {
-    /// Returns `None` if the expression is computed.
-    fn add(&mut self, value: &[Node], depth: usize) -> Option<()> {
-        self.steps += 1;
-        if self.steps > STEPS_MAX || depth > DEPTH_MAX {
-            return None;
-        }
-        if let Some(question) = value.iter().position(|node| *node == Node::Sign('?')) {
-            self.is_conditional = true;
-            return value[question + 1..]
-                .splitn(2, |node| *node == Node::Sign(':'))
-                .try_for_each(|branch| self.add(branch, depth + 1));
-        }
-        match value {
-            [] => Some(()),
-            [Node::Text(_)] => literal(value).map(|pattern| self.patterns.push(pattern.to_owned())),
-            [Node::Sign('.'), Node::Sign('.'), Node::Sign('.'), spread @ ..] => self.add(spread, depth + 1),
-            [Node::Group('[' | '(', items)] => {
-                javascript::items(items).try_for_each(|item| self.add(item, depth + 1))
-            }
-            [typed, Node::Name(word), ..] if word == "as" || word == "satisfies" => {
-                self.add(std::slice::from_ref(typed), depth + 1)
-            }
-            // The last is the default of Docusaurus, which `underscore_partials` covers.
-            [Node::Name(name)] if matches!(&**name, "undefined" | "null" | "GlobExcludeDefault") => Some(()),
-            [Node::Name(name)] => self.add(self.declared.get(name.as_str()).copied()?, depth + 1),
-            _ => None,
-        }
-    }
 }

@@ -6,8 +6,10 @@ use std::fs::Metadata;
 use std::path::{Component, Path, PathBuf};
 use std::rc::Rc;
 
+use super::scripts::EXTENSIONS;
 use super::settings::{self, Table};
 use crate::Diagnostic;
+use crate::base::glob::Patterns;
 use crate::base::javascript::{self, Node};
 use crate::base::path::is_open;
 use crate::base::text;
@@ -147,6 +149,13 @@ impl Folder<'_> {
         self.files.get(path, |_| false)
     }
 
+    /// Reads a script that another one imports. It must be in the project, but may be in a hidden folder.
+    pub(in crate::adapters) fn module(&self, path: &Path) -> Option<Rc<ConfigFile>> {
+        let is_script = EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref()));
+        path.canonicalize().ok().filter(|real| is_script && real.starts_with(&self.files.root))?;
+        self.file_at(path).filter(|file| file.unreadable.is_none())
+    }
+
     /// Reads a file that an adapter found by itself, possibly in a hidden folder.
     pub(in crate::adapters) fn file_at(&self, path: &Path) -> Option<Rc<ConfigFile>> {
         self.files.get(path, Metadata::is_file)
@@ -164,6 +173,8 @@ pub(in crate::adapters) struct Located<'a> {
     pub(in crate::adapters) content: PathBuf,
     /// Whether the user chose the content folder in place of the tool's own.
     pub(in crate::adapters) is_content_overridden: bool,
+    /// The entries of `[withhold]`. Each settles the setting of its name.
+    pub(in crate::adapters) withhold: &'a BTreeMap<String, Patterns>,
     /// Whether an adapter earlier in the list has recognized the project.
     pub(in crate::adapters) has_other_tool: bool,
 }

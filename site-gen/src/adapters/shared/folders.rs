@@ -5,9 +5,10 @@ use std::path::Path;
 use walkdir::WalkDir;
 
 use super::files::{Folder, Located};
+use super::publisher::Location;
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
-use crate::site::project::{Absence, Project};
+use crate::site::project::{Absence, Mount, Project};
 
 /// Records that the tool publishes `static/`, and which symbolic links in it lead out of the project.
 pub(in crate::adapters) fn use_static_folder(site: &Located<'_>, project: &mut Project) {
@@ -19,6 +20,20 @@ pub(in crate::adapters) fn use_static_folder(site: &Located<'_>, project: &mut P
         let url = link.path().strip_prefix(&folder).ok()?.to_str()?.replace('\\', "/");
         Some((url + "/", Absence::Outside))
     }));
+}
+
+/// Records that the tool copies these subfolders of `folder` to the root of the site.
+pub(in crate::adapters) fn copy_folders<'a>(
+    site: &Located<'_>,
+    folder: &Folder<'_>,
+    names: impl IntoIterator<Item = &'a str>,
+    project: &mut Project,
+) {
+    let content = Location::of(&site.content);
+    // A static folder that contains the content would publish the sources of withheld pages.
+    let folders = names.into_iter().filter_map(|name| folder.subfolder(name));
+    let folders = folders.filter(|path| content.below(&Location::of(path)).is_none());
+    project.layout.copied.extend(folders.map(|source| Mount { target: String::new(), source }));
 }
 
 /// The URLs of a folder in which every file is a page, such as `src/pages`. `markdown` is the reason given for Markdown files.

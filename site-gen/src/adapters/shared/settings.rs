@@ -9,6 +9,9 @@ use super::files::{ConfigFile, Folder};
 use crate::Diagnostic;
 use crate::base::values::{self, Format};
 
+/// Stands for a value that comes from the environment, in the result of [`with_marks`].
+pub(in crate::adapters) const COMPUTED: &str = "!ENV";
+
 /// The top-level keys of a file.
 pub(in crate::adapters) type Table = Map<String, Value>;
 
@@ -43,13 +46,12 @@ impl Settings {
 
     /// A `config` error at the first occurrence of `text` in the files.
     pub(in crate::adapters) fn error_at(&self, text: &str, message: String) -> Option<Diagnostic> {
-        Some(
-            self.files
-                .iter()
-                .find(|file| file.text.contains(text))
-                .or(self.files.first())?
-                .error_at(text, message),
-        )
+        Some(self.file_with(text)?.error_at(text, message))
+    }
+
+    /// The first file that contains `text`, or else the first file.
+    pub(in crate::adapters) fn file_with(&self, text: &str) -> Option<&ConfigFile> {
+        self.files.iter().find(|file| file.text.contains(text)).map(Rc::as_ref).or(self.main())
     }
 
     /// The first file, if there is any.
@@ -98,8 +100,19 @@ pub(in crate::adapters) fn parse(path: &Path, text: &str) -> Result<Table, Box<D
     }
 }
 
+/// Like [`ConfigFile::table`], but a value such as `!ENV [NAME, default]` is [`COMPUTED`] instead of its default.
+pub(in crate::adapters) fn with_marks(file: &ConfigFile) -> Table {
+    let lines = file.text.lines().map(|line| match line.split_once(" !ENV") {
+        Some((before, _)) if without_tag(line) != line && !line.starts_with("INHERIT") => {
+            format!("{before} '{COMPUTED}'")
+        }
+        _ => line.to_owned(),
+    });
+    parse(&file.path, &lines.collect::<Vec<_>>().join("\n")).unwrap_or_else(|_| file.table())
+}
+
 /// Replaces a value that only Python can evaluate, such as `!ENV NAME` or `!!python/name:a.b`, with null. `!ENV [NAME, b]` becomes `b`.
-pub(in crate::adapters) fn without_tag(line: &str) -> String {
+fn without_tag(line: &str) -> String {
     let Some((before, tag)) = line.split_once(" !") else { return line.to_owned() };
     let is_quoted = ['"', '\''].iter().any(|quote| before.matches(*quote).count() % 2 == 1);
     if !before.trim_end().ends_with([':', '-']) || is_quoted || before.contains(['[', '{']) {

@@ -20,7 +20,7 @@ pub(super) fn description(events: &[Located]) -> String {
                     matches!(inside, [(Event::Start(Tag::Link { .. }), _), _, (Event::End(TagEnd::Link), _)]);
                 let text = name(inside.iter().map(|(event, _)| event));
                 let text = attributes::without_icons(&text).unwrap_or(text);
-                if text.trim().len() > 20 && !is_link {
+                if text.trim().len() > 20 && !is_link && !text.contains(attributes::SEARCH_EXCLUDE) {
                     return shortened(text.trim());
                 }
                 depth += 1;

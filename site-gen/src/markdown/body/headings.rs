@@ -40,7 +40,11 @@ impl Walker<'_> {
     ) -> Vec<Located> {
         let mut inside = inside.to_vec();
         let Tag::Heading { id: None, classes, attrs, .. } = tag else { return inside };
-        if classes.is_empty() && !attrs.is_empty() && attrs.iter().all(|(_, value)| value.is_none()) {
+        if classes.is_empty()
+            && !attrs.is_empty()
+            && !self.excludes_from_search(tag)
+            && attrs.iter().all(|(_, value)| value.is_none())
+        {
             let written = self.written(span).lines().next().unwrap_or_default();
             if let Some(start) = written.rfind('{') {
                 let braces = written[start..].trim_end().trim_end_matches('#').trim_end();
@@ -59,13 +63,30 @@ impl Walker<'_> {
         let text = attributes::without_icons(&text).unwrap_or(text);
         let id = match explicit_id.as_deref().filter(|id| !id.is_empty()) {
             Some(id) => self.slugs.said(id),
-            None => self.slugs.next(&text),
+            None => {
+                if self.options.dialect.syntax().heading_ids.is_some() {
+                    self.body.derived_ids.push((self.body.headings.len(), text.clone()));
+                }
+                self.slugs.next(&text)
+            }
         };
         let has_formula = inside.iter().any(|(event, _)| matches!(event, Event::InlineMath(_)));
         let text = if has_formula { self.text_with_plain_formulas(inside) } else { text };
         let heading = Heading { level, text: text.trim().to_owned(), id: id.clone(), span };
         self.body.headings.push(heading);
+        let enclosing = self.body.unsearchable_level.filter(|outer| *outer < level);
+        self.body.unsearchable_level = enclosing.or(self.excludes_from_search(tag).then_some(level));
+        if self.body.unsearchable_level.is_some() {
+            self.body.unsearchable.push(self.body.headings.len());
+        }
         id
+    }
+
+    /// Whether a heading has the attribute that keeps its section out of the search index.
+    fn excludes_from_search(&self, tag: &Tag<'_>) -> bool {
+        let Tag::Heading { attrs, .. } = tag else { return false };
+        self.options.dialect.syntax().search_attributes
+            && attrs.iter().any(|(name, _)| **name == *attributes::SEARCH_EXCLUDE)
     }
 
     /// Adds a link target. The empty link in `[](){#id}` only carries the id, and is removed.

@@ -49,6 +49,12 @@ pub(super) struct Body {
     pub(super) fences: Vec<Fence>,
     pub(super) metadata: Vec<Field>,
     pub(super) ids: Vec<String>,
+    /// The index and the text of each heading whose id is derived from its text.
+    pub(super) derived_ids: Vec<(usize, String)>,
+    /// The sections that search omits, each as the number of headings before its text.
+    pub(super) unsearchable: Vec<usize>,
+    /// The level of the heading whose subsections search omits too.
+    unsearchable_level: Option<u8>,
     pub(super) summaries: Vec<Range<usize>>,
     pub(super) words: usize,
     /// Whether a paragraph is only a macro, which may generate whole sections.

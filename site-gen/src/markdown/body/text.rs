@@ -31,6 +31,11 @@ impl Walker<'_> {
             *attributes = layout.attributes();
             self.body.problems.extend(layout.problem(span));
         }
+        if self.options.dialect.syntax().search_attributes
+            && text[..taken].contains(attributes::SEARCH_EXCLUDE)
+        {
+            self.body.unsearchable.push(self.body.headings.len());
+        }
         if let Some(id) = attributes::id(&text[..taken]) {
             self.anchor(id);
         }

@@ -31,10 +31,11 @@ const SEGMENT_MAX: usize = 64;
 
 /// Makes the files of a site's search. `language` decides which endings of words count as the same word.
 pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn Destination) {
-    let pages = site.pages.len();
+    let searchable: Vec<&Page> = site.pages.iter().filter(|page| site.is_searchable(page)).collect();
+    let pages = searchable.len();
     // About equally long, because a section's length is measured against those of its segment.
     let count = pages.div_ceil(SEGMENT_MAX);
-    let of = |number: usize| &site.pages[number * pages / count..(number + 1) * pages / count];
+    let of = |number: usize| &searchable[number * pages / count..(number + 1) * pages / count];
     let mut parts = parallel::map(0..count, |number| (number, Part::of(site, of(number), cache)));
     // One that has changed takes as long as all the others, so it is begun first.
     parts.sort_unstable_by_key(|(number, part)| (part.known.is_some(), *number));
@@ -51,7 +52,7 @@ pub(crate) fn add(site: &Site, language: &str, cache: &Cache, destination: &dyn 
 
 /// The pages of a segment.
 struct Part<'a> {
-    pages: &'a [Page],
+    pages: &'a [&'a Page],
     names: Vec<[String; 3]>,
     key: Key,
     /// What an earlier build has made of them.
@@ -59,7 +60,7 @@ struct Part<'a> {
 }
 
 impl<'a> Part<'a> {
-    fn of(site: &Site, pages: &'a [Page], cache: &Cache) -> Self {
+    fn of(site: &Site, pages: &'a [&'a Page], cache: &Cache) -> Self {
         let names: Vec<_> = pages.iter().map(|page| write::names(site, page)).collect();
         let mut parts = Parts::default();
         for (page, [title, url, above]) in pages.iter().zip(&names) {

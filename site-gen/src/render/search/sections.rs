@@ -1,5 +1,6 @@
 //! A page → its sections' text, as a reader would see it.
 
+use foldhash::HashSet;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::catalog::Demo;
@@ -62,7 +63,19 @@ pub fn sections(site: &Site, page: &Page) -> Vec<Section> {
     for piece in &document.pieces() {
         collector.piece(piece);
     }
-    collector.finish()
+    without_unsearchable(collector.finish(), document)
+}
+
+/// Removes the sections that the author has excluded from search. The beginning keeps its title.
+fn without_unsearchable(mut sections: Vec<Section>, document: &Document) -> Vec<Section> {
+    let anchor =
+        |count: &usize| count.checked_sub(1).map_or("", |index| document.headings[index].id.as_str());
+    let excluded: HashSet<&str> = document.unsearchable.iter().map(anchor).collect();
+    if excluded.contains("") || excluded.contains(document.title_id.as_str()) {
+        sections[0].lines.clear();
+    }
+    sections.retain(|section| section.level == 0 || !excluded.contains(section.anchor.as_str()));
+    sections
 }
 
 /// Whether a page lies among a track's modules and is none: a glossary, a list of sources, a cheat sheet. Its headings
@@ -75,9 +88,12 @@ pub(super) fn is_beside_lessons(site: &Site, page: &Page) -> bool {
 /// What an index that nobody wrote says: the pages in its folder.
 fn listed(site: &Site, page: &Page) -> Vec<Line> {
     let children = site.folders.get(&page.folder).into_iter().flat_map(|folder| &folder.children);
+    let children = children.filter(|index| site.is_searchable(&site.pages[**index]));
     let line = |index: &usize| {
         let child = &site.pages[*index];
-        let description = child.document.as_ref().map_or("", |document| document.description.as_str());
+        // The description may come from a section that search omits.
+        let whole = child.document.as_ref().filter(|document| document.unsearchable.is_empty());
+        let description = whole.map_or("", |document| document.description.as_str());
         Line { text: tidy(&format!("{} · {description}", child.title)), is_code: false }
     };
     children.map(line).collect()

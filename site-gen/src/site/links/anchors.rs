@@ -7,7 +7,7 @@ use foldhash::HashMap;
 use unicode_normalization::UnicodeNormalization as _;
 
 use super::{Anchor, AnchorState};
-use crate::markdown::{Heading, authors_id, slug};
+use crate::markdown::{Heading, authors_id, dashed_slug, slug};
 use crate::site::{NAME_MAX, Page};
 
 /// The anchors of one page.
@@ -112,14 +112,6 @@ impl<'a> Anchors<'a> {
 /// The letters and digits of a name, in lowercase and without accents.
 pub(crate) fn letters(name: &str) -> String {
     name.to_lowercase().nfkd().filter(|c| c.is_alphanumeric()).collect()
-}
-
-/// The anchor that VitePress derives: no accents, one dash for each run of spaces and punctuation, `_` before a leading digit.
-fn dashed_slug(text: &str) -> String {
-    let plain: String = text.to_lowercase().nfkd().filter(|c| !('\u{300}'..='\u{36f}').contains(c)).collect();
-    let words = plain.split(|c: char| c.is_whitespace() || c.is_ascii_punctuation() || "“”‘’".contains(c));
-    let slug = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
-    if slug.starts_with(|first: char| first.is_ascii_digit()) { format!("_{slug}") } else { slug }
 }
 
 /// The anchor that Python-Markdown derives: ASCII only, one dash for each run of spaces and dashes.

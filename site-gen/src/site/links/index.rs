@@ -41,6 +41,12 @@ impl<'a> LinkIndex<'a> {
                 .push(index);
             by_url.entry(page.url.clone()).or_insert(index);
         }
+        for (index, page) in site.pages.iter().enumerate().filter(|(_, page)| !page.is_borrowed) {
+            for url in site.publication(page).into_iter().flat_map(|it| &it.original_urls) {
+                let path = url.strip_suffix("index.html").unwrap_or_else(|| url.trim_end_matches(".html"));
+                by_url.entry(normal(path, "index.html")).or_insert(index);
+            }
+        }
         // Docusaurus has a page's `id` in its address, in place of the file's name, and no numbers before names.
         for (index, page) in site.pages.iter().enumerate() {
             by_url.entry(without_numbers(&page.url)).or_insert(index);

@@ -319,6 +319,11 @@ impl<'a, 's> Resolver<'a, 's> {
         if self.project.links.rewrites && written.starts_with('/') {
             paths.push(normal(self.source.folder().split('/').next().unwrap_or_default(), path));
         }
+        // The links of a page that it moves are relative to the new place.
+        if self.project.links.rewrites && !written.starts_with('/') {
+            let urls = self.site.publication(self.page).into_iter().flat_map(|it| &it.original_urls);
+            paths.extend(urls.map(|url| normal(SourcePath::new(url).folder(), written)));
+        }
         for path in paths.clone() {
             let is_clamped = self.project.links.stops_at_root;
             let inside = without_routes(self.site, path.trim_start_matches("../"));

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Contents, Entry, SIBLINGS_MAX, Translations};
 use crate::base::path::SourcePath;
 use crate::base::url::is_address;
+use crate::site::publication::Visibility;
 use crate::site::{PageIndex, Site, join};
 
 /// An entry of the navigation that the author wrote.
@@ -34,7 +35,11 @@ impl Contents {
         if !self.is_whole || self.entries.is_empty() {
             return BTreeMap::new();
         }
-        let all: Vec<Listed> = self.entries.iter().flat_map(|entry| self.shown(site, entry)).collect();
+        let mut all: Vec<Listed> = self.entries.iter().flat_map(|entry| self.shown(site, entry)).collect();
+        // The entry of an unlisted page remains only as the label of a group.
+        for entry in &mut all {
+            entry.page.take_if(|page| site.visibility(&site.pages[*page]) == Visibility::Unlisted);
+        }
         // Only a sidebar has all other pages, and may be several in one.
         let is_sidebar = self.has("/");
         let joined = |entries| if is_sidebar { joined(site, entries) } else { entries };

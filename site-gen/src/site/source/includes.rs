@@ -40,7 +40,6 @@ impl SourceTree {
     pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) {
         let project = &config.project;
         let Some(sandbox) = Sandbox::new(content, root, project) else { return };
-        self.follow_links(&sandbox);
         let macros =
             project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
         let definitions = sandbox.link_definitions();
@@ -89,7 +88,8 @@ impl SourceTree {
     }
 
     /// Follows symbolic links to pages and images as far as an include may reach. Many projects link their README or logo this way.
-    fn follow_links(&mut self, sandbox: &Sandbox<'_>) {
+    pub(super) fn follow_links(&mut self, content: &Path, root: &Path, project: &Project) {
+        let Some(sandbox) = Sandbox::new(content, root, project) else { return };
         let kind =
             |file: &Path| (SourcePath::new(file.display().to_string()).is_markdown(), is_picture(file));
         let followed = self.problems.extract_if(.., |problem| {

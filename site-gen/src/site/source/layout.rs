@@ -1,6 +1,6 @@
-//! Applies a project's [`Layout`] to the content: mounts and exclusions.
+//! Applies a project's layout to the content: its mounts, and the selection of what it publishes.
 
-use std::path::{self, Path, PathBuf};
+use std::path::Path;
 
 use walkdir::WalkDir;
 
@@ -8,13 +8,18 @@ use super::{SourceTree, relative};
 use crate::base::images::is_picture;
 use crate::base::path::{SourcePath, is_hidden};
 use crate::site::config::Config;
-use crate::site::project::{Exclusion, ExclusionScope, Layout, Mount};
+use crate::site::project::{Mount, Project};
+use crate::site::publication::Selection;
 use crate::{Diagnostic, Error};
 
 impl SourceTree {
-    /// Adds what the project mounts, and removes what it excludes.
-    pub(crate) fn apply_layout(&mut self, content: &Path, config: &Config) -> Result<(), Error> {
-        let project = &config.project;
+    /// Adds what the project mounts, and what symbolic links lead to in the project at `root`.
+    pub(crate) fn apply_layout(
+        &mut self,
+        content: &Path,
+        root: &Path,
+        project: &Project,
+    ) -> Result<(), Error> {
         for Mount { target, source } in project.layout.translations.iter().chain(&project.layout.mounts) {
             if source.is_dir() {
                 self.mount(target, Self::read(source, &[])?);
@@ -22,10 +27,7 @@ impl SourceTree {
                 self.add_as(SourcePath::new(target), source);
             }
         }
-        self.exclude(content, config);
-        if project.pages.route_templates {
-            self.remove_route_templates();
-        }
+        self.follow_links(content, root, project);
         project.layout.image_folders.iter().for_each(|folder| self.add_images(folder));
         Ok(())
     }
@@ -46,39 +48,16 @@ impl SourceTree {
         self.problems.extend(problems.map(|found| Diagnostic { file: inside(&found.file), ..found }));
     }
 
-    fn exclude(&mut self, content: &Path, config: &Config) {
-        let layout = &config.project.layout;
-        let is_kept = |path: &SourcePath| {
-            let applies = |rule: &&Exclusion| match rule.scope {
-                ExclusionScope::AllFiles => true,
-                ExclusionScope::Pages => path.is_markdown(),
-                ExclusionScope::Drafts => !config.drafts,
-            };
-            !layout
-                .exclusions
-                .iter()
-                .filter(applies)
-                .any(|rule| is_excluded(rule, layout, content, path.as_str()))
-        };
+    /// Removes the files that `selection` does not allow, and their problems.
+    pub(crate) fn apply_selection(&mut self, selection: &Selection, config: &Config) {
         // A list of pages is excluded so that it does not become a page. It is still the navigation.
         let is_list = |path: &SourcePath| {
             path.name() == "SUMMARY.md"
                 || config.project.navigation.list_page.as_deref() == Some(path.as_str())
         };
-        self.pages.retain(|path, _| is_list(path) || is_kept(path));
-        self.files.retain(|path, _| is_kept(path));
-        self.problems.retain(|problem| is_kept(&SourcePath::new(&problem.file)));
-    }
-
-    fn remove_route_templates(&mut self) {
-        let templates = self.pages.extract_if(.., |path, _| {
-            path.as_str().split_once('[').is_some_and(|(_, rest)| rest.contains(']'))
-        });
-        self.problems.extend(templates.map(|(path, _)| {
-            let message = "this file is ignored because it is a template for pages that a script generates";
-            Diagnostic::warning("unsupported", path.as_str(), message)
-                .hint("create those pages as Markdown files")
-        }));
+        self.pages.retain(|path, _| is_list(path) || selection.allows(path));
+        self.files.retain(|path, _| selection.allows(path));
+        self.problems.retain(|problem| selection.allows(&SourcePath::new(&problem.file)));
     }
 
     /// Adds the images in a folder, unless the content has a file at the same path.
@@ -91,23 +70,6 @@ impl SourceTree {
             }
         }
     }
-}
-
-fn is_excluded(rule: &Exclusion, layout: &Layout, content: &Path, path: &str) -> bool {
-    let subject = match &rule.relative_to {
-        Some(folder) => path_in(folder, &layout.on_disk(content, path)),
-        // A translation is excluded along with its original.
-        None if layout.translation(path).is_some() => path.split_once('/').map(|(_, rest)| rest.to_owned()),
-        None => Some(path.to_owned()),
-    };
-    subject.is_some_and(|subject| rule.patterns.covers(&subject) != rule.is_allow_list)
-}
-
-/// The path of a file relative to a folder that contains it, as written or after following symbolic links.
-fn path_in(folder: &Path, file: &Path) -> Option<String> {
-    let inside = |folder: PathBuf, file: PathBuf| file.starts_with(&folder).then(|| relative(&folder, &file));
-    inside(path::absolute(folder).ok()?, path::absolute(file).ok()?)
-        .or_else(|| inside(folder.canonicalize().ok()?, file.canonicalize().ok()?))
 }
 
 /// Whether a folder contains Markdown, at any depth.

@@ -8,7 +8,7 @@ use include_dir::{Dir, include_dir};
 use walkdir::WalkDir;
 
 use super::relative;
-use crate::base::path::is_hidden;
+use crate::base::path::{is_backup, is_hidden};
 use crate::base::text;
 use crate::base::words::Tables;
 use crate::{Diagnostic, Error};
@@ -157,7 +157,7 @@ fn lay_over(files: &mut BTreeMap<String, Vec<u8>>, on_disk: &Path) -> Result<(),
     let walk = WalkDir::new(on_disk).sort_by_file_name().into_iter();
     for entry in walk.filter_entry(|entry| entry.depth() == 0 || !is_hidden(entry.file_name())) {
         let entry = entry.map_err(|problem| Error::Environment(problem.to_string()))?;
-        if entry.file_type().is_file() {
+        if entry.file_type().is_file() && !is_backup(&entry.file_name().to_string_lossy()) {
             let bytes = fs::read(entry.path()).map_err(Error::io("read", entry.path()))?;
             files.insert(relative(on_disk, entry.path()), bytes);
         }

@@ -1,0 +1,310 @@
+//! Which files Docusaurus publishes: the documents of its docs plugin, in the configured languages, and what they refer to.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use super::instances::{CURRENT, Configuration, is_default};
+use crate::Diagnostic;
+use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, undecided};
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::publisher::{
+    Context, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls,
+};
+use crate::adapters::shared::script_values::Js;
+use crate::base::glob::PatternSyntax;
+use crate::base::path::{SourcePath, normal};
+use crate::base::values::{self, Format};
+use crate::markdown::slug;
+use crate::site::project::Mount;
+use crate::site::publication::{Publication, Verdict, Visibility};
+
+#[derive(Debug)]
+pub(super) struct DocusaurusPublisher {
+    /// The name of the configuration file.
+    file: String,
+    content: Location,
+    instances: Vec<Instance>,
+    /// The languages whose translations are published.
+    locales: BTreeSet<String>,
+}
+
+/// A folder of documents.
+#[derive(Debug)]
+struct Instance {
+    folder: Location,
+    exclusions: Vec<Exclusion>,
+    /// The URLs below which it is published; empty if they are unknown.
+    routes: Vec<String>,
+    /// Whether `01-intro.md` is published as `intro`.
+    strips_numbers: bool,
+    /// Why none of its documents is published.
+    refusal: Option<&'static str>,
+}
+
+impl DocusaurusPublisher {
+    pub(super) fn read(
+        site: &Located<'_>,
+        config: &Configuration<'_>,
+        translations: &[Mount],
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Self {
+        let content = Location::of(&site.content);
+        let file =
+            config.evaluator.files.first().map(|file| file.path.display().to_string()).unwrap_or_default();
+        let mut instances = Vec::new();
+        for options in &config.instances {
+            let path = options.get("path");
+            // The default instance is in `docs/` as far as we know, but any other one is elsewhere.
+            if path.is_unknown() && !is_default(options) {
+                continue;
+            }
+            let current = (path.text().unwrap_or("docs").to_owned(), CURRENT);
+            let released = config
+                .released_versions(options)
+                .into_iter()
+                .map(|name| (format!("versioned_docs/version-{name}"), name));
+            for (name, version) in [current].into_iter().chain(released) {
+                let folder = Location::of(&config.folder.join(&name));
+                if folder.overlaps(&content) {
+                    instances.push(Instance::read(
+                        site,
+                        config,
+                        options,
+                        (folder, Some(version)),
+                        diagnostics,
+                    ));
+                }
+            }
+        }
+        // The content folder is not one that we know Docusaurus to read, so its URLs are unknown.
+        if instances.is_empty() {
+            let options = config.instances.first().cloned().unwrap_or_else(|| default_options(config));
+            let is_standard = Location::of(&config.folder.join("docs")).canonical == content.canonical
+                && config.instances.is_empty();
+            let mut instance = Instance::read(
+                site,
+                config,
+                &options,
+                (content.clone(), is_standard.then_some(CURRENT)),
+                diagnostics,
+            );
+            if config.disables_docs && config.instances.is_empty() && !site.is_content_overridden {
+                instance.refusal = Some("the docs plugin is turned off");
+            }
+            instances.push(instance);
+        }
+        Self { file, content, instances, locales: locales(site, config, translations, diagnostics) }
+    }
+
+    /// The instance that has a file, and the file's path in it. A translation is looked up like its original.
+    fn place<'a>(&'a self, source: &Source<'_>) -> Result<(&'a Instance, SourcePath), Verdict> {
+        let original = self.content.join(source.untranslated().as_ref());
+        let mut verdict = Verdict::withheld("it is outside the folders of the docs plugin");
+        for instance in &self.instances {
+            let Some(path) = original.below(&instance.folder) else { continue };
+            let original = Source {
+                path: SourcePath::new(path),
+                location: original.clone(),
+                is_translation: false,
+                bytes: &[],
+                front_matter: Value::Null,
+            };
+            let refusal = instance.refusal.map(Verdict::withheld);
+            match refusal
+                .or_else(|| instance.exclusions.iter().find_map(|rule| rule.verdict(&original, false)))
+            {
+                Some(refusal) => verdict = refusal,
+                None => return Ok((instance, original.path)),
+            }
+        }
+        Err(verdict)
+    }
+
+    fn verdict(&self, source: &Source<'_>, originals: &BTreeSet<&str>) -> Verdict {
+        let language =
+            source.path.as_str().split('/').next().filter(|_| source.is_translation).unwrap_or_default();
+        if source.is_translation && !self.locales.contains(language) {
+            return Verdict::withheld(format!("its language, `{language}`, is not in `i18n.locales`"));
+        }
+        if !source.path.is_markdown() {
+            return Verdict::IfLinked;
+        }
+        let (instance, path) = match self.place(source) {
+            Ok(place) => place,
+            Err(verdict) => return verdict,
+        };
+        if path.as_str().split('/').any(|name| name.starts_with('_')) {
+            return Verdict::withheld("a name that starts with `_` marks a partial");
+        }
+        if source.extension() == "markdown" {
+            return Verdict::withheld("Docusaurus reads only `.md` and `.mdx` files");
+        }
+        if !originals.contains(source.untranslated()) {
+            return Verdict::withheld("it translates a document that does not exist");
+        }
+        let own = instance.slug(&path, source);
+        let urls = instance.routes.iter().map(|route| folder_url(&format!("{language}/{route}/{own}")));
+        let is_unlisted = source.get("unlisted").is_some_and(|value| *value == true || *value == "true");
+        let visibility = if is_unlisted { Visibility::Unlisted } else { Visibility::Listed };
+        Verdict::Page(Publication { original_urls: urls.collect(), visibility, skips_sitemap: false })
+    }
+
+    /// The URLs of the index that a `_category_` file generates.
+    fn category_urls(&self, source: &Source<'_>) -> Option<Vec<String>> {
+        let category = Value::Object(values::parse("", source.text(), Format::Yaml).ok()?);
+        let link = Some(&category["link"]).filter(|link| link["type"] == "generated-index")?;
+        let (instance, path) = self.place(source).ok()?;
+        let label =
+            category["label"].as_str().or_else(|| Some(without_number(path.folder().rsplit('/').next()?)))?;
+        let own = link["slug"].as_str().map_or_else(|| format!("category/{}", slug(label)), str::to_owned);
+        Some(instance.routes.iter().map(|route| folder_url(&format!("{route}/{own}"))).collect())
+    }
+}
+
+impl Publisher for DocusaurusPublisher {
+    fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts {
+        let originals = sources
+            .iter()
+            .filter(|source| !source.is_translation)
+            .map(|source| source.path.as_str())
+            .collect();
+        let verdicts = each(sources, |source| self.verdict(source, &originals));
+        let exclusions = self.instances.iter().flat_map(|instance| &instance.exclusions);
+        context.diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(sources)));
+        for source in
+            sources.iter().filter(|source| source.path.stem() == "_category_" && !source.is_translation)
+        {
+            let urls = self.category_urls(source).into_iter().flatten();
+            context.folder_urls.extend(urls.map(|url| (url, source.path.folder().to_owned())));
+        }
+        let is_tagged = |source: &&Source<'_>| {
+            matches!(verdicts.get(&source.path), Some(Verdict::Page(_)))
+                && source.get("tags").is_some_and(|tags| !values::list(tags).is_empty())
+        };
+        context
+            .diagnostics
+            .extend(sources.iter().any(is_tagged).then(|| lost_urls(&self.file, "the tag pages")));
+        verdicts
+    }
+}
+
+impl Instance {
+    /// Reads the options for a folder. Its version is `None` if Docusaurus may not read it at all.
+    fn read(
+        site: &Located<'_>,
+        config: &Configuration<'_>,
+        options: &Js,
+        (folder, version): (Location, Option<&str>),
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Self {
+        let mut instance =
+            Self { folder, exclusions: Vec::new(), routes: Vec::new(), strips_numbers: true, refusal: None };
+        let evaluator = &config.evaluator;
+        let Some(main) = evaluator.files.first() else { return instance };
+        let [exclude, include] = ["exclude", "include"].map(|key| evaluator.setting(options, key));
+        // Unknown options are one problem, and `withhold.exclude` settles it.
+        let include = if exclude.is_unknown() && include.is_unknown() { Js::Undefined } else { include };
+        for (key, scope, value) in
+            [("exclude", Scope::Pages, exclude), ("include", Scope::OtherPages, include)]
+        {
+            let setting = Setting { key, syntax: PatternSyntax::Glob, scope };
+            let rule = setting.evaluate(site, evaluator.file_with(key).unwrap_or(main), &value, diagnostics);
+            instance.exclusions.extend(rule.map(|rule| rule.in_folder(&instance.folder)));
+        }
+        if version == Some(CURRENT) && !site.is_content_overridden {
+            match config.publishes_current(options) {
+                Ok(true) => {}
+                Ok(false) => {
+                    instance.refusal = Some("the current version is not among the published versions")
+                }
+                Err(key) => {
+                    let message = format!(
+                        "cannot evaluate `{key}`, which decides whether the current version is published"
+                    );
+                    diagnostics.extend(undecided(
+                        site,
+                        evaluator.file_with(key).unwrap_or(main),
+                        key,
+                        message,
+                    ));
+                }
+            }
+        }
+        let parser = options.get("numberPrefixParser");
+        instance.strips_numbers = parser != Js::Bool(false);
+        let routes = version.map(|version| {
+            config.routes(options, version).filter(|_| matches!(parser, Js::Undefined | Js::Bool(_)))
+        });
+        if routes == Some(None) {
+            let what = "the original URLs, whose options cannot be evaluated,";
+            diagnostics.push(lost_urls(main.path.display().to_string(), what));
+        }
+        instance.routes = routes.flatten().unwrap_or_default();
+        instance
+    }
+
+    /// The URL of a document below the route.
+    fn slug(&self, path: &SourcePath, source: &Source<'_>) -> String {
+        let strips = self.strips_numbers && source.get("parse_number_prefixes") != Some(&Value::Bool(false));
+        let plain = |name| if strips { without_number(name) } else { name };
+        let folder = Vec::from_iter(path.folder().split('/').map(plain)).join("/");
+        let parent = path.folder().rsplit('/').next().unwrap_or_default();
+        let is_index = ["index", "readme", parent].iter().any(|name| name.eq_ignore_ascii_case(path.stem()));
+        match source.get("slug").and_then(values::scalar) {
+            Some(slug) if slug.starts_with('/') => slug,
+            Some(slug) => normal(&folder, &slug),
+            None if is_index => folder,
+            None => normal(
+                &folder,
+                &source.get("id").and_then(values::scalar).unwrap_or_else(|| plain(path.stem()).to_owned()),
+            ),
+        }
+    }
+}
+
+/// The options of a project in which no docs plugin was found. They are unknown if the part that we cannot evaluate may set them.
+fn default_options(config: &Configuration<'_>) -> Js {
+    let lists = ["presets", "plugins"].map(|key| config.values.get(key));
+    let is_hidden = lists.iter().any(|list| list.is_unknown() || list.items().any(Js::is_unknown));
+    let evaluator = &config.evaluator;
+    let may_exclude =
+        evaluator.lacks_module || ["exclude", "include"].iter().any(|key| evaluator.mention(key).is_some());
+    if is_hidden && may_exclude { Js::Unknown } else { Js::Undefined }
+}
+
+/// The languages of `translations` that `i18n.locales` has.
+fn locales(
+    site: &Located<'_>,
+    config: &Configuration<'_>,
+    translations: &[Mount],
+    diagnostics: &mut Vec<Diagnostic>,
+) -> BTreeSet<String> {
+    const KEY: &str = "locales";
+    let listed = config.evaluator.setting(&config.values.get("i18n"), KEY);
+    let possible = listed.strings();
+    let mut languages = translations.iter().map(|mount| &mount.target);
+    let may_be_listed = |language: &&String| possible.as_ref().is_none_or(|names| names.contains(language));
+    let published: BTreeSet<_> = languages.clone().filter(may_be_listed).cloned().collect();
+    if let Some(language) = languages.find(|language| may_be_listed(language) && !listed.always_has(language))
+    {
+        let message = format!(
+            "cannot evaluate `{KEY}`, which decides whether the pages in `{language}/` are published"
+        );
+        diagnostics
+            .extend(config.evaluator.file_with(KEY).and_then(|file| undecided(site, file, KEY, message)));
+    }
+    published
+}
+
+/// `01-intro` becomes `intro`. A date or a version, such as `1.2-notes`, stays.
+fn without_number(name: &str) -> &str {
+    const SEPARATORS: [char; 3] = ['-', '_', '.'];
+    let rest = name.trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_version =
+        rest.strip_prefix(SEPARATORS).is_some_and(|next| next.starts_with(|c: char| c.is_ascii_digit()));
+    let suffix = rest.trim_start().trim_start_matches(SEPARATORS).trim_start();
+    let has_prefix =
+        rest != name && rest.trim_start().starts_with(SEPARATORS) && !suffix.starts_with(SEPARATORS);
+    if has_prefix && !is_version && !suffix.is_empty() { suffix } else { name }
+}

@@ -1,0 +1,134 @@
+//! Hugo's configuration: the root file, `config/_default/` and `config/production/`, merged in this order.
+
+use std::rc::Rc;
+
+use serde_json::{Value, json};
+use walkdir::WalkDir;
+
+use crate::adapters::shared::files::{ConfigFile, Folder};
+use crate::adapters::shared::settings::Settings;
+use crate::base::values::member;
+
+const EXTENSIONS: [&str; 4] = ["toml", "yaml", "yml", "json"];
+
+/// The most files that are read from a configuration folder.
+const FILES_MAX: usize = 500;
+
+/// Keys that show that a `config.json` is Hugo's.
+const TELLTALE_KEYS: [&str; 8] = [
+    "baseURL",
+    "cascade",
+    "contentDir",
+    "defaultContentLanguage",
+    "disableKinds",
+    "ignoreFiles",
+    "languageCode",
+    "permalinks",
+];
+
+/// Reads the settings of a production build. The menus that have their own file are read separately.
+pub(super) fn read(folder: &Folder<'_>) -> Settings {
+    let names = ["hugo", "config"]
+        .into_iter()
+        .flat_map(|stem| EXTENSIONS.map(|extension| format!("{stem}.{extension}")));
+    // Hugo reads only the first of them.
+    let root = names.filter_map(|name| folder.file(&name)).find(|file| !is_other_json(folder, file));
+    let mut files = Vec::from_iter(root);
+    files.extend(in_folder(folder, "config/_default"));
+    if !files.is_empty() {
+        files.extend(in_folder(folder, "config/production"));
+    }
+    let mut values = json!({});
+    files.iter().for_each(|file| merge(&mut values, keys(file)));
+    files.sort_by_key(|file| !is_main(file));
+    Settings { files, values }
+}
+
+/// Whether the project has a folder that only Hugo projects have.
+pub(super) fn has_own_folders(folder: &Folder<'_>) -> bool {
+    ["archetypes", "layouts", "config/_default"].iter().any(|name| folder.has(name))
+}
+
+/// Whether a file is the `config.json` of another program.
+fn is_other_json(folder: &Folder<'_>, file: &ConfigFile) -> bool {
+    let has_key = |table: Value| TELLTALE_KEYS.iter().any(|key| member(&table, key).is_some());
+    file.path.ends_with("config.json") && !has_own_folders(folder) && !has_key(Value::Object(file.table()))
+}
+
+fn stem(file: &ConfigFile) -> &str {
+    file.path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default()
+}
+
+/// Whether a file holds top-level keys.
+fn is_main(file: &ConfigFile) -> bool {
+    matches!(stem(file), "hugo" | "config")
+}
+
+fn in_folder(folder: &Folder<'_>, name: &str) -> Vec<Rc<ConfigFile>> {
+    let entries = WalkDir::new(folder.join(name)).sort_by_file_name().into_iter().flatten();
+    let paths = entries.map(walkdir::DirEntry::into_path).filter(|path| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let is_menu = name.starts_with("menu.") || name.starts_with("menus.");
+        !is_menu
+            && !name.starts_with('.')
+            && EXTENSIONS.iter().any(|known| path.extension() == Some(known.as_ref()))
+    });
+    paths.take(FILES_MAX).filter_map(|path| folder.file_inside(&path)).collect()
+}
+
+/// The top-level keys of a file. `params.toml` holds the value of `params`, and `params.fr.toml` that of `languages.fr.params`.
+fn keys(file: &ConfigFile) -> Value {
+    let mut table = file.table();
+    if is_main(file) {
+        return Value::Object(table);
+    }
+    let (key, language) = stem(file).split_once('.').unwrap_or((stem(file), ""));
+    let is_wrapped = table.len() == 1 && table.contains_key(key);
+    let value = if is_wrapped { table.remove(key).unwrap_or_default() } else { Value::Object(table) };
+    match (key, language) {
+        (_, "") => json!({ key: value }),
+        ("params", _) => json!({ "languages": { language: { key: value } } }),
+        _ => json!({ "languages": { language: value } }),
+    }
+}
+
+/// Merges tables, ignoring the case of their keys. Any other value replaces the old one.
+fn merge(old: &mut Value, new: Value) {
+    match (old, new) {
+        (Value::Object(old), Value::Object(new)) => {
+            for (key, value) in new {
+                let key = old.keys().find(|other| other.eq_ignore_ascii_case(&key)).cloned().unwrap_or(key);
+                merge(old.entry(key).or_insert(Value::Null), value);
+            }
+        }
+        (old, new) => *old = new,
+    }
+}
+
+/// The settings of one language: its own, or else those of the site.
+#[derive(Clone, Copy)]
+pub(super) struct LanguageSettings<'a> {
+    pub(super) site: &'a Value,
+    /// In lowercase.
+    pub(super) language: &'a str,
+}
+
+impl<'a> LanguageSettings<'a> {
+    /// The value at a dotted path.
+    pub(super) fn get(self, path: &str) -> Option<&'a Value> {
+        let own = member(self.site, "languages").and_then(|languages| member(languages, self.language));
+        own.into_iter().chain([self.site]).find_map(|table| crate::base::values::at(table, path))
+    }
+
+    /// Whether a Boolean setting is on.
+    pub(super) fn is_on(self, path: &str) -> bool {
+        self.get(path).is_some_and(|value| *value == true || *value == "true")
+    }
+
+    /// Whether a list of names has this one.
+    pub(super) fn lists(self, path: &str, name: &str) -> bool {
+        let mut names =
+            crate::adapters::shared::settings::strings(self.get(path)).flat_map(str::split_whitespace);
+        names.any(|other| other.eq_ignore_ascii_case(name))
+    }
+}

@@ -1,0 +1,199 @@
+//! The URL that Hugo gives to a page: from its path, its `slug` or `url`, or a pattern in `permalinks`.
+
+use jiff::civil::DateTime;
+use serde_json::Value;
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
+
+use super::config::LanguageSettings;
+use super::front_matter::{Dates, Fields};
+use super::publisher::{Entry, Kind};
+use crate::adapters::shared::publisher::folder_url;
+use crate::base::path::normal;
+use crate::base::values::member;
+use crate::site::cascade::Rule;
+
+/// What the URL of a page is made from.
+pub(super) struct Page<'a> {
+    pub(super) entry: &'a Entry<'a>,
+    pub(super) fields: &'a Fields<'a>,
+    pub(super) dates: &'a Dates,
+    pub(super) settings: LanguageSettings<'a>,
+    /// The folder of the page's language; may be empty.
+    pub(super) prefix: &'a str,
+    /// The path of the nearest section that contains the page.
+    pub(super) section: &'a str,
+}
+
+impl Page<'_> {
+    /// The file that Hugo writes; `None` if a pattern cannot be evaluated.
+    pub(super) fn url(&self) -> Option<String> {
+        let Self { entry, prefix, .. } = *self;
+        if entry.kind == Kind::Home {
+            return Some(folder_url(prefix));
+        }
+        if let Some(url) = self.fields.text("url") {
+            let prefix = if url.starts_with('/') { "" } else { prefix };
+            let url = format!("{prefix}/{}", self.expand(&url)?);
+            return Some(if url.ends_with(".html") || url.ends_with(".htm") {
+                normal("", &url)
+            } else {
+                folder_url(&url)
+            });
+        }
+        let path = match (self.pattern(), self.slug()) {
+            (Some(pattern), _) => self.expand(pattern)?,
+            (None, Some(slug)) if entry.kind == Kind::Page => {
+                format!(
+                    "{}/{slug}",
+                    self.normalized(entry.page_path().rsplit_once('/').unwrap_or_default().0)
+                )
+            }
+            (None, _) => self.normalized(&entry.page_path()),
+        };
+        let path = normal("", &self.urlized(&format!("{prefix}/{path}")));
+        Some(if entry.kind == Kind::Page && self.is_ugly() { path + ".html" } else { folder_url(&path) })
+    }
+
+    fn slug(&self) -> Option<String> {
+        self.fields
+            .text("slug")
+            .map(|slug| slug.trim_matches('-').to_owned())
+            .or_else(|| self.dates.slug.clone())
+    }
+
+    /// The top-level folder of the page; empty for a page at the root.
+    fn top_section(&self) -> &str {
+        self.section.split('/').next().unwrap_or_default()
+    }
+
+    fn is_ugly(&self) -> bool {
+        self.settings.is_on("uglyURLs") || self.settings.is_on(&format!("uglyURLs.{}", self.top_section()))
+    }
+
+    /// The entry of `permalinks` for this page.
+    fn pattern(&self) -> Option<&str> {
+        let all = self.settings.get("permalinks")?;
+        if all.is_array() {
+            let mut rules = Rule::all(all).into_iter();
+            let rule = rules.find(|rule| rule.matches(&self.entry.logical, self.settings.language))?;
+            return member(rule.values, "pattern")?.as_str();
+        }
+        let (kind, plain) =
+            if self.entry.kind == Kind::Page { ("page", Some(all)) } else { ("section", None) };
+        let tables = member(all, kind).into_iter().chain(plain).filter_map(Value::as_object);
+        let path = format!("{}/", self.entry.page_path().to_lowercase());
+        let matching = tables.flatten().filter_map(|(key, pattern)| {
+            let folder = key.trim_matches([' ', '/']).to_lowercase();
+            let applies = if folder.is_empty() {
+                self.section.is_empty()
+            } else {
+                path.starts_with(&format!("{folder}/"))
+            };
+            Some((folder.len(), pattern.as_str().filter(|_| applies)?))
+        });
+        matching.max_by_key(|(length, _)| *length).map(|(_, pattern)| pattern)
+    }
+
+    /// Replaces tokens such as `:year`.
+    fn expand(&self, pattern: &str) -> Option<String> {
+        let mut is_in_slice = false;
+        let masked = pattern.chars().map(|c| {
+            is_in_slice = c == '[' || is_in_slice && c != ']';
+            if is_in_slice && c == ':' { ';' } else { c }
+        });
+        let pattern: String = masked.collect();
+        let mut parts = pattern.split(':');
+        let mut url = parts.next()?.to_owned();
+        for part in parts {
+            let name = part.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(part.len());
+            let end = part[name..].starts_with('[').then(|| part.find(']').map_or(part.len(), |end| end + 1));
+            let (token, rest) = part.split_at(end.unwrap_or(name));
+            url = url + &self.token(token)? + rest;
+        }
+        Some(url)
+    }
+
+    fn token(&self, token: &str) -> Option<String> {
+        let path = self.entry.page_path();
+        let name = path.rsplit('/').next().unwrap_or_default();
+        let file_name = if self.entry.kind == Kind::Page { name } else { "" };
+        let title = || self.fields.text("title").unwrap_or_default();
+        let text = match token {
+            "section" => self.normalized(self.top_section()),
+            "sections" => self.normalized(self.section),
+            "title" => title(),
+            "slug" => self.slug().unwrap_or_else(title),
+            "filename" => file_name.to_owned(),
+            "slugorfilename" => self.slug().unwrap_or_else(|| file_name.to_owned()),
+            "contentbasename" => name.to_owned(),
+            "slugorcontentbasename" => self.slug().unwrap_or_else(|| name.to_owned()),
+            _ => match token.strip_prefix("sections[").and_then(|rest| rest.strip_suffix(']')) {
+                Some(slice) => self.normalized(&sliced(self.section, slice)?),
+                None => self.date_token(token)?,
+            },
+        };
+        Some(self.urlized(&text))
+    }
+
+    fn date_token(&self, token: &str) -> Option<String> {
+        let format = match token {
+            "year" => "%-Y",
+            "2006" => "%Y",
+            "06" => "%y",
+            "month" | "01" => "%m",
+            "1" => "%-m",
+            "monthname" | "January" => "%B",
+            "Jan" => "%b",
+            "day" | "02" => "%d",
+            "2" => "%-d",
+            "weekday" => "%w",
+            "weekdayname" | "Monday" => "%A",
+            "yearday" => "%-j",
+            _ => return None,
+        };
+        let date = self.dates.date.ok()?.map_or(DateTime::constant(1, 1, 1, 0, 0, 0, 0), |date| date.local);
+        jiff::fmt::strtime::format(format, date).ok()
+    }
+
+    /// The path of a page as Hugo stores it.
+    fn normalized(&self, path: &str) -> String {
+        if self.settings.is_on("disablePathToLower") { path.to_owned() } else { path.replace(' ', "-") }
+    }
+
+    /// Drops the characters that Hugo does not allow in a URL, and turns spaces into dashes.
+    fn urlized(&self, text: &str) -> String {
+        let text =
+            if self.settings.is_on("disablePathToLower") { text.to_owned() } else { text.to_lowercase() };
+        let text = match self.settings.is_on("removePathAccents") {
+            true => text.nfd().filter(|c| !is_combining_mark(*c)).nfc().collect(),
+            false => text,
+        };
+        let (mut url, mut needs_dash) = (String::new(), false);
+        for character in text.chars() {
+            if character.is_alphanumeric() || is_combining_mark(character) || "./\\_#+~-@".contains(character)
+            {
+                url.extend((std::mem::take(&mut needs_dash) && character != '-').then_some('-'));
+                url.push(character);
+            } else {
+                needs_dash |= character.is_whitespace() && !url.is_empty() && !url.ends_with('-');
+            }
+        }
+        url
+    }
+}
+
+/// The sections in a slice such as `1;`, `;last` or `0`. The colon of a slice has been replaced by a semicolon.
+fn sliced(section: &str, slice: &str) -> Option<String> {
+    let names: Vec<_> = section.split('/').collect();
+    let index = |text: &str, default: usize| match text {
+        "" => Some(default),
+        "last" => Some(names.len() - 1),
+        number => number.parse::<usize>().ok().map(|index| index.min(names.len())),
+    };
+    let range = match slice.split_once(';') {
+        Some((start, end)) => index(start, 0)?..index(end, names.len())?,
+        None => index(slice, 0)?..index(slice, 0)? + 1,
+    };
+    Some(names.get(range).unwrap_or_default().join("/"))
+}

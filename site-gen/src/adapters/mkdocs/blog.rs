@@ -1,0 +1,85 @@
+//! The blog plugin of Material for MkDocs: its drafts, and the URLs of its posts.
+
+use jiff::tz::TimeZone;
+use serde_json::Value;
+
+use crate::adapters::shared::publisher::{Context, Source};
+use crate::adapters::shared::settings::{COMPUTED, strings};
+use crate::base::date::PageDate;
+use crate::base::path::normal;
+use crate::base::values;
+use crate::markdown::slug;
+use crate::site::publication::Verdict;
+
+/// One instance of the plugin.
+#[derive(Debug)]
+pub(super) struct Blog {
+    pub(super) options: Value,
+}
+
+impl Blog {
+    fn option<'a>(&'a self, key: &str, default: &'a str) -> &'a str {
+        self.options[key].as_str().unwrap_or(default)
+    }
+
+    /// Whether a file is in the folder of the posts.
+    pub(super) fn has(&self, path: &str) -> bool {
+        let folder =
+            self.option("post_dir", "{blog}/posts").replace("{blog}", self.option("blog_dir", "blog"));
+        path.starts_with(&format!("{}/", normal("", &folder)))
+    }
+
+    /// Whether a file lists the authors. The plugin does not copy it.
+    pub(super) fn is_authors_file(&self, path: &str) -> bool {
+        let file = self
+            .option("authors_file", "{blog}/.authors.yml")
+            .replace("{blog}", self.option("blog_dir", "blog"));
+        path == normal("", &file)
+    }
+
+    /// The verdict on a post with the front matter `meta`, if the plugin withholds it.
+    pub(super) fn refusal(&self, meta: &Value, context: &Context<'_>) -> Option<Verdict> {
+        if context.drafts || self.options["draft"] == true || meta["draft"] == false {
+            return None;
+        }
+        if meta["draft"] == true {
+            return Some(Verdict::Draft);
+        }
+        let option = &self.options["draft_if_future_date"];
+        let date = created(meta)
+            .filter(|date| (*option == true || *option == COMPUTED) && date.instant > context.clock.now())?;
+        Some(Verdict::withheld(format!("it is scheduled for {}", date.instant)))
+    }
+
+    /// The path that a post is published as, without an extension; `None` if it cannot be evaluated.
+    pub(super) fn path(&self, source: &Source<'_>, meta: &Value) -> Option<String> {
+        if self.options.get("post_slugify").is_some() {
+            return None;
+        }
+        let mut date = self.option("post_url_date_format", "yyyy/MM/dd").to_owned();
+        let local = created(meta)?.local;
+        for (token, number) in
+            [("yyyy", local.year()), ("MM", local.month().into()), ("dd", local.day().into())]
+        {
+            date = date.replace(token, &format!("{number:02}"));
+        }
+        let heading = || source.text().lines().find_map(|line| line.strip_prefix("# ")).map(str::to_owned);
+        let title = values::scalar(&meta["title"])
+            .or_else(heading)
+            .unwrap_or_else(|| source.path.stem().replace('_', " "));
+        let derived = || slug(&title).replace('-', self.option("post_slugify_separator", "-"));
+        let count = self.options["post_url_max_categories"].as_u64().map_or(Ok(1), usize::try_from).ok()?;
+        let categories = Vec::from_iter(strings(meta.get("categories")).take(count).map(slug)).join("/");
+        let path = self
+            .option("post_url_format", "{date}/{slug}")
+            .replace("{date}", Some(&date).filter(|date| !date.contains(char::is_alphabetic))?)
+            .replace("{categories}", &categories)
+            .replace("{file}", source.path.stem())
+            .replace("{slug}", &values::scalar(&meta["slug"]).unwrap_or_else(derived));
+        Some(normal("", &format!("{}/{path}", self.option("blog_dir", "blog"))))
+    }
+}
+
+fn created(meta: &Value) -> Option<PageDate> {
+    PageDate::of(meta["date"].get("created").unwrap_or(&meta["date"]), &TimeZone::UTC)
+}

@@ -1,0 +1,264 @@
+//! Which files MkDocs publishes: everything in `docs_dir`, except what its plugins withhold.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Map, Value};
+
+use super::blog::Blog;
+use crate::Diagnostic;
+use crate::adapters::shared::exclusions::undecided;
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::plugins;
+use crate::adapters::shared::publisher::{
+    Context, Publisher, Source, Verdicts, each, folder_url, lost_urls, page, without_extension,
+};
+use crate::adapters::shared::settings::{self, COMPUTED, Settings, strings};
+use crate::base::glob::{PatternSyntax, Patterns};
+use crate::base::path::{SourcePath, normal};
+use crate::base::{language, text, values};
+use crate::site::publication::Verdict;
+
+/// The plugins that we evaluate, or that are known not to hide pages.
+const KNOWN_PLUGINS: &str = "autorefs awesome-nav awesome-pages blog encryptcontent exclude exclude-search exclude-unused-files \
+    git-authors git-committers git-revision-date git-revision-date-localized glightbox group i18n include-markdown info literate-nav \
+    macros markdownextradata meta meta-manager mike minify mkdocs-jupyter mkdocstrings mknotebooks offline optimize privacy redirects \
+    search section-index social tags typeset";
+
+/// The extensions that MkDocs reads as Markdown and we do not.
+const OTHER_FORMATS: [&str; 3] = ["mdown", "mkd", "mkdn"];
+
+#[derive(Debug)]
+pub(super) struct MkDocsPublisher {
+    /// The name of the configuration file.
+    file: String,
+    content: PathBuf,
+    has_file_urls: bool,
+    /// The options of each enabled plugin. Only the blog plugin can have several instances.
+    plugins: BTreeMap<String, Value>,
+    pub(super) blogs: Vec<Blog>,
+    /// The pages that the `exclude-search` plugin names.
+    unsearchable: Option<Patterns>,
+}
+
+impl MkDocsPublisher {
+    /// `settings` must have the values from the environment marked.
+    pub(super) fn read(
+        site: &Located<'_>,
+        settings: &Settings,
+        has_file_urls: bool,
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Self {
+        let all = super::plugins(settings);
+        let plugins: BTreeMap<_, _> =
+            all.iter().map(|(name, options)| ((*name).to_owned(), (*options).clone())).collect();
+        let blogs = all
+            .iter()
+            .filter(|(name, _)| *name == "blog")
+            .map(|(_, options)| Blog { options: (*options).clone() });
+        if let Some(file) = settings.main() {
+            let unknown = plugins
+                .keys()
+                .map(String::as_str)
+                .filter(|name| !KNOWN_PLUGINS.split(' ').any(|known| known == *name));
+            diagnostics.extend(plugins::report(
+                site,
+                file,
+                unknown.chain(strings(settings.get("hooks"))).collect(),
+            ));
+            let option =
+                |path: &str| path.split_once('.').and_then(|(plugin, key)| plugins.get(plugin)?.get(key));
+            let builds = option("i18n.languages")
+                .into_iter()
+                .flat_map(values::list)
+                .map(|language| &language["build"]);
+            let computed = [
+                // This file may give every page a password.
+                ("password_file", option("encryptcontent.password_file").is_some()),
+                (
+                    "build_only_locale",
+                    option("i18n.build_only_locale").is_some_and(|value| *value == COMPUTED),
+                ),
+                ("build", builds.into_iter().any(|value| *value == COMPUTED)),
+            ];
+            for (key, _) in computed.into_iter().filter(|(_, is_computed)| *is_computed) {
+                let message = format!("cannot evaluate `{key}`, which decides which pages are published");
+                diagnostics.extend(undecided(site, settings.file_with(key).unwrap_or(file), key, message));
+            }
+        }
+        let excluded = strings(plugins.get("exclude-search").and_then(|options| options.get("exclude")));
+        let excluded = excluded
+            .filter_map(|entry| entry.split('#').next())
+            .flat_map(|page| [page.to_owned(), format!("*/{page}")]);
+        Self {
+            file: settings.main().map(|file| file.path.display().to_string()).unwrap_or_default(),
+            content: site.content.clone(),
+            has_file_urls,
+            unsearchable: Patterns::new(PatternSyntax::Fnmatch, excluded.collect()).ok(),
+            blogs: blogs.collect(),
+            plugins,
+        }
+    }
+
+    fn verdict(
+        &self,
+        source: &Source<'_>,
+        defaults: &mut FolderDefaults,
+        context: &mut Context<'_>,
+    ) -> Verdict {
+        let (prefix, path) = match self.localized(&source.path) {
+            Ok(localized) => localized,
+            Err(language) => return Verdict::withheld(format!("its language, `{language}`, is not built")),
+        };
+        let extension = source.extension();
+        let converts_notebooks =
+            ["mkdocs-jupyter", "mknotebooks"].iter().any(|name| self.plugins.contains_key(*name));
+        if OTHER_FORMATS.contains(&extension.as_str()) || extension == "ipynb" && converts_notebooks {
+            return context.unconverted(source);
+        }
+        if !source.path.is_markdown() {
+            let is_data = self.blogs.iter().any(|blog| blog.is_authors_file(path.as_str()))
+                || Some(path.name()) == self.meta_file();
+            return if is_data || self.plugins.contains_key("exclude-unused-files") {
+                Verdict::IfLinked
+            } else {
+                Verdict::File
+            };
+        }
+        let meta = self.meta(source, defaults, context);
+        if self.is_encrypted(&meta) {
+            let message = "this page is not published because it is protected by a password";
+            let problem = Diagnostic::warning("lost-url", source.name(), message).one_of("such pages");
+            context.diagnostics.push(
+                problem.hint("to publish it as plain text, set `password: ''` in its front matter").note(),
+            );
+            return Verdict::withheld("it is protected by a password");
+        }
+        let blog = self.blogs.iter().find(|blog| blog.has(path.as_str()));
+        let is_draft =
+            meta["draft"] == true && !context.drafts && blog.is_none_or(|blog| blog.options["draft"] != true);
+        if let Some(verdict) =
+            blog.and_then(|blog| blog.refusal(&meta, context)).or(is_draft.then_some(Verdict::Draft))
+        {
+            return verdict;
+        }
+        let stem = match blog {
+            Some(blog) => blog.path(source, &meta),
+            None => Some(without_extension(path.as_str()).to_owned()),
+        };
+        context
+            .diagnostics
+            .extend(stem.is_none().then(|| lost_urls(&self.file, "the URLs of some blog posts")));
+        let is_excluded = meta["search"]["exclude"] == true
+            || self.unsearchable.as_ref().is_some_and(|it| it.matches(path.as_str()));
+        page(stem.map(|stem| self.url(&normal(prefix, &stem))), !is_excluded)
+    }
+
+    fn url(&self, stem: &str) -> String {
+        match stem.rsplit_once('/').unwrap_or(("", stem)) {
+            (folder, "index" | "README") => folder_url(folder),
+            _ if self.has_file_urls => format!("{stem}.html"),
+            _ => folder_url(stem),
+        }
+    }
+
+    /// The URL prefix of a file's language, and its path without the language. The error is a language that is not built.
+    fn localized<'a>(&self, path: &'a SourcePath) -> Result<(&'a str, SourcePath), &'a str> {
+        let Some(options) = self.plugins.get("i18n") else { return Ok(("", path.clone())) };
+        let split = if options["docs_structure"] == "folder" {
+            path.as_str().split_once('/').map(|(tag, rest)| (tag, rest.to_owned()))
+        } else {
+            let renamed = |name: &str| normal(path.folder(), name) + &path.name()[path.stem().len()..];
+            path.stem().rsplit_once('.').map(|(name, tag)| (tag, renamed(name)))
+        };
+        let Some((tag, rest)) = split else { return Ok(("", path.clone())) };
+        let languages = &options["languages"];
+        // Before version 1, the languages were a table.
+        let entry =
+            values::list(languages).iter().find(|language| language["locale"] == tag).or(languages.get(tag));
+        let is_default =
+            entry.is_some_and(|entry| entry["default"] == true) || options["default_language"] == tag;
+        let only = options["build_only_locale"].as_str().filter(|only| *only != COMPUTED);
+        match entry {
+            _ if only == Some(tag) || is_default => Ok(("", SourcePath::new(rest))),
+            Some(entry) if entry["build"] != false && only.is_none() => Ok((tag, SourcePath::new(rest))),
+            None if !language::is_tag(tag) || !path.is_markdown() => Ok(("", path.clone())),
+            _ => Err(tag),
+        }
+    }
+
+    /// The name of the files that hold front matter for a whole folder, if a plugin reads them.
+    fn meta_file(&self) -> Option<&str> {
+        let options = ["meta", "meta-manager"].iter().find_map(|name| self.plugins.get(*name))?;
+        Some(options["meta_file"].as_str().or(options["meta_filename"].as_str()).unwrap_or(".meta.yml"))
+    }
+
+    /// The front matter of a page, with the defaults of its folders.
+    fn meta(&self, source: &Source<'_>, defaults: &mut FolderDefaults, context: &mut Context<'_>) -> Value {
+        let mut meta = if source.front_matter.is_null() {
+            plain_meta(source.text())
+        } else {
+            source.front_matter.clone()
+        };
+        let Some(name) = self.meta_file() else { return meta };
+        for folder in crate::site::cascade::folders_above(source.path.as_str()) {
+            let inherited = defaults
+                .entry(folder.to_owned())
+                .or_insert_with(|| read_defaults(&self.content.join(folder).join(name), context));
+            super::inherit(&mut meta, inherited.clone());
+        }
+        meta
+    }
+
+    fn is_encrypted(&self, meta: &Value) -> bool {
+        let Some(options) = self.plugins.get("encryptcontent") else { return false };
+        let is_set = |own: Option<&Value>, global: Option<&Value>| {
+            own.or(global.filter(|it| !it.is_null())).is_some_and(|it| *it != "")
+        };
+        is_set(meta.get("password"), options.get("global_password"))
+            || is_set(meta.get("level"), options["password_inventory"].get("_global"))
+            || meta.get("use_secret").is_some()
+    }
+}
+
+impl Publisher for MkDocsPublisher {
+    fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts {
+        if !self.blogs.is_empty() {
+            context.diagnostics.push(lost_urls(&self.file, "the archive and category pages of the blog"));
+        }
+        let mut defaults = FolderDefaults::new();
+        each(sources, |source| self.verdict(source, &mut defaults, context))
+    }
+}
+
+/// The front matter that each folder gives to its pages.
+type FolderDefaults = BTreeMap<String, Value>;
+
+/// Reads a `.meta.yml`. It may hide pages, so it is an error if it cannot be parsed.
+fn read_defaults(file: &Path, context: &mut Context<'_>) -> Value {
+    if !file.symlink_metadata().is_ok_and(|metadata| !metadata.is_dir()) {
+        return Value::Null;
+    }
+    let name = file.display().to_string();
+    let text = match file.is_symlink() {
+        true => Err(Box::new(
+            Diagnostic::error("config", name, "this file is a symbolic link")
+                .hint("replace it with a copy of its target"),
+        )),
+        false => text::read(file).map_err(|error| Box::new(error.diagnostic(name))),
+    };
+    let table = text.and_then(|text| settings::parse(file, &text));
+    table.map_err(|problem| context.diagnostics.push(*problem)).map_or(Value::Null, Value::Object)
+}
+
+/// Reads the `key: value` lines at the top of a page. MkDocs also accepts them without `---`, or closed by `...`.
+fn plain_meta(text: &str) -> Value {
+    let lines = text.strip_prefix("---\n").unwrap_or(text).lines().take_while(|line| !line.trim().is_empty());
+    let is_key = |key: &str| key.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-'));
+    let pairs = lines
+        .filter(|line| !line.starts_with(['\t', ' ']))
+        .map_while(|line| line.split_once(':').filter(|(key, _)| is_key(key)));
+    Value::Object(
+        pairs.map(|(key, value)| (key.to_lowercase(), Value::from(value.trim()))).collect::<Map<_, _>>(),
+    )
+}

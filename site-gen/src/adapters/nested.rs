@@ -1,0 +1,118 @@
+//! Projects of other generators inside a repository that is built as a whole, such as `packages/docs` in a monorepo.
+//!
+//! Their pages are published like the repository's other files, except for those that their own generator withholds.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use super::discovery::{Discovery, discover_nested};
+use super::shared::publisher::{Context, Location, Source, Verdicts};
+use crate::site::cascade::folders_above;
+use crate::site::config::Config;
+use crate::site::is_non_documentation;
+use crate::site::publication::Verdict;
+use crate::site::source::SourceTree;
+use crate::{Diagnostic, Severity};
+
+/// The names, without extension, of the files that may configure a generator.
+const CONFIGS: [&str; 8] =
+    ["_config", "astro.config", "book", "config", "docusaurus.config", "hugo", "mkdocs", "zensical"];
+
+/// A repository that may contain such projects.
+#[derive(Debug)]
+pub(super) struct Nested {
+    pub(super) root: PathBuf,
+    pub(super) content: PathBuf,
+}
+
+impl Nested {
+    /// Changes the verdict on each source that a nested project withholds, and reports the projects.
+    pub(super) fn withhold(
+        &self,
+        sources: &[Source<'_>],
+        config: &Config,
+        verdicts: &mut Verdicts,
+        context: &mut Context<'_>,
+    ) {
+        for folder in self.candidates(sources) {
+            let path = self.content.join(folder);
+            let path = path.strip_prefix(".").unwrap_or(&path);
+            let Some(found) = discover_nested(&self.root, path, config) else { continue };
+            let name = found.rules.generators.first().map_or("", |generator| generator.name);
+            let (content, own) = (Location::of(&found.content), self.verdicts(&found, context));
+            for source in sources {
+                let verdict = match &own {
+                    Some(own) => own.get(&source.location.canonical).cloned(),
+                    None => source.location.below(&content).map(|_| {
+                        Verdict::withheld(format!(
+                            "the configuration of its {name} project cannot be evaluated"
+                        ))
+                    }),
+                };
+                let verdict =
+                    verdict.filter(|_| verdicts.get(&source.path).is_some_and(|it| it.refusal().is_none()));
+                verdicts.extend(verdict.map(|verdict| (source.path.clone(), verdict)));
+            }
+            if !is_non_documentation(&format!("{folder}/")) {
+                context.diagnostics.push(report(&path.display().to_string(), name, own.is_some()));
+            }
+        }
+    }
+
+    /// The folders that have pages, and a file or folder with the name of a configuration.
+    fn candidates<'a>(&self, sources: &'a [Source<'_>]) -> BTreeSet<&'a str> {
+        let pages = sources.iter().filter(|source| source.path.is_markdown());
+        let mut folders: BTreeSet<_> = pages.flat_map(|page| folders_above(page.path.as_str())).collect();
+        let configs = sources
+            .iter()
+            .filter(|source| !source.path.is_markdown() && CONFIGS.contains(&source.path.stem()));
+        let configured: BTreeSet<_> = configs
+            .map(|config| config.path.folder())
+            .flat_map(|folder| [folder, folder.trim_end_matches("/config/_default")])
+            .collect();
+        let has_config = |folder: &str| {
+            configured.contains(folder) || self.content.join(folder).join(".vitepress").is_dir()
+        };
+        folders.retain(|folder| !folder.is_empty() && has_config(folder));
+        folders
+    }
+
+    /// The verdicts on the files that a project does not publish, by their locations; `None` if that cannot be decided.
+    fn verdicts(&self, found: &Discovery, outer: &Context<'_>) -> Option<BTreeMap<PathBuf, Verdict>> {
+        let has_errors =
+            |problems: &[Diagnostic]| problems.iter().any(|problem| problem.severity == Severity::Error);
+        let mut tree =
+            SourceTree::read(&found.content, &[]).ok().filter(|_| !has_errors(&found.diagnostics))?;
+        tree.apply_layout(&found.content, &self.root, &found.project).ok()?;
+        let sources = found.rules.sources(&tree, &found.content, &found.project.layout);
+        let mut context = Context { diagnostics: Vec::new(), folder_urls: Vec::new(), ..*outer };
+        let mut verdicts = found.rules.verdicts(&sources, &mut context);
+        let restricted = sources.iter().filter_map(|source| {
+            let verdict = match verdicts.remove(&source.path)? {
+                // Its original URL belongs to another site.
+                Verdict::Page(mut page) => {
+                    page.original_urls.clear();
+                    Some(Verdict::Page(page.clone())).filter(|_| page != Default::default())
+                }
+                Verdict::File => None,
+                verdict => Some(verdict),
+            };
+            Some((source.location.canonical.clone(), verdict?))
+        });
+        let restricted = restricted.collect();
+        (!has_errors(&context.diagnostics)).then_some(restricted)
+    }
+}
+
+/// Says how the project in `folder` is treated, and how to build it by itself.
+fn report(folder: &str, generator: &str, is_evaluated: bool) -> Diagnostic {
+    let hint = format!("to build that project by itself, run `site-gen` in `{folder}`");
+    let problem = |what: &str| {
+        let message = format!("this folder is a {generator} project; {what}");
+        Diagnostic::warning("ignored-setting", folder, message).hint(&hint)
+    };
+    match is_evaluated {
+        true => problem("its exclusions apply, but its navigation and URLs do not").note(),
+        false => problem("its pages are withheld because its configuration cannot be evaluated"),
+    }
+}

@@ -1,0 +1,203 @@
+//! Decides which files are published: those that every generator of the project publishes, and that `site.toml` does not withhold.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+use walkdir::{DirEntry, WalkDir};
+
+use super::nested::Nested;
+use super::shared::exclusions::Exclusion;
+use super::shared::publisher::{Context, Generator, Location, Source, Verdicts};
+use crate::base::date::Clock;
+use crate::base::output::MARKER;
+use crate::base::path::{SourcePath, is_backup, is_hidden, normal};
+use crate::base::{guard, parallel};
+use crate::markdown::front_matter_values;
+use crate::site::config::Config;
+use crate::site::project::{Layout, Mount};
+use crate::site::publication::{Selection, Verdict};
+use crate::site::source::SourceTree;
+use crate::site::static_files::StaticFile;
+use crate::{Diagnostic, Severity};
+
+/// Files at the root of a static folder that configure the host. They are not ordinary static files.
+const HOST_FILES: [&str; 4] = ["CNAME", "_headers", "_redirects", "robots.txt"];
+
+const BACKUP: &str = "it is an editor's backup";
+
+/// What decides which files of a project are published.
+#[derive(Debug, Default)]
+pub(crate) struct Rules {
+    /// The first one gives the pages their original URLs. Each can withhold a file.
+    pub(super) generators: Vec<Generator>,
+    /// The entries of `[withhold]`.
+    pub(super) withhold: Vec<Exclusion>,
+    /// Set if the content may contain whole projects of other generators.
+    pub(super) nested: Option<Nested>,
+}
+
+/// The result of [`Rules::select`].
+#[derive(Debug, Default)]
+pub(crate) struct Selected {
+    pub(crate) selection: Selection,
+    pub(crate) static_files: Vec<StaticFile>,
+    /// If one is an error, nothing may be published.
+    pub(crate) diagnostics: Vec<Diagnostic>,
+}
+
+impl Rules {
+    /// Gives every file of `tree` a verdict, and reads the static folders.
+    pub(crate) fn select(
+        &self,
+        tree: &SourceTree,
+        content: &Path,
+        config: &Config,
+        clock: &Clock,
+    ) -> Selected {
+        let layout = &config.project.layout;
+        let mut context =
+            Context { drafts: config.drafts, clock, diagnostics: Vec::new(), folder_urls: Vec::new() };
+        let sources = self.sources(tree, content, layout);
+        let mut verdicts = self.verdicts(&sources, &mut context);
+        if let Some(nested) = &self.nested {
+            nested.withhold(&sources, config, &mut verdicts, &mut context);
+        }
+        let statics: Vec<_> = layout.copied.iter().flat_map(static_sources).collect();
+        let static_files = statics.iter().map(|source| self.static_file(source)).collect();
+
+        let all: Vec<_> = sources.iter().chain(&statics).collect();
+        let exclusions =
+            self.generators.iter().flat_map(|generator| &generator.exclusions).chain(&self.withhold);
+        let Context { mut diagnostics, folder_urls, .. } = context;
+        diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(&all)));
+        if diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
+            return Selected { diagnostics, ..Selected::default() };
+        }
+        Selected { selection: Selection { verdicts, folder_urls }, static_files, diagnostics }
+    }
+
+    /// The files of the content, including those that could not be read.
+    pub(super) fn sources<'a>(
+        &self,
+        tree: &'a SourceTree,
+        content: &Path,
+        layout: &Layout,
+    ) -> Vec<Source<'a>> {
+        let pages = tree.pages.iter().map(|(path, text)| (path.clone(), text.as_bytes()));
+        let files = tree.files.iter().map(|(path, bytes)| (path.clone(), bytes.as_slice()));
+        let unreadable = tree.problems.iter().map(|problem| (SourcePath::new(&problem.file), &[][..]));
+        let all: BTreeMap<_, _> = unreadable.chain(pages).chain(files).collect();
+        let mut folders: BTreeMap<PathBuf, Location> = BTreeMap::new();
+        let located = all.into_iter().map(|(path, bytes)| {
+            let file = layout.on_disk(content, path.as_str());
+            let folder =
+                folders.entry(file.with_file_name("")).or_insert_with_key(|folder| Location::of(folder));
+            let location = folder.join(file.file_name().unwrap_or_default());
+            let is_translation = layout.translation(path.as_str()).is_some();
+            Source { path, location, is_translation, bytes, front_matter: Value::Null }
+        });
+        if self.generators.is_empty() {
+            return located.collect();
+        }
+        parallel::map(located, |source| {
+            let text = tree.pages.get(&source.path);
+            let values = text.and_then(|text| guard::tried(|| front_matter_values(text))?);
+            Source { front_matter: values.map_or(Value::Null, Value::from_iter), ..source }
+        })
+    }
+
+    /// The verdict on each source.
+    pub(super) fn verdicts(&self, sources: &[Source<'_>], context: &mut Context<'_>) -> Verdicts {
+        let by_kind =
+            |source: &Source<'_>| if source.path.is_markdown() { Verdict::page(None) } else { Verdict::File };
+        let mut verdicts: Verdicts =
+            sources.iter().map(|source| (source.path.clone(), by_kind(source))).collect();
+        for (rank, generator) in self.generators.iter().enumerate() {
+            for (path, verdict) in generator_verdicts(generator, sources, context) {
+                let Some(current) = verdicts.get_mut(&path) else { continue };
+                let restricts =
+                    verdict.refusal().is_some() || verdict == Verdict::IfLinked && *current == Verdict::File;
+                match (current, verdict) {
+                    (current, verdict) if rank == 0 || restricts && current.refusal().is_none() => {
+                        *current = verdict
+                    }
+                    (Verdict::Page(first), Verdict::Page(other)) => {
+                        first.visibility = first.visibility.max(other.visibility)
+                    }
+                    _ => {}
+                }
+            }
+        }
+        let own: Vec<_> =
+            sources.iter().filter_map(|source| Some((source, self.own_verdict(source)?))).collect();
+        // The owner has decided, so there is nothing to report about these files.
+        let names: BTreeSet<_> = own.iter().map(|(source, _)| source.name()).collect();
+        context.diagnostics.retain(|problem| !names.contains(&problem.file));
+        verdicts.extend(own.into_iter().map(|(source, verdict)| (source.path.clone(), verdict)));
+        verdicts
+    }
+
+    /// The verdict on a file that is withheld in any project.
+    fn own_verdict(&self, source: &Source<'_>) -> Option<Verdict> {
+        let backup = is_backup(source.path.as_str()).then(|| Verdict::withheld(BACKUP));
+        backup.or_else(|| self.withhold.iter().find_map(|exclusion| exclusion.verdict(source, false)))
+    }
+
+    fn static_file(&self, source: &Source<'_>) -> StaticFile {
+        let mut exclusions = self.generators.iter().flat_map(|generator| &generator.static_exclusions);
+        let verdict =
+            self.own_verdict(source).or_else(|| exclusions.find_map(|rule| rule.verdict(source, false)));
+        let file = source.location.typed.clone();
+        let bytes = match verdict.as_ref().and_then(Verdict::refusal) {
+            Some(reason) => Err(reason.to_owned()),
+            None if file.is_symlink() => Err("it is a symbolic link".to_owned()),
+            None => fs::read(&file).map_err(|error| format!("it cannot be read: {error}")),
+        };
+        StaticFile { source: file, url: source.path.to_string(), bytes }
+    }
+}
+
+/// What one generator does with each source.
+fn generator_verdicts(generator: &Generator, sources: &[Source<'_>], context: &mut Context<'_>) -> Verdicts {
+    let (mut verdicts, mut visible) = (Verdicts::new(), Vec::new());
+    for source in sources {
+        match generator.exclusions.iter().find_map(|exclusion| exclusion.verdict(source, context.drafts)) {
+            Some(verdict) => drop(verdicts.insert(source.path.clone(), verdict)),
+            None => visible.push(source),
+        }
+    }
+    let mut published = generator.publisher.publish(&visible, context);
+    let by_default = || Verdict::withheld(format!("{} does not publish it", generator.name));
+    verdicts.extend(
+        visible
+            .iter()
+            .map(|source| (source.path.clone(), published.remove(&source.path).unwrap_or_else(by_default))),
+    );
+    verdicts
+}
+
+/// The files of a static folder, each with its URL as its path. They are not read yet.
+fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
+    let is_visible = |entry: &DirEntry| {
+        entry.depth() == 0 || !is_hidden(entry.file_name()) && !entry.path().join(MARKER).exists()
+    };
+    let entries = WalkDir::new(source).sort_by_file_name().into_iter().filter_entry(is_visible).flatten();
+    let files =
+        entries.filter(|entry| entry.file_type().is_file() || entry.path_is_symlink() && entry.depth() > 0);
+    let sources = files.filter_map(|entry| {
+        let rest = entry.path().strip_prefix(source).ok()?.to_str()?.replace('\\', "/");
+        let url = Some(normal(target, &rest))
+            .filter(|url| !url.is_empty() && !HOST_FILES.contains(&url.as_str()))?;
+        let location = Location::of(entry.path().parent()?).join(entry.file_name());
+        Some(Source {
+            path: SourcePath::new(url),
+            location,
+            is_translation: false,
+            bytes: &[],
+            front_matter: Value::Null,
+        })
+    });
+    sources.collect()
+}

@@ -1,0 +1,195 @@
+//! [`Publisher`]: the part of an adapter that says which files its generator publishes, and at which URLs.
+
+use std::collections::BTreeMap;
+use std::fmt::Debug;
+use std::path::{self, Path, PathBuf};
+
+use serde_json::Value;
+
+use super::exclusions::Exclusion;
+use crate::Diagnostic;
+use crate::base::date::Clock;
+use crate::base::path::SourcePath;
+use crate::base::values;
+use crate::site::publication::{Publication, Verdict, Visibility};
+
+/// A generator's rules for one project.
+#[derive(Debug)]
+pub(in crate::adapters) struct Generator {
+    pub(in crate::adapters) name: &'static str,
+    /// The patterns in its configuration. The publisher does not see the files that they hide.
+    pub(in crate::adapters) exclusions: Vec<Exclusion>,
+    /// The patterns that hide files of its static folders.
+    pub(in crate::adapters) static_exclusions: Vec<Exclusion>,
+    pub(in crate::adapters) publisher: Box<dyn Publisher>,
+}
+
+impl Generator {
+    pub(in crate::adapters) fn new(
+        name: &'static str,
+        exclusions: Vec<Exclusion>,
+        publisher: impl Publisher + 'static,
+    ) -> Self {
+        Self { name, exclusions, static_exclusions: Vec::new(), publisher: Box::new(publisher) }
+    }
+}
+
+/// What a publisher returns.
+pub(in crate::adapters) type Verdicts = BTreeMap<SourcePath, Verdict>;
+
+/// Decides what a generator does with the files of the content.
+pub(in crate::adapters) trait Publisher: Debug + Send + Sync {
+    /// The verdicts on `sources`. A file that gets none is withheld.
+    ///
+    /// A page with `draft: true` needs no verdict of its own, because drafts are withheld in any project.
+    fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts;
+}
+
+/// The verdicts of a publisher that looks at one file at a time.
+pub(in crate::adapters) fn each(
+    sources: &[&Source<'_>],
+    mut verdict: impl FnMut(&Source<'_>) -> Verdict,
+) -> Verdicts {
+    sources.iter().map(|source| (source.path.clone(), verdict(source))).collect()
+}
+
+/// The options of the build, and what a publisher reports besides its verdicts.
+pub(in crate::adapters) struct Context<'a> {
+    /// Whether the build includes drafts.
+    pub(in crate::adapters) drafts: bool,
+    pub(in crate::adapters) clock: &'a Clock,
+    /// An error stops the build.
+    pub(in crate::adapters) diagnostics: Vec<Diagnostic>,
+    /// The original URLs of generated indexes, each with its folder.
+    pub(in crate::adapters) folder_urls: Vec<(String, String)>,
+}
+
+impl Context<'_> {
+    /// Reports a page in a format that the generator converts and we cannot.
+    pub(in crate::adapters) fn unconverted(&mut self, source: &Source<'_>) -> Verdict {
+        let extension = source.extension();
+        let (pages, hint) = match extension.as_str() {
+            "html" | "htm" => ("HTML pages with front matter".to_owned(), "convert it to Markdown"),
+            "mdown" | "mkdn" | "mkd" | "mdwn" => {
+                (format!("`.{extension}` files"), "change its extension to `.md`")
+            }
+            _ => (format!("`.{extension}` files"), "convert it to Markdown"),
+        };
+        let message = format!("this page is not published because {pages} are not supported");
+        self.diagnostics.push(Diagnostic::warning("unsupported", source.name(), message).hint(hint));
+        Verdict::Unconverted
+    }
+}
+
+/// A note about URLs that the generator publishes and we do not. `what` names them, as in "the tag pages".
+pub(in crate::adapters) fn lost_urls(file: impl Into<String>, what: &str) -> Diagnostic {
+    let problem = Diagnostic::warning("lost-url", file, format!("{what} are not carried over"));
+    problem.hint("if other sites link to these URLs, add them to the `aliases` of a page, or redirect them on your host").note()
+}
+
+/// A file of the project.
+#[derive(Debug)]
+pub(in crate::adapters) struct Source<'a> {
+    /// Its path in the content.
+    pub(in crate::adapters) path: SourcePath,
+    /// Where it is on disk.
+    pub(in crate::adapters) location: Location,
+    /// Whether it is a translation from outside the content folder. Its path then starts with its language.
+    pub(in crate::adapters) is_translation: bool,
+    /// Empty if it cannot be read.
+    pub(in crate::adapters) bytes: &'a [u8],
+    /// The front matter of a Markdown file; null if there is none, or if it cannot be parsed.
+    pub(in crate::adapters) front_matter: Value,
+}
+
+impl Source<'_> {
+    /// Its path as a person would type it.
+    pub(in crate::adapters) fn name(&self) -> String {
+        self.location.typed.display().to_string()
+    }
+
+    /// In lowercase.
+    pub(in crate::adapters) fn extension(&self) -> String {
+        self.path.name().rsplit_once('.').map_or(String::new(), |(_, extension)| extension.to_lowercase())
+    }
+
+    /// Its path without the folder of a translation.
+    pub(in crate::adapters) fn untranslated(&self) -> &str {
+        let path = self.path.as_str();
+        path.split_once('/').filter(|_| self.is_translation).map_or(path, |(_, rest)| rest)
+    }
+
+    /// The text, up to the first invalid byte.
+    pub(in crate::adapters) fn text(&self) -> &str {
+        self.bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid().trim_start_matches('\u{feff}'))
+    }
+
+    /// A value of the front matter, by a dotted path.
+    pub(in crate::adapters) fn get(&self, path: &str) -> Option<&Value> {
+        values::at(&self.front_matter, path).filter(|value| !value.is_null())
+    }
+}
+
+/// A file or folder on disk, in the spellings that are needed to compare it with others.
+#[derive(Debug, Clone)]
+pub(in crate::adapters) struct Location {
+    /// As a person would type it.
+    pub(in crate::adapters) typed: PathBuf,
+    absolute: PathBuf,
+    /// Without symbolic links in its folders.
+    pub(in crate::adapters) canonical: PathBuf,
+}
+
+impl Location {
+    /// A folder, or a file that a configuration names. It need not exist.
+    pub(in crate::adapters) fn of(path: &Path) -> Self {
+        let absolute = path::absolute(Path::new(".").join(path)).unwrap_or_default();
+        let canonical = absolute.canonicalize().unwrap_or_else(|_| absolute.clone());
+        Self { typed: path.to_owned(), absolute, canonical }
+    }
+
+    /// A file in this folder.
+    pub(in crate::adapters) fn join(&self, name: &std::ffi::OsStr) -> Self {
+        Self {
+            typed: self.typed.join(name),
+            absolute: self.absolute.join(name),
+            canonical: self.canonical.join(name),
+        }
+    }
+
+    /// The path relative to `folder`, as written or after following symbolic links; `None` if this is outside it.
+    pub(in crate::adapters) fn below(&self, folder: &Self) -> Option<String> {
+        let written =
+            self.absolute.strip_prefix(&folder.absolute).ok().filter(|rest| !rest.starts_with(".."));
+        let rest = written.or_else(|| self.canonical.strip_prefix(&folder.canonical).ok())?;
+        Some(Vec::from_iter(rest.iter().map(|name| name.to_string_lossy())).join("/"))
+    }
+
+    /// Whether both exist, and one contains the other.
+    pub(in crate::adapters) fn overlaps(&self, other: &Self) -> bool {
+        self.canonical.exists() && (self.below(other).is_some() || other.below(self).is_some())
+    }
+}
+
+/// The file that serves a URL such as `/guide/setup/` or `guide/setup`.
+pub(in crate::adapters) fn folder_url(url: &str) -> String {
+    crate::base::path::normal("", &format!("{url}/index.html"))
+}
+
+/// A page that is searchable or not.
+pub(in crate::adapters) fn page(
+    original_urls: impl IntoIterator<Item = String>,
+    is_searchable: bool,
+) -> Verdict {
+    let visibility = if is_searchable { Visibility::Listed } else { Visibility::Unsearchable };
+    Verdict::Page(Publication {
+        original_urls: Vec::from_iter(original_urls),
+        visibility,
+        skips_sitemap: false,
+    })
+}
+
+/// A path without its extension.
+pub(in crate::adapters) fn without_extension(path: &str) -> &str {
+    path.rsplit_once('.').filter(|(_, extension)| !extension.contains('/')).map_or(path, |(stem, _)| stem)
+}

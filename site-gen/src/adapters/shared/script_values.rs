@@ -1,0 +1,153 @@
+//! What is known about the value of a JavaScript expression without running it.
+
+/// A value. A function stands for what it returns.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(in crate::adapters) enum Js {
+    /// Also `null`, and a missing property.
+    Undefined,
+    Bool(bool),
+    Text(String),
+    List(Vec<Js>),
+    /// The properties in order. One without a name is spread into the object.
+    Object(Vec<(Option<String>, Js)>),
+    /// One of several values, depending on a condition.
+    Either(Vec<Js>),
+    /// A call of a function from a package, with its arguments.
+    Call(String, Vec<Js>),
+    Unknown,
+}
+
+impl Js {
+    /// One of `values`, without duplicates and nesting.
+    pub(in crate::adapters) fn either(values: impl IntoIterator<Item = Self>) -> Self {
+        let mut all = Vec::new();
+        for value in values {
+            for branch in value.branches() {
+                if !all.contains(branch) {
+                    all.push(branch.clone());
+                }
+            }
+        }
+        if all.len() > 1 { Self::Either(all) } else { all.pop().unwrap_or(Self::Undefined) }
+    }
+
+    /// The values that this may have.
+    pub(in crate::adapters) fn branches(&self) -> &[Self] {
+        if let Self::Either(branches) = self { branches } else { std::slice::from_ref(self) }
+    }
+
+    /// The value at a dotted path. A call such as `defineConfig({ … })` is taken to return its arguments, merged.
+    pub(in crate::adapters) fn get(&self, path: &str) -> Self {
+        match path.split_once('.') {
+            Some((first, rest)) => self.property(first).get(rest),
+            None => self.property(path),
+        }
+    }
+
+    /// Like [`Js::get`], for one key, which may have dots.
+    pub(in crate::adapters) fn property(&self, key: &str) -> Self {
+        match self {
+            Self::Object(properties) => {
+                last_property(properties.iter().map(|(name, value)| (name.as_deref(), value)), key)
+            }
+            Self::Call(_, arguments) if arguments.iter().any(Self::may_be_object) => {
+                last_property(arguments.iter().map(|argument| (None, argument)), key)
+            }
+            Self::Either(branches) => Self::either(branches.iter().map(|branch| branch.property(key))),
+            Self::Call(..) | Self::Unknown => Self::Unknown,
+            Self::Undefined | Self::Bool(_) | Self::Text(_) | Self::List(_) => Self::Undefined,
+        }
+    }
+
+    pub(in crate::adapters) fn may_be_object(&self) -> bool {
+        self.branches().iter().any(|branch| matches!(branch, Self::Object(_) | Self::Call(..)))
+    }
+
+    /// Whether the value may be something that we do not know.
+    pub(in crate::adapters) fn is_unknown(&self) -> bool {
+        self.branches().iter().any(|branch| matches!(branch, Self::Unknown | Self::Call(..)))
+    }
+
+    /// The string, if the value is certainly that.
+    pub(in crate::adapters) fn text(&self) -> Option<&str> {
+        if let Self::Text(text) = self { Some(text) } else { None }
+    }
+
+    /// The strings that the value may be, with `default` for none; `None` if it may be anything else.
+    pub(in crate::adapters) fn texts_or<'a>(&'a self, default: &'a str) -> Option<Vec<&'a str>> {
+        let texts = self
+            .branches()
+            .iter()
+            .map(|branch| branch.text().or((*branch == Self::Undefined).then_some(default)));
+        texts.collect()
+    }
+
+    /// Every value that a list may contain.
+    pub(in crate::adapters) fn items(&self) -> impl Iterator<Item = &Self> {
+        let lists = self
+            .branches()
+            .iter()
+            .filter_map(|branch| if let Self::List(items) = branch { Some(items) } else { None });
+        lists.flatten().flat_map(Self::branches)
+    }
+
+    /// Every string that a string or a list of strings may contain; `None` if any part is computed.
+    pub(in crate::adapters) fn strings(&self) -> Option<Vec<String>> {
+        match self {
+            Self::Undefined | Self::Bool(false) => Some(Vec::new()),
+            Self::Text(text) => Some(vec![text.clone()]),
+            Self::List(items) | Self::Either(items) => {
+                items.iter().map(Self::strings).collect::<Option<Vec<_>>>().map(|lists| lists.concat())
+            }
+            Self::Bool(true) | Self::Object(_) | Self::Call(..) | Self::Unknown => None,
+        }
+    }
+
+    /// Whether the value, or an item of it, depends on a condition.
+    pub(in crate::adapters) fn is_conditional(&self) -> bool {
+        match self {
+            Self::Either(_) => true,
+            Self::List(items) => items.iter().any(Self::is_conditional),
+            _ => false,
+        }
+    }
+
+    /// Whether an object anywhere in the value has this key.
+    pub(in crate::adapters) fn mentions(&self, key: &str) -> bool {
+        match self {
+            Self::Object(all) => {
+                all.iter().any(|(name, value)| name.as_deref() == Some(key) || value.mentions(key))
+            }
+            Self::List(all) | Self::Either(all) | Self::Call(_, all) => {
+                all.iter().any(|value| value.mentions(key))
+            }
+            Self::Undefined | Self::Bool(_) | Self::Text(_) | Self::Unknown => false,
+        }
+    }
+
+    /// Whether a list has a string, whatever the conditions are.
+    pub(in crate::adapters) fn always_has(&self, text: &str) -> bool {
+        let has = |list: &Self| matches!(list, Self::List(items) if items.iter().any(|item| item.text() == Some(text)));
+        self.branches().iter().all(has)
+    }
+}
+
+/// The value of `key` in an object: the last one that is certainly set, or any that a later spread may set.
+fn last_property<'a>(
+    properties: impl DoubleEndedIterator<Item = (Option<&'a str>, &'a Js)>,
+    key: &str,
+) -> Js {
+    let mut found = Vec::new();
+    for (name, value) in properties.rev() {
+        let value = match name {
+            Some(name) if name == key => return Js::either(found.into_iter().chain([value.clone()])),
+            Some(_) => continue,
+            None => value.property(key),
+        };
+        found.extend(value.branches().iter().filter(|branch| **branch != Js::Undefined).cloned());
+        if !value.branches().contains(&Js::Undefined) && !value.branches().contains(&Js::Unknown) {
+            return Js::either(found);
+        }
+    }
+    Js::either(found.into_iter().chain([Js::Undefined]))
+}

@@ -1,0 +1,131 @@
+//! Which files Starlight publishes: the entries that the loader of the `docs` collection finds, and what they refer to.
+
+use crate::Diagnostic;
+use crate::adapters::shared::exclusions::{Exclusion, Scope, Setting, undecided};
+use crate::adapters::shared::files::{ConfigFile, Located};
+use crate::adapters::shared::publisher::{
+    Context, Generator, Location, Publisher, Source, Verdicts, each, folder_url, lost_urls, page,
+    without_extension,
+};
+use crate::adapters::shared::script_evaluator::Evaluator;
+use crate::adapters::shared::script_values::Js;
+use crate::adapters::shared::scripts::Scripts;
+use crate::base::glob::PatternSyntax;
+use crate::base::path::normal;
+use crate::base::values;
+use crate::markdown::slug;
+use crate::site::publication::Verdict;
+
+/// The files that define the collections.
+const FILES: &[&str] = &["src/content.config", "src/content/config"];
+
+/// The formats that Starlight converts and we do not.
+const OTHER_FORMATS: [&str; 5] = ["mdoc", "mdown", "mdwn", "mkd", "mkdn"];
+
+#[derive(Debug)]
+struct StarlightPublisher {
+    /// The folder that the loader reads.
+    base: Location,
+    /// Whether the id of an entry, which is its URL, is derived in the usual way.
+    has_default_ids: bool,
+    /// Whether `a.md` is written as `a.html`.
+    has_file_urls: bool,
+}
+
+/// Reads the rules of a project. `config` is the value of `astro.config.mjs`.
+pub(super) fn read(site: &Located<'_>, config: &Js, diagnostics: &mut Vec<Diagnostic>) -> Generator {
+    let format = config.get("build.format");
+    let has_file_urls = matches!(format.text(), Some("file" | "preserve"));
+    let mut publisher =
+        StarlightPublisher { base: Location::of(&site.content), has_default_ids: true, has_file_urls };
+    let scripts = Scripts::read(&site.folder, FILES);
+    diagnostics.extend(scripts.errors());
+    let mut exclusions = Vec::new();
+    if let Some(script) = scripts.0.first() {
+        let mut evaluator = Evaluator::new(&site.folder);
+        let docs = evaluator.export(&script.file, "collections").get("docs");
+        exclusions = publisher.read_loader(site, &script.file, &docs.get("loader"), diagnostics);
+        // A schema that mentions `draft` may make it the default.
+        if let Some(file) = evaluator.mention("draft").filter(|_| docs.get("schema").mentions("draft")) {
+            let message = "cannot evaluate how the schema changes `draft`".to_owned();
+            diagnostics.extend(undecided(site, file, "draft", message));
+        }
+        if !publisher.has_default_ids {
+            let what = "the original URLs, which a custom loader or `generateId` computes,";
+            diagnostics.push(lost_urls(script.path.display().to_string(), what));
+        }
+    }
+    Generator::new("Starlight", exclusions, publisher)
+}
+
+impl StarlightPublisher {
+    /// Applies the options of the loader, and returns its patterns.
+    fn read_loader(
+        &mut self,
+        site: &Located<'_>,
+        file: &ConfigFile,
+        loader: &Js,
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Vec<Exclusion> {
+        let options = if let Js::Call(_, arguments) = loader { arguments.first() } else { None };
+        let option = |key| options.map_or(Js::Undefined, |options| options.get(key));
+        self.has_default_ids = option("generateId") == Js::Undefined;
+        let (base, patterns) = (option("base"), option("pattern"));
+        let literal = patterns.strings().filter(|_| !patterns.is_conditional());
+        match (loader, base.text().zip(literal)) {
+            (Js::Undefined, _) => Vec::new(),
+            (Js::Call(name, _), _) if name == "docsLoader" => Vec::new(),
+            (Js::Call(name, _), Some((base, patterns))) if name == "glob" => {
+                let named = Location::of(&site.folder.join(base));
+                if named.overlaps(&self.base) || !site.is_content_overridden {
+                    self.base = named;
+                }
+                let (negated, plain): (Vec<_>, Vec<_>) =
+                    patterns.into_iter().partition(|pattern| pattern.starts_with('!'));
+                let negated = negated.iter().map(|pattern| pattern[1..].to_owned()).collect();
+                let rules = [(Scope::Pages, negated), (Scope::OtherPages, plain)].map(|(scope, patterns)| {
+                    let setting = Setting { key: "pattern", syntax: PatternSyntax::Glob, scope };
+                    Some(setting.compile(site, file, Some(patterns), diagnostics)?.in_folder(&self.base))
+                });
+                rules.into_iter().flatten().collect()
+            }
+            _ => {
+                self.has_default_ids = false;
+                let message = "cannot evaluate the `loader` of the `docs` collection".to_owned();
+                diagnostics.extend(undecided(site, file, "loader", message));
+                Vec::new()
+            }
+        }
+    }
+
+    fn url(&self, path: &str, source: &Source<'_>) -> String {
+        let derived = || Vec::from_iter(without_extension(path).split('/').map(slug)).join("/");
+        let id = normal("", &source.get("slug").and_then(values::scalar).unwrap_or_else(derived));
+        match id.strip_suffix("/index").unwrap_or(&id) {
+            "" | "index" => folder_url(""),
+            id if self.has_file_urls => format!("{id}.html"),
+            id => folder_url(id),
+        }
+    }
+}
+
+impl Publisher for StarlightPublisher {
+    fn publish(&self, sources: &[&Source<'_>], context: &mut Context<'_>) -> Verdicts {
+        each(sources, |source| {
+            if !source.path.is_markdown() && !OTHER_FORMATS.contains(&source.extension().as_str()) {
+                return Verdict::IfLinked;
+            }
+            let Some(path) = source.location.below(&self.base) else {
+                return Verdict::withheld("it is outside the folder that the loader reads");
+            };
+            if path.split('/').any(|name| name.starts_with('_')) {
+                return Verdict::withheld("a name that starts with `_` marks a partial");
+            }
+            if !source.path.is_markdown() {
+                return context.unconverted(source);
+            }
+            let url = self.has_default_ids.then(|| self.url(&path, source));
+            page(url, source.get("pagefind").is_none_or(|value| *value != false))
+        })
+    }
+}

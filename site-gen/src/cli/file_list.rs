@@ -1,0 +1,25 @@
+//! `site-gen files`: what a build does with each source file, for people and for programs.
+
+use site_gen::{FileEntry, FileStatus};
+
+/// One line for each file, and a line with the totals.
+pub(crate) fn for_people(files: &[FileEntry]) -> String {
+    let statuses = [FileStatus::Published, FileStatus::Unlisted, FileStatus::Withheld];
+    let name = |status: FileStatus| format!("{status:?}").to_lowercase();
+    let lines = files.iter().map(|FileEntry { file, status, reason, url, original_url, .. }| {
+        let at = url.as_ref().map(|url| format!(" -> {url}")).unwrap_or_default();
+        let old = original_url.as_ref().filter(|old| Some(*old) != url.as_ref());
+        let old = old.map(|old| format!(", originally at {old}")).unwrap_or_default();
+        // File names must not control the terminal.
+        format!("{:<9}  {file}{at} ({reason}{old})", name(*status)).replace(char::is_control, " ") + "\n"
+    });
+    let totals = statuses.map(|status| {
+        format!("{} {}", files.iter().filter(|file| file.status == status).count(), name(status))
+    });
+    lines.collect::<String>() + &totals.join(", ") + "\n"
+}
+
+/// One JSON object for each file, one per line.
+pub(crate) fn for_programs(files: &[FileEntry]) -> String {
+    files.iter().map(|file| format!("{}\n", serde_json::json!(file))).collect()
+}

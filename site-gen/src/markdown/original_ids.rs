@@ -1,0 +1,146 @@
+//! The ids that other generators give to headings. A page keeps them as additional anchors, so that existing links still work.
+
+use foldhash::{HashMap, HashSet};
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
+
+use super::{Heading, slug};
+
+/// How a generator derives an id from the text of a heading.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum IdStyle {
+    /// Punctuation is dropped, and repeats end in `_1`.
+    Numbered {
+        /// Replaces spaces.
+        separator: char,
+        /// Whether accents are stripped and other non-ASCII letters dropped.
+        is_ascii: bool,
+        /// Whether a run of spaces and separators becomes one separator.
+        squeezes: bool,
+        keeps_case: bool,
+    },
+    /// Each run of spaces and punctuation is one dash, accents are stripped, and a leading digit gets a `_`.
+    Dashed,
+    /// Letters, digits, `_` and `-` remain. Typographic dashes are dropped.
+    Letters {
+        /// Whether accents are stripped and other non-ASCII letters dropped.
+        is_ascii: bool,
+    },
+    /// Each run of characters other than letters and digits is one dash.
+    Words,
+    /// Like `Letters`, but combining vowels remain, and older versions lowercase only ASCII.
+    Alphanumeric,
+    /// Like ours, without typographic dashes and without a dash at the end.
+    Trimmed,
+}
+
+impl IdStyle {
+    /// The id of a heading in the current and in older versions of the generator, before repeats are numbered.
+    fn bases(self, text: &str) -> [String; 2] {
+        let text = text.trim();
+        // Smart punctuation turns these into characters that an id lacks.
+        let smart = text.replace("---", "").replace("--", "");
+        let letters = |text: &str| -> String {
+            let kept =
+                text.chars().filter(|c| c.is_alphanumeric() || c.is_whitespace() || matches!(c, '_' | '-'));
+            kept.map(|c| if c.is_whitespace() { '-' } else { c }).collect()
+        };
+        match self {
+            Self::Numbered { separator, is_ascii, squeezes, keeps_case } => {
+                let text = if is_ascii { ascii(text) } else { text.to_owned() };
+                let id =
+                    numbered_base(&if keeps_case { text } else { text.to_lowercase() }, separator, squeezes);
+                [id.clone(), id]
+            }
+            Self::Dashed => [dashed_slug(text), dashed_slug(text)],
+            Self::Letters { is_ascii } => [smart.as_str(), text].map(|text| {
+                let text = if is_ascii { ascii(text) } else { text.replace(is_combining_mark, "") };
+                Some(letters(&text.to_lowercase()))
+                    .filter(|id| !id.is_empty())
+                    .unwrap_or_else(|| "heading".to_owned())
+            }),
+            Self::Words => {
+                let lower = text.to_lowercase();
+                let words = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+                let id = words.collect::<Vec<_>>().join("-");
+                [id.clone(), id]
+            }
+            Self::Alphanumeric => [letters(&smart.to_lowercase()), letters(&text.to_ascii_lowercase())],
+            Self::Trimmed => {
+                let id = slug(&smart);
+                [id.clone(), id.strip_suffix('-').unwrap_or(&id).to_owned()]
+            }
+        }
+    }
+
+    /// The next candidate for an id that is taken.
+    fn repeated(self, base: &str, count: usize) -> String {
+        if !matches!(self, Self::Numbered { .. }) {
+            return format!("{base}-{count}");
+        }
+        let numbered =
+            base.rsplit_once('_').and_then(|(stem, number)| Some((stem, number.parse::<usize>().ok()?)));
+        let (stem, first) = numbered.unwrap_or((base, 0));
+        format!("{stem}_{}", first.saturating_add(count))
+    }
+
+    /// The ids that headings had and that the page lacks, each with the index of its heading.
+    ///
+    /// `derived` has the index and the text of each heading without an explicit id. `others` are the page's other ids.
+    pub(super) fn original_ids(
+        self,
+        derived: &[(usize, String)],
+        headings: &[Heading],
+        others: &[String],
+    ) -> Vec<(usize, String)> {
+        let mut on_page: HashSet<String> =
+            headings.iter().map(|heading| &heading.id).chain(others).cloned().collect();
+        let mut versions: [(HashSet<String>, HashMap<String, usize>); 2] = Default::default();
+        let mut found = Vec::new();
+        for (index, text) in derived {
+            for (base, (given, repeats)) in self.bases(text).into_iter().zip(&mut versions) {
+                let (mut id, count) = (base.clone(), repeats.entry(base.clone()).or_default());
+                while id.is_empty() && matches!(self, Self::Numbered { .. }) || !given.insert(id.clone()) {
+                    *count += 1;
+                    id = self.repeated(&base, *count);
+                }
+                if !id.is_empty() && !is_reserved(&id) && on_page.insert(id.clone()) {
+                    found.push((*index, id));
+                }
+            }
+        }
+        found
+    }
+}
+
+/// Whether the page's own scripts may look for this id.
+fn is_reserved(id: &str) -> bool {
+    id.strip_prefix('_').is_some_and(|rest| rest.starts_with(|first: char| first.is_ascii_alphabetic()))
+}
+
+fn ascii(text: &str) -> String {
+    text.nfkd().filter(char::is_ascii).collect()
+}
+
+fn numbered_base(text: &str, separator: char, squeezes: bool) -> String {
+    let is_kept = |c: &char| {
+        c.is_alphanumeric() && !is_combining_mark(*c) || c.is_whitespace() || matches!(c, '_' | '-')
+    };
+    let kept: String = text.chars().filter(is_kept).collect();
+    let kept = if squeezes { kept.trim() } else { &kept };
+    let mut id = String::new();
+    for character in kept.chars().map(|c| if c.is_whitespace() { separator } else { c }) {
+        if !(squeezes && character == separator && id.ends_with(separator)) {
+            id.push(character);
+        }
+    }
+    id
+}
+
+/// The id of [`IdStyle::Dashed`].
+pub(crate) fn dashed_slug(text: &str) -> String {
+    let plain: String = text.to_lowercase().nfkd().filter(|c| !('\u{300}'..='\u{36f}').contains(c)).collect();
+    let words = plain.split(|c: char| c.is_whitespace() || c.is_ascii_punctuation() || "“”‘’".contains(c));
+    let slug = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
+    if slug.starts_with(|first: char| first.is_ascii_digit()) { format!("_{slug}") } else { slug }
+}

@@ -1,0 +1,105 @@
+//! What became of each source file of a finished site.
+
+use std::path::Path;
+
+use foldhash::HashMap;
+use serde::Serialize;
+
+use super::config::Config;
+use super::publication::{Verdict, Visibility};
+use super::{Page, Site};
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+
+/// Whether a source file is part of the site.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum FileStatus {
+    /// It is a page or a download.
+    Published,
+    /// It is a page that only its URL leads to.
+    Unlisted,
+    /// It is not written as a page or a download.
+    Withheld,
+}
+
+/// A source file, and what a build does with it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct FileEntry {
+    /// The path as a person would type it.
+    pub file: String,
+    /// Whether it is part of the site.
+    pub status: FileStatus,
+    /// Why it has this status.
+    pub reason: String,
+    /// Its URL from the site's root; `None` if it is withheld.
+    pub url: Option<String>,
+    /// The URL that the project's own generator gave to the page, if that is known.
+    pub original_url: Option<String>,
+}
+
+impl FileEntry {
+    pub(super) fn withheld(file: String, reason: &str) -> Self {
+        Self { file, status: FileStatus::Withheld, reason: reason.to_owned(), url: None, original_url: None }
+    }
+
+    pub(super) fn published(file: String, reason: &str, url: &str) -> Self {
+        Self { status: FileStatus::Published, url: Some(url.to_owned()), ..Self::withheld(file, reason) }
+    }
+}
+
+impl Site {
+    /// One entry for each file of the content. `omissions` are the diagnostics for files that the build itself left out.
+    pub(crate) fn inventory<'a>(
+        &self,
+        content: &Path,
+        config: &Config,
+        omissions: impl Iterator<Item = &'a Diagnostic>,
+    ) -> Vec<FileEntry> {
+        let omissions: HashMap<&str, &str> =
+            omissions.map(|problem| (problem.file.as_str(), problem.message.as_str())).collect();
+        let entries = self.selection.verdicts.iter().map(|(path, verdict)| {
+            let file = config.project.layout.on_disk(content, path.as_str()).display().to_string();
+            let file = file.strip_prefix("./").map_or(file.clone(), str::to_owned);
+            let url = self.moved_files.get(path.as_str()).map_or(path.as_str(), String::as_str);
+            let mut pages =
+                self.by_source.get(path).map(|index| &self.pages[*index]).into_iter().chain(&self.not_found);
+            match pages.find(|page| page.file() == path.as_str()) {
+                Some(page) => self.page_entry(file, page),
+                None if !self.files.contains_key(url) || verdict.refusal().is_some() => {
+                    let reported = omissions.get(path.as_str()).copied();
+                    FileEntry::withheld(
+                        file,
+                        verdict.refusal().or(reported).unwrap_or(unreported_reason(path)),
+                    )
+                }
+                None if *verdict == Verdict::IfLinked => {
+                    FileEntry::published(file, "a published page refers to it", url)
+                }
+                None => FileEntry::published(file, "it is copied", url),
+            }
+        });
+        entries.collect()
+    }
+
+    fn page_entry(&self, file: String, page: &Page) -> FileEntry {
+        let (status, reason) = match self.visibility(page) {
+            Visibility::Listed => (FileStatus::Published, "it is a page"),
+            Visibility::Unsearchable => (FileStatus::Published, "it is a page, excluded from search"),
+            Visibility::Unlisted => (FileStatus::Unlisted, "its front matter or a cascade unlists it"),
+        };
+        let original_url = self.publication(page).and_then(|it| it.original_urls.first().cloned());
+        FileEntry { status, original_url, ..FileEntry::published(file, reason, &page.url) }
+    }
+}
+
+/// Why a file is missing from the site, if neither its verdict nor a diagnostic says so.
+fn unreported_reason(path: &SourcePath) -> &'static str {
+    if path.is_markdown() || path.stem() == "_category_" {
+        "it only defines the navigation"
+    } else {
+        "no published page refers to it"
+    }
+}

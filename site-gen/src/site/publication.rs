@@ -1,0 +1,95 @@
+//! What a project publishes: one [`Verdict`] for each source file. A file without one is not published.
+
+use std::collections::BTreeMap;
+
+use crate::base::path::SourcePath;
+
+/// Where a published page can be found.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Visibility {
+    #[default]
+    Listed,
+    /// Absent from the search index and the `llms` files.
+    Unsearchable,
+    /// Also absent from the navigation and the sitemap, and marked `noindex`.
+    Unlisted,
+}
+
+/// A page that the project's generator publishes.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Publication {
+    /// The files that serve its original URLs, such as `guide/index.html`. Each becomes a redirect if our URL differs.
+    pub(crate) original_urls: Vec<String>,
+    pub(crate) visibility: Visibility,
+    /// Whether the sitemap omits it, whatever its visibility.
+    pub(crate) skips_sitemap: bool,
+}
+
+/// What becomes of a source file. A reason completes the sentence "It is withheld because …".
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Verdict {
+    /// It becomes a page.
+    Page(Publication),
+    /// It is copied.
+    File,
+    /// It is copied if a published page refers to it.
+    IfLinked,
+    /// It is a draft, and the build does not include drafts.
+    Draft,
+    /// The generator converts it to a page and we cannot. A diagnostic says so.
+    Unconverted,
+    /// It is not published, for this reason.
+    Withheld(String),
+}
+
+impl Verdict {
+    /// A listed page with these original URLs.
+    pub(crate) fn page(original_urls: impl IntoIterator<Item = String>) -> Self {
+        Self::Page(Publication { original_urls: Vec::from_iter(original_urls), ..Publication::default() })
+    }
+
+    pub(crate) fn withheld(reason: impl Into<String>) -> Self {
+        Self::Withheld(reason.into())
+    }
+
+    /// Why the file is never published; `None` if it may be.
+    pub(crate) fn refusal(&self) -> Option<&str> {
+        match self {
+            Self::Page(_) | Self::File | Self::IfLinked => None,
+            Self::Draft => Some(DRAFT),
+            Self::Unconverted => Some("its format cannot be converted"),
+            Self::Withheld(reason) => Some(reason),
+        }
+    }
+}
+
+/// The reason for withholding a draft.
+pub(crate) const DRAFT: &str = "it is a draft";
+
+/// The verdicts on all files of the content.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Selection {
+    pub(crate) verdicts: BTreeMap<SourcePath, Verdict>,
+    /// The original URLs of generated indexes, each with its folder.
+    pub(crate) folder_urls: Vec<(String, String)>,
+}
+
+impl Selection {
+    /// The verdict on a file of the content.
+    pub(crate) fn verdict(&self, path: &str) -> Option<&Verdict> {
+        self.verdicts.get(&SourcePath::new(path))
+    }
+
+    /// Whether a file may be published.
+    pub(crate) fn allows(&self, path: &SourcePath) -> bool {
+        self.verdicts.get(path).is_some_and(|verdict| verdict.refusal().is_none())
+    }
+
+    /// How the generator publishes a page.
+    pub(crate) fn publication(&self, path: &SourcePath) -> Option<&Publication> {
+        match self.verdicts.get(path)? {
+            Verdict::Page(publication) => Some(publication),
+            _ => None,
+        }
+    }
+}

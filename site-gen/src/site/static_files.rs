@@ -1,0 +1,61 @@
+//! The files in another generator's static folders, which it copies to the root of the site.
+
+use std::path::PathBuf;
+
+use super::Site;
+use super::active_content::could_run_script;
+use super::config::Config;
+use super::inventory::FileEntry;
+use super::redirects::TakenUrls;
+use crate::Diagnostic;
+
+/// A file of a static folder.
+#[derive(Debug)]
+pub(crate) struct StaticFile {
+    /// Where it is on disk.
+    pub(crate) source: PathBuf,
+    /// Its URL from the site's root.
+    pub(crate) url: String,
+    /// Its contents, or the reason why it is withheld.
+    pub(crate) bytes: Result<Vec<u8>, String>,
+}
+
+impl Site {
+    /// Adds the files whose URLs are free, and reports the others. The first file for a URL counts.
+    pub(crate) fn add_static_files(
+        &mut self,
+        files: Vec<StaticFile>,
+        config: &Config,
+        problems: &mut Vec<Diagnostic>,
+    ) -> Vec<FileEntry> {
+        if files.is_empty() {
+            return Vec::new();
+        }
+        let mut taken = TakenUrls::of(self);
+        let entries = files.into_iter().map(|StaticFile { source, url, bytes }| {
+            let file = source.display().to_string();
+            let (reason, hint) = match bytes {
+                Err(reason) => return FileEntry::withheld(file, &reason),
+                Ok(bytes)
+                    if !config.trust_raw_html
+                        && could_run_script(url.rsplit('/').next().unwrap_or(&url), &bytes) =>
+                {
+                    (
+                        "it could run scripts on the site's origin",
+                        "to publish it, set `trust_raw_html = true` in `site.toml`",
+                    )
+                }
+                Ok(bytes) if taken.claim(&url) => {
+                    let entry = FileEntry::published(file, "it is in a static folder", &url);
+                    self.files.insert(url, bytes.into());
+                    return entry;
+                }
+                Ok(_) => ("a page or another file has its URL", "rename one of them"),
+            };
+            let message = format!("this static file is not published because {reason}");
+            problems.push(Diagnostic::warning("lost-url", &file, &message).hint(hint).one_of(message).note());
+            FileEntry::withheld(file, reason)
+        });
+        entries.collect()
+    }
+}

@@ -1,0 +1,50 @@
+//! Compares what we publish with what Hugo, MkDocs and mdBook publish, for the fixtures and for seeded combinations of settings.
+//!
+//! The three programs must be on `PATH`; `install.sh` installs them. `SITE_GEN_TEST_DEPTH=full` tries more combinations.
+
+#![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
+
+mod comparison;
+mod hugo;
+mod mdbook;
+mod mkdocs;
+
+use std::ops::Range;
+
+/// Headings whose ids differ between generators.
+const HEADINGS: &str = "## Pests & diseases\n\n## Example\n\n## Example\n\n## Crème brûlée\n\n## 1. It's `a_b()` time\n\n\
+    ## Fast -- slow\n\n## Вибір лідера\n\n## ???\n\n## *One* [two](https://example.org/)\n";
+
+/// The seeds to try. `count` applies unless the full depth is asked for.
+fn seeds(count: u64) -> Range<u64> {
+    0..if std::env::var("SITE_GEN_TEST_DEPTH").is_ok_and(|depth| depth == "full") {
+        count * 10
+    } else {
+        count
+    }
+}
+
+/// SplitMix64.
+struct Random(u64);
+
+impl Random {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        usize::try_from((mixed ^ (mixed >> 31)) % bound as u64).unwrap()
+    }
+
+    fn one_in(&mut self, count: usize) -> bool {
+        self.below(count) == 0
+    }
+
+    fn pick<'a>(&mut self, choices: &[&'a str]) -> &'a str {
+        choices[self.below(choices.len())]
+    }
+
+    /// Each choice with a probability of one in `count`.
+    fn some<'a>(&mut self, choices: &[&'a str], count: usize) -> Vec<&'a str> {
+        choices.iter().copied().filter(|_| self.one_in(count)).collect()
+    }
+}

@@ -1,0 +1,84 @@
+//! MkDocs, without plugins.
+
+use crate::comparison::{Counts, Project, assert_covered};
+use crate::{HEADINGS, Random, seeds};
+
+const PATTERNS: [&str; 9] = [
+    "/internal/",
+    "*.tmp.md",
+    "deep/",
+    "*.csv",
+    "/guide/*.md",
+    "!/guide/Setup.md",
+    "!/templates/",
+    "notes*",
+    "**/one.md",
+];
+
+const ID_SETTINGS: [&str; 4] = [
+    "",
+    "markdown_extensions:\n- toc:\n    separator: _\n",
+    "markdown_extensions:\n- toc:\n    slugify: !!python/name:markdown.extensions.toc.slugify_unicode\n",
+    "markdown_extensions:\n- toc:\n    permalink: true\n",
+];
+
+const SOURCES: [&str; 15] = [
+    "index.md",
+    "README.md",
+    "notes.md",
+    "a.tmp.md",
+    "Two Words.md",
+    "guide/README.md",
+    "guide/Setup.md",
+    "guide/v1.2.md",
+    "guide/deep/one.md",
+    "guide/templates/kept.md",
+    "guide/data.csv",
+    "internal/pay.md",
+    "internal/pay.txt",
+    "templates/page.md",
+    "templates/part.txt",
+];
+
+fn compare(project: &Project) -> Counts {
+    project.compare("mkdocs", &["build", "--site-dir"], |_, _| false)
+}
+
+fn seeded(seed: u64) -> Project {
+    let (mut random, mut project) = (Random(seed), Project::new(format!("seed {seed}")));
+    let mut settings = ID_SETTINGS[usize::try_from(seed).unwrap() % ID_SETTINGS.len()].to_owned();
+    for key in ["exclude_docs", "draft_docs"] {
+        let lines: String =
+            random.some(&PATTERNS, 4).iter().map(|pattern| format!("  {pattern}\n")).collect();
+        settings += &format!("{key}: |\n  /unused/\n{lines}");
+    }
+    settings += random.pick(&["", "use_directory_urls: false\n"]);
+    if random.one_in(2) {
+        project.write("base.yml", &settings);
+        settings = "INHERIT: base.yml\n".to_owned();
+    }
+    let content = random.pick(&["docs", "text/en"]);
+    project.write("mkdocs.yml", &format!("site_name: Site\ndocs_dir: {content}\n{settings}"));
+    for path in SOURCES {
+        project.source(&format!("{content}/{path}"), if path.ends_with(".md") { HEADINGS } else { "" });
+    }
+    project
+}
+
+#[test]
+fn the_fixture_and_seeded_settings_agree() {
+    let fixture = Project::fixture("mkdocs", "docs/");
+    // The other settings need themes and plugins.
+    let config = fixture.text("mkdocs.yml");
+    let mut is_kept = false;
+    let kept = config.split_inclusive('\n').filter(|line| {
+        is_kept = if line.starts_with(' ') {
+            is_kept
+        } else {
+            ["site_name", "nav", "exclude_docs"].iter().any(|key| line.starts_with(key))
+        };
+        is_kept
+    });
+    fixture.write("mkdocs.yml", &kept.collect::<String>());
+    assert_covered([fixture].into_iter().chain(seeds(6).map(seeded)).map(|project| compare(&project)));
+}
