@@ -151,6 +151,12 @@ step_browser() {
   cargo_test_tier "${targets[@]}" --
 }
 
+# Compare what is published with what Hugo, MkDocs and mdBook publish.
+step_generators() {
+  sh site-gen/tests/real_generators/install.sh "$tools/generators"
+  PATH=$tools/generators/bin:$PATH cargo_test --test real_generators --
+}
+
 # Serve a site as hosts do that strip `index.html` or the trailing slash.
 step_hosts() {
   node tests/hosts/url-styles.mjs "$target/debug/site-gen"
