@@ -4,7 +4,7 @@ use super::messages::Traffic;
 use super::painter::{ORIGIN, Painter};
 use super::token_layout::Inherited;
 use super::wall::{self, Link, Segment};
-use super::{Backdrop, Color, Drawing, Fate, Placed, Point, Rect, Role, Style};
+use super::{Backdrop, Color, Drawing, Fate, Placed, Point, Rect, Role, Style, Token};
 use crate::put;
 use crate::scene::{Layout, Stage, duration, join};
 use crate::sim::{EventKind, NodeId};
@@ -37,6 +37,7 @@ impl Drawing {
         let walls = wall::place(self, &painter, &links);
         let wires = painter.layer(|painter| paint_links(painter, &links, &walls));
         let barriers = painter.layer(|painter| walls.iter().for_each(|wall| painter.wall(*wall)));
+        self.paint_predictions(&mut painter);
         let traffic = Traffic::paint(self, &walls, &mut painter);
         label_faults(&mut painter, &links, &walls);
 
@@ -116,6 +117,28 @@ impl Drawing {
             }
         }
         painter.obstacles.push(Rect::around(*at, width, height));
+    }
+
+    /// Marks the node that the reader has chosen as an answer, and the one that was right.
+    fn paint_predictions(&self, painter: &mut Painter<'_>) {
+        for pennant in &painter.stage.view.overlay.pennants {
+            let Some(body) = self.find(pennant.node).map(super::Actor::body) else { continue };
+            let color = match pennant.class {
+                "right" => Color::Green,
+                "wrong" => Color::Red,
+                _ => Color::Ink,
+            };
+            let token = Token::chip(pennant.text).color(color).scaled(90);
+            let (width, height) = self.size_of(&token);
+            let (dx, dy) = ((body.width + width) / 2 + 8, (body.height + height) / 2 + 8);
+            let nearby = [(0, -dy), (0, dy), (dx, 0), (-dx, 0), (dx, -dy), (-dx, -dy), (dx, dy), (-dx, dy)];
+            let offsets =
+                [2, 3].into_iter().flat_map(|halves| nearby.map(|(x, y)| (x * halves / 2, y * halves / 2)));
+            let mut centers = offsets.map(|(x, y)| body.center().offset(x, y));
+            let center = centers.find(|center| painter.is_free(Rect::around(*center, width, height)));
+            let rect = painter.token(&token, center.unwrap_or(body.center()), Inherited::new(color));
+            painter.obstacles.push(rect);
+        }
     }
 
     /// The end of the wire on which a message has just reached `node`. The node's new tokens move in from there.
