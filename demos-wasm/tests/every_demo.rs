@@ -573,9 +573,9 @@ fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
     assert_eq!(cuts(&shell), 2, "both directions of one link");
     shell.handle("heal", "");
     let y = (above + bottom) / 2;
-    shell.handle("slash", &format!("0 {y} 384 {y}"));
+    shell.handle("slash", &format!("0 {y} 880 {y}"));
     assert_eq!(cuts(&shell), 12, "both directions of the six links between the two sides");
-    assert!(picture(&shell).contains("class=\"wall bad\""), "the wall shows before a message runs into it");
+    assert!(picture(&shell).contains("class=\"wall\""), "the wall shows before a message runs into it");
     let before = shell.position();
     shell.handle("slash", "0 0 3 3");
     shell.handle("slash", "");
