@@ -114,6 +114,11 @@ impl Player {
         self.playback.until_quiet = false;
         // A message tool stays selected, so that playback stops at the next message.
         self.input.tool = self.input.tool.filter(|tool| tool.targets_messages());
+        self.deselect_prediction();
+    }
+
+    /// A server that was selected as an answer must not bring up its tools once the run starts.
+    fn deselect_prediction(&mut self) {
         if self.phase() == Phase::Asking {
             self.input.selection = Selection::None;
         }
@@ -163,6 +168,7 @@ impl Player {
     }
 
     fn step(&mut self) {
+        self.deselect_prediction();
         self.playback.is_playing = false;
         if self.run.forward() {
             self.playback.cursor = self.run.now().0 * 1_000;
