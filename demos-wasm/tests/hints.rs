@@ -3,6 +3,7 @@
 //! Each line of `hints/replicas.txt` is `DEMO MISSION: STEP; STEP; …`, and must end with the mission complete. A step is one of:
 //!
 //! * `COMMAND` or `COMMAND=VALUE`: uses a control, which must be on the page and enabled.
+//! * `request:NODE:REQUEST`: selects the node, unless it is selected, and then uses the request's tool.
 //! * `? TEXT`: the hint must contain the text.
 //! * `until TEXT`: selects “Next event” until the hint or the scene contains the text.
 
@@ -13,6 +14,23 @@ const EVENTS_MAX: usize = 400;
 
 fn page(shell: &Shell, regions: &[&str]) -> String {
     regions.iter().map(|region| shell.region(region).into_string()).collect()
+}
+
+/// The HTML of the regions, without the marks that color the actors' names.
+fn text(shell: &Shell, regions: &[&str]) -> String {
+    let html = page(shell, regions).replace("</span>", "");
+    let mut parts = html.split("<span class=\"actor");
+    parts.next().into_iter().chain(parts.map(|part| part.split_once('>').unwrap().1)).collect()
+}
+
+fn request(shell: &mut Shell, node: &str, request: &str) -> Result<(), String> {
+    let (select, picture) = (format!("select:{node}"), page(shell, &["picture"]));
+    let is_selected =
+        |tag: &str| tag.contains("aria-pressed=\"true\"") && tag.contains(&format!("\"{select}\""));
+    if !picture.split('<').any(is_selected) {
+        press(shell, &select)?;
+    }
+    press(shell, &format!("tool:ask:{request}"))
 }
 
 fn press(shell: &mut Shell, step: &str) -> Result<(), String> {
@@ -31,12 +49,15 @@ fn press(shell: &mut Shell, step: &str) -> Result<(), String> {
 }
 
 fn take_step(shell: &mut Shell, step: &str) -> Result<(), String> {
-    if let Some(text) = step.strip_prefix("? ") {
-        return page(shell, &["ask", "story"]).contains(text).then_some(()).ok_or("another hint".to_owned());
+    if let Some((node, word)) = step.strip_prefix("request:").and_then(|rest| rest.split_once(':')) {
+        return request(shell, node, word);
     }
-    let Some(text) = step.strip_prefix("until ") else { return press(shell, step) };
+    if let Some(hint) = step.strip_prefix("? ") {
+        return text(shell, &["ask", "story"]).contains(hint).then_some(()).ok_or("another hint".to_owned());
+    }
+    let Some(awaited) = step.strip_prefix("until ") else { return press(shell, step) };
     for _ in 0..EVENTS_MAX {
-        if page(shell, &["story", "picture"]).contains(text) {
+        if text(shell, &["story", "picture"]).contains(awaited) {
             return Ok(());
         }
         shell.handle("next", "");

@@ -260,7 +260,7 @@ fn the_key_opens_on_request_and_is_not_in_the_static_preview() {
         text(&player, "bar").contains("data-do=\"legend\"") && !text(&player, "tools").contains("symbols")
     );
     player.handle("legend", "");
-    for meaning in ["Symbols shared by all demos", "Node that acted last", "Lost message", "Rejection"] {
+    for meaning in ["Common symbols", "Crashed node", "Lost message", "Quorum"] {
         assert!(text(&player, "tools").contains(meaning), "{meaning}");
     }
     let entry = demos::figure::find("raft-election").unwrap();
@@ -269,17 +269,15 @@ fn the_key_opens_on_request_and_is_not_in_the_static_preview() {
 }
 
 #[test]
-fn the_arcs_of_a_crowded_tier_fade_while_idle_and_none_crosses_a_wall() {
+fn a_partition_is_one_wall() {
     let last_frame = |id| {
         let mut player = Player::new(find_run(id).unwrap(), "f", Settings::default(), None).unwrap();
         player.handle("next", "");
         player.handle("seek", &slider(&player, "max").to_string());
         text(&player, "picture")
     };
-    assert!(last_frame("raft-membership").contains("wire faint"));
-    let cap = last_frame("cap");
-    assert!(cap.contains("class=\"wall") && !cap.contains("wire cut"));
-    assert_eq!(cap.matches(">lost: ").count(), 1);
+    assert_eq!(last_frame("cap").matches("class=\"wall\"").count(), 1);
+    assert!(!last_frame("raft-membership").contains("class=\"wall\""));
 }
 
 /// The commands of the toolbar's buttons, in order.
