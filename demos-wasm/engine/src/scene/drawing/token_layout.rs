@@ -137,7 +137,9 @@ impl Painter<'_> {
         }
         if let Some((icon, color)) = token.badge {
             let size = self.metrics.pick(20, 16);
-            self.badge(icon, color, Point { x: rect.right() + 1, y: rect.y - 1 }, size);
+            // In a narrow drawing, a higher badge would cover the label above its token.
+            let center = Point { x: rect.right() + self.metrics.pick(1, 3), y: rect.y + self.metrics.pick(-1, 2) };
+            self.badge(icon, color, center, size);
         }
         rect
     }
