@@ -11,7 +11,7 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
     let (color, kind) = (drawing.color_of(merge.replica), picture.config.rules.kind);
     let is_unchanged = merge.before == merge.after;
     let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
-    let picture = picture.scaled(if is_counter { 88 } else { 100 });
+    let picture = picture.scaled(if is_counter { drawing.pick(104, 88) } else { 100 });
     let (input, label) = match &merge.input {
         Input::State(_, state) => (picture.state(state, None), "received"),
         Input::Operation(origin, effect) => (picture.operation(*origin, effect), "received"),

@@ -45,7 +45,9 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
         drawing.describe(outcome.sentence);
     }
     let picture = picture.scaled(drawing.pick(78, 70));
-    drawing.traffic(moment.messages(), 0, |transit| payload(picture, transit));
+    drawing.traffic(moment.messages(), 0, |transit| {
+        Some(payload(picture, transit)?.faded(is_redundant(config, moment, transit)))
+    });
     drawing.into()
 }
 
@@ -88,12 +90,21 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
         width <= screen.width - 8 && height <= screen.height - 6
     };
     let token = sizes.find(fits).unwrap_or_else(|| token.scaled(70));
-    drawing.hold(id, token.key(words::payload(state)), screen.center());
+    // A state that is taller than its screen must still stay inside the drawing.
+    let y = screen.center().y.max(drawing.size_of(&token).1 / 2 + 2);
+    drawing.hold(id, token.key(words::payload(state)), (screen.center().x, y));
     drawing.describe(format!(
         "{id} reads {}, and stores {}",
         words::reading(kind, state),
         words::state(kind, state)
     ));
+}
+
+/// Whether a message carries a state that would change nothing at its receiver.
+fn is_redundant(config: &Config, moment: &View<'_>, transit: &Transit<'_, Message>) -> bool {
+    let (Message::State(state) | Message::Delta { delta: state, .. }) = transit.message else { return false };
+    let known = stored(moment, transit.to);
+    known.joined(state, config.rules) == *known
 }
 
 /// A small copy of what a message carries. Acknowledgments and empty states are routine.
