@@ -205,7 +205,9 @@ fn an_option_goes_beside_any_value_of_its_own_and_undo_takes_it_away() {
     for nodes in ["3", "4", "5", "6", "7"] {
         player.handle("beside:nodes", nodes);
         assert_eq!(beside(&player), Some(format!("nodes:{nodes}")), "{}", notice(&player));
-        assert_eq!(player.region("compare").as_str().matches("class=\"node").count().to_string(), nodes);
+        let compare = player.region("compare").into_string();
+        let (drawing, _) = compare.split_once("</svg>").unwrap();
+        assert_eq!(drawing.matches("class=\"node").count().to_string(), nodes);
         let field = format!("value=\"{nodes}\" data-do=\"beside:nodes\">");
         assert!(player.region("head").as_str().contains(&field), "{}", player.region("head").as_str());
     }
