@@ -3,16 +3,16 @@
 use crate::comparison::{Counts, DATE, Project, assert_covered};
 use crate::{HEADINGS, Random, seeds};
 
-/// Top-level settings, each as one line of YAML with a key of its own.
-const SETTINGS: [&[&str]; 13] = [
+/// Top-level settings, each as one line of YAML. At most one of each group applies.
+const SETTINGS: [&[&str]; 12] = [
     &["buildDrafts: true"],
     &["buildFuture: true"],
     &["buildExpired: true"],
     &["disableKinds: [section]", "disableKinds: [home]"],
     &["disableLanguages: [fr]"],
     &["disablePathToLower: true"],
-    &["uglyURLs: true", "uglyURLs: {news: true}"],
-    &["defaultContentLanguageInSubdir: true"],
+    // With the first and the last together, Hugo overwrites its own home page with a redirect.
+    &["uglyURLs: true", "uglyURLs: {news: true}", "defaultContentLanguageInSubdir: true"],
     &["ignoreFiles: ['deep/']", "ignoreFiles: ['one\\.md$', 'Mixed']"],
     &["timeZone: Pacific/Kiritimati"],
     &[

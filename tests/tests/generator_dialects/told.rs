@@ -420,7 +420,7 @@ fn a_picture_with_script_is_told_as_that_wherever_its_tool_keeps_it() {
         [("hugo.toml", "content/a.md", "static/i/a.svg"), (".vitepress/config.js", "a.md", "public/i/a.svg")]
     {
         let site = project(&[(config, ""), (page, "![a](/i/a.svg)"), (picture, "<svg><script/></svg>")]);
-        assert_eq!((rules(&site)[0], site.report.warnings()), ("raw-html", 1), "{config}");
+        assert_eq!((rules(&site)[0], site.report.failed(true)), ("raw-html", true), "{config}");
     }
 }
 

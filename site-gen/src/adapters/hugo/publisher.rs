@@ -213,8 +213,14 @@ impl HugoPublisher {
                 .find_map(|language| tree.sections.get(&(language, folder)))
         });
         let dashed = SourcePath::new(entry.logical.as_str().replace(' ', "-"));
+        // Hugo applies a cascade for a disabled language to the other languages.
+        let declared = member(&self.settings, "languages").and_then(Value::as_object).into_iter().flatten();
+        let disabled = declared.map(|(name, _)| name.as_str()).filter(|name| self.is_disabled(name));
+        let languages: Vec<&str> = disabled.chain([entry.language.as_str()]).collect();
         let matches = |rule: &&Rule<'_>| {
-            [&entry.logical, &dashed].iter().any(|path| rule.matches(path, &entry.language))
+            languages
+                .iter()
+                .any(|language| rule.matches(&entry.logical, language) || rule.matches(&dashed, language))
         };
         sections.flatten().chain(&tree.site_rules).filter(matches).collect()
     }
