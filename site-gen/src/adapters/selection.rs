@@ -22,9 +22,6 @@ use crate::site::source::SourceTree;
 use crate::site::static_files::StaticFile;
 use crate::{Diagnostic, Severity};
 
-/// Files at the root of a static folder that configure the host. They are not ordinary static files.
-const HOST_FILES: [&str; 4] = ["CNAME", "_headers", "_redirects", "robots.txt"];
-
 const BACKUP: &str = "it is an editor's backup";
 
 /// What decides which files of a project are published.
@@ -188,8 +185,7 @@ fn static_sources(Mount { target, source }: &Mount) -> Vec<Source<'static>> {
         entries.filter(|entry| entry.file_type().is_file() || entry.path_is_symlink() && entry.depth() > 0);
     let sources = files.filter_map(|entry| {
         let rest = entry.path().strip_prefix(source).ok()?.to_str()?.replace('\\', "/");
-        let url = Some(normal(target, &rest))
-            .filter(|url| !url.is_empty() && !HOST_FILES.contains(&url.as_str()))?;
+        let url = Some(normal(target, &rest)).filter(|url| !url.is_empty())?;
         let location = Location::of(entry.path().parent()?).join(entry.file_name());
         Some(Source {
             path: SourcePath::new(url),
