@@ -138,7 +138,8 @@ impl Painter<'_> {
         if let Some((icon, color)) = token.badge {
             let size = self.metrics.pick(20, 16);
             // In a narrow drawing, a higher badge would cover the label above its token.
-            let center = Point { x: rect.right() + self.metrics.pick(1, 3), y: rect.y + self.metrics.pick(-1, 2) };
+            let center =
+                Point { x: rect.right() + self.metrics.pick(1, 3), y: rect.y + self.metrics.pick(-1, 2) };
             self.badge(icon, color, center, size);
         }
         rect
