@@ -397,3 +397,36 @@ fn more_does_not_repeat_the_toolbar() {
     assert!(tools.contains("\"power:1\"") && !tools.contains("\"crash:1\""), "{tools}");
     assert!(!tools.contains("\"write:1\""), "{tools}");
 }
+
+fn free_play(id: &str) -> Player {
+    let mut player = Player::new(find_run(id).unwrap(), "f", Settings::default(), None).unwrap();
+    player.handle("free-play", "");
+    player
+}
+
+#[test]
+fn a_comparison_in_free_play_plays_no_cues_on_either_side() {
+    let mut player = free_play("raft-log");
+    player.handle("vary:reads", "lease");
+    player.handle("compare:reads", "");
+    player.handle("pass", "");
+    assert!(text(&player, "compare").contains("<svg"), "{}", text(&player, "story"));
+    for region in ["picture", "compare"] {
+        assert!(!text(&player, region).contains("x=1"), "{region} shows a write that nobody sent");
+    }
+}
+
+#[test]
+fn changing_the_option_says_that_it_discards_the_readers_actions() {
+    let mut player = free_play("crdt");
+    player.handle("vary:type", "g-set");
+    assert!(!text(&player, "story").contains("restarted the run"));
+    player.handle("crash:1", "");
+    player.handle("vary:type", "or-set");
+    assert!(text(&player, "story").contains("restarted the run"));
+}
+
+#[test]
+fn free_play_of_vector_clocks_can_send() {
+    assert!(toolbar(&free_play("vector-clocks")).iter().any(|command| command.contains("send-S2")));
+}

@@ -6,7 +6,7 @@ use super::{PageRequest, Player};
 use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
 use crate::invariant::broken_promise;
 use crate::run::DemoRun;
-use crate::sim::{Record, Tick, TimedIntervention, Weight};
+use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 
 /// The search for a difference covers at least this many steps beyond the position.
 const AHEAD: usize = 2_000;
@@ -74,9 +74,16 @@ impl Follower {
         self.same = self.same.min(first.records().len());
         let done = first.deeds().partition_point(|deed| deed.step < first.position());
         for deed in first.deeds()[..done].iter().skip(self.followed.len()) {
-            self.go_along(first, deed.step, deed.at.0 * 1_000);
-            // What can't be done here, such as losing a message that was never sent, isn't.
-            self.run.intervene(deed.at, deed.what);
+            let mut at = deed.at;
+            if deed.what == Intervention::TakeOver && deed.step == first.opening() {
+                // This run may open earlier than the first, and must not play any cues until then.
+                self.run.seek(self.run.opening());
+                at = at.min(self.run.next_at().unwrap_or(at)).max(self.run.now());
+            } else {
+                self.go_along(first, deed.step, at.0 * 1_000);
+            }
+            // An action that doesn't apply here, such as dropping a message that was never sent, is skipped.
+            self.run.intervene(at, deed.what);
             self.same = self.same.min(deed.step);
             self.followed.push(*deed);
         }

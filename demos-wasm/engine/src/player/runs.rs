@@ -39,7 +39,7 @@ impl Player {
                 self.reopen(Settings { scenario: Some(id.to_owned()), ..self.settings.clone() });
             }
             Open::Option { name, value } => self.restart(self.settings_with(name, value)),
-            Open::Vary { name, value } => self.restart_free_play(self.settings_with(name, value)),
+            Open::Vary { name, value } => self.vary(self.settings_with(name, value)),
             // A mission has settings of its own.
             Open::Mission(id) => {
                 self.reopen(Settings { scenario: Some(id.to_owned()), ..Settings::default() });
@@ -74,6 +74,16 @@ impl Player {
         settings.options.retain(|(key, _)| key != name);
         settings.options.push((name.to_owned(), value));
         settings
+    }
+
+    /// Restarts free play with another value of its option, and says so if that discards the reader's actions.
+    fn vary(&mut self, settings: Settings) {
+        // The first action is the one that began free play.
+        let had_actions = self.run.deeds().len() > 1;
+        self.restart_free_play(settings);
+        if had_actions && self.run.deeds().len() <= 1 {
+            self.say("The new value restarted the run. To see the same actions with two values, select Compare instead.");
+        }
     }
 
     /// Starts again with these settings, and stays in free play if the reader chose it.

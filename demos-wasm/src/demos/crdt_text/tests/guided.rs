@@ -17,10 +17,7 @@ fn end(scenario: &str, seed: u64, options: &[(&str, Value)]) -> Vec<String> {
     for _ in 0..400 {
         shell.handle("next", "");
     }
-    assert!(
-        shell.region("story").as_str().contains("class=\"answer\""),
-        "{scenario} with seed {seed} comes to its end"
-    );
+    assert!(!shell.run().is_guided(), "{scenario} with seed {seed} comes to its end");
     texts(shell.region("state").as_str())
 }
 
