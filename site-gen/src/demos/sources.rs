@@ -158,10 +158,10 @@ mod tests {
         write_engine(folder.path()).unwrap();
         let (library, before) = (fs::read(path("src/lib.rs")).unwrap(), modified());
         fs::write(path("src/lib.rs"), "").unwrap();
-        fs::write(path("src/shell.rs"), "").unwrap();
+        fs::write(path("src/obsolete.rs"), "").unwrap();
         write_engine(folder.path()).unwrap();
         assert_eq!(fs::read(path("src/lib.rs")).unwrap(), library);
-        assert!(!path("src/shell.rs").exists());
+        assert!(!path("src/obsolete.rs").exists());
         assert_eq!(modified(), before);
     }
 

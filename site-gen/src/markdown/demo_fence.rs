@@ -355,7 +355,7 @@ mod tests {
             let still =
                 demos::shell::still(figure::find(&demo.id).unwrap(), &demo.settings, None, None, None)
                     .unwrap();
-            assert_eq!(still.stage.matches("<svg class=\"demo-scene").count(), 2);
+            assert_eq!(still.stage.matches("<svg class=\"demo-drawing wide").count(), 2);
         }
     }
 

@@ -408,6 +408,16 @@ pub fn parse_with(
     parse_for_site(path, text, options, included, Catalog::built_in())
 }
 
+/// Whether a problem is an unsupported call on a line of its own, which may stand for whole sections.
+fn is_unsupported_block(text: &str, problem: &Problem) -> bool {
+    let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
+    let is_call = text.get(problem.span.start..).is_some_and(|rest| rest.starts_with(['<', '{', '-']));
+    problem.rule == "unsupported"
+        && problem.severity != Severity::Note
+        && is_call
+        && (before.is_empty() || before.ends_with('\n'))
+}
+
 /// As [`parse_with`], for a site with these demos.
 pub(crate) fn parse_for_site(
     path: &SourcePath,
@@ -448,15 +458,7 @@ pub(crate) fn parse_for_site(
     let template = own_template(&text[..markdown_start], path.is_index() || body.words < WORDS_OF_A_STUB)
         .filter(|_| options.dialect.syntax().page_templates);
     problems.extend(template.map(|problem| problem.diagnostic(path, place)));
-    // What stands on a line of its own and isn't shown may stand for whole sections.
-    let is_block = |problem: &Problem| {
-        let before = text.get(..problem.span.start).unwrap_or_default().trim_end_matches([' ', '\t']);
-        let is_call = text.get(problem.span.start..).is_some_and(|rest| rest.starts_with(['<', '{', '-']));
-        problem.rule == "unsupported"
-            && problem.severity != Severity::Note
-            && is_call
-            && (before.is_empty() || before.ends_with('\n'))
-    };
+    let is_block = |problem: &Problem| is_unsupported_block(text, problem);
     let is_incomplete =
         prepared.is_incomplete || prepared.problems.iter().chain(&body.problems).any(is_block);
     let written = body

@@ -225,7 +225,7 @@ impl<'a> Sandbox<'a> {
         let home = self.project.layout.on_disk(&self.content, page.folder());
         let mut waiting = VecDeque::from([(String::new(), home.clone(), Cow::Borrowed(text))]);
         while let Some((scope, beside, text)) = waiting.pop_front() {
-            let inline = inline_directives(if has_directives { &*text } else { "" });
+            let inline = inline_directives(if has_directives { &text } else { "" });
             for include in includes(&text).chain(inline.map(|(_, include)| include)) {
                 let name = format!("{scope}{}", include.file);
                 nested += usize::from(!scope.is_empty());
