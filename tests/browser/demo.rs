@@ -587,11 +587,11 @@ fn a_line_that_leaves_the_demo_cuts_what_it_crosses() {
                 "const outside = document.body.appendChild(document.createElement('div'));
                  outside.id = 'outside';
                  // From the middle of the scene, the line runs up through the ring and passes left of S1.
-                 const { left, width } = document.querySelector('.demo-scene').getBoundingClientRect();
+                 const { left, width } = document.querySelector('.picture > svg').getBoundingClientRect();
                  outside.style.cssText = `position: fixed; top: 0; left: ${left + width / 4}px; width: 6px; height: 6px`",
             )
             .await;
-        browser.drag(&format!("{} .demo-scene", demo.figure), "#outside", false).await;
+        browser.drag(&format!("{} .picture > svg", demo.figure), "#outside", false).await;
         browser.until(&format!("{} > {before}", demo.position_script())).await;
         assert_eq!(
             browser

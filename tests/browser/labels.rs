@@ -103,20 +103,20 @@ fn the_check_finds_small_clipped_and_covered_labels() {
         let server = served(book(), Mount::untouched(""));
         browser.become_phone(390, 844).await;
         for (damage, expected) in [
-            ("scene.style.width = '90%'", "is too small"),
-            ("label.setAttribute('y', -20)", "is clipped"),
+            ("scene.style.width = '70%'", "is too small"),
+            ("label.setAttribute('y', -900)", "is clipped"),
             ("label.after(label.cloneNode(true))", "is covered by \""),
             (
                 "scene.insertAdjacentHTML('beforeend', '<rect width=\"400\" height=\"400\"/>')",
                 "is covered by a rect",
             ),
-            ("figure.querySelector('.picture').style.marginTop = '-5rem'", "is covered by ."),
+            ("figure.querySelector('.picture').style.marginBottom = '-10rem'", "is covered by ."),
         ] {
             open(&browser, &format!("{}embed/raft-election/index.html", server.url())).await;
             browser.until("document.querySelector('figure[data-live]')").await;
             let script = format!(
                 "const figure = document.querySelector('figure.demo'), labels = {LABELS};
-                 const scene = figure.querySelector('.demo-scene'), label = scene.querySelector('text');
+                 const scene = figure.querySelector('.picture > svg'), label = scene.querySelector('text');
                  const before = labels(figure);
                  {damage};
                  return [before, labels(figure)]"

@@ -128,7 +128,7 @@ fn question_picture_and_main_button_are_in_the_window_together_at_rest() {
             take(&browser, screen).await;
             for demo in ["raft-election", "raft-log", "raft-membership", "version-vectors", "crdt"] {
                 open_alone(&browser, &server, demo).await;
-                let seen = hidden(".ask .question, .demo-scene, .bar .main, .answers button");
+                let seen = hidden(".ask .question, .picture > svg, .bar .main, .answers button");
                 assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}: {demo}");
                 let height =
                     numbers(&browser, "return [document.querySelector('.demo-stage').offsetHeight]").await;
@@ -154,8 +154,9 @@ fn on_a_phone_every_module_has_its_first_question_and_the_choices_on_the_first_s
             browser
                 .until("document.querySelector('.prose > figure:first-of-type[data-live] .answers')")
                 .await;
-            let seen =
-                hidden("h1, .prose > figure:first-of-type :is(.ask .question, .demo-scene, .answers button)");
+            let seen = hidden(
+                "h1, .prose > figure:first-of-type :is(.ask .question, .picture > svg, .answers button)",
+            );
             assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{page}");
         }
     });
@@ -187,7 +188,7 @@ fn the_lab_shows_scene_timeline_and_state_together_with_one_set_of_playback_cont
                   document.querySelector('[data-do=next]').click();
                 const box = (part) => document.querySelector(part).getBoundingClientRect();
                 const count = (command) => document.querySelectorAll(`[data-do=${command}]`).length;
-                return [Math.max(box('.chart').bottom, box('.demo-state').bottom) - box('.demo-scene').top, count('play'), count('seek')]";
+                return [Math.max(box('.chart').bottom, box('.demo-state').bottom) - box('.picture > svg').top, count('play'), count('seek')]";
             let measured = numbers(&browser, to_answer).await;
             // In a chapter, the header takes 60 of the 900 pixels.
             assert!(measured[0] <= 840.0 && measured[1..] == [1.0, 1.0], "{demo}: {measured:?}");
@@ -202,7 +203,7 @@ fn on_a_phone_both_text_editors_are_in_view_with_the_scene() {
         take(&browser, Screen::Phone).await;
         open_alone(&browser, &server, "crdt-text").await;
         assert_eq!(browser.script("return document.querySelectorAll('.editor').length").await, 2);
-        assert_eq!(browser.script(&hidden(".demo-scene, .editor")).await, serde_json::json!([]));
+        assert_eq!(browser.script(&hidden(".picture > svg, .editor")).await, serde_json::json!([]));
     });
 }
 
@@ -219,7 +220,7 @@ fn on_a_desk_the_bar_stays_where_it_is_at_a_long_verdict() {
                 const before = top();
                 for (let step = 0; step < 900 && !document.querySelector('.verdict'); step++)
                   main.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
-                return document.querySelector('.offers') && Math.round(top() - before)";
+                return document.querySelector('.verdict') && Math.round(top() - before)";
             assert_eq!(browser.script(to_verdict).await, 0, "{demo}");
         }
     });
@@ -362,7 +363,8 @@ fn the_button_that_copies_covers_no_code_on_a_phone() {
 }
 
 #[test]
-fn two_runs_stand_next_to_each_other_on_a_desk_and_one_above_the_other_on_a_phone() {
+fn a_desktop_shows_two_runs_side_by_side_and_a_phone_shows_one_at_a_time() {
+    const RUNS: &str = "const runs = [...document.querySelectorAll(':is(.picture, .other) > svg')];";
     for screen in [Screen::Phone, Screen::Desk] {
         in_browser(|browser| async move {
             let server = serve();
@@ -371,23 +373,32 @@ fn two_runs_stand_next_to_each_other_on_a_desk_and_one_above_the_other_on_a_phon
                 open_alone(&browser, &server, demo).await;
                 browser.open_lab().await;
                 browser.script("document.querySelector('[data-do^=\"beside:\"]').click()").await;
-                browser.until("document.querySelector('.other')").await;
-                let places = numbers(
-                    &browser,
-                        "const box = (part) => document.querySelector(part).getBoundingClientRect();
-                         const [here, there, story] = ['.picture > .demo-scene', '.other > .demo-scene', '.story'].map(box);
-                         return [there.left - here.left, there.left - here.right, there.top - here.top,
-                                 there.top - here.bottom, there.width - here.width, story.top - here.bottom]",
-                )
-                .await;
-                let &[indented, gap, lower, below, wider, story] = places.as_slice() else {
-                    panic!("{places:?}")
-                };
-                let stands_well = match screen {
-                    Screen::Desk => gap >= 0.0 && lower.abs() < 2.0 && story >= 0.0,
-                    Screen::Phone => indented.abs() < 2.0 && below >= 0.0,
-                };
-                assert!(stands_well && wider.abs() < 2.0, "{demo}, {screen:?}: {places:?}");
+                browser
+                    .until("document.querySelectorAll(':is(.picture, .other) > .narrow').length === 2")
+                    .await;
+                let measure = format!(
+                    "{RUNS} const [first, second] = runs.map((run) => run.getBoundingClientRect());
+                     return [second.left - first.left, second.left - first.right, second.top - first.top, second.width - first.width]"
+                );
+                let places = numbers(&browser, &measure).await;
+                let &[offset, gap, lower, wider] = places.as_slice() else { panic!("{places:?}") };
+                let is_placed = if screen == Screen::Desk { gap >= 0.0 } else { offset.abs() < 2.0 };
+                assert!(
+                    is_placed && lower.abs() < 2.0 && wider.abs() < 2.0,
+                    "{demo}, {screen:?}: {places:?}"
+                );
+
+                let shown = format!(
+                    "{RUNS} return runs.map((run) => run.checkVisibility({{ visibilityProperty: true }}))"
+                );
+                if screen == Screen::Desk {
+                    assert_eq!(browser.script(&shown).await, serde_json::json!([true, true]), "{demo}");
+                    continue;
+                }
+                for (side, expected) in [(2, [false, true]), (1, [true, false])] {
+                    browser.click(&format!("[data-do='side:{side}']")).await;
+                    assert_eq!(browser.script(&shown).await, serde_json::json!(expected), "{demo}");
+                }
             }
         });
     }
@@ -430,14 +441,14 @@ fn the_switches_of_all_links_are_seen_on_a_phone_and_what_is_up_is_green() {
 }
 
 #[test]
-fn the_words_beside_the_picture_are_whole_on_a_tablet() {
+fn scene_question_and_answers_are_whole_on_a_tablet() {
     in_browser(|browser| async move {
         let server = serve();
         browser.become_phone(820, 1_180).await;
         open_alone(&browser, &server, "crdt").await;
-        let beyond = "const words = document.querySelector('.story'); return [words.scrollHeight - words.clientHeight, words.clientHeight]";
-        let measured = numbers(&browser, beyond).await;
-        assert!(measured[0] <= 1.0 && measured[1] > 90.0, "the answers: {measured:?}");
+        browser.until("document.querySelector('.answers button')").await;
+        let seen = hidden(".picture > svg, .ask .question, .answers button, .bar .main");
+        assert_eq!(browser.script(&seen).await, serde_json::json!([]));
     });
 }
 

@@ -115,11 +115,12 @@ fn a_click_on_a_node_selects_that_node() {
     in_browser(|browser| async move {
         let server = SlowServer::start();
         server.open(&browser, "raft-election").await;
-        browser.script("document.querySelectorAll('g.node')[2].id = 'third'").await;
+        // The preview also contains the narrow arrangement, which is hidden.
+        browser.script("document.querySelector('.wide .node[data-key=S3]').id = 'third'").await;
         browser.click("#third").await;
         server.finish_loading(&browser).await;
         let state = "return document.querySelector('[data-region=ask]').textContent.includes('S3')
-                       || document.querySelectorAll('g.node')[2].matches('.selected')";
+                       || document.querySelector('.node[data-key=S3]').matches('.selected')";
         assert_eq!(browser.script(state).await, true);
     });
 }

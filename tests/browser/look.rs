@@ -203,7 +203,7 @@ fn the_look_at_a_demo_sees_what_is_wrong() {
                 "const label = figure.querySelector('.node text'); label.after(label.cloneNode(true))",
                 "overlap",
             ),
-            ("figure.querySelector('.ask').style.cssText = 'height: 50px; overflow: hidden'", "cut off"),
+            ("figure.querySelector('.ask').style.cssText = 'height: 40px; overflow: hidden'", "cut off"),
             (
                 "figure.querySelector('[data-do=reset]').style.minHeight = '20px'; figure.querySelector('[data-do=reset]').style.height = '20px'",
                 "pixels",
@@ -383,8 +383,8 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // From the corner of the table, between S3 and the others, to the words beside the scene.
-        browser.drag(&format!("{FIGURE} .demo-scene > g > text"), &format!("{FIGURE} .kicker"), false).await;
+        // From the middle of the cluster, between two servers, to the question below the scene.
+        browser.drag(&format!("{FIGURE} .picture > svg"), &format!("{FIGURE} .kicker"), false).await;
         browser.until(&format!("{gates} >= 1")).await;
         assert_eq!(
             browser.script("return document.querySelector('.slash').hasAttribute('x1')").await,
@@ -422,7 +422,12 @@ fn what_is_pressed_can_be_read_under_the_mouse() {
 }
 
 /// Families of marks that mean different things: what they are drawn in, and their classes.
-const FAMILIES: [(&str, &[&str]); 4] = [
+const FAMILIES: [(&str, &[&str]); 6] = [
+    (
+        "<svg class='demo-drawing'><g><rect class='body c-blue CLASS'/></g></svg>",
+        &["tint", "tint dashed", "solid edged"],
+    ),
+    ("<svg class='demo-drawing'><g><path class='wire c-gray CLASS'/></g></svg>", &["", "cut", "faulty"]),
     (
         "<svg class='demo-scene'><g class='node CLASS'><rect class='card'/></g></svg>",
         &["", "crashed", "paused", "filled"],
@@ -462,10 +467,9 @@ fn marks_differ_by_shape_and_not_by_colour_alone_in_the_readers_own_colours_too(
             browser.prefer("forced-colors", colours).await;
             open(&browser, &server, "raft-election").await;
             browser.open_lab().await;
+            // Only authors' demos are still made of cards, in a `demo-scene`.
+            browser.until("document.querySelector('svg.demo-drawing') && document.querySelector('svg.demo-timeline')").await;
             for (frame, classes) in FAMILIES {
-                let picture = frame.split('\'').nth(1).unwrap();
-                let is_drawn = format!("return Boolean(document.querySelector('figure svg.{picture}'))");
-                assert_eq!(browser.script(&is_drawn).await, true, "the demo draws no `{picture}`");
                 let shapes = shapes(&browser, frame, classes).await;
                 for (rank, shape) in shapes.iter().enumerate() {
                     assert_eq!(shape[3], true, "{} can't be seen", classes[rank]);

@@ -19,6 +19,7 @@ mod search;
 mod serve;
 mod shell;
 mod site;
+mod stage;
 mod sweep;
 mod text;
 mod widgets;

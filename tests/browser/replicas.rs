@@ -33,11 +33,14 @@ async fn cards(browser: &Browser, to: &str) -> Vec<String> {
     serde_json::from_value(browser.script(&script).await).unwrap()
 }
 
-/// The versions that the first server keeps, as its card in the scene shows them.
+/// The versions that the first server stores, from the drawing's description.
 async fn versions(browser: &Browser) -> Vec<String> {
-    let script = "const items = document.querySelectorAll('.demo-scene [data-do=\"select:1\"] .item:not(.dashed)');
-                  return [...items].map((item) => [...item.querySelectorAll('text')].map((text) => text.textContent).join(' '))";
-    serde_json::from_value(browser.script(script).await).unwrap()
+    let description = browser.script("return document.querySelector('.picture > svg').ariaLabel").await;
+    let description = description.as_str().unwrap();
+    let stored =
+        description.split(". ").find_map(|sentence| sentence.split_once(" has ")?.1.split_once(": "));
+    let (_, versions) = stored.unwrap_or_else(|| panic!("no versions in: {description}"));
+    versions.split(" and ").map(str::to_owned).collect()
 }
 
 /// Puts the focus on an element without touching it otherwise.
@@ -64,7 +67,7 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
         let expected = "The invariants “no lost updates” and “vectors match causality” are violated.";
         assert!(card.contains(expected), "{card}");
         assert_eq!(region(&browser, "lamps").await.matches('✗').count(), 2);
-        assert_eq!(versions(&browser).await, ["bread [A:2]"]);
+        assert_eq!(versions(&browser).await, ["“bread” [A:2]"]);
         assert!(region(&browser, "picture").await.contains("lost update"));
         // With dots, the same run keeps both.
         let script = "const field = document.querySelector('[data-do=\"option:mechanism\"]'); field.value = 'dotted'; field.dispatchEvent(new Event('change', { bubbles: true }))";
@@ -76,7 +79,7 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
             }
             browser.press(ARROW_RIGHT).await;
         }
-        assert_eq!(versions(&browser).await, ["milk (A:1) [ ]", "bread (A:2) [ ]"]);
+        assert_eq!(versions(&browser).await, ["“milk” (A:1) [ ]", "“bread” (A:2) [ ]"]);
         assert!(!region(&browser, "lamps").await.contains('✗'));
         browser.expect_no_complaint("carts").await;
     });

@@ -69,7 +69,7 @@ fn servers_are_dragged_apart_by_mouse_and_by_finger_and_the_links_between_them_a
 }
 
 #[test]
-fn a_demo_alone_on_a_wide_page_stands_in_its_middle_with_its_words_beside_its_picture() {
+fn an_embedded_demo_is_centered_with_a_full_width_scene_above_its_question() {
     in_browser(|browser| async move {
         let server = serve();
         browser.resize(1_440, 900).await;
@@ -80,13 +80,13 @@ fn a_demo_alone_on_a_wide_page_stands_in_its_middle_with_its_words_beside_its_pi
                 "const box = (part) => document.querySelector(part).getBoundingClientRect();
                  const [stage, picture, card] = ['.demo-stage', '.picture', '.ask'].map(box);
                  return [stage.width, stage.left, document.documentElement.clientWidth - stage.right,
-                         card.left - picture.right, card.top - picture.top]",
+                         stage.width - picture.width, card.top - picture.bottom]",
             )
             .await;
         let places: Vec<f64> = serde_json::from_value(places).unwrap();
-        let &[width, left, right, gap, lower] = places.as_slice() else { panic!("{places:?}") };
+        let &[width, left, right, margins, gap] = places.as_slice() else { panic!("{places:?}") };
         assert!(width > 850.0 && (left - right).abs() < 10.0, "{places:?}");
-        assert!((-1.0..8.0).contains(&gap) && lower.abs() < 8.0, "{places:?}");
+        assert!(margins < 4.0 && (-1.0..8.0).contains(&gap), "{places:?}");
     });
 }
 
@@ -114,7 +114,7 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
         assert!(told.contains("The runs diverge at "), "{told}");
         assert!(told.contains("The invariant “Leader Completeness” is violated"), "there: {told}");
         assert!(!region(&browser, "story").await.contains("” is violated"), "and not here");
-        press(&browser, ".other [data-do=beside]").await;
+        press(&browser, ".options button[data-do=beside]").await;
         browser.until("!document.querySelector('.other')").await;
         let has_focus = "return document.querySelector('.demo-shell').contains(document.activeElement)";
         assert_eq!(browser.script(has_focus).await, true, "keys still reach the demo");
@@ -188,8 +188,8 @@ fn a_link_to_a_demo_in_a_collapsed_section_opens_the_section_and_scrolls_to_the_
         let fragment = |nodes: u8| format!("#demo:raft-election-2:seed=7;nodes={nodes}");
         let expect_shown = async |nodes: u8| {
             let shown = format!(
-                "{figure}.closest('details').open && {figure}.querySelectorAll('.demo-scene .node').length === {nodes}
-                 && (({{ top, bottom }}) => top >= 0 && bottom <= innerHeight)({figure}.querySelector('.demo-scene').getBoundingClientRect())"
+                "{figure}.closest('details').open && {figure}.querySelectorAll('.picture .node').length === {nodes}
+                 && (({{ top, bottom }}) => top >= 0 && bottom <= innerHeight)({figure}.querySelector('.picture > svg').getBoundingClientRect())"
             );
             browser.until(&shown).await;
             // The neighboring demos start next, and must not push this one out of the window.
@@ -262,21 +262,21 @@ fn a_simulation_and_an_editor_enter_and_leave_full_screen_by_mouse_and_by_keyboa
 }
 
 #[test]
-fn a_button_on_a_card_sends_its_request_by_mouse_and_by_keyboard() {
+fn a_request_in_the_toolbar_is_sent_by_mouse_and_by_keyboard() {
     in_blink_and_webkit(|browser| async move {
         let server = serve();
-        browser
-            .open(&format!("{}embed/crdt/index.html#demo:crdt:seed=6;scenario=duplicates", server.url()))
-            .await;
+        browser.open(&format!("{}embed/crdt/index.html", server.url())).await;
         browser.until("document.querySelector('.demo').dataset.live === 'true'").await;
-        let like = ".demo-scene [data-do=\"request:2:more\"]";
-        let label = format!("return document.querySelector('{like}').getAttribute('aria-label')");
-        assert_eq!(browser.script(&label).await, "Like on Phone");
+        browser.click("[data-do=free-play]").await;
+        browser.click("[data-do=play]").await;
+        let phone = ".picture [data-do=\"select:2\"]";
+        browser.script(&format!("document.querySelector('{phone}').focus()")).await;
+        browser.press(ENTER).await;
+        let like = ".toolbar [data-do=\"tool:ask:more\"]";
+        let label = browser.script(&format!("return document.querySelector('{like}').textContent")).await;
+        assert_eq!(label, "Like Phone");
 
-        // WebKit's driver refuses to click an SVG group, so press and release the mouse button over it.
-        let outline = format!("{like} .box");
-        browser.drag(&outline, &outline, false).await;
-        browser.until("document.querySelector('.ask .kicker').textContent === 'Your run'").await;
+        browser.click(like).await;
         browser.script(&format!("document.querySelector('{like}').focus()")).await;
         for key in [ENTER, " "] {
             browser.press(key).await;
@@ -288,8 +288,6 @@ fn a_button_on_a_card_sends_its_request_by_mouse_and_by_keyboard() {
         browser.open_lab().await;
         let link = browser.script("return document.querySelector('.share textarea[readonly]').value").await;
         assert_eq!(link.as_str().unwrap().matches("w2-more").count(), 3, "{link}");
-        let selected = "return document.querySelectorAll('.demo-scene .selected').length";
-        assert_eq!(browser.script(selected).await, 0, "the button doesn't select its card");
-        browser.expect_no_complaint("a button on a card").await;
+        browser.expect_no_complaint("a request in the toolbar").await;
     });
 }

@@ -121,7 +121,7 @@ async function barriers(selector) {
   // tells in more words and another order. So the label is what that name has to begin with.
   const beginsWithItsLabel = ({ target }) => {
     const node = document.querySelector(target.at(-1));
-    const label = node.matches(':is(.demo-ring, .demo-scene) .node') && node.querySelector('.demo-ring .name, .demo-scene text')?.textContent;
+    const label = node.matches(':is(.demo-ring, .demo-scene, .demo-drawing) .node') && node.querySelector('.demo-ring .name, :is(.demo-scene, .demo-drawing) text')?.textContent;
     return Boolean(label) && node.getAttribute('aria-label').startsWith(label);
   };
   for (const violation of violations.filter(({ id }) => id === 'label-content-name-mismatch')) {

@@ -13,7 +13,7 @@
   const overlap = (a, b) =>
     Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
   // What is only for those who listen is cut to nothing.
-  const isHeardOnly = (element) => Boolean(element.closest(".said")) && getComputedStyle(element.closest(".said")).clipPath === "inset(50%)";
+  const isHeardOnly = (element) => element !== stage && (getComputedStyle(element).clipPath === "inset(50%)" || isHeardOnly(element.parentElement));
   const isSeen = (element) =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".visually-hidden, option, title") && !isHeardOnly(element);
 
@@ -93,7 +93,7 @@
     const label = control.type === "checkbox" && control.closest("label");
     if (label) ({ width, height } = label.getBoundingClientRect());
     // A control inside a scene scales with it and has a full-size equivalent among the tools, so WCAG's minimum of 24 applies to it.
-    const least = control.closest(".demo-scene") ? 24 * control.getScreenCTM().a : 43.5;
+    const least = control.closest(".demo-scene, .demo-drawing") ? 24 * control.getScreenCTM().a : 43.5;
     if (width < least || height < least) {
       const name = control.ariaLabel ?? control.textContent.trim();
       complaints.push(`"${name || control.dataset.do}" is ${Math.round(width)} by ${Math.round(height)} pixels`);

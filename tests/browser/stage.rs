@@ -1,0 +1,134 @@
+//! The player's stage: what fits in the window, the tools of free play, and the motion of tokens.
+
+use serde_json::json;
+use site_gen::serve::{Mount, Server};
+use whole_site_tests::browser::{Browser, in_browser};
+use whole_site_tests::{book, served};
+
+const CORE_DEMOS: [&str; 7] =
+    ["raft-election", "raft-log", "raft-membership", "vector-clocks", "version-vectors", "crdt", "crdt-text"];
+
+const HELPERS: &str = r#"
+  const figure = document.querySelector('figure[data-demo]');
+  const frames = async (count) => { while (count--) await new Promise(requestAnimationFrame); };
+  const press = async (command) => {
+    figure.querySelector(`[data-do="${command}"]`).dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    await frames(2);
+  };"#;
+
+/// Lists the parts that are missing, off screen or covered, before the run and in free play.
+const UNSEEN_PARTS: &str = r"
+  const unseen = (selectors) => selectors.filter((selector) => {
+    const parts = [...figure.querySelectorAll(selector)];
+    return parts.length === 0 || parts.some((part) => {
+      const { left, right, top, bottom } = part.getBoundingClientRect();
+      return [top + 3, bottom - 3].some((y) => !part.contains(document.elementFromPoint((left + right) / 2, y)));
+    });
+  });
+  const always = ['.picture > .demo-drawing', '.strip > .bar > .main', '.strip > .bar > .mode'];
+  const asking = unseen([...always, '.question', '.answers button, .ask .hint']);
+  await press('free-play');
+  return { asking, free: unseen([...always, '.requests button', '.faults button', '.speed', '.versus']) }";
+
+/// Uses the tools while the run is paused. Returns the commands that moved a control or advanced the clock.
+const USE_TOOLS: &str = r"
+  const places = () => [...figure.querySelectorAll(':is(.toolbar, .strip > .bar) :is(button, select)')].map((control) => {
+    const { x, y, width, height } = control.getBoundingClientRect();
+    return [x, y + scrollY, width, height].map(Math.round);
+  }).join(' ');
+  await press('free-play');
+  const [start, before] = [figure.dataset.time, places()];
+  while (figure.dataset.time === start) await frames(1);
+  await press('play');
+  const time = figure.dataset.time;
+  const result = { moved: [], resumed: [] };
+  const request = figure.querySelector('.requests button').dataset.do;
+  for (const command of [request, 'select:1', 'tool:crash', 'select:2', 'tool:cut', 'select:3', 'heal', 'tool:drop', 'tool:drop']) {
+    await press(command);
+    if (places() !== before) result.moved.push(command);
+    if (figure.dataset.time !== time) result.resumed.push(command);
+  }
+  result.crashed = [...figure.querySelectorAll('.picture .crashed')].map((node) => node.dataset.key);
+  await press('play');
+  while (figure.dataset.time === time) await frames(1);
+  return result";
+
+/// Steps through a guided run, and counts the steps after which a token is sliding.
+const COUNT_SLIDES: &str = r"
+  let slides = 0;
+  for (let step = 0; step < 8; step++) {
+    figure.querySelector('.demo-shell').dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    await null;
+    const animations = figure.querySelector('.demo-drawing').getAnimations({ subtree: true });
+    if (animations.some(({ effect }) => effect.getKeyframes()[0].translate)) slides++;
+  }
+  return [Number(figure.dataset.position) >= 8, slides > 0]";
+
+fn serve() -> Server {
+    served(book(), Mount::untouched(""))
+}
+
+async fn open(browser: &Browser, server: &Server, demo: &str) {
+    browser.open(&format!("{}embed/{demo}/index.html", server.url())).await;
+    browser
+        .until("document.querySelector('figure[data-live=true]') && document.fonts.status === 'loaded'")
+        .await;
+}
+
+/// Gives the page 390 × 844 pixels on a phone, or else 1440 × 900.
+async fn use_screen(browser: &Browser, is_phone: bool) {
+    if is_phone {
+        return browser.become_phone(390, 844).await;
+    }
+    // The size of a window includes the browser's own toolbars.
+    let toolbars = browser.script("return outerHeight - innerHeight").await.as_u64().unwrap();
+    browser.resize(1_440, 900 + u32::try_from(toolbars).unwrap()).await;
+    browser.until("innerHeight === 900").await;
+}
+
+#[test]
+fn the_scene_question_and_controls_of_the_core_demos_fit_in_the_window() {
+    for is_phone in [true, false] {
+        in_browser(|browser| async move {
+            let server = serve();
+            use_screen(&browser, is_phone).await;
+            let mut problems = Vec::new();
+            for demo in CORE_DEMOS {
+                open(&browser, &server, demo).await;
+                let unseen = browser.script_async(&format!("{HELPERS}{UNSEEN_PARTS}")).await;
+                if unseen != json!({ "asking": [], "free": [] }) {
+                    problems.push(format!("{demo}: {unseen}"));
+                }
+            }
+            assert!(problems.is_empty(), "on a phone: {is_phone}\n{}", problems.join("\n"));
+        });
+    }
+}
+
+#[test]
+fn the_tools_of_free_play_stay_in_place_and_respect_pause() {
+    for is_phone in [true, false] {
+        in_browser(|browser| async move {
+            let server = serve();
+            use_screen(&browser, is_phone).await;
+            open(&browser, &server, "raft-election").await;
+            let result = browser.script_async(&format!("{HELPERS}{USE_TOOLS}")).await;
+            let expected = json!({ "moved": [], "resumed": [], "crashed": ["S2"] });
+            assert_eq!(result, expected, "on a phone: {is_phone}");
+            browser.expect_no_complaint("free play").await;
+        });
+    }
+}
+
+#[test]
+fn tokens_slide_unless_the_reader_prefers_reduced_motion() {
+    in_browser(|browser| async move {
+        let server = serve();
+        for (preference, slides) in [("no-preference", true), ("reduce", false)] {
+            browser.prefer("prefers-reduced-motion", preference).await;
+            open(&browser, &server, "version-vectors").await;
+            let result = browser.script_async(&format!("{HELPERS}{COUNT_SLIDES}")).await;
+            assert_eq!(result, json!([true, slides]), "{preference}");
+        }
+    });
+}
