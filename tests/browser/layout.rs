@@ -233,7 +233,10 @@ fn every_pause_and_the_answer_of_a_guided_run_are_whole_in_the_window() {
             let server = serve();
             take(&browser, screen).await;
             open_alone(&browser, &server, "raft-election").await;
-            press(&browser, "select:3").await;
+            // Predict, start the run, and pause it.
+            for command in ["select:3", "play", "play"] {
+                press(&browser, command).await;
+            }
             let mut pauses = 0;
             while browser.script("return !document.querySelector('.verdict')").await == true {
                 assert!(pauses < 9, "no end of it");

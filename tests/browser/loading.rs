@@ -116,7 +116,7 @@ fn a_click_on_a_node_selects_that_node() {
         let server = SlowServer::start();
         server.open(&browser, "raft-election").await;
         // The preview also contains the narrow arrangement, which is hidden.
-        browser.script("document.querySelector('.wide .node[data-key=S3]').id = 'third'").await;
+        browser.script("document.querySelectorAll('.wide .node')[2].id = 'third'").await;
         browser.click("#third").await;
         server.finish_loading(&browser).await;
         let state = "return document.querySelector('[data-region=ask]').textContent.includes('S3')

@@ -203,7 +203,7 @@ fn the_look_at_a_demo_sees_what_is_wrong() {
                 "const label = figure.querySelector('.node text'); label.after(label.cloneNode(true))",
                 "overlap",
             ),
-            ("figure.querySelector('.ask').style.cssText = 'height: 40px; overflow: hidden'", "cut off"),
+            ("figure.querySelector('.ask').style.cssText = 'height: 50px; overflow: hidden'", "cut off"),
             (
                 "figure.querySelector('[data-do=reset]').style.minHeight = '20px'; figure.querySelector('[data-do=reset]').style.height = '20px'",
                 "pixels",
@@ -383,8 +383,10 @@ fn a_line_drawn_over_the_picture_with_the_mouse_cuts_links() {
         open(&browser, &server, "raft-election").await;
         let gates = "document.querySelectorAll('.picture :is(.wall, .barrier)').length";
         assert_eq!(browser.script(&format!("return {gates}")).await, 0);
-        // From the middle of the cluster, between two servers, to the question below the scene.
-        browser.drag(&format!("{FIGURE} .picture > svg"), &format!("{FIGURE} .kicker"), false).await;
+        // From the middle of the scene, across the cluster, to the server on its far side.
+        browser
+            .drag(&format!("{FIGURE} .picture > svg"), &format!("{FIGURE} .node[data-key=S5]"), false)
+            .await;
         browser.until(&format!("{gates} >= 1")).await;
         assert_eq!(
             browser.script("return document.querySelector('.slash').hasAttribute('x1')").await,

@@ -73,7 +73,10 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
           await press('.answers button, .choosing .node:not(.client)');
           expectSeen('answered', '.answers button, .bar .main');
           await skipToEnd();
-          expectSeen('verdict', '.verdict, .offers button:first-child, .bar button');
+          expectSeen('verdict', '.verdict, .bar button');
+          // The conclusion and the missions follow the playback bar.
+          find('.offers')?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+          expectSeen('missions', '.conclusion p, .offers button');
           await press('[data-do=again]');
           expectSeen('replay', '.ask .question, .answers button');
           await skipToEnd();
@@ -82,8 +85,6 @@ fn on_a_phone_the_next_controls_are_uncovered_after_every_action() {
           await press('[data-do=\"tool:drop\"], [data-do=\"tool:crash\"]');
           await press('[data-do=step]');
           expectSeen('tool', '.tools :is(button, .hint), .bar button');
-          await press('[data-do=legend]');
-          expectSeen('key', '.symbols li');
           if (find('.strip > .bar').offsetHeight > 70) problems.push(`${figure.id}: the bar wraps`)";
         check_simulations(&browser, script).await;
     });

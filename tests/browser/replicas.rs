@@ -79,7 +79,7 @@ fn a_guided_run_of_carts_is_played_by_keys_to_its_answer_and_breaks_the_law_it_i
             }
             browser.press(ARROW_RIGHT).await;
         }
-        assert_eq!(versions(&browser).await, ["“milk” (A:1) [ ]", "“bread” (A:2) [ ]"]);
+        assert_eq!(versions(&browser).await, ["“milk” [A:1]", "“bread” [ ] plus the dot A:2"]);
         assert!(!region(&browser, "lamps").await.contains('✗'));
         browser.expect_no_complaint("carts").await;
     });

@@ -100,7 +100,7 @@ fn two_runs_side_by_side_begin_where_they_part_and_say_how() {
         open(&browser, &format!("{}{PAGE}{run}", server.url())).await;
         press(&browser, "[data-do=\"beside:commit-rule\"]").await;
         let told = region(&browser, "compare").await;
-        assert!(told.contains("The two runs match so far."), "{told}");
+        assert!(told.contains("differ only in timers and routine messages. They diverge at "), "{told}");
         browser.script("const speed = document.querySelector('[data-do=speed]'); speed.value = 5; speed.dispatchEvent(new Event('change', { bubbles: true }))").await;
         // From note to note.
         for _ in 0..14 {

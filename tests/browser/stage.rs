@@ -26,7 +26,7 @@ const UNSEEN_PARTS: &str = r"
     });
   });
   const always = ['.picture > .demo-drawing', '.strip > .bar > .main', '.strip > .bar > .mode'];
-  const asking = unseen([...always, '.question', '.answers button, .ask .hint']);
+  const asking = unseen([...always, '.ask .question', '.answers button, .ask .hint']);
   await press('free-play');
   return { asking, free: unseen([...always, '.requests button', '.faults button', '.speed', '.versus']) }";
 

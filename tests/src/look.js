@@ -43,6 +43,8 @@
     const node = walker.currentNode;
     const element = node.parentElement;
     if (!node.data.trim() || !isSeen(element)) continue;
+    // Once its run has started, a question is only a reminder, which ends in an ellipsis.
+    const isReminder = element.matches(":is([data-phase=guided], [data-phase=answered]) > .ask > .question");
     range.selectNodeContents(node);
     // A range doesn't account for `textLength`.
     for (const line of (element.hasAttribute("textLength") ? element : range).getClientRects()) {
@@ -51,7 +53,7 @@
       const whole = { ...area(line), top: line.top + spare, bottom: line.bottom - spare };
       const { box, isCut } = shown(whole, element);
       if (box.right - box.left < 1 || box.bottom - box.top < 1) {
-        if (isCut) complaints.push(`"${node.data}" is out of sight`);
+        if (isCut && !isReminder) complaints.push(`"${node.data}" is out of sight`);
         continue;
       }
       if (isCut) complaints.push(`"${node.data}" is cut off`);

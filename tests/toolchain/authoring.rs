@@ -45,6 +45,10 @@ fn play_and_edit_scaffold(site: &Starter) {
         browser.click("figure [data-do='choose:1']").await;
         browser.click("figure [data-do='play']").await;
         browser.until(&shows("S2 holds token 2, so only S2 may write.")).await;
+        // A button on a card sends its request, and doesn't select the card.
+        browser.script("document.querySelector('.demo-scene [data-do=\"request:2:pass\"]').focus()").await;
+        browser.press(" ").await;
+        browser.until("document.querySelector('.player[data-phase=free]:not(:has(.selected))')").await;
         browser.expect_no_complaint("while playing").await;
 
         site.edit(SCENE, "\"no token\"", "\"first edit\"");
