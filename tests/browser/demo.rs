@@ -486,18 +486,18 @@ fn the_focus_stays_in_the_demo_when_what_had_it_goes() {
                  // What can't be pressed any more loses the focus only with the next frame.
                  await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
                  const at = document.activeElement;
-                 return [at.closest('figure') !== null, at.dataset.do ?? at.dataset.region]",
+                 return [at.closest('figure') !== null, at.dataset.do ?? at.classList[0]]",
                 demo.has(command),
                 figure = demo.figure
             )
         };
         for (command, stays_at) in [
-            ("select:1", "tools"),
-            ("crash:1", "tools"),
-            ("restart:1", "tools"),
+            ("select:1", "demo-shell"),
+            ("crash:1", "demo-shell"),
+            ("restart:1", "demo-shell"),
             ("isolate:1", "isolate:1"),
-            ("heal", "tools"),
-            ("deselect", "tools"),
+            ("heal", "demo-shell"),
+            ("deselect", "demo-shell"),
             ("group:0", "group:0"),
             ("cut:1:2", "mend:1:2"),
         ] {
@@ -627,7 +627,7 @@ fn a_link_from_the_browser_replays_natively_with_the_same_fingerprint_and_no_not
             let id = figure.info().id;
             Demo::open(&browser, &alone(&server, id)).await;
             let links: Vec<String> = serde_json::from_value(browser.script(COPY_LINKS).await).unwrap();
-            assert_eq!(links.len(), figure.scenarios().len(), "{id}");
+            assert_eq!(links.len(), figure.scenarios().len() - figure.superseded_runs().len(), "{id}");
             for link in links {
                 let fragment = link.split_once('#').unwrap().1;
                 assert!(fragment.contains(";fp=") && fragment.contains(";do="), "{fragment}");

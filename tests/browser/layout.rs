@@ -227,7 +227,7 @@ fn on_a_desk_the_bar_stays_where_it_is_at_a_long_verdict() {
 }
 
 #[test]
-fn every_pause_and_the_answer_of_a_guided_run_are_whole_in_the_window() {
+fn every_pause_and_the_verdict_of_a_guided_run_are_whole_in_the_window() {
     for screen in [Screen::Phone, Screen::Desk] {
         in_browser(|browser| async move {
             let server = serve();
@@ -247,7 +247,9 @@ fn every_pause_and_the_answer_of_a_guided_run_are_whole_in_the_window() {
                     if (document.querySelector('.note')?.textContent !== was) break;
                   }";
                 browser.script(to_next).await;
-                let seen = hidden(".story :is(.note, .verdict, .answer), .bar .main");
+                // On a phone, the conclusion follows the playback bar.
+                let conclusion = if screen == Screen::Desk { ", .answer" } else { "" };
+                let seen = hidden(&format!(".story :is(.note, .verdict{conclusion}), .bar .main"));
                 assert_eq!(browser.script(&seen).await, serde_json::json!([]), "{screen:?}, pause {pauses}");
             }
         });

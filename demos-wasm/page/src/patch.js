@@ -173,8 +173,10 @@ function demoShow(root, region, html) {
   // What had the focus is gone, or can't be pressed any more. It goes to what does the same, or else to where that was: keys
   // still reach the demo, and pressing one again does no harm.
   const same = (control) => control.dataset.do === at.dataset.do && !control.matches(cannot);
-  host.tabIndex = -1;
-  ([...host.querySelectorAll("[data-do]")].find(same) ?? host).focus({ preventScroll: true });
+  // A region with `display: contents` cannot take the focus.
+  const area = host.getClientRects().length ? host : root;
+  area.tabIndex = -1;
+  ([...host.querySelectorAll("[data-do]")].find(same) ?? area).focus({ preventScroll: true });
 }
 
 // The box in which the reader is composing a character.
