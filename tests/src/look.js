@@ -13,7 +13,7 @@
   const overlap = (a, b) =>
     Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
   // What is only for those who listen is cut to nothing.
-  const isHeardOnly = (element) => Boolean(element.closest(".said")) && getComputedStyle(element.closest(".said")).clipPath === "inset(50%)";
+  const isHeardOnly = (element) => element !== stage && (getComputedStyle(element).clipPath === "inset(50%)" || isHeardOnly(element.parentElement));
   const isSeen = (element) =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) && !element.closest(".visually-hidden, option, title") && !isHeardOnly(element);
 
@@ -43,6 +43,8 @@
     const node = walker.currentNode;
     const element = node.parentElement;
     if (!node.data.trim() || !isSeen(element)) continue;
+    // Once its run has started, a question is only a reminder, which ends in an ellipsis.
+    const isReminder = element.matches(":is([data-phase=guided], [data-phase=answered]) > .ask > .question");
     range.selectNodeContents(node);
     // A range doesn't account for `textLength`.
     for (const line of (element.hasAttribute("textLength") ? element : range).getClientRects()) {
@@ -51,7 +53,7 @@
       const whole = { ...area(line), top: line.top + spare, bottom: line.bottom - spare };
       const { box, isCut } = shown(whole, element);
       if (box.right - box.left < 1 || box.bottom - box.top < 1) {
-        if (isCut) complaints.push(`"${node.data}" is out of sight`);
+        if (isCut && !isReminder) complaints.push(`"${node.data}" is out of sight`);
         continue;
       }
       if (isCut) complaints.push(`"${node.data}" is cut off`);
@@ -93,7 +95,7 @@
     const label = control.type === "checkbox" && control.closest("label");
     if (label) ({ width, height } = label.getBoundingClientRect());
     // A control inside a scene scales with it and has a full-size equivalent among the tools, so WCAG's minimum of 24 applies to it.
-    const least = control.closest(".demo-scene") ? 24 * control.getScreenCTM().a : 43.5;
+    const least = control.closest(".demo-scene, .demo-drawing") ? 24 * control.getScreenCTM().a : 43.5;
     if (width < least || height < least) {
       const name = control.ariaLabel ?? control.textContent.trim();
       complaints.push(`"${name || control.dataset.do}" is ${Math.round(width)} by ${Math.round(height)} pixels`);
