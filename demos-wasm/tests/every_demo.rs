@@ -550,7 +550,7 @@ fn center(shell: &Shell, node: &str) -> (i64, i64) {
         .split_once(&format!("data-key=\"{node}\""))
         .unwrap()
         .1
-        .split_once("class=\"halo\"")
+        .split_once("class=\"halo")
         .unwrap()
         .1;
     let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| {
