@@ -572,7 +572,15 @@ fn a_search_waits_while_nobody_sees_it_and_goes_on_when_somebody_does() {
             "document.querySelector('{} .ask').textContent.includes('Without the rule')",
             demo.figure
         );
-        browser.until(&found).await;
+        // The search does a fixed amount of work per frame, so its limit is in frames, however slow the machine is.
+        let wait = format!(
+            "for (let frame = 0; frame < 50; frame++) await new Promise(requestAnimationFrame); return {found}"
+        );
+        let mut frames = 0;
+        while browser.script_async(&wait).await == false {
+            frames += 50;
+            assert!(frames < 1_500, "the search does not finish");
+        }
     });
 }
 
