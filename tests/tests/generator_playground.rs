@@ -94,7 +94,9 @@ fn a_demo_page_links_to_every_guided_run_and_mission_and_each_link_opens() {
         let html = page(&site, &format!("playground/{id}/index.html"));
         assert!(html.contains(&format!("<figure class=\"demo\" id=\"{id}\"")));
         let links: Vec<_> = values(html, "href").filter(|link| link.starts_with("#demo:")).collect();
-        assert_eq!(links.len(), demo.scenarios().len() + demo.missions().len(), "{id}");
+        let listed = demo.scenarios().len() - demo.run().map_or(0, |figure| figure.superseded_runs().len());
+        let free_play = usize::from(demo.run().is_some());
+        assert_eq!(links.len(), free_play + listed + demo.missions().len(), "{id}");
         let mut player = demos::shell::open(*demo, id, demos::figure::Settings::default(), None).unwrap();
         for link in links {
             assert!(player.restore(&link[1..]), "{link}");
