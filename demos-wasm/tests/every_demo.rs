@@ -546,13 +546,8 @@ fn picture(shell: &Shell) -> String {
 /// The center of a node in the scene.
 fn center(shell: &Shell, node: &str) -> (i64, i64) {
     let picture = picture(shell);
-    let halo = picture
-        .split_once(&format!("data-key=\"{node}\""))
-        .unwrap()
-        .1
-        .split_once("class=\"halo")
-        .unwrap()
-        .1;
+    let halo =
+        picture.split_once(&format!("data-key=\"{node}\"")).unwrap().1.split_once("class=\"halo").unwrap().1;
     let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| {
         halo.split_once(&format!(" {name}=\"")).unwrap().1.split('"').next().unwrap().parse::<i64>().unwrap()
     });

@@ -56,7 +56,7 @@ impl Demo for Crdt {
 
     const INFO: Info = Info {
         id: "crdt",
-        title: "CRDTs: replicas that converge without coordination",
+        title: "CRDTs: replicas that converge",
         summary: "Update a counter, a cart or an address on any replica. Lose, duplicate and reorder messages, and turn off the rules that make the replicas converge.",
         source: "Shapiro, Preguiça, Baquero, Zawirski, A comprehensive study of Convergent and Commutative Replicated Data Types, \
                  RR-7506, 2011, §2 and §3; Almeida, Shoker, Baquero, Delta state replicated data types, 2018",

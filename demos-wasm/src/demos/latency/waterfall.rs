@@ -55,7 +55,7 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
         html,
         "<path class=\"loaded\" d=\"M{} 21V117\"/><text class=\"end{}\" x=\"{}\" y=\"130\">page loaded after {}</text></svg>",
         Tenths(x(loaded)),
-        if is_slow { " harm" } else { "" },
+        if is_slow { " warn" } else { "" },
         Tenths(x(loaded).max(LEFT + 900)),
         told(loaded)
     );
@@ -68,7 +68,7 @@ fn servers(calls: &[Call], html: &mut Html) {
     let (pitch, rows) = (SERVERS.1 / columns, (count + columns - 1) / columns);
     let top = TOP + (HEIGHT - pitch * (rows - 1)) / 2;
     let size = (pitch * 2 / 3).min(200);
-    for (class, is_slow, size) in [("server", false, size), ("server late", true, size + 50)] {
+    for (class, is_slow, size) in [("server", false, size), ("server straggler", true, size + 50)] {
         let dot = |(index, _): (i64, &Call)| {
             format!(
                 "M{} {}h0",

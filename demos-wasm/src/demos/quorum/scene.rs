@@ -63,7 +63,7 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     let servers = if rules.strict { OWNERS.to_vec() } else { [&OWNERS[..], &[HELPER]].concat() };
     servers.iter().for_each(|server| replica(&mut drawing, layout, moment, *server, order));
     [ANN, BEN].into_iter().for_each(|id| client(&mut drawing, layout, rules, moment, id));
-    wires(&mut drawing, layout, &operations);
+    wires(&mut drawing, layout);
     if layout == Layout::Compact {
         merkle_trees(&mut drawing, demo.trees, moment);
     } else {
@@ -79,11 +79,9 @@ pub(super) fn draw(demo: &Quorum, moment: &View<'_>) -> Scene {
     drawing.into()
 }
 
-fn wires(drawing: &mut Drawing, layout: Layout, completed: &[Logged<'_>]) {
+fn wires(drawing: &mut Drawing, layout: Layout) {
     for id in [ANN, BEN] {
-        // The arrow of a result takes the place of a client's wires.
-        let has_result = id == BEN && completed.iter().any(|operation| operation.client() == id);
-        let is_quiet = has_result && layout == Layout::Strict || id == BEN && layout == Layout::Compact;
+        let is_quiet = id == BEN && layout == Layout::Compact;
         OWNERS.into_iter().for_each(|replica| drawing.wire(Wire::new(id, replica).quiet(is_quiet)));
     }
     let [first, second, third] = OWNERS;

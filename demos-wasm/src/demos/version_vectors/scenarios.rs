@@ -245,7 +245,7 @@ const ANCESTOR: ScenarioOf<VersionVectors> = Scenario {
         then(
             |_| vec![ask(1, Add(Milk), 1), ask(2, Add(Bread), 2)],
             |_| {
-                "The phone adds milk via S1 while the laptop adds bread via S2. Each server accepts its write without consulting the other.".to_owned()
+                "The phone adds milk via S1 while the laptop adds bread via S2. Each server will accept its write without consulting the other.".to_owned()
             },
         ),
         then(meet, |now| {

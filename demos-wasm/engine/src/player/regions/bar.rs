@@ -14,7 +14,7 @@ pub(super) fn bar(player: &Player, html: &mut Html) {
     main_button(player, phase, is_complete).write(is_live, html);
     let second = match phase {
         Phase::Mission if is_complete && !player.playback.is_playing && !player.panels.lab => {
-            Button::new("play", "Keep playing")
+            Button::new("play", "Resume")
         }
         Phase::Mission => {
             Button { is_disabled: player.run.next_at().is_none(), ..Button::new("step", "Step") }
