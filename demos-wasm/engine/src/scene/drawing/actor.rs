@@ -154,7 +154,11 @@ impl Actor {
     pub(super) fn spoken(&self, stage: &crate::scene::Stage<'_>) -> String {
         let is_known = stage.hidden != Some(self.node) && stage.outage(self.node) != "crashed";
         let status = self.status.iter().filter(|_| is_known).map(|line| stage.name(&line.spoken()));
-        join([stage.title(self.node)].into_iter().chain(status).chain([stage.status(self.node)]), ", ")
+        // The visible text comes first, so that voice control finds the node by it. A fault hides the status.
+        let title = stage.title(self.node);
+        let name = self.name.as_ref().map_or(title.clone(), |name| stage.name(name));
+        let full_name = (!name.contains(&title)).then_some(title);
+        join([name, stage.status(self.node)].into_iter().chain(status).chain(full_name), ", ")
     }
 }
 
