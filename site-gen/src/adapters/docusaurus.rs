@@ -177,6 +177,12 @@ fn generator(
             "the category pages that this sidebar generates",
         ));
     }
+    for key in ["createRedirects", "fromExtensions", "toExtensions"] {
+        let what = format!("the redirects that `{key}` generates");
+        diagnostics.extend(
+            config.evaluator.mention(key).map(|file| lost_urls(file.path.display().to_string(), &what)),
+        );
+    }
     let publisher = DocusaurusPublisher::read(site, &config, &project.layout.translations, diagnostics);
     Some(Generator::new("Docusaurus", Vec::new(), publisher))
 }

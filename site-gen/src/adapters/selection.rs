@@ -13,11 +13,11 @@ use super::shared::publisher::{Context, Generator, Location, Source, Verdicts};
 use crate::base::date::Clock;
 use crate::base::output::MARKER;
 use crate::base::path::{SourcePath, is_backup, is_hidden, normal};
-use crate::base::{guard, parallel};
-use crate::markdown::front_matter_values;
+use crate::base::{guard, parallel, values};
+use crate::markdown::{front_matter_values, has_noindex_tag};
 use crate::site::config::Config;
 use crate::site::project::{Layout, Mount};
-use crate::site::publication::{Selection, Verdict};
+use crate::site::publication::{Selection, Verdict, Visibility};
 use crate::site::source::SourceTree;
 use crate::site::static_files::StaticFile;
 use crate::{Diagnostic, Severity};
@@ -127,6 +127,14 @@ impl Rules {
                 }
             }
         }
+        for source in sources.iter().filter(|_| !self.generators.is_empty()) {
+            if let Some(Verdict::Page(publication)) = verdicts.get_mut(&source.path)
+                && forbids_indexing(source)
+            {
+                publication.is_noindex = true;
+                publication.visibility = publication.visibility.max(Visibility::Unsearchable);
+            }
+        }
         let own: Vec<_> =
             sources.iter().filter_map(|source| Some((source, self.own_verdict(source)?))).collect();
         // The owner has decided, so there is nothing to report about these files.
@@ -154,6 +162,13 @@ impl Rules {
         };
         StaticFile { source: file, url: source.path.to_string(), bytes }
     }
+}
+
+/// Whether a page has a `robots` tag with `noindex`, in its text or in the `head` of its front matter.
+fn forbids_indexing(source: &Source<'_>) -> bool {
+    let mut tags = source.get("head").into_iter().flat_map(values::list).map(Value::to_string);
+    tags.any(|tag| tag.contains("\"robots\"") && tag.contains("noindex"))
+        || guard::tried(|| has_noindex_tag(source.text())) == Some(true)
 }
 
 /// What one generator does with each source.

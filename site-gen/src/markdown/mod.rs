@@ -18,6 +18,7 @@ mod fence;
 mod foreign;
 mod front_matter;
 mod hero;
+mod hidden;
 mod hidden_lines;
 mod html;
 mod image_layout;
@@ -55,6 +56,7 @@ pub use fence::Fence;
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
 pub(crate) use front_matter::values as front_matter_values;
+pub(crate) use hidden::{BodyVisibility, HIDING_SHORTCODES, has_noindex_tag, shortcode_pairs};
 pub(crate) use hidden_lines::hidden_line_entries;
 pub(crate) use html::{PlainText, Request, is_harmless_address, requests_in, rewrite_attributes};
 pub use include::Included;
@@ -110,6 +112,8 @@ pub struct Document {
     pub(crate) original_ids: Vec<(usize, String)>,
     /// The sections that search omits, each as the number of headings before its text.
     pub(crate) unsearchable: Vec<usize>,
+    /// The comments and hidden shortcodes in `text`, which the Markdown copy omits.
+    pub(crate) hidden: Vec<Range<usize>>,
     /// Where each `<summary>` stands, in order.
     pub summaries: Vec<Range<usize>>,
     /// Words of prose; code doesn't count.
@@ -430,14 +434,7 @@ pub(crate) fn parse_for_site(
     let mut head = text[markdown_start..].lines().take_while(|line| !line.starts_with(['#', '`', '~', '=']));
     let has_raw_title = head.any(|line| line.starts_with("<h1"));
     let mut body = body::Body::parse(&prepared, options, has_raw_title || front_matter.title.is_some());
-    // What a front page links to stands in its front matter.
-    for link in
-        body.links.iter_mut().take_while(|link| link.span == (markdown_start..markdown_start)).take(DEPTH_MAX)
-    {
-        if let Some(start) = text[..markdown_start].find(&link.destination) {
-            link.span = start..start + link.destination.len();
-        }
-    }
+    locate_hero_links(&mut body.links, &text[..markdown_start]);
     let lines = OnceLock::new();
     let place = |span: Range<usize>| lines.get_or_init(|| Lines::of(text)).place(text, span);
     problems.extend(
@@ -492,6 +489,7 @@ pub(crate) fn parse_for_site(
         ids: body.ids,
         original_ids: original_ids.unwrap_or_default(),
         unsearchable: body.unsearchable,
+        hidden: prepared.hidden_ranges(),
         summaries: body.summaries,
         words: body.words,
         is_incomplete: is_incomplete || body.is_incomplete,
@@ -502,6 +500,16 @@ pub(crate) fn parse_for_site(
         lines,
         start: markdown_start,
         key: key(path, text, options, included, catalog),
+    }
+}
+
+/// Points the links that a home page declares in its front matter at their place in it.
+fn locate_hero_links(links: &mut [Link], front_matter: &str) {
+    let end = front_matter.len();
+    for link in links.iter_mut().take_while(|link| link.span == (end..end)).take(DEPTH_MAX) {
+        if let Some(start) = front_matter.find(&link.destination) {
+            link.span = start..start + link.destination.len();
+        }
     }
 }
 

@@ -67,7 +67,8 @@ struct PageCopy<'a> {
     is_searchable: bool,
     /// How the lists name it.
     address: String,
-    links: Vec<(Range<usize>, String)>,
+    /// The ranges of the source that are replaced, in order.
+    edits: Vec<(Range<usize>, String)>,
 }
 
 impl<'a> PageCopy<'a> {
@@ -76,10 +77,13 @@ impl<'a> PageCopy<'a> {
         let listed = if config.markdown_copies { &url } else { &page.url };
         let address =
             site_files::published(config, listed).unwrap_or_else(|| relative_url("llms.txt", listed));
+        let mut edits = moved_links(site, page, document, &url);
+        edits.extend(document.hidden.iter().map(|range| (range.clone(), String::new())));
+        edits.sort_by_key(|(span, _)| span.start);
         Some(Self {
             title: &page.title,
             document,
-            links: moved_links(site, page, document, &url),
+            edits,
             url,
             is_searchable: site.is_searchable(page),
             address,
@@ -89,10 +93,10 @@ impl<'a> PageCopy<'a> {
     /// A hash of all that its text is made from.
     fn key(&self) -> Key {
         let Document { key, title, title_id, .. } = self.document;
-        Parts::default().add(key).add(title).add(title_id).add(format!("{:?}", self.links)).key()
+        Parts::default().add(key).add(title).add(title_id).add(format!("{:?}", self.edits)).key()
     }
 
-    /// The text as its author wrote it, with links that lead where they led.
+    /// The text as its author wrote it, without its hidden parts, and with links that lead where they led.
     fn text(&self) -> String {
         let document = self.document;
         let mut text = String::with_capacity(document.text.len() + document.text.len() / 16);
@@ -100,7 +104,7 @@ impl<'a> PageCopy<'a> {
             text.push_str(&format!("# {}\n\n", document.title));
         }
         let mut at = document.start;
-        for (span, to) in &self.links {
+        for (span, to) in &self.edits {
             if span.start >= at {
                 text.push_str(&document.text[at..span.start]);
                 text.push_str(to);
@@ -113,7 +117,7 @@ impl<'a> PageCopy<'a> {
     }
 }
 
-/// Where a document's links stand, in order, and what they have to say at `url`.
+/// Where a document's links stand, and what they have to say at `url`.
 fn moved_links(site: &Site, page: &Page, document: &Document, url: &str) -> Vec<(Range<usize>, String)> {
     let mut links: Vec<(Range<usize>, String)> = Vec::new();
     for (link, target) in document.links.iter().zip(&page.targets) {
@@ -133,6 +137,5 @@ fn moved_links(site: &Site, page: &Page, document: &Document, url: &str) -> Vec<
             links.push((link.span.clone(), to));
         }
     }
-    links.sort_by_key(|(span, _)| span.start);
     links
 }

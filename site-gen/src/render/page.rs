@@ -110,7 +110,8 @@ impl Shared<'_> {
             .add(format!("{card:?}{:?}", self.whole_url(page)));
         parts.add(page.document.as_ref().map_or([0; 32], |document| document.key));
         parts.add(self.navigation.beside(&page.folder)).add(format!("{:?}", self.children(page)));
-        parts.add(site.last_updated(page).unwrap_or_default()).add([site.visibility(page) as u8]);
+        parts.add(site.last_updated(page).unwrap_or_default());
+        parts.add([site.visibility(page) as u8, u8::from(site.is_noindex(page))]);
         parts.add(self.written_listing(page).unwrap_or_default());
         parts.add(format!("{:?}{}", self.offers(page), self.has_modules));
         let near = std::iter::once(Some(index)).chain(site.neighbours(index));
@@ -354,7 +355,7 @@ impl Shared<'_> {
             ("language_name", Value::from(language::name(&page.language))),
             ("direction", Value::from(language::direction(&page.language).unwrap_or("ltr"))),
             ("is_borrowed", Value::from(page.is_borrowed)),
-            ("is_unlisted", Value::from(self.site.visibility(page) == Visibility::Unlisted)),
+            ("is_unlisted", Value::from(self.site.is_noindex(page))),
             ("is_outdated", Value::from(page.is_outdated)),
             ("canonical", site_files::canonical(self.config, page).map_or_else(Value::none, Value::from)),
             ("card", card.map_or_else(Value::none, Value::from)),

@@ -62,6 +62,10 @@ impl Site {
         problems.extend(site.missing_summary_entries(&contents, config));
         if project.pages.summary_defines_pages {
             problems.extend(site.unlisted_chapters(&contents));
+            problems.extend(site.lost_home_page(&contents));
+        }
+        if project.pages.public_folder {
+            site.finish_public_folder();
         }
 
         problems.extend(site.unread_pages());
@@ -79,12 +83,15 @@ impl Site {
         contents: &Contents,
         config: &Config,
     ) -> Vec<Diagnostic> {
-        let (placed, homes) = languages::placed(documents, config);
+        let (placed, homes) = languages::placed(documents, &self.selection, config);
         let own = homes.iter().find(|(_, tag)| tag.eq_ignore_ascii_case(&config.language));
         self.own_home = own.map(|(home, _)| home.clone()).unwrap_or_default();
         self.homes = homes;
         let mut problems = Vec::new();
         let mut grouped = folders::group_by_folder(placed, config, &mut problems);
+        if config.project.has_tool() {
+            self.promote_translated_home_pages(&mut grouped);
+        }
         problems.extend(self.take_categories(&mut grouped));
         self.add_folder("", config, contents, &mut grouped);
         if config.project.navigation.theme_builds_menu {
@@ -135,17 +142,6 @@ impl Site {
         self.only_files = self.missed_files().into_iter().filter(has_files).map(str::to_owned).collect();
         self.absent.extend(missing_targets::absent(self, &config.project));
         moved
-    }
-
-    /// Publishes the files in `public/` at the root too.
-    fn publish_public_folder(&mut self) {
-        let public = self
-            .files
-            .iter()
-            .filter_map(|(path, bytes)| Some((path.strip_prefix("public/")?.to_owned(), bytes.clone())));
-        for (path, bytes) in public.filter(|(path, _)| !path.ends_with("index.html")).collect::<Vec<_>>() {
-            self.files.entry(path).or_insert(bytes);
-        }
     }
 
     /// Reports pages in other markup languages. One that is linked is meant as a download.

@@ -63,11 +63,20 @@ pub(super) fn group_by_folder(
         }
     }
     promote_sibling_pages(&mut grouped);
-    if let Some(root) = grouped.get_mut("").filter(|root| root.index.is_none()) {
-        let mut asking = root.pages.extract_if(.., |_, placed| placed.document.front_matter.is_front_page);
-        root.index = asking.next().map(|(_, placed)| placed);
+    if let Some(root) = grouped.get_mut("") {
+        promote_home_page(root);
     }
     grouped
+}
+
+/// Makes the page with `slug: /` the index of a folder that has none, and returns it.
+fn promote_home_page(group: &mut FolderContents) -> Option<&Placed> {
+    if group.index.is_some() {
+        return None;
+    }
+    let mut asking = group.pages.extract_if(.., |_, placed| placed.document.front_matter.is_front_page);
+    group.index = asking.next().map(|(_, placed)| placed);
+    group.index.as_ref()
 }
 
 /// The warning for a second index of a folder.
@@ -104,6 +113,16 @@ fn promote_sibling_pages(grouped: &mut BTreeMap<String, FolderContents>) {
 }
 
 impl Site {
+    /// Applies `slug: /` in the folder of each language. The URL that the page's file name gives it becomes a redirect.
+    pub(super) fn promote_translated_home_pages(&mut self, grouped: &mut BTreeMap<String, FolderContents>) {
+        for home in self.homes.keys() {
+            if let Some(placed) = grouped.get_mut(home).and_then(promote_home_page) {
+                let by_name = format!("{}/index.html", join(home, placed.place.stem()));
+                self.selection.folder_urls.push((by_name, home.clone()));
+            }
+        }
+    }
+
     /// Adds a folder's index and everything below it, in reading order.
     pub(super) fn add_folder(
         &mut self,

@@ -63,7 +63,7 @@ impl Site {
         let entries = self.selection.verdicts.iter().map(|(path, verdict)| {
             let file = config.project.layout.on_disk(content, path.as_str()).display().to_string();
             let file = file.strip_prefix("./").map_or(file.clone(), str::to_owned);
-            let url = self.moved_files.get(path.as_str()).map_or(path.as_str(), String::as_str);
+            let url = self.file_url(path.as_str());
             let mut pages =
                 self.by_source.get(path).map(|index| &self.pages[*index]).into_iter().chain(&self.not_found);
             match pages.find(|page| page.file() == path.as_str()) {

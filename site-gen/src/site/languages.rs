@@ -12,6 +12,7 @@ use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::markdown::Document;
 use crate::site::config::Config;
+use crate::site::publication::Selection;
 
 /// A document and its place in the site.
 #[derive(Debug, Clone)]
@@ -33,7 +34,11 @@ impl Placed {
 pub type Homes = BTreeMap<String, String>;
 
 /// Places every document, and says which languages there are.
-pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Placed>, Homes) {
+pub(super) fn placed(
+    documents: Vec<Arc<Document>>,
+    selection: &Selection,
+    config: &Config,
+) -> (Vec<Placed>, Homes) {
     let paths: BTreeSet<&str> = documents.iter().map(|document| document.path.as_str()).collect();
     let mut folders = folders(&documents);
     folders.extend(paths.iter().filter_map(|path| content_folder_language(path)).map(str::to_owned));
@@ -79,8 +84,23 @@ pub(super) fn placed(documents: Vec<Arc<Document>>, config: &Config) -> (Vec<Pla
     if own.is_none() {
         homes.insert(String::new(), config.language.clone());
     }
-    borrow(&mut placed, &homes, &own.unwrap_or_default());
+    borrow(&mut placed, &homes, &own.unwrap_or_default(), &withheld(selection, &config.language));
     (placed, homes)
+}
+
+/// The keys of the withheld pages, without the folder or the suffix of the site's own `language`.
+fn withheld(selection: &Selection, language: &str) -> BTreeSet<String> {
+    let prefix = format!("{language}/");
+    let pages =
+        selection.verdicts.iter().filter(|(path, verdict)| path.is_markdown() && verdict.refusal().is_some());
+    let paths =
+        pages.map(|(path, _)| SourcePath::new(plain(path).strip_prefix(&prefix).unwrap_or(plain(path))));
+    paths.map(|path| key(&without_tag(path, language))).collect()
+}
+
+/// Identifies a page. An index is one, whatever it is called, and `a.md` is `a/index.md`.
+fn key(path: &SourcePath) -> String {
+    if path.is_index() { path.folder().to_owned() } else { super::join(path.folder(), path.stem()) }
 }
 
 /// `a.en.md` → `a.md`: to Hugo the site's own language is no part of a name, even without a translation beside it.
@@ -108,13 +128,9 @@ fn plain(path: &SourcePath) -> &str {
 /// A language has hardly begun when it has less than a tenth of the pages, and lacks more than this many.
 const LACKING_MAX: usize = 100;
 
-/// Adds what each language lacks: from the site's own, else from whichever has it.
-fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str) {
-    // An index is one, whatever it is called, and `a.md` is `a/index.md`.
-    let key = |path: &SourcePath| match path.is_index() {
-        true => path.folder().to_owned(),
-        false => super::join(path.folder(), path.stem()),
-    };
+/// Adds what each language lacks: from the site's own, else from whichever has it. A translation never stands in for a
+/// `withheld` page.
+fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str, withheld: &BTreeSet<String>) {
     let mut taken: BTreeSet<String> = placed.iter().map(|placed| key(&placed.place)).collect();
     let mut originals: Vec<(&str, Placed)> =
         placed.iter().map(|placed| (home_of(homes, placed.place.folder()), placed.clone())).collect();
@@ -128,7 +144,8 @@ fn borrow(placed: &mut Vec<Placed>, homes: &Homes, own: &str) {
             let rest = place.strip_prefix(home).unwrap_or(place).trim_start_matches('/');
             let slash = if folder.is_empty() { "" } else { "/" };
             let place = SourcePath::new(format!("{folder}{slash}{rest}"));
-            if taken.insert(key(&place)) {
+            let replaces_withheld = *home != own && withheld.contains(&key(&SourcePath::new(rest)));
+            if !replaces_withheld && taken.insert(key(&place)) {
                 placed.push(Placed { place, borrowed: Some((*home).to_owned()), ..original.clone() });
             }
         }

@@ -22,6 +22,7 @@ mod not_found;
 pub(crate) mod pack_config;
 mod page;
 pub(crate) mod project;
+mod public_folder;
 pub(crate) mod publication;
 mod redirects;
 pub(crate) mod source;
@@ -78,6 +79,8 @@ pub struct Site {
     selection: publication::Selection,
     /// The URLs of the files that had to make way for a page, by their paths.
     moved_files: BTreeMap<String, String>,
+    /// The URLs of the files that `public/` adds to the root.
+    public_files: BTreeSet<String>,
     /// Where each language begins; empty for a site in one.
     pub homes: Homes,
     /// The author's own page for missing URLs. It is not one of `pages`.
@@ -136,7 +139,7 @@ impl Site {
         dead.collect()
     }
 
-    /// Forgets files that no page shows or links to, except those for the host.
+    /// Forgets files that no page shows or links to, except those for the host and those from `public/`.
     pub fn keep_linked_files(&mut self) {
         self.drop_unlinked_files(|_, _| true);
     }
@@ -146,6 +149,7 @@ impl Site {
         let mut linked = linked_files(self.pages.iter().chain(&self.not_found));
         linked.extend(self.listed.values().flatten().filter_map(|entry| entry.address.as_deref()));
         linked.extend(self.menus.files());
+        linked.extend(self.public_files.iter().map(|url| self.moved_files.get(url).unwrap_or(url).as_str()));
         self.files.retain(|path, _| {
             !needs_link(&self.selection, path)
                 || linked.contains(path.as_str())

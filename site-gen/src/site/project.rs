@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::branding::Branding;
 use super::navigation::{Contents, Sidebar};
 use crate::base::values;
-use crate::markdown::{Dialect, Syntax};
+use crate::markdown::{BodyVisibility, Dialect, Syntax};
 
 /// The conventions and settings of a project, resolved once per build.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -140,6 +140,8 @@ pub(crate) struct IncludeRules {
     pub(crate) variables: Vec<Variables>,
     /// The output of the project's own shortcodes, where it is constant.
     pub(crate) shortcodes: BTreeMap<String, String>,
+    /// When each of the project's own shortcodes shows the text between its tags.
+    pub(crate) shortcode_bodies: BTreeMap<String, BodyVisibility>,
 }
 
 /// A tree of values whose dotted names start with a prefix.
@@ -169,7 +171,7 @@ pub(crate) struct PageRules {
     pub(crate) readme_beside_index: bool,
     /// `_index.md` takes precedence over `index.md`.
     pub(crate) section_indexes: bool,
-    /// The files in `public/` are also published at the root.
+    /// The files in `public/` are published at the root.
     pub(crate) public_folder: bool,
     /// `Some` if sections pass front matter down to their pages. The value is the site-wide cascade, or null.
     pub(crate) cascade: Option<Value>,

@@ -23,6 +23,8 @@ pub(crate) struct Publication {
     pub(crate) visibility: Visibility,
     /// Whether the sitemap omits it, whatever its visibility.
     pub(crate) skips_sitemap: bool,
+    /// Whether it is marked `noindex` and absent from the sitemap, whatever its visibility.
+    pub(crate) is_noindex: bool,
 }
 
 /// What becomes of a source file. A reason completes the sentence "It is withheld because …".

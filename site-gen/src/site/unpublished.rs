@@ -85,9 +85,13 @@ impl Site {
     /// Whether a page is in the sitemap.
     pub(crate) fn is_in_sitemap(&self, page: &Page) -> bool {
         !page.is_borrowed
-            && self
-                .publication(page)
-                .is_none_or(|it| !it.skips_sitemap && it.visibility != Visibility::Unlisted)
+            && !self.is_noindex(page)
+            && self.publication(page).is_none_or(|it| !it.skips_sitemap)
+    }
+
+    /// Whether search engines are asked not to index a page.
+    pub(crate) fn is_noindex(&self, page: &Page) -> bool {
+        self.publication(page).is_some_and(|it| it.is_noindex || it.visibility == Visibility::Unlisted)
     }
 
     /// Records the pages that cannot be converted, so that links to them are not reported as well.
@@ -105,6 +109,17 @@ impl Site {
         page.document.is_none()
             && (self.unread_indexes.contains(&page.folder)
                 || self.unread_indexes.contains(&normal(&page.language, &page.folder)))
+    }
+
+    /// A note if a book's first chapter, which its generator also serves at the root, is not our home page.
+    pub(super) fn lost_home_page(&self, contents: &Contents) -> Option<Diagnostic> {
+        self.pages.get(self.folders.get("")?.index).filter(|home| home.document.is_none())?;
+        let chapters = self.pages.iter().filter(|page| page.document.is_some());
+        let (_, first) =
+            chapters.filter_map(|page| Some((contents.place(page.file())?, page.file()))).min()?;
+        let message = "the original URL `/` shows a list of pages instead of this first chapter, so links to `/#heading` break";
+        let hint = "to make it the home page, rename it to `README.md` at the root of the content folder";
+        Some(Diagnostic::warning("lost-url", first, message).hint(hint).note())
     }
 
     /// A note that names the pages that are published although the book's summary does not list them.

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "what cannot be set up fails its test")]
 
+mod hidden_text;
 mod listing;
 mod urls;
 mod withheld;

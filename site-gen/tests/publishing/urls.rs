@@ -228,3 +228,95 @@ fn a_static_folder_is_copied_without_scripts_and_without_replacing_pages() {
     project.build(&[]);
     assert_eq!(project.text("files/a.pdf"), "revised");
 }
+
+#[test]
+fn a_vitepress_public_folder_is_published_once_at_the_root() {
+    for folder in ["", "docs/"] {
+        let project = Project::new(&[]);
+        let copied = ["guide.pdf", "CNAME", "demo/index.html"];
+        project.write(&format!("{folder}.vitepress/config.ts"), "export default {}");
+        project.write(&format!("{folder}index.md"), "[Linked](./public/linked.pdf)");
+        for name in copied.iter().chain(&["linked.pdf"]) {
+            project.write(&format!("{folder}public/{name}"), "text");
+        }
+        project.build(&[]);
+        let files = records(&project.command(&["files", "--format", "json"]).output().unwrap());
+        for name in copied {
+            assert!(project.has(name) && !project.has(&format!("public/{name}")), "{folder}: {name}");
+            assert!(files.iter().any(|file| file["url"] == name), "{name}: {files:?}");
+        }
+        assert!(project.has("linked.pdf") && project.has("public/linked.pdf"), "{folder}");
+    }
+}
+
+#[test]
+fn computed_redirects_and_a_first_chapter_at_the_root_are_reported() {
+    let config =
+        docusaurus("{}", "plugins: [['client-redirects', { createRedirects(path) { return [path] } }]]");
+    let report = check(&[(DOCUSAURUS, &config), ("docs/a.md", "")], &[]);
+    assert_reported(&report, &["note[lost-url]", "createRedirects"]);
+    let book = [
+        ("book.toml", ""),
+        ("src/SUMMARY.md", "- [Z](z.md)\n- [A](a.md)"),
+        ("src/z.md", ""),
+        ("src/a.md", ""),
+    ];
+    assert_reported(&check(&book, &[]), &["note[lost-url]", "z.md", "first chapter"]);
+}
+
+#[test]
+fn every_language_keeps_the_url_of_its_home_page() {
+    let config = docusaurus("{ routeBasePath: '/' }", "i18n: { locales: ['en', 'zh-CN'] }");
+    let page = "---\nslug: /\n---\n# Home";
+    let translated = "i18n/zh-CN/docusaurus-plugin-content-docs/current/intro.md";
+    let files = [(DOCUSAURUS, config.as_str()), ("docs/intro.md", page), (translated, page)];
+    assert_eq!(check(&files, &[("zh-CN/intro/index.html", "zh-CN/")]), [""; 0]);
+    let config = ("hugo.toml", "baseURL = '/'\n[languages.en]\n[languages.fr]\n");
+    check(&[config, ("content/_index.md", ""), ("content/_index.fr.md", "")], &[("en/index.html", "")]);
+}
+
+#[test]
+fn a_translation_does_not_stand_in_for_a_draft() {
+    let config = docusaurus("{}", "i18n: { locales: ['en', 'fr'] }");
+    let project = Project::new(&[
+        (DOCUSAURUS, &config),
+        ("docs/index.md", "# Home"),
+        ("docs/plan.md", "---\ndraft: true\n---\n"),
+        ("i18n/fr/docusaurus-plugin-content-docs/current/plan.md", "# Projet"),
+    ]);
+    project.build(&[]);
+    assert!(project.has("fr/plan/index.html"));
+    assert!(!project.has("plan/index.html") && !project.has("docs/plan/index.html"));
+}
+
+#[test]
+fn noindex_is_kept_and_omits_the_page_from_the_sitemap() {
+    let tag = "<head>\n  <meta name=\"robots\" content=\"noindex, nofollow\" />\n</head>\n";
+    let example = format!("```html\n{tag}```\n");
+    let project = Project::new(&[
+        (DOCUSAURUS, &docusaurus("{}", "")),
+        ("site.toml", "base_url = 'https://example.org/'"),
+        ("docs/tagged.md", tag),
+        ("docs/headed.md", "---\nhead: [[meta, {name: robots, content: noindex}]]\n---\n"),
+        ("docs/shown.md", &example),
+    ]);
+    let check_page = |name: &str, is_noindex: bool| {
+        let html = project.text(&format!("{name}/index.html"));
+        assert_eq!(html.contains("<meta name=\"robots\" content=\"noindex\">"), is_noindex, "{name}");
+        assert_eq!(project.text("sitemap.xml").contains(name), !is_noindex, "{name}");
+    };
+    project.build(&[]);
+    for (name, is_noindex) in [("tagged", true), ("headed", true), ("shown", false)] {
+        check_page(name, is_noindex);
+    }
+    project.write(DOCUSAURUS, &docusaurus("{}", "noIndex: true"));
+    project.build(&[]);
+    check_page("shown", true);
+}
+
+#[test]
+fn a_locally_listed_hugo_page_is_not_searchable() {
+    let project = Project::new(&[HUGO, ("content/a.md", "---\nbuild: {list: local}\n---\nzzlocal")]);
+    project.build(&[]);
+    assert_eq!(project.files_with("zzlocal"), ["a/index.html", "a/index.md"]);
+}

@@ -53,7 +53,7 @@ fn what_is_only_brought_in_is_no_page() {
         ("src/deep/part.md", "[b](b.md)"),
     ]);
     assert!(has_page(&book, "b") && !has_page(&book, "deep/part"));
-    assert_eq!(severities(&book), [Note]);
+    assert_eq!((severities(&book), rules(&book).contains(&"lost-url")), (vec![Note, Note], true));
     let first = ("docs/index.md", "<!--@include: a.md-->\n\n<!--@include: b.md-->\n\n[b](./b)");
     let site = project(&[(VITEPRESS.0, VITEPRESS.1), first, ("docs/a.md", "A"), ("docs/b.md", "B")]);
     assert!(has_page(&site, "b") && !has_page(&site, "a"));

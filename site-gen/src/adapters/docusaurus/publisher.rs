@@ -27,6 +27,8 @@ pub(super) struct DocusaurusPublisher {
     instances: Vec<Instance>,
     /// The languages whose translations are published.
     locales: BTreeSet<String>,
+    /// Whether the whole site is marked `noindex`.
+    is_noindex: bool,
 }
 
 /// A folder of documents.
@@ -94,7 +96,14 @@ impl DocusaurusPublisher {
             }
             instances.push(instance);
         }
-        Self { file, content, instances, locales: locales(site, config, translations, diagnostics) }
+        let is_noindex = config.values.get("noIndex") == Js::Bool(true);
+        Self {
+            file,
+            content,
+            instances,
+            locales: locales(site, config, translations, diagnostics),
+            is_noindex,
+        }
     }
 
     /// The instance that has a file, and the file's path in it. A translation is looked up like its original.
@@ -147,7 +156,12 @@ impl DocusaurusPublisher {
         let urls = instance.routes.iter().map(|route| folder_url(&format!("{language}/{route}/{own}")));
         let is_unlisted = source.get("unlisted").is_some_and(|value| *value == true || *value == "true");
         let visibility = if is_unlisted { Visibility::Unlisted } else { Visibility::Listed };
-        Verdict::Page(Publication { original_urls: urls.collect(), visibility, skips_sitemap: false })
+        Verdict::Page(Publication {
+            original_urls: urls.collect(),
+            visibility,
+            skips_sitemap: false,
+            is_noindex: self.is_noindex,
+        })
     }
 
     /// The URLs of the index that a `_category_` file generates.

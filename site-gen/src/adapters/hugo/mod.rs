@@ -4,6 +4,7 @@ mod branding;
 mod config;
 mod exclusions;
 mod front_matter;
+mod inner;
 mod menus;
 mod mounts;
 mod publisher;
@@ -25,7 +26,7 @@ use crate::base::language;
 use crate::base::path::SourcePath;
 use crate::base::values::{self, member};
 use crate::markdown::{Brackets, IdStyle, Syntax};
-use crate::site::project::{Absence, LinkPolicy, PageRules, Project, UrlNames, Variables};
+use crate::site::project::{Absence, LinkPolicy, PageRules, Project, Redirect, UrlNames, Variables};
 
 pub(super) struct Hugo;
 
@@ -80,6 +81,7 @@ impl Adapter for Hugo {
         project.navigation.theme_builds_menu = true;
         project.navigation.ignores_link_titles = false;
         project.links = link_policy(&settings, project.links);
+        project.redirects.extend(default_language_redirect(&settings));
         mounts::read(site, &settings, &mut project, diagnostics);
         project.branding = branding::read(site, &settings, &menu_files);
         use_static_folder(site, &mut project);
@@ -143,6 +145,14 @@ fn generator(
 
 fn default_language(settings: &Settings) -> String {
     settings.text(&["defaultContentLanguage"]).unwrap_or_else(|| "en".to_owned())
+}
+
+/// A multilingual site also answers at the prefix of its default language, such as `/en/`.
+fn default_language_redirect(settings: &Settings) -> Option<Redirect> {
+    let is_on = |key: &str| settings.get(key).is_some_and(|value| *value == true);
+    let is_multilingual = settings.entries("languages").count() > 1;
+    (is_on("defaultContentLanguageInSubdir") || is_multilingual && !is_on("disableDefaultLanguageRedirect"))
+        .then(|| Redirect::new(format!("/{}/", default_language(settings).to_lowercase()), "/"))
 }
 
 /// Whether a key is set for the site or for one of its languages.

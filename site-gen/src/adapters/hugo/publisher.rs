@@ -363,6 +363,7 @@ impl HugoPublisher {
         let list = fields.build_option("list");
         let visibility = match list.as_deref() {
             Some("never" | "false") => Visibility::Unlisted,
+            Some("local") => Visibility::Unsearchable,
             _ if SEARCH_EXCLUSIONS.iter().any(is_set) => Visibility::Unsearchable,
             _ => Visibility::Listed,
         };
@@ -373,6 +374,7 @@ impl HugoPublisher {
             original_urls,
             visibility,
             skips_sitemap: is_disabled || list.as_deref() == Some("local"),
+            is_noindex: false,
         }
     }
 }

@@ -1,7 +1,8 @@
-//! The project's own shortcodes, as far as their output is constant.
+//! The project's own shortcodes: their output where it is constant, and whether they show their bodies.
 
 use walkdir::WalkDir;
 
+use super::inner;
 use crate::adapters::shared::files::Located;
 use crate::site::project::{IncludeRules, Project};
 
@@ -9,7 +10,10 @@ use crate::site::project::{IncludeRules, Project};
 const FOLDERS: [&str; 2] = ["layouts/shortcodes", "layouts/_shortcodes"];
 
 /// The largest template that is read, in bytes.
-const TEMPLATE_MAX: u64 = 1_024;
+const TEMPLATE_MAX: u64 = 1 << 18;
+
+/// The largest template whose output is used, in bytes.
+const CONSTANT_MAX: usize = 1_024;
 
 /// How a template refers to a parameter of the site.
 const PARAMETERS: [&str; 4] = [".Site.Params.", "site.Params.", "$.Site.Params.", ".Page.Site.Params."];
@@ -24,11 +28,13 @@ pub(super) fn read(site: &Located<'_>, project: &mut Project) {
         {
             let relative = path.strip_prefix(&folder).unwrap_or(&path).to_string_lossy().replace('\\', "/");
             let Some((name, "html" | "md")) = relative.rsplit_once('.') else { continue };
-            let template = site
-                .root
-                .file_inside(&path)
-                .filter(|file| file.unreadable.is_none() && !file.text.contains("<script"));
-            if let Some(output) = template.and_then(|file| expand(&file.text, &project.includes)) {
+            let Some(file) = site.root.file_inside(&path).filter(|file| file.unreadable.is_none()) else {
+                continue;
+            };
+            let bodies = &mut project.includes.shortcode_bodies;
+            bodies.entry(name.to_owned()).or_insert_with(|| inner::visibility(&file.text));
+            let is_small_text = file.text.len() <= CONSTANT_MAX && !file.text.contains("<script");
+            if let Some(output) = expand(&file.text, &project.includes).filter(|_| is_small_text) {
                 project.includes.shortcodes.entry(name.to_owned()).or_insert(output);
             }
         }

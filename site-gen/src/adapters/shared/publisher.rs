@@ -185,7 +185,7 @@ pub(in crate::adapters) fn page(
     Verdict::Page(Publication {
         original_urls: Vec::from_iter(original_urls),
         visibility,
-        skips_sitemap: false,
+        ..Publication::default()
     })
 }
 

@@ -12,7 +12,7 @@ use super::Problem;
 use super::html::{self, Token};
 use super::include::{directive, fenced, import};
 use super::prepare::{Prepared, code_spans};
-use super::shortcode::{self, Shortcode};
+use super::shortcode::Shortcode;
 use super::values::Filled;
 
 /// Stands in an address for a part that only another tool knows. It can't be seen, should the address turn out to be text.
@@ -197,13 +197,17 @@ impl Found<'_> {
             }
             return Some(start + length);
         }
+        if let Some(length) = self.page.hidden_length(rest) {
+            let output = self.page.filled(rest).map(|constant| constant.text);
+            self.change(start..start + length, output.unwrap_or_default());
+            return Some(start + length);
+        }
         if let Some(Filled { length, text, is_markup }) = self.page.filled(rest) {
             self.change(start..start + length, if is_markup { text } else { literal(&text) });
             return Some(start + length);
         }
         if let Some(shortcode) = Shortcode::at(rest) {
-            let whole = self.comment(start, &shortcode);
-            if let Some((length, meant)) = whole.or_else(|| shortcode.pair(rest)) {
+            if let Some((length, meant)) = shortcode.pair(rest) {
                 self.change(start..start + length, meant);
                 return Some(start + length);
             }
@@ -255,18 +259,6 @@ impl Found<'_> {
             return Some(end);
         }
         self.tag(start)
-    }
-
-    /// The bytes of a comment with all that it holds, and the nothing that is shown of it.
-    fn comment(&self, start: usize, first: &Shortcode<'_>) -> Option<(usize, String)> {
-        if first.name != "comment" || first.written.ends_with("/>}}") {
-            return None;
-        }
-        let (source, rest) = (self.page.source, &self.text[start..]);
-        // A comment may be of any length, but those that never end must not each read the whole page.
-        let last = (*self.page.last_comment_end.get_or_init(|| shortcode::ends(source, "comment").last()))?;
-        let end = (source.len() - rest.len() < last).then(|| shortcode::ends(rest, "comment").next())??;
-        Some((end + Shortcode::at(&rest[end..]).map_or(0, |last| last.written.len()), String::new()))
     }
 
     /// What is shown of a shortcode that only the author's theme knows, with a warning unless nothing is lost.

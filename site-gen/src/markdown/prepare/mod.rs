@@ -21,7 +21,7 @@ mod tabs;
 #[cfg(test)]
 mod tests;
 
-use std::cell::{Cell, OnceCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -65,8 +65,10 @@ pub(super) struct Prepared<'a> {
     pub(super) end_tags: OnceCell<HashSet<String>>,
     /// The bytes of all values substituted so far.
     pub(super) filled: Cell<usize>,
-    /// The offset of the last closing `comment` shortcode, computed on first use.
-    pub(super) last_comment_end: OnceCell<Option<usize>>,
+    /// The offset of the last closing tag of each shortcode that hides its body, computed on first use.
+    pub(super) last_ends: RefCell<BTreeMap<String, Option<usize>>>,
+    /// The MDX comments and hidden shortcodes in the source.
+    pub(super) hidden: Vec<Range<usize>>,
     /// The site's macros for formulas.
     pub(super) macros: &'a str,
     /// The files that MDX imports, by the names that it gives them.

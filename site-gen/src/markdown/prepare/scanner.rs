@@ -206,7 +206,9 @@ impl<'a> Scanner<'a> {
         if !is_code && self.is_lenient() && self.begins_block(prefix, content) {
             self.insert("\n");
         }
+        let is_hidden = Shortcode::at(content).is_some_and(|tag| self.prepared.hides_body(&tag));
         if !is_code
+            && !is_hidden
             && (self.api_reference(end, prefix, content)
                 || self.lenient_line(end, prefix, content)
                 || self.code_shortcode(end, prefix, content)
@@ -257,6 +259,11 @@ impl<'a> Scanner<'a> {
         }
         let start = self.at;
         for (range, inserted) in changes {
+            let rest = &self.prepared.source[start + range.start..];
+            let is_comment = inserted.is_empty() && rest.starts_with("{/*");
+            if is_comment || self.prepared.hidden_length(rest) == Some(range.len()) {
+                self.prepared.hidden.push(start + range.start..start + range.end);
+            }
             self.copy(start + range.start);
             self.insert(&inserted);
             self.at = self.at.max(start + range.end);

@@ -7,14 +7,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use super::{SourceTree, relative};
+use super::{SourceTree, relative, shortcode_bodies};
 use crate::base::images::{self, is_picture, outside_url, shared_files, shared_url};
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
 use crate::base::{guard, parallel, text};
 use crate::markdown::{
-    ALLOWED_HOSTS, DEFINITIONS, Included, MACROS, ParseOptions, Wanted, folder_of, hidden_line_entries,
-    includes, inline_directives, link_definition, parse,
+    ALLOWED_HOSTS, DEFINITIONS, HIDING_SHORTCODES, Included, MACROS, ParseOptions, Wanted, folder_of,
+    hidden_line_entries, includes, inline_directives, link_definition, parse,
 };
 use crate::site::cascade::{Cascades, is_section};
 use crate::site::config::Config;
@@ -41,6 +41,16 @@ impl SourceTree {
     /// Returns every path that was tried, whether or not it exists.
     pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) -> Vec<PathBuf> {
         let project = &config.project;
+        let bodies = &project.includes.shortcode_bodies;
+        let mut notes = Vec::new();
+        for (path, text) in &mut self.pages {
+            if let Some(erased) = shortcode_bodies::erased(text, bodies) {
+                *text = erased.into();
+            }
+            notes.extend(shortcode_bodies::notes(path, text, bodies));
+        }
+        let hiding = bodies.iter().filter(|(_, body)| body.is_hidden()).map(|(name, _)| name.as_str());
+        let hiding = Some(Vec::from_iter(hiding).join("\n")).filter(|names| !names.is_empty());
         let Some(sandbox) = Sandbox::new(content, root, project) else { return Vec::new() };
         let macros =
             project.includes.tex_macros.as_ref().and_then(|file| sandbox.text(file)).map(|(_, text)| text);
@@ -58,13 +68,14 @@ impl SourceTree {
                 macros.iter().filter(|_| text.contains('\\')).map(|text| (MACROS.to_owned(), text.clone())),
             );
             included.extend(allowed.clone().map(|hosts| (ALLOWED_HOSTS.to_owned(), hosts)));
+            included.extend(hiding.clone().map(|names| (HIDING_SHORTCODES.to_owned(), names)));
             included.extend(hidden_line_entries(&project.includes.hidden_lines));
             (path, included, brought, shown)
         });
         let mut unreadable = sandbox.unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
         // A file that is also a page has been reported already.
         self.problems.iter().for_each(|problem| drop(unreadable.remove(&problem.file)));
-        self.problems.extend(unreadable.into_values());
+        self.problems.extend(unreadable.into_values().chain(notes));
         for (path, included, brought, shown) in read {
             self.brought.extend(brought.into_iter().filter(|other| other != path));
             for (url, file) in shown {
@@ -249,6 +260,8 @@ impl<'a> Sandbox<'a> {
                         &self.site,
                     ));
                 let Some((file, text)) = files.find_map(|file| self.text(&file)) else { continue };
+                let text =
+                    shortcode_bodies::erased(&text, &self.project.includes.shortcode_bodies).unwrap_or(text);
                 bytes += text.len();
                 let path = self.path_of(&file);
                 if path.is_markdown() {

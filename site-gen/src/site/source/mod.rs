@@ -4,6 +4,7 @@
 
 mod includes;
 mod layout;
+mod shortcode_bodies;
 mod theme;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,0 +1,49 @@
+//! A `public/` folder inside the content, whose files are published at the root of the site.
+
+use bytes::Bytes;
+
+use super::Site;
+use super::redirects::TakenUrls;
+
+const PUBLIC: &str = "public/";
+
+impl Site {
+    /// Adds the files at the root, so that links can find them. An `index.html` waits until the URLs of the pages are known.
+    pub(super) fn publish_public_folder(&mut self) {
+        for (url, bytes) in self.public_folder().into_iter().filter(|(url, _)| !url.ends_with("index.html")) {
+            // A file for the host is already there.
+            if *self.files.entry(url.clone()).or_insert_with(|| bytes.clone()) == bytes {
+                self.public_files.insert(url);
+            }
+        }
+    }
+
+    /// Adds each `index.html` whose URL is free. A file that is at the root stays in `public/` only if a page refers to it there.
+    pub(super) fn finish_public_folder(&mut self) {
+        let mut taken = TakenUrls::of(self);
+        for (url, bytes) in self.public_folder() {
+            if url.ends_with("index.html") && taken.claim(&url) {
+                self.files.insert(url.clone(), bytes);
+                self.public_files.insert(url);
+            }
+        }
+        let at_root = self.public_files.clone();
+        self.drop_unlinked_files(|_, path| {
+            path.strip_prefix(PUBLIC).is_some_and(|url| at_root.contains(url))
+        });
+    }
+
+    /// The URL of a file of the content.
+    pub(super) fn file_url<'a>(&'a self, path: &'a str) -> &'a str {
+        let url = path.strip_prefix(PUBLIC).filter(|url| self.public_files.contains(*url)).unwrap_or(path);
+        self.moved_files.get(url).map_or(url, String::as_str)
+    }
+
+    /// The files, each with its URL at the root.
+    fn public_folder(&self) -> Vec<(String, Bytes)> {
+        let files = self.files.iter();
+        files
+            .filter_map(|(path, bytes)| Some((path.strip_prefix(PUBLIC)?.to_owned(), bytes.clone())))
+            .collect()
+    }
+}

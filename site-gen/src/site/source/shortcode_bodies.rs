@@ -1,0 +1,55 @@
+//! Erases the bodies that the project's own shortcodes hide, before any stage can publish them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::Diagnostic;
+use crate::base::path::SourcePath;
+use crate::markdown::{BodyVisibility, shortcode_pairs};
+
+/// The visibility of each shortcode's body, by the shortcode's name.
+type Bodies = BTreeMap<String, BodyVisibility>;
+
+/// The text with spaces in place of the hidden bodies, so that lines and columns stay. `None` if it has no such body.
+pub(super) fn erased(text: &str, bodies: &Bodies) -> Option<String> {
+    if bodies.is_empty() {
+        return None;
+    }
+    let (mut result, mut at) = (String::new(), 0);
+    for pair in shortcode_pairs(text) {
+        if pair.body.end > at && bodies.get(pair.name).is_some_and(|body| body.is_hidden()) {
+            let start = pair.body.start.max(at);
+            result.push_str(&text[at..start]);
+            result.extend(text[start..pair.body.end].chars().map(|c| if c == '\n' { c } else { ' ' }));
+            at = pair.body.end;
+        }
+    }
+    (at > 0).then(|| result + &text[at..])
+}
+
+/// A note for the first use in a file of each shortcode that hides its body, or may hide it.
+pub(super) fn notes(path: &SourcePath, text: &str, bodies: &Bodies) -> Vec<Diagnostic> {
+    if bodies.is_empty() {
+        return Vec::new();
+    }
+    let mut seen = BTreeSet::new();
+    let first_uses = shortcode_pairs(text).into_iter().filter(|pair| seen.insert(pair.name));
+    let notes = first_uses.filter_map(|pair| {
+        const UNWRAP: &str = "to publish the text, remove the shortcode's tags";
+        let (outcome, hint) = match bodies.get(pair.name)? {
+            BodyVisibility::Always => return None,
+            BodyVisibility::Never if pair.name == "comment" => return None,
+            BodyVisibility::Never => ("is withheld because its template does not show it", UNWRAP),
+            BodyVisibility::PreviewOnly => {
+                ("is withheld because its template shows it only in some environments", UNWRAP)
+            }
+            BodyVisibility::Conditional => (
+                "is published, although its template shows it only under a condition that cannot be evaluated",
+                "if the text is private, remove it or wrap it in a `comment` shortcode",
+            ),
+        };
+        let message = format!("the body of the shortcode `{}` {outcome}", pair.name);
+        let problem = Diagnostic::warning("ignored-setting", path.as_str(), message).at(text, pair.opening);
+        Some(problem.hint(hint).one_of(format!("bodies of `{}`", pair.name)).note())
+    });
+    notes.collect()
+}
