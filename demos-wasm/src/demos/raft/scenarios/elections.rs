@@ -26,7 +26,7 @@ pub(super) const ELECTION: ScenarioOf<Raft> = Scenario {
         text: "The servers have just started, each with a random election timeout. Which one becomes the \
                leader?",
         choices: Choices::Server {
-            hint: "Select a server. The arc around it and the dashed bar show the time left on its election timer.",
+            hint: "Select a server. The arc around it shows the time left on its election timer.",
             flag: "leader",
         },
         judge: race,

@@ -15,7 +15,7 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: Cluster<'_>, groups: &[Gr
     for server in cluster.running() {
         let role = ring::role_name(cluster, server);
         let tally = Tally::of(cluster, server).map(|tally| format!(", {}", tally.label()));
-        let timer = cluster.events.countdown(server.id, ELECTION).filter(|_| cluster.shows_timers());
+        let timer = cluster.events.countdown(server.id, ELECTION).filter(|_| cluster.is_about_votes());
         let timer = timer.map(|(left, _)| format!(", {} left", duration(left)));
         let details: String = [tally, timer, log(server)].into_iter().flatten().collect();
         drawing.describe(format!("{}: {role} in term {}{details}", server.id, server.term()));

@@ -12,8 +12,6 @@ use crate::demos::raft::view::label;
 use crate::scene::Fact;
 use crate::sim::{Action, Change, World};
 
-/// A server voted. Numbers: term.
-pub(super) const VOTED: &str = "voted";
 /// A server was elected. Numbers: term, the bits of its voters.
 pub(super) const ELECTED: &str = "elected";
 /// A running leader stepped down.
@@ -72,10 +70,6 @@ pub(in crate::demos::raft) fn facts(
 
 fn elections(before: &Server, after: &Server, change: &Change<Member>, facts: &mut Vec<Fact>) {
     let fact = |kind| Fact::new(kind, after.id).with_number(after.term().0);
-    let vote = |server: &Server| (server.term(), server.persistent.voted_for);
-    if after.persistent.voted_for.is_some() && vote(before) != vote(after) {
-        facts.push(fact(VOTED));
-    }
     if after.is_leader() && !before.is_leader() {
         let voters = match (&before.role, &change.envelope) {
             (Role::Candidate { votes }, Some(received)) => votes.with(received.from),

@@ -1,13 +1,14 @@
 //! The logs, aligned by index, and the columns beside them.
 
-use super::members::{self, Group};
 use super::panel::Panel;
+use super::phrase::Phrase;
 use super::{Cluster, Focus, facts, tokens, units};
+use crate::check::linearizability::Kind;
 use crate::demos::raft::asks::X;
 use crate::demos::raft::log::{Entry, LogIndex, Payload, Term};
 use crate::demos::raft::safety::Breach;
 use crate::demos::raft::server::Server;
-use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Rect, Style, Token};
+use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
 /// The most entries that are drawn as slivers.
@@ -35,33 +36,42 @@ struct Table<'a> {
     columns: Vec<Column>,
     /// The size of the entries, in percent.
     scale: i64,
-    /// Whether each entry has its term below it.
-    has_notes: bool,
+    /// The right edge of the room for entries and their labels.
+    right: i64,
 }
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel, groups: &[Group]) {
-    let edge = members::columns(drawing, cluster, panel, groups);
-    let asides = [state(cluster), rejected(cluster).or_else(|| deleted(cluster))];
-    let right = asides.into_iter().flatten().fold(edge, |right, aside| aside.draw(drawing, panel, right));
+pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
+    panel.draw_names(drawing, cluster);
+    let asides = [state(cluster), deleted(cluster)].into_iter().flatten();
+    let right = asides.fold(panel.rows.right(), |right, aside| aside.draw(drawing, panel, right));
     let table = Table::new(drawing, cluster, panel, right);
     table.headings(drawing);
-    table.outline_committed(drawing, edge);
+    table.outline_committed(drawing);
     for server in cluster.servers() {
-        table.row(drawing, server, true);
+        table.row(drawing, server);
     }
-    table.legend(drawing, drawing.pick(panel.area.right(), edge));
+    table.label_terms(drawing);
+    let footer = Point { x: panel.area.center().x, y: panel.rows.bottom() + drawing.pick(36, 18) };
+    let Some(phrase) = Phrase::of(cluster) else {
+        if cluster.focus == Focus::Terms {
+            drawing.put(Token::note("each entry’s term"), footer);
+        }
+        return;
+    };
+    let edge = table.columns.last().map_or(panel.rows.x, |column| column.x + column.width)
+        + term_room(drawing, cluster);
+    if right - edge >= 170 {
+        let at = Point { x: i64::midpoint(edge, right), y: panel.rows.center().y + drawing.pick(20, -6) };
+        phrase.stack(drawing, at, drawing.pick(230, 190), right - edge - 24);
+    } else {
+        phrase.line(drawing, footer, drawing.pick(150, 120));
+    }
 }
 
-/// Draws logs of at most one entry in a single column around `center`.
-pub(super) fn draw_first_entry(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel, center: i64) {
-    let width = drawing.pick(58, 46);
-    let columns = vec![Column { index: LogIndex(1), x: center - width / 2, width, is_thin: false }];
-    let table = Table { cluster, panel, columns, scale: drawing.pick(100, 90), has_notes: false };
-    drawing.put(Token::note("log"), (center, panel.heading_y(drawing)));
-    table.outline_committed(drawing, 0);
-    for server in cluster.servers() {
-        table.row(drawing, server, false);
-    }
+/// The room for the labels of terms, which are needed once entries come from a later term than the first.
+fn term_room(drawing: &Drawing, cluster: Cluster<'_>) -> i64 {
+    let is_needed = cluster.focus != Focus::Terms && cluster.servers().any(|it| it.log().last_term().0 > 1);
+    if is_needed { drawing.pick(58, 50) } else { 0 }
 }
 
 /// Whether the same client request is also earlier in the log.
@@ -71,7 +81,7 @@ fn is_retry(server: &Server, index: LogIndex, entry: &Entry) -> bool {
         && earlier.iter().any(|other| other.payload == entry.payload)
 }
 
-/// The value of x in each state machine.
+/// The value of x in each state machine, once a client has asked for it.
 fn state(cluster: Cluster<'_>) -> Option<Aside> {
     let cell = |server: &Server| {
         let value = server.store.value(X).0;
@@ -80,7 +90,8 @@ fn state(cluster: Cluster<'_>) -> Option<Aside> {
             Token::text(format!("x={value}")).bold().color(if value == 0 { Color::Gray } else { Color::Ink }),
         )
     };
-    (cluster.focus == Focus::Clients)
+    let is_read = cluster.ghost.operations().operations().iter().any(|it| it.kind == Kind::Read);
+    (cluster.focus == Focus::Clients && is_read)
         .then(|| Aside { heading: Token::note("state"), cells: cluster.running().map(cell).collect() })
 }
 
@@ -101,14 +112,6 @@ fn deleted(cluster: Cluster<'_>) -> Option<Aside> {
     (!cells.is_empty()).then(|| Aside { heading: Token::note("deleted").color(Color::Red), cells })
 }
 
-/// The membership change that was rejected since the latest entry.
-fn rejected(cluster: Cluster<'_>) -> Option<Aside> {
-    let fact = cluster.since_last_append(facts::REJECTED).next()?;
-    let chip = Token::chip(&fact.text).color(Color::Gray).style(Style::Dashed).scaled(90);
-    let cells = vec![(fact.node, chip.with_badge(Icon::CROSS, Color::Red))];
-    Some(Aside { heading: Token::note("rejected").color(Color::Red), cells })
-}
-
 impl Aside {
     /// Draws the column to the left of `right`, and returns its left edge.
     fn draw(self, drawing: &mut Drawing, panel: &Panel, right: i64) -> i64 {
@@ -124,20 +127,18 @@ impl Aside {
 }
 
 impl<'a> Table<'a> {
-    /// Lays out the last indexes that fit to the left of `right`, followed by empty slots.
+    /// Lays out the last indexes that fit to the left of `right`.
     fn new(drawing: &Drawing, cluster: Cluster<'a>, panel: &'a Panel, right: i64) -> Self {
         let is_compact = cluster.focus == Focus::Terms;
-        let needs_notes =
-            cluster.focus == Focus::Clients || cluster.servers().any(|it| it.log().last_term().0 > 1);
-        let has_notes = needs_notes && !is_compact && panel.row_height >= drawing.pick(58, 40);
-        let mut table = Self { cluster, panel, columns: Vec::new(), scale: 90, has_notes };
-        let (last, room) = (cluster.last_index(), right - panel.rows.x);
-        let free_height = panel.row_height - if has_notes { 30 } else { 16 };
-        for scale in [150, 125, 105, 90] {
+        let mut table = Self { cluster, panel, columns: Vec::new(), scale: 90, right };
+        let last = cluster.last_index().max(LogIndex(1));
+        let room = right - panel.rows.x - term_room(drawing, cluster);
+        for scale in [200, 150, 125, 105, 90] {
             table.scale = scale;
-            let is_low = drawing.size_of(&Token::chip("").scaled(scale)).1 <= free_height;
+            let is_low =
+                drawing.size_of(&Token::chip("").scaled(scale)).1 <= panel.row_height - drawing.pick(16, 8);
             let width =
-                || (1..=last.0.max(3)).map(|index| table.width(drawing, LogIndex(index))).sum::<i64>();
+                || (1..=last.0.max(2)).map(|index| table.width(drawing, LogIndex(index))).sum::<i64>();
             if is_low && last.0 <= 5 && !is_compact && width() <= room {
                 break;
             }
@@ -156,12 +157,9 @@ impl<'a> Table<'a> {
         }
         let (start, mut x) =
             if first.0 <= THIN_MAX + 1 { (1, panel.rows.x) } else { (first.0, panel.rows.x + gutter) };
-        for index in (start..).map(LogIndex) {
+        for index in (start..=last.0).map(LogIndex) {
             let is_thin = index < first;
             let width = if is_thin { thin } else { table.width(drawing, index) };
-            if index > last && (is_compact || x + width > right) {
-                break;
-            }
             table.columns.push(Column { index, x, width, is_thin });
             x += width;
         }
@@ -170,23 +168,35 @@ impl<'a> Table<'a> {
 
     fn width(&self, drawing: &Drawing, index: LogIndex) -> i64 {
         let width = |token: Token| drawing.size_of(&token.scaled(self.scale)).0;
-        let entry =
-            |server| Some(tokens::entry(self.cluster, server, index, Server::log(server).get(index)?));
+        let entry = |server| Some(self.entry(server, index, Server::log(server).get(index)?));
         let widest = self.cluster.servers().filter_map(entry).map(width).max().unwrap_or(0);
         if self.cluster.focus == Focus::Terms {
             widest.max(width(Token::chip("1"))) + 3
         } else {
-            widest.max(width(Token::chip("x=0"))) + drawing.pick(13, 9)
+            widest.max(width(Token::chip("x=0"))) + self.margin(drawing)
         }
+    }
+
+    fn entry(&self, server: &Server, index: LogIndex, entry: &Entry) -> Token {
+        if !is_retry(server, index, entry) {
+            return tokens::entry(self.cluster, server, index, entry);
+        }
+        tokens::labeled_entry(self.cluster, "retry".to_owned(), index, entry)
+    }
+
+    /// The space between two entries.
+    fn margin(&self, drawing: &Drawing) -> i64 {
+        drawing.pick(14, 10) * self.scale / 100
     }
 
     fn headings(&self, drawing: &mut Drawing) {
         let y = self.panel.heading_y(drawing);
+        if let [Column { index: LogIndex(1), x, width, .. }] = self.columns[..] {
+            drawing.put(Token::note("log"), (x + width / 2, y));
+            return;
+        }
         let word =
             drawing.put(Token::note("index").align(Align::End), (self.panel.rows.x + drawing.pick(0, 5), y));
-        if self.panel.area.y >= drawing.pick(14, 440) {
-            drawing.put(Token::text("Logs").bold().align(Align::Start), (self.panel.rows.x + 6, y - 23));
-        }
         for column in &self.columns {
             let (label, x) = (Token::note(column.index.to_string()), column.x + column.width / 2);
             let width = drawing.size_of(&label).0;
@@ -208,15 +218,21 @@ impl<'a> Table<'a> {
         self.columns.iter().take_while(is_committed).last().map(|column| column.x + column.width)
     }
 
-    /// Outlines the committed entries, and labels both kinds as far as there is room before `right`.
-    fn outline_committed(&self, drawing: &mut Drawing, right: i64) {
+    /// Outlines the committed entries.
+    fn outline_committed(&self, drawing: &mut Drawing) {
         let Some(left) = self.columns.first().map(|column| column.x) else { return };
         let edges: Vec<Option<i64>> =
             self.cluster.servers().map(|server| self.committed_edge(server)).collect();
         let mut top = self.panel.rows.y;
         for run in edges.chunk_by(|a, b| a.is_some() == b.is_some()) {
             let (start, height) = (top, self.panel.row_height);
-            if let Some(first) = run[0] {
+            if let Some(edge) = run[0].filter(|_| run.iter().all(|edge| *edge == run[0])) {
+                drawing.region(
+                    Rect::new(left, top, edge - left, units(run.len()) * height),
+                    Color::Green,
+                    Style::Outline,
+                );
+            } else if let Some(first) = run[0] {
                 let mut border = Line::new((left, start), (first, start));
                 for step in run.chunk_by(|a, b| a == b) {
                     let (edge, bottom) = (step[0].unwrap_or(left), top + units(step.len()) * height);
@@ -231,18 +247,6 @@ impl<'a> Table<'a> {
             }
             top = start + units(run.len()) * height;
         }
-        let (y, mut x) = (self.panel.footer_y(drawing), left);
-        if let Some(edge) = edges.into_iter().flatten().max() {
-            let label = Token::note("committed").bold().color(Color::Green);
-            let center =
-                i64::midpoint(left, edge).min(drawing.bounds().width - drawing.size_of(&label).0 / 2 - 1);
-            x = edge.max(drawing.put(label, (center, y)).right()) + 8;
-        }
-        let label = Token::note("not committed").align(Align::Start);
-        let is_pending = self.cluster.last_index().0 as usize > self.cluster.ghost.committed().len();
-        if is_pending && self.cluster.focus != Focus::Terms && x + drawing.size_of(&label).0 <= right {
-            drawing.put(label, (x, y));
-        }
     }
 
     /// The area of an entry.
@@ -251,13 +255,13 @@ impl<'a> Table<'a> {
         let margin = match self.cluster.focus {
             _ if column.is_thin => 6,
             Focus::Terms => 3,
-            _ => drawing.pick(13, 9),
+            _ => self.margin(drawing),
         };
-        let y = self.panel.row(id).center().y - if self.has_notes { drawing.pick(7, 6) } else { 0 };
+        let y = self.panel.row(id).center().y;
         Rect::around((column.x + column.width / 2, y).into(), column.width - margin, height)
     }
 
-    fn row(&self, drawing: &mut Drawing, server: &Server, shows_knowledge: bool) {
+    fn row(&self, drawing: &mut Drawing, server: &Server) {
         let (id, log) = (server.id, server.log());
         let Some(first) = self.columns.first() else { return };
         let hidden = first.index.previous().min(log.last_index()).0;
@@ -273,35 +277,43 @@ impl<'a> Table<'a> {
             }
             let block = Token::block(cell.width, cell.height);
             let Some(entry) = log.get(index) else {
-                drawing.put(block.color(Color::Gray).style(Style::Soft).faded(true), cell.center());
+                if index.0 == 1 {
+                    drawing.put(block.color(Color::Gray).style(Style::Soft).faded(true), cell.center());
+                }
                 continue;
             };
             let token = if column.is_thin {
                 let style = tokens::entry_style(self.cluster, index, entry);
                 block.color(tokens::term_color(entry.term)).style(style).key(format!("sliver {index}"))
             } else {
-                tokens::entry(self.cluster, server, index, entry).scaled(self.scale).min_size(cell.width, 0)
+                self.entry(server, index, entry).scaled(self.scale).min_size(cell.width, 0)
             };
             let is_pending =
                 server.is_leader() && index == log.last_index() && !self.cluster.is_committed(index, entry);
             let token = token.highlighted(is_pending);
-            let is_known = shows_knowledge && index == server.commit_index && self.cluster.world.is_up(id);
-            drawing.hold(
-                id,
-                if is_known { token.with_badge(Icon::EYE, Color::Green) } else { token },
-                cell.center(),
-            );
-            let is_first = index == first.index || log.term_at(index.previous()) != Some(entry.term);
-            let note = if is_retry(server, index, entry) {
-                Some(Token::note("retry").bold().color(Color::Ink))
-            } else {
-                is_first.then(|| {
-                    Token::note(format!("term {}", entry.term)).color(tokens::term_color(entry.term))
-                })
-            };
-            if let Some(note) = note.filter(|it| self.has_notes && drawing.size_of(it).0 <= column.width) {
-                let note = note.faded(!self.cluster.world.is_up(id));
-                drawing.put(note, (cell.center().x, cell.bottom() + drawing.pick(10, 8)));
+            let is_known = self.cluster.focus == Focus::Clients
+                && index == server.commit_index
+                && self.cluster.world.is_up(id);
+            let token = if is_known { token.with_badge(Icon::EYE, Color::Green) } else { token };
+            drawing.hold(id, token, cell.center());
+        }
+    }
+
+    /// Names each term once, after the first log that ends with it.
+    fn label_terms(&self, drawing: &mut Drawing) {
+        let mut named: Vec<Term> = Vec::new();
+        if term_room(drawing, self.cluster) == 0 {
+            return;
+        }
+        for server in self.cluster.servers() {
+            let (index, term) = (server.log().last_index(), server.log().last_term());
+            let Some(column) = self.columns.iter().find(|column| column.index == index) else { continue };
+            let label =
+                Token::note(format!("term {term}")).color(tokens::term_color(term)).align(Align::Start);
+            let x = column.x + column.width + 7;
+            if !named.contains(&term) && x + drawing.size_of(&label).0 <= self.right {
+                drawing.put(label, (x, self.panel.row(server.id).center().y));
+                named.push(term);
             }
         }
     }
@@ -319,8 +331,6 @@ impl<'a> Table<'a> {
             Token::block(area.width, area.height).color(Color::Gray).key("snapshot")
         };
         let is_new = self.cluster.since_last_append(facts::INSTALLED).any(|fact| fact.node == server.id);
-        let is_known = server.commit_index == snapshot.last_index && self.cluster.world.is_up(server.id);
-        let token = if is_known { token.with_badge(Icon::EYE, Color::Green) } else { token };
         drawing.hold(server.id, token.highlighted(is_new), area.center());
     }
 
@@ -332,30 +342,5 @@ impl<'a> Table<'a> {
             Breach::Mismatch { one, other, index } => index == at && [one, other].contains(&id),
             _ => false,
         })
-    }
-
-    fn legend(&self, drawing: &mut Drawing, right: i64) {
-        let mut marks = Vec::new();
-        if self.cluster.running().any(|server| server.commit_index.0 > 0) {
-            let eye = Token::badge(Icon::EYE).color(Color::Green).scaled(85);
-            marks.push((eye, "knows it is committed".to_owned()));
-        }
-        if self.cluster.focus == Focus::Terms {
-            let sample = Token::chip("1").color(tokens::term_color(Term(1))).style(Style::Outline).scaled(90);
-            marks.push((drawing.pick(sample, Token::note("number:")), "the entry’s term".to_owned()));
-        } else if !self.has_notes && self.cluster.servers().any(|it| it.log().last_term().0 > 1) {
-            let mut terms: Vec<Term> = Vec::new();
-            for column in self.columns.iter().rev() {
-                for entry in self.cluster.servers().filter_map(|server| server.log().get(column.index)) {
-                    if let (Err(position), true) = (terms.binary_search(&entry.term), terms.len() < 3) {
-                        terms.insert(position, entry.term);
-                    }
-                }
-            }
-            let swatch =
-                |term| (Token::block(10, 10).color(tokens::term_color(term)), format!("term {term}"));
-            marks.extend(terms.into_iter().map(swatch));
-        }
-        self.panel.legend(drawing, right, marks);
     }
 }

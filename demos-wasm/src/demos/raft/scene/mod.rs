@@ -1,4 +1,5 @@
-//! The drawing that the three Raft demos share: the servers on a ring, and a row for each of them beside it.
+//! The drawing that the three Raft demos share: the servers on a ring, and one subject beside it. The subject is an
+//! election, the logs, or a membership change.
 //!
 //! | Mark | Meaning |
 //! |---|---|
@@ -6,25 +7,27 @@
 //! | Dashed entry | Not committed |
 //! | Solid entry in a green outline | Committed, whether or not this server knows it |
 //! | Eye on an entry | The server's commit index: it knows that the entries up to here are committed |
-//! | Slots next to a server | The majority that it needs, filled with votes or acknowledgments |
+//! | Check mark on a server | It stores the entry of the membership change |
 
+mod ballots;
 mod description;
 mod facts;
 mod logs;
 mod members;
 mod panel;
+mod phrase;
 mod ring;
 mod seats;
 mod tally;
-mod timers;
 mod tokens;
 mod traffic;
 
-use super::log::{Entry, LogIndex};
+use super::configuration::Servers;
+use super::log::{Entry, LogIndex, Payload};
 use super::member::Member;
 use super::message::Message;
-use super::safety::{GhostState, acting_leader};
-use super::server::Server;
+use super::safety::{Breach, GhostState, acting_leader};
+use super::server::{Role, Server};
 use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::{NodeId, World};
@@ -33,16 +36,16 @@ use seats::Seats;
 
 pub(super) use facts::facts;
 
-/// What the rows emphasize.
+/// What the drawing emphasizes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Focus {
-    /// The election timers, until a log has several entries.
+    /// The votes, until the logs matter.
     Elections,
     /// The logs and the state machines.
     Clients,
     /// Only the term of each entry, as in Figure 7 of the paper.
     Terms,
-    /// The logs and the majorities of the old and the new configuration.
+    /// The majorities of the old and the new configuration.
     Membership,
 }
 
@@ -79,6 +82,11 @@ impl<'a> Cluster<'a> {
         self.ghost.leaders().iter().any(|elected| elected.term > server.term())
     }
 
+    /// Whether the engine writes a fault, such as “paused”, next to the node.
+    fn has_fault(self, id: NodeId) -> bool {
+        self.events.clock(id) != self.events.now() || self.events.outages(id).iter().any(|it| it.to.is_none())
+    }
+
     /// The length of the longest log.
     fn last_index(self) -> LogIndex {
         self.servers().map(|server| server.log().last_index()).max().unwrap_or_default()
@@ -89,10 +97,30 @@ impl<'a> Cluster<'a> {
         self.ghost.committed().get(index.previous().0 as usize).is_some_and(|it| it.entry == *entry)
     }
 
-    fn shows_timers(self) -> bool {
+    /// The servers that store the entry that `server` has at `index`.
+    fn holders(self, server: &Server, index: LogIndex) -> Servers {
+        let has = |other: &&Server| {
+            other.log().base_index() >= index || other.log().term_at(index) == server.log().term_at(index)
+        };
+        self.servers().filter(has).fold(Servers::NONE, |set, other| set.with(other.id))
+    }
+
+    /// Whether the logs can be left out, because they agree on at most one write.
+    fn is_about_votes(self) -> bool {
+        let is_write = |entry: &&Entry| entry.payload != Payload::NoOp;
+        let committed = self.ghost.committed().iter().map(|it| &it.entry).filter(is_write);
         self.focus == Focus::Elections
-            && self.last_index().0 <= 1
-            && self.since_last_append(facts::DELETED).next().is_none()
+            && committed.clone().nth(1).is_none()
+            && self.servers().all(|it| it.log().entries().iter().filter(is_write).eq(committed.clone()))
+            && self.since_last_append(facts::DELETED).all(|fact| fact.text == "no-op")
+            && self.ghost.breaches().iter().all(|it| matches!(it, Breach::TwoLeaders { .. }))
+    }
+
+    /// Whether every running server has voted for itself in the same term.
+    fn is_split(self) -> bool {
+        let term = self.running().next().map(Server::term);
+        self.running().count() > 2
+            && self.running().all(|it| matches!(it.role, Role::Candidate { .. }) && Some(it.term()) == term)
     }
 
     /// The facts of one kind that no new entry has outdated, latest first.
@@ -111,13 +139,14 @@ pub(super) fn draw<'a>(
     let panel = Panel::new(&drawing, cluster);
     let seats = Seats::new(&drawing, cluster, &panel);
     let groups = if cluster.focus == Focus::Membership { members::groups(cluster) } else { Vec::new() };
-    ring::draw(&mut drawing, cluster, &seats);
-    members::outline(&mut drawing, &seats, &groups);
-    panel.draw_names(&mut drawing, cluster);
-    if cluster.shows_timers() {
-        timers::draw(&mut drawing, cluster, &panel);
+    ring::draw(&mut drawing, cluster, &seats, &groups);
+    members::outline(&mut drawing, cluster, &seats, &groups);
+    if cluster.is_about_votes() {
+        ballots::draw(&mut drawing, cluster, &panel);
+    } else if let Some(change) = members::Change::of(cluster) {
+        change.draw(&mut drawing, cluster, &panel, &seats, &groups);
     } else {
-        logs::draw(&mut drawing, cluster, &panel, &groups);
+        logs::draw(&mut drawing, cluster, &panel);
     }
     traffic::draw(&mut drawing, cluster, messages);
     description::describe(&mut drawing, cluster, &groups);

@@ -1,6 +1,7 @@
 //! The servers and the clients on their ring.
 
-use super::seats::{Seat, Seats};
+use super::members::Group;
+use super::seats::Seats;
 use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Focus, facts, members, tokens};
 use crate::check::linearizability::{Kind, Outcome};
@@ -12,26 +13,28 @@ use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
 use crate::scene::drawing::{Actor, Align, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
+use crate::scene::duration;
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
+pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, groups: &[Group]) {
     for id in cluster.world.ids() {
         let actor = match cluster.server(id) {
-            Some(it) => server(drawing, cluster, seats, it),
-            None => client(drawing, cluster, seats, id),
+            Some(it) => server(drawing, cluster, seats, groups, it),
+            None => client(cluster, seats, id).caption(seats.of(id).caption),
         };
-        drawing.actor(actor.caption(seats.of(id).caption));
+        drawing.actor(actor);
     }
     wires(drawing, cluster);
-    for server in cluster.running() {
-        majority(drawing, cluster, seats, server);
+    for server in cluster.servers() {
+        if cluster.world.is_up(server.id) {
+            trace(drawing, cluster, seats, server);
+        } else if server.is_leader() {
+            let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
+            drawing.put(crown, seats.corner(server.id));
+        }
     }
-    mark_fallen_leader(drawing, cluster, seats);
     label_timer(drawing, cluster, seats);
-    if let Some((words, color)) = headline(cluster) {
-        drawing.headline(Token::text(words).color(color), seats.center);
-    }
 }
 
 /// The server's role in a word or two.
@@ -63,45 +66,100 @@ fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)> {
     Some((left, *server.config.election_timeout.end()))
 }
 
-fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
-    let seat = seats.of(server.id);
-    let name = role_name(cluster, server);
+fn server(
+    drawing: &mut Drawing,
+    cluster: Cluster<'_>,
+    seats: &Seats,
+    groups: &[Group],
+    server: &Server,
+) -> Actor {
+    let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
-    let color = role_color(cluster, server);
+    let is_membership = cluster.focus == Focus::Membership;
+    let timer = timer(cluster, server).filter(|_| !is_membership || cluster.leader().is_none());
+    let is_follower = matches!(server.role, Role::Follower { .. });
+    let color = match role_color(cluster, server) {
+        Color::Ink if !is_waiting(cluster) => Color::Gray,
+        color => color,
+    };
     // A leader has no timer around it, so it can be larger.
-    let size = seats.disc + if server.is_leader() && cluster.world.is_up(server.id) { 6 } else { 0 };
+    let size =
+        seats.disc + if server.is_leader() && is_up && !is_membership { drawing.pick(12, 8) } else { 0 };
+    let is_idle = is_outside && matches!(role_name(cluster, server), "removed" | "standby");
     let actor = Actor::new(server.id, Silhouette::Disc, seat.at)
         .size((size, size))
-        .color(if color == Color::Ink { Color::Gray } else { color })
+        .color(color)
         .filled(server.is_leader())
         .dashed(is_outside)
-        .faded(name == "removed" || is_outside && !cluster.events.is_involved(server.id))
-        .timer(timer(cluster, server));
+        // A pale disc leaves the timer as the only ring.
+        .faded(is_idle || is_follower && timer.is_some())
+        .timer(timer);
     let actor = if server.is_leader() { actor.icon(Icon::CROWN) } else { actor };
-    let term = Token::text(format!("term {}", server.term())).color(tokens::term_color(server.term()));
-    let role = Token::text(name).bold();
-    let is_first_term = cluster.servers().all(|it| it.term().0 <= 1);
-    match server.role {
-        Role::Follower { .. } if is_outside => actor.status(role),
-        _ if seats.is_crowded => match Tally::of(cluster, server) {
-            Some(tally) => actor.status(term).status(tally.compact()),
-            None => actor.status(term),
-        },
+    let mut words = caption(cluster, seats, server);
+    let is_narrow = drawing.pick(false, true);
+    // On a phone, the top of the ring leaves no room for a long role above a term.
+    if is_narrow
+        && seat.caption == Side::Above
+        && words.len() > 1
+        && (is_membership || role_name(cluster, server) != "leader")
+    {
+        words.remove(usize::from(is_membership));
+    }
+    let is_row = match seat.caption {
+        Side::Below => true,
+        Side::Above => !is_membership && !is_narrow,
+        _ => is_membership,
+    };
+    if words.len() > 1 && is_row && !seats.is_crowded {
+        words = vec![Token::row(words).gap(6)];
+    }
+    if let Some(side) = members::fault_side(seats, groups, server.id).filter(|_| !seats.is_crowded) {
+        if !cluster.has_fault(server.id) && !words.is_empty() {
+            members::label(
+                drawing,
+                seats,
+                groups,
+                server.id,
+                Token::column(words).gap(0).color(color).scaled(94),
+            );
+        }
+        return actor.caption(side);
+    }
+    words.into_iter().fold(actor.caption(seat.caption), Actor::status)
+}
 
-        Role::Follower { .. } if cluster.focus == Focus::Membership && is_first_term => {
-            if server.config.first_configuration.voters.has(server.id) {
-                actor
-            } else {
-                actor.status(Token::text("voter").bold())
+/// Whether nothing happens until an election timer expires.
+fn is_waiting(cluster: Cluster<'_>) -> bool {
+    cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
+}
+
+/// What sets a server apart from the others. An ordinary follower needs no words.
+fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
+    let term = Token::text(format!("term {}", server.term())).color(tokens::term_color(server.term()));
+    let name = role_name(cluster, server);
+    let role = Token::text(name).bold();
+    match server.role {
+        Role::Follower { .. } if name != "follower" => vec![role],
+        Role::Follower { .. } if !server.config.first_configuration.voters.has(server.id) => {
+            vec![Token::text("new voter").bold().color(Color::Purple)]
+        }
+        Role::Follower { .. } if is_waiting(cluster) => {
+            timer(cluster, server).map(|(left, _)| Token::text(duration(left))).into_iter().collect()
+        }
+        Role::Follower { .. } => {
+            let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
+            if !seats.is_crowded && latest.any(|it| it.kind == facts::STEPPED_DOWN && it.node == server.id) {
+                return vec![Token::text("stepped down").bold()];
             }
+            let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
+            is_alone.then_some(term).into_iter().collect()
         }
-        Role::Follower { .. } | Role::PreCandidate { .. } => actor.status(term),
-        _ if seat.caption == Side::Right => actor.status(role).status(term),
-        // On a phone, the top of the ring leaves no room for a long role.
-        _ if drawing.pick(false, seat.caption == Side::Above && name != "leader") => {
-            actor.status(term.bold())
-        }
-        _ => actor.status(Token::row([role, term]).gap(6)),
+        _ if cluster.is_split() => Vec::new(),
+        _ if server.holds_lease() && seats.is_crowded => vec![lease(cluster, server)],
+        _ if server.holds_lease() => vec![lease(cluster, server), term],
+        _ if seats.is_crowded => vec![term],
+        Role::PreCandidate { .. } => vec![role],
+        _ => vec![role, term],
     }
 }
 
@@ -124,119 +182,69 @@ fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
     }
 }
 
-/// Draws a server's tally or lease, and outlines the majority behind the acting leader.
-fn majority(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) {
-    let seat = seats.of(server.id);
-    let tally = Tally::of(cluster, server);
-    if server.holds_lease() && tally.as_ref().is_none_or(Tally::has_succeeded) {
-        return lease(drawing, cluster, server, seat);
-    }
-    let Some(tally) = tally.filter(|it| !it.has_succeeded() || !cluster.is_deposed(server)) else { return };
-    tally.draw(drawing, seats);
-    let others = || tally.members.without(server.id).iter();
-    let is_intact = |id: NodeId| cluster.world.is_up(id) && cluster.events.is_connected(id, server.id);
-    if !tally.has_succeeded() || cluster.focus == Focus::Membership || !others().all(is_intact) {
+/// Draws the votes or acknowledgments that a server has received as arrows that converge on it.
+fn trace(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) {
+    let Some(tally) = Tally::of(cluster, server).filter(|_| cluster.focus != Focus::Membership) else {
         return;
-    }
-    let color = if role_color(cluster, server) == Color::Red { Color::Red } else { Color::Green };
-    drawing.outline(&tally.members.iter().collect::<Vec<_>>(), color, drawing.pick(10, 8));
-    if !cluster.ghost.breaches().is_empty() {
-        return;
-    }
-    // The arrows trace the cause until the next round of heartbeats needs the wires.
+    };
     let is_election = tally.kind == TallyKind::Votes;
-    let color = if is_election { tokens::term_color(server.term()) } else { Color::Green };
-    let since = cluster
-        .events
-        .facts_of(facts::ELECTED)
-        .next_back()
-        .map_or(0, |fact| cluster.events.now() - fact.at.0);
-    if is_election && since > server.config.heartbeat_interval / 2 {
+    let is_current = tally.is_fresh(cluster) || is_election && !tally.has_succeeded();
+    let is_rival = is_election && role_color(cluster, server) == Color::Red;
+    if !is_rival && (!is_current || cluster.is_deposed(server) || !cluster.ghost.breaches().is_empty()) {
         return;
     }
-    for member in others() {
-        let (from, margin) = (seats.of(member).at, seats.disc / 2 + 12);
-        let (start, tip) = (from.step(seat.at, margin), seat.at.step(from, margin + 6));
-        if start.distance(tip) < drawing.pick(60, 46) {
-            drawing.line(Line::new(start, tip).color(color).arrow());
+    let (to, scale) = (seats.of(server.id).at, tokens::scale(cluster));
+    let color = if is_election { tokens::term_color(server.term()) } else { Color::Green };
+    for member in tally.members.without(server.id).iter() {
+        if !cluster.events.is_connected(member, server.id) {
             continue;
         }
-        let (at, gap) = (start.towards(tip, 420), drawing.pick(15, 12));
-        drawing.line(Line::new(start, at.step(start, gap)).color(color));
-        drawing.line(Line::new(at.step(tip, gap), tip).color(color).arrow());
-        drawing.put(tally.token(member).key(format!("trace {member}")), at);
+        let (from, margin) = (seats.of(member).at, seats.disc / 2 + drawing.pick(12, 10));
+        let (start, tip) = (from.step(to, margin), to.step(from, margin + 2));
+        let token = tally.token(member).scaled(scale).key(format!("trace {member} {}", server.id));
+        let gap = drawing.size_of(&token).0 / 2 + 3;
+        if start.distance(tip) < 2 * gap + 8 {
+            drawing.line(Line::new(start, tip).color(color).thick().arrow());
+            continue;
+        }
+        let at = start.towards(tip, 440);
+        drawing.line(Line::new(start, at.step(start, gap)).color(color).thick());
+        drawing.line(Line::new(at.step(tip, gap), tip).color(color).thick().arrow());
+        drawing.put(token, at);
     }
 }
 
-fn lease(drawing: &mut Drawing, cluster: Cluster<'_>, server: &Server, seat: Seat) {
-    let (Some(leader), Some(at)) = (server.leader(), seat.tally) else { return };
-    let timers = leader.leases.0.into_iter().zip([Timer::Lease, Timer::NextLease]);
+fn lease(cluster: Cluster<'_>, server: &Server) -> Token {
+    let timers = server.leader().into_iter().flat_map(|it| it.leases.0).zip([Timer::Lease, Timer::NextLease]);
     let confirmed = timers.filter(|(round, _)| round.is_some_and(|round| round <= server.confirmed_round()));
     let countdowns =
         confirmed.filter_map(|(_, timer)| cluster.events.countdown(server.id, place_of::<Member>(timer)));
     let (left, total) = countdowns.max().unwrap_or_default();
-    let token = Token::row([Token::gauge(left, total, ""), Token::text("lease").bold()]);
-    drawing.hold(server.id, token.key("lease"), at);
+    Token::row([Token::gauge(left, total, "").scaled(85), Token::text("lease").bold()])
 }
 
-/// Leaves a crown next to the latest leader that has crashed.
-fn mark_fallen_leader(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
-    let fallen = cluster.servers().filter(|server| server.is_leader() && !cluster.world.is_up(server.id));
-    let Some(seat) = fallen.max_by_key(|server| server.term()).map(|server| seats.of(server.id)) else {
-        return;
-    };
-    let Some(at) = seat.tally else { return };
-    let mark =
-        Token::row([Token::icon(Icon::CROWN).scaled(80), Token::note("was leader")]).color(Color::Gray);
-    let half = drawing.size_of(&mark).0 / 2 + 2;
-    let x = at.x.clamp(half, 2 * seats.center.x - half + drawing.pick(12, 0));
-    drawing.put(mark, (x, at.y + (seat.at.y - at.y).signum() * drawing.pick(11, 6)));
-}
-
-/// Names the arc of one follower that has room for it.
+/// Names the arc of one follower at the bottom of the ring, if there is room.
 fn label_timer(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
-    let followers =
-        cluster.running().filter(|it| matches!(it.role, Role::Follower { .. }) && !seats.is_crowded);
-    let places = followers.filter_map(|server| Some((seats.of(server.id), timer(cluster, server)?)));
-    let places = places.filter(|(seat, _)| seat.caption != Side::Above);
-    let Some((seat, (left, total))) = places.min_by_key(|(seat, _)| seat.caption != Side::Below) else {
-        return;
-    };
+    let followers = cluster.running().filter(|it| matches!(it.role, Role::Follower { .. }));
+    let mut places = followers.map(|server| seats.of(server.id)).filter(|seat| seat.caption == Side::Below);
+    let Some(seat) = places.next().filter(|_| cluster.is_about_votes() && !seats.is_crowded) else { return };
     let radius = seats.disc / 2 + 9;
     let (direction, align) = if seat.at.x > seats.center.x { (1, Align::Start) } else { (-1, Align::End) };
-    let end = seat.at.offset(direction * (radius + drawing.pick(14, 10)), -8);
+    let end = seat.at.offset(direction * (radius + drawing.pick(14, 8)), drawing.pick(12, 0));
     let label = Token::note("election\ntimer").align(align);
     if (end.x - seats.center.x).abs() + drawing.size_of(&label).0 + 6 <= seats.center.x + drawing.pick(8, 0) {
         drawing.line(Line::new(end, seat.at.step(end, radius)));
         drawing.put(label, end.offset(direction * 4, 0));
-    } else if let Some(at) = seat.tally.filter(|_| cluster.focus != Focus::Membership) {
-        let label = Token::row([Token::gauge(left, total, ""), Token::note("timer")]);
-        drawing.put(label.color(Color::Gray), at);
     }
 }
 
-fn headline(cluster: Cluster<'_>) -> Option<(&'static str, Color)> {
-    let Some(breach) = cluster.ghost.breaches().first() else {
-        let is_candidate = |server: &Server| matches!(server.role, Role::Candidate { .. });
-        let is_split = cluster.running().count() > 2 && cluster.running().all(is_candidate);
-        return (is_split && cluster.world.flights().is_empty()).then_some(("split vote", Color::Ink));
-    };
-    let words = match breach {
-        Breach::TwoLeaders { .. } => "two winners",
-        Breach::Overwritten { .. } | Breach::Mismatch { .. } | Breach::Different { .. } => "logs conflict",
-        Breach::Incomplete { .. } => "commit missing",
-        Breach::Apart { .. } => "no overlap",
-        Breach::Unexplained { .. } => "wrong result",
-    };
-    Some((words, Color::Red))
-}
-
-fn client(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, id: NodeId) -> Actor {
-    let size = seats.disc * drawing.pick(85, 90) / 100;
+fn client(cluster: Cluster<'_>, seats: &Seats, id: NodeId) -> Actor {
+    let size = seats.disc * 80 / 100;
     let actor = Actor::new(id, Silhouette::Person, seats.of(id).at).size((size, size));
     let Some((request, status, color)) = latest_request(cluster, id) else { return actor.faded(true) };
     let status = Token::text(status).bold().color(color);
-    if seats.is_crowded {
+    // The wire and the logs show the request of a lone client.
+    if seats.is_crowded || seats.count() == cluster.servers().count() + 1 {
         return actor.status(status);
     }
     let request = Token::chip(request).style(Style::Outline);

@@ -1,12 +1,12 @@
 //! The positions on the ring. Clients sit on it too, so that no wire passes through a third node.
 
-use super::Cluster;
 use super::panel::Panel;
+use super::{Cluster, Focus};
 use crate::scene::drawing::{Drawing, Point, Rect, Side};
 use crate::sim::NodeId;
 use crate::view::geometry::on_ring;
 
-/// With more nodes than this, captions are shortened and include the tallies.
+/// With more nodes than this, captions are shortened.
 const ROOMY_MAX: usize = 5;
 
 /// The place of one node.
@@ -14,10 +14,6 @@ const ROOMY_MAX: usize = 5;
 pub(super) struct Seat {
     pub(super) at: Point,
     pub(super) caption: Side,
-    /// The center of its tally, unless that is part of the caption.
-    pub(super) tally: Option<Point>,
-    /// The center of the tally's label, if there is room for one.
-    pub(super) tally_label: Option<Point>,
 }
 
 pub(super) struct Seats {
@@ -36,7 +32,12 @@ impl Seats {
         let (disc, side, top, bottom) = if is_crowded {
             drawing.pick((50, 102, 76, 78), (30, 80, 54, 56))
         } else {
-            drawing.pick((62, 62, 50, 121), (40, 46, 35, 78))
+            match cluster.focus {
+                Focus::Elections => drawing.pick((84, 66, 58, 80), (50, 42, 38, 58)),
+                // The outlines need room around the servers.
+                Focus::Membership => drawing.pick((68, 84, 70, 92), (42, 48, 42, 62)),
+                Focus::Clients | Focus::Terms => drawing.pick((72, 68, 54, 96), (46, 46, 36, 68)),
+            }
         };
         // With an odd count, the lowest nodes are above the bottom of the ellipse.
         let depth = on_ring(count / 2, count, Point { x: 0, y: 0 }, (0, 1_000)).y;
@@ -46,10 +47,9 @@ impl Seats {
         let center = Point { x: width / 2, y: top + radius.1 };
         let seat = |index| {
             let at = on_ring(index, count, center, radius);
-            if is_crowded {
-                crowded_seat(at, center, radius.0)
-            } else {
-                roomy_seat(drawing, at, center, disc)
+            Seat {
+                at,
+                caption: if is_crowded { crowded_side(at, center, radius.0) } else { roomy_side(at, center) },
             }
         };
         let seats = cluster.world.ids().enumerate().map(|(index, id)| (id, seat(index))).collect();
@@ -65,34 +65,30 @@ impl Seats {
         !self.seats.iter().any(|(_, seat)| Rect::around(seat.at, self.disc, self.disc).overlaps(area))
     }
 
+    /// The place of a mark on a server's upper left edge.
+    pub(super) fn corner(&self, id: NodeId) -> Point {
+        self.of(id).at.offset(-self.disc * 2 / 5, -self.disc * 2 / 5)
+    }
+
     pub(super) fn of(&self, id: NodeId) -> Seat {
         self.seats.iter().find(|(node, _)| *node == id).unwrap_or(&self.seats[0]).1
     }
 }
 
-fn roomy_seat(drawing: &Drawing, at: Point, center: Point, disc: i64) -> Seat {
-    let (caption, tally, direction) = if at.x == center.x && at.y < center.y {
-        (Side::Right, at.offset(-disc / 2 - drawing.pick(59, 46), drawing.pick(-26, -16)), 1)
-    } else {
-        let (caption, direction) = if at.y <= center.y { (Side::Above, -1) } else { (Side::Below, 1) };
-        let outward = if direction < 0 { (at.x - center.x).signum() * drawing.pick(10, 4) } else { 0 };
-        (caption, at.offset(outward, direction * (disc / 2 + drawing.pick(53, 43))), direction)
-    };
-    Seat {
-        at,
-        caption,
-        tally: Some(tally),
-        tally_label: drawing.pick(Some(tally.offset(0, direction * 27)), None),
+fn roomy_side(at: Point, center: Point) -> Side {
+    match (at.y <= center.y, at.x == center.x) {
+        (true, true) => Side::Right,
+        (true, false) => Side::Above,
+        (false, _) => Side::Below,
     }
 }
 
-fn crowded_seat(at: Point, center: Point, radius: i64) -> Seat {
+fn crowded_side(at: Point, center: Point, radius: i64) -> Side {
     let is_beside = (at.x - center.x).abs() * 10 > radius * 7;
-    let caption = match (is_beside, at.x < center.x, at.y < center.y) {
+    match (is_beside, at.x < center.x, at.y < center.y) {
         (true, true, _) => Side::Left,
         (true, false, _) => Side::Right,
         (false, _, true) => Side::Above,
         (false, _, false) => Side::Below,
-    };
-    Seat { at, caption, tally: None, tally_label: None }
+    }
 }

@@ -1,10 +1,9 @@
-//! The slots next to a candidate or a leader, which fill up until it has a majority.
+//! What a candidate or a leader has collected toward a majority.
 
-use super::seats::Seats;
-use super::{Cluster, Focus, facts, tokens, units};
+use super::{Cluster, Focus, facts, tokens};
 use crate::demos::raft::configuration::Servers;
 use crate::demos::raft::server::{Progress, Role, Server};
-use crate::scene::drawing::{Color, Drawing, Icon, Rect, Style, Token};
+use crate::scene::drawing::Token;
 use crate::sim::NodeId;
 
 /// What a server collects.
@@ -19,7 +18,7 @@ pub(super) enum Kind {
 }
 
 pub(super) struct Tally<'a> {
-    server: &'a Server,
+    pub(super) server: &'a Server,
     pub(super) kind: Kind,
     /// The voters that the server has heard from, including itself.
     pub(super) members: Servers,
@@ -54,18 +53,40 @@ impl<'a> Tally<'a> {
         let copies = confirmed_by(server, |it| it.match_index >= last);
         let is_replicating = last >= leader.first_index || copies.count() > 1 && last > server.commit_index;
         let commit = latest(facts::COMMITTED);
-        if cluster.shows_timers() || !is_replicating && commit.is_none() {
+        if cluster.is_about_votes() || !is_replicating && commit.is_none() {
             // Votes matter until the next write, and the first election only in the election demo.
             let is_recent = cluster.since_last_append(facts::ELECTED).next().is_some();
             let is_subject = is_recent && (cluster.focus == Focus::Elections || server.term().0 > 1);
             return tally(Kind::Votes, latest(facts::ELECTED).filter(|_| is_subject)?);
         }
         match commit {
-            // The columns beside the logs count the copies.
-            _ if cluster.focus == Focus::Membership => None,
             Some(majority) if last == server.commit_index => tally(Kind::Copies, majority),
             _ => tally(Kind::Copies, copies),
         }
+    }
+
+    /// The tally that matters most: that of a waiting read, or else the best one of the latest term.
+    pub(super) fn focal(cluster: Cluster<'a>) -> Option<Self> {
+        let rank = |server: &&Server| {
+            let is_reading = server.leader().is_some_and(|leader| !leader.reads.is_empty());
+            let term = server.term().0 + u32::from(matches!(server.role, Role::PreCandidate { .. }));
+            (is_reading, term, server.is_leader(), Tally::of(cluster, server).map(|it| it.members.count()))
+        };
+        let active = cluster.running().filter(|server| !matches!(server.role, Role::Follower { .. }));
+        Self::of(cluster, active.max_by_key(rank)?)
+    }
+
+    /// Whether it has succeeded so recently that the next round of heartbeats doesn't need the wires yet.
+    pub(super) fn is_fresh(&self, cluster: Cluster<'_>) -> bool {
+        let kind = if self.kind == Kind::Votes { facts::ELECTED } else { facts::COMMITTED };
+        let fact = cluster.events.facts_of(kind).rfind(|fact| fact.node == self.server.id);
+        let limit = self.server.config.heartbeat_interval / 2;
+        self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
+    }
+
+    /// Every server that counts.
+    pub(super) fn voters(&self) -> Servers {
+        self.server.configuration.electors().or(self.members)
     }
 
     /// Whether the majority has had its effect. For an entry from an earlier term, a majority is not enough.
@@ -84,15 +105,7 @@ impl<'a> Tally<'a> {
             Kind::Votes => "votes",
             Kind::Copies | Kind::Heartbeats => "confirmed",
         };
-        let voters = self.server.configuration.electors().or(self.members);
-        format!("{} of {} {noun}", self.members.count(), voters.count())
-    }
-
-    /// How many more servers a majority needs, at least.
-    fn missing(&self) -> u32 {
-        let configuration = self.server.configuration;
-        let groups = [configuration.voters, configuration.outgoing].into_iter().filter(|it| !it.is_empty());
-        groups.map(|it| (it.count() / 2 + 1).saturating_sub(it.and(self.members).count())).max().unwrap_or(0)
+        format!("{} of {} {noun}", self.members.count(), self.voters().count())
     }
 
     /// The token that a member has contributed.
@@ -102,44 +115,6 @@ impl<'a> Tally<'a> {
             Kind::Votes => tokens::vote(member, self.server.term()),
             Kind::Copies => tokens::acknowledgment(member).scaled(92),
             Kind::Heartbeats => tokens::heartbeat().key(format!("heartbeat {member}")),
-        }
-    }
-
-    /// The server's own token, those of the others, and the empty slots.
-    fn slots(&self) -> Vec<Token> {
-        let id = self.server.id;
-        let members = self.members.and(Servers::only(id)).iter().chain(self.members.without(id).iter());
-        let empty = |_| Token::icon(Icon::DOT).style(Style::Dashed).color(Color::Gray);
-        members.map(|member| self.token(member)).chain((0..self.missing()).map(empty)).collect()
-    }
-
-    /// A small version for a caption.
-    pub(super) fn compact(&self) -> Token {
-        Token::row(self.slots()).gap(1).scaled(68)
-    }
-
-    pub(super) fn draw(&self, drawing: &mut Drawing, seats: &Seats) {
-        let seat = seats.of(self.server.id);
-        let Some(center) = seat.tally else { return };
-        let (pitch, height) = drawing.pick((28, 34), (21, 25));
-        let slots = self.slots();
-        let mut frame = Rect::around(center, units(slots.len()) * pitch + 8, height);
-        frame.x = frame.x.clamp(2, drawing.bounds().width - frame.width - 2);
-        let color = if self.has_succeeded() { Color::Green } else { Color::Gray };
-        drawing.region(frame, color, Style::Outline);
-        for (slot, token) in (0..).zip(slots) {
-            let at = (frame.x + 4 + slot * pitch + pitch / 2, center.y);
-            if slot < i64::from(self.members.count()) {
-                drawing.hold(self.server.id, token, at);
-            } else {
-                drawing.put(token, at);
-            }
-        }
-        if let Some(mut at) = seat.tally_label {
-            let label = Token::note(self.label()).bold().color(color);
-            let half = drawing.size_of(&label).0 / 2 + 2;
-            at.x = frame.center().x.clamp(half, 2 * seats.center.x + 6 - half);
-            drawing.put(label, at);
         }
     }
 }

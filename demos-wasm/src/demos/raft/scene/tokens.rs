@@ -11,13 +11,22 @@ use crate::scene::drawing::{Color, Icon, Style, Token};
 use crate::sim::NodeId;
 
 /// A sheet of paper with a folded corner and a check mark.
-pub(super) const BALLOT: Icon =
+const BALLOT: Icon =
     Icon::filled("vote", "M2.5 .5h13l6 6v17h-19zM5.5 14l4.7 4.7 8.3-8.6-2.1-2.1-6.2 6.4-2.6-2.5z");
 
 pub(super) fn term_color(term: Term) -> Color {
     match term.0 {
         0 => Color::Gray,
         number => [Color::Pink, Color::Blue, Color::Gold, Color::Purple][number as usize % 4],
+    }
+}
+
+/// The size of votes and acknowledgments on the ring, in percent.
+pub(super) fn scale(cluster: Cluster<'_>) -> i64 {
+    match cluster.focus {
+        _ if cluster.world.nodes().len() > 5 => 100,
+        Focus::Elections => 145,
+        _ => 120,
     }
 }
 
@@ -49,6 +58,10 @@ pub(super) fn entry(cluster: Cluster<'_>, server: &Server, index: LogIndex, entr
     } else {
         entry_label(server, index, entry)
     };
+    labeled_entry(cluster, text, index, entry)
+}
+
+pub(super) fn labeled_entry(cluster: Cluster<'_>, text: String, index: LogIndex, entry: &Entry) -> Token {
     Token::chip(text)
         .color(term_color(entry.term))
         .style(entry_style(cluster, index, entry))

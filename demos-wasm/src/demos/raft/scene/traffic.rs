@@ -1,5 +1,6 @@
-//! The payload of each message. A message that can no longer change anything is a dot.
+//! The payload of each message. Routine messages are dots while nothing else travels.
 
+use super::tally::Tally;
 use super::{Cluster, Focus, facts, ring, tokens};
 use crate::check::linearizability::Outcome;
 use crate::demos::raft::log::{Payload, count};
@@ -13,13 +14,23 @@ pub(super) fn draw<'a>(
     cluster: Cluster<'a>,
     messages: impl Iterator<Item = Transit<'a, Message>>,
 ) {
+    let messages: Vec<_> = messages.collect();
+    let is_flying = |transit: &&Transit<'_, Message>| matches!(transit.fate, Fate::InFlight(_));
+    let is_busy =
+        messages.iter().filter(is_flying).any(|it| !it.is_delayed && payload(cluster, it).is_some())
+            || Tally::focal(cluster).is_some_and(|tally| tally.is_fresh(cluster));
     // The tallies and the logs show what most deliveries did, and a crash needs no further marks.
     let is_shown = |transit: &Transit<'_, Message>| {
         let client = if transit.from.is_client() { transit.from } else { transit.to };
         let requests = cluster.world.node(client).process.client().map(|it| &it.requests);
         match (transit.fate, transit.message) {
-            (Fate::InFlight(_), Message::Vote { granted: false, .. }) => payload(cluster, transit).is_some(),
-            (Fate::InFlight(_), _) | (Fate::Delivered, Message::InstallSnapshot { .. }) => true,
+            (Fate::InFlight(_), _) if transit.is_delayed || payload(cluster, transit).is_some() => true,
+            (Fate::InFlight(progress), message) => {
+                let is_reply =
+                    matches!(message, Message::Appended { .. } | Message::Vote { granted: false, .. });
+                !is_busy && !is_reply && progress > 0
+            }
+            (Fate::Delivered, Message::InstallSnapshot { .. }) => true,
             (Fate::Delivered, Message::Request { serial, .. } | Message::Response { serial, .. }) => {
                 requests.is_some_and(|it| it.serial() == *serial)
                     && cluster.events.is_connected(transit.from, transit.to)
@@ -32,7 +43,7 @@ pub(super) fn draw<'a>(
             _ => false,
         }
     };
-    drawing.traffic(messages.filter(is_shown), 1, |transit| payload(cluster, transit));
+    drawing.traffic(messages.into_iter().filter(is_shown), 1, |transit| payload(cluster, transit));
 }
 
 fn refusal(label: &str) -> Token {
@@ -67,8 +78,9 @@ fn payload(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Token
                 _ if cluster.events.facts_of(facts::INSTALLED).any(|fact| fact.step == transit.sent_step) => {
                     None
                 }
-                Agreement::Matches(index) => (*index > known && !cluster.shows_timers())
-                    .then(|| tokens::acknowledgment(transit.from).message_label("stored")),
+                Agreement::Matches(index) => (*index > known.max(receiver.commit_index)
+                    && !cluster.is_about_votes())
+                .then(|| tokens::acknowledgment(transit.from).message_label("stored")),
                 Agreement::Conflicts { .. } => Some(refusal("mismatch")),
             }
         }
@@ -89,19 +101,20 @@ fn election(cluster: Cluster<'_>, transit: &Transit<'_, Message>) -> Option<Toke
             Role::Follower { .. } | Role::Leader(_) => false,
         })
     };
-    let question = |color, label| Token::badge(Icon::QUESTION).color(color).message_label(label);
+    let question = |color, label| {
+        Token::badge(Icon::QUESTION).scaled(tokens::scale(cluster).min(115)).color(color).message_label(label)
+    };
     match transit.message {
+        // With a request on every wire, payloads would hide the ring.
+        _ if cluster.is_split() && cluster.running().count() > 3 => None,
         Message::RequestVote { .. } => {
             is_open(transit.from).then(|| question(tokens::term_color(term), "vote?"))
         }
         Message::RequestPreVote { .. } => is_open(transit.from).then(|| question(Color::Gray, "pre-vote?")),
-        Message::Vote { granted: true, .. } if !is_open(transit.to) => {
-            let late = tokens::vote(transit.from, term).faded(true).message_label("late vote");
-            (transit.fate != Fate::Lost && cluster.shows_timers() && cluster.ghost.breaches().is_empty())
-                .then_some(late)
-        }
         _ if !is_open(transit.to) => None,
-        Message::Vote { granted: true, .. } => Some(tokens::vote(transit.from, term).message_label("vote")),
+        Message::Vote { granted: true, .. } => {
+            Some(tokens::vote(transit.from, term).scaled(tokens::scale(cluster)).message_label("vote"))
+        }
         Message::PreVote { granted: true, .. } => {
             Some(tokens::pre_vote(transit.from).message_label("pre-vote"))
         }
@@ -127,7 +140,16 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
         _ => None,
     });
     let new = sent.entries.len() - shown.max().unwrap_or(0);
+    // A longer message on the same wire shows these entries too.
+    let is_longer =
+        |other: &Entries| other.entries.len() > sent.entries.len() && other.entries.ends_with(&sent.entries);
+    let is_covered = is_flying
+        && cluster.world.flights().iter().any(|flight| {
+            (flight.from, flight.to) == (transit.from, transit.to)
+                && matches!(&flight.message, Message::AppendEntries(other) if is_longer(other))
+        });
     if is_doomed
+        || is_covered
         || new == 0
         || receiver.log().get(index) == Some(last)
         || index <= receiver.log().base_index()
@@ -159,6 +181,6 @@ fn heartbeat(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sender: &Serv
     let elected = cluster.events.facts_of(facts::ELECTED).next_back();
     let is_first = elected.is_some_and(|fact| fact.step == transit.sent_step);
     let confirms_read = cluster.focus == Focus::Clients && !sender.leader()?.reads.is_empty();
-    (confirms_read || cluster.shows_timers() && !is_first && cluster.ghost.breaches().is_empty())
-        .then(|| tokens::heartbeat().scaled(85).message_label("heartbeat"))
+    (confirms_read || cluster.is_about_votes() && !is_first && cluster.ghost.breaches().is_empty())
+        .then(|| tokens::heartbeat().scaled(tokens::scale(cluster) * 4 / 5).message_label("heartbeat"))
 }

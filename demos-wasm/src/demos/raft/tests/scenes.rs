@@ -33,9 +33,9 @@ fn labels(run: &DemoRun) -> String {
     format!("|{}|", texts.collect::<Vec<_>>().join("|"))
 }
 
-/// The number of eyes, without the one in the legend.
+/// The number of eyes.
 fn eyes(run: &DemoRun) -> usize {
-    svg(run, 0).matches("d=\"M.5 12Q12-2.5").count().saturating_sub(1)
+    svg(run, 0).matches("d=\"M.5 12Q12-2.5").count()
 }
 
 fn assert_endings(demo: &str, cases: &[(&str, &str)]) {
@@ -52,10 +52,10 @@ fn the_last_frame_of_an_election_keeps_its_cause() {
     assert_endings(
         "raft-election",
         &[
-            ("leader-crash;seed=7", "crashed, silence, 3 of 5 votes, term 2, x=1, committed"),
-            ("split-vote", "candidate, 1 of 5 votes, term 4"),
-            ("partition", "deleted, x=2, x=3, 3 of 5 confirmed"),
-            ("figure-8", "deleted, x=2, not committed"),
+            ("leader-crash;seed=7", "3 of 5|votes elected S5, term 2, x=1|on every server"),
+            ("split-vote", "split vote|in term 4"),
+            ("partition", "deleted, x=2, x=3, stepped down, 5 of 5|committed"),
+            ("figure-8", "deleted, x=2, term 3"),
             ("figure-8;commit-rule=false", "commit missing"),
         ],
     );
@@ -66,7 +66,7 @@ fn the_last_frame_shows_what_clients_saw() {
     assert_endings(
         "raft-log",
         &[
-            ("write", "OK, 2 of 3 confirmed, committed"),
+            ("write", "OK, 3 of 3|committed"),
             ("figure-7", "deleted, −8"),
             ("stale-read", "value 2"),
             ("stale-read;read-confirmation=false", "stale: 1, wrong result"),
@@ -81,31 +81,31 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, was|2 of 3, needs|3 of 4"),
-            ("joint", "old+new, removed"),
+            ("learner", "promote S4, old majority|2 of 3, new majority|3 of 4"),
+            ("joint", "new|committed, removed"),
             ("two-changes", "rejected, remove S1"),
-            ("two-changes;membership-rule=false", "no overlap, needs|3 of 5, needs|2 of 3"),
+            ("two-changes;membership-rule=false", "no overlap, 3 of 5, 2 of 3"),
             ("snapshot", "snapshot x=6"),
         ],
     );
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
-    assert_eq!(joint.matches("|needs|2 of 3").count(), 2, "{joint}");
+    assert_eq!(joint.matches(" majority|2 of 3").count(), 2, "{joint}");
 }
 
 #[test]
 fn votes_stack_at_the_candidate_and_the_narration_names_its_rival() {
     let traveling = labels(&pause("raft-election", "election", "S5 timed out"));
-    assert!(traveling.contains("|2 of 5 votes|") && traveling.contains("|vote|"), "{traveling}");
+    assert!(traveling.contains("|2 of 5|votes for S3|") && traveling.contains("|vote|"), "{traveling}");
     let won = labels(&pause("raft-election", "election", "3 of 5 votes"));
-    assert!(won.contains("|3 of 5 votes|") && won.contains("|late vote|"), "{won}");
+    assert!(won.contains("|3 of 5|votes elected S3|"), "{won}");
 }
 
 #[test]
 fn only_the_leader_knows_of_a_commit_at_first() {
     let stored = pause("raft-log", "write", "A follower stores");
-    assert!(labels(&stored).contains("|1 of 3 confirmed|") && !labels(&stored).contains("|committed|"));
+    assert!(labels(&stored).contains("|1 of 3|confirmed|") && !labels(&stored).contains("|committed|"));
     let committed = pause("raft-log", "write", "only the leader knows");
-    assert!(labels(&committed).contains("|committed|"));
+    assert!(labels(&committed).contains("|2 of 3|committed|"));
     assert_eq!([eyes(&stored), eyes(&committed), eyes(&pause("raft-log", "write", ""))], [0, 1, 3]);
 }
 
@@ -137,9 +137,19 @@ fn election_timers_count_down_between_steps() {
 }
 
 #[test]
-fn a_leader_that_wins_again_is_said_to_have_stepped_down() {
-    let run = pause("raft-election", "rejoin;seed=3", "is elected again, for term 5");
-    assert!(labels(&run).contains("|silence|"), "the timeline shows the gap in its leadership");
+fn a_leader_that_steps_down_is_marked() {
+    let text = labels(&pause("raft-election", "rejoin;seed=3", "steps down"));
+    assert!(text.contains("|stepped down|"), "{text}");
+}
+
+#[test]
+fn logs_appear_only_when_they_matter_and_terms_are_not_repeated() {
+    let won = labels(&pause("raft-election", "leader-crash;seed=7", "has won a majority"));
+    assert!(!won.contains("|x=1|") && won.matches("|term ").count() == 1, "{won}");
+    let kept = labels(&pause("raft-election", "figure-8", "does not commit it"));
+    assert!(kept.contains("|index|") && kept.contains("|3 of 5|but not committed|"), "{kept}");
+    let promoted = labels(&pause("raft-membership", "learner", ""));
+    assert!(!promoted.contains("|index|") && promoted.matches("promote S4").count() == 1, "{promoted}");
 }
 
 fn problems(run: &DemoRun, context: &str) -> Vec<String> {

@@ -1,0 +1,104 @@
+//! The few large words that state what is happening.
+
+use super::tally::{Kind, Tally};
+use super::{Cluster, Focus, tokens};
+use crate::demos::raft::safety::Breach;
+use crate::demos::raft::server::Role;
+use crate::scene::drawing::{Align, Color, Drawing, Point, Token};
+
+pub(super) struct Phrase {
+    words: String,
+    /// A smaller line that says what the words are about.
+    detail: String,
+    color: Color,
+}
+
+impl Phrase {
+    pub(super) fn new(words: impl Into<String>, detail: impl Into<String>, color: Color) -> Self {
+        Self { words: words.into(), detail: detail.into(), color }
+    }
+
+    /// A violation, a split vote, or the count that matters most.
+    pub(super) fn of(cluster: Cluster<'_>) -> Option<Self> {
+        Self::violation(cluster)
+            .or_else(|| Self::split_vote(cluster))
+            .or_else(|| Some(Self::count(cluster, &Tally::focal(cluster)?)))
+    }
+
+    pub(super) fn violation(cluster: Cluster<'_>) -> Option<Self> {
+        let words = match cluster.ghost.breaches().first()? {
+            Breach::TwoLeaders { term, .. } => {
+                return Some(Self::new("two winners", format!("in term {term}"), Color::Red));
+            }
+            Breach::Overwritten { .. } | Breach::Mismatch { .. } | Breach::Different { .. } => {
+                "logs conflict"
+            }
+            Breach::Incomplete { .. } => "commit missing",
+            Breach::Apart { .. } => "no overlap",
+            Breach::Unexplained { .. } => "wrong result",
+        };
+        Some(Self::new(words, "", Color::Red))
+    }
+
+    fn split_vote(cluster: Cluster<'_>) -> Option<Self> {
+        let term = cluster.running().next().filter(|_| cluster.is_split())?.term();
+        Some(Self::new("split vote", format!("in term {term}"), Color::Ink))
+    }
+
+    fn count(cluster: Cluster<'_>, tally: &Tally<'_>) -> Self {
+        let server = tally.server;
+        let detail = match (tally.kind, tally.has_succeeded()) {
+            (Kind::PreVotes, _) => format!("pre-votes for {}", server.id),
+            (Kind::Votes, true) => format!("votes elected {}", server.id),
+            (Kind::Votes, false) => format!("votes for {}", server.id),
+            (Kind::Copies, true) => "committed".to_owned(),
+            (Kind::Copies, false) if server.configuration.decides(tally.members) => {
+                "but not committed".to_owned()
+            }
+            (Kind::Copies, false) => "confirmed".to_owned(),
+            (Kind::Heartbeats, _) => format!("confirm {}", server.id),
+        };
+        let color = match server.role {
+            _ if tally.has_succeeded() => Color::Green,
+            Role::Candidate { .. } => tokens::term_color(server.term()),
+            _ => Color::Ink,
+        };
+        // A commit counts the copies in the logs, except while a client's write traces its acknowledgments.
+        let counts_logs = tally.kind == Kind::Copies
+            && tally.has_succeeded()
+            && !(cluster.focus == Focus::Clients && tally.is_fresh(cluster));
+        let members = if counts_logs {
+            cluster.holders(server, server.log().last_index()).and(tally.voters())
+        } else {
+            tally.members
+        };
+        Self::new(format!("{} of {}", members.count(), tally.voters().count()), detail, color)
+    }
+
+    /// The words at `scale` percent of a headline, or smaller if they would exceed `width`.
+    fn sized(&self, drawing: &Drawing, scale: i64, width: i64) -> Token {
+        let words = Token::text(&self.words).color(self.color).bold();
+        let natural = drawing.size_of(&words.clone().scaled(140)).0.max(1);
+        words.scaled(scale.min(width * 96 / natural))
+    }
+
+    /// Draws the words around `at`, and the detail below them.
+    pub(super) fn stack(&self, drawing: &mut Drawing, at: Point, scale: i64, width: i64) {
+        let words = drawing.headline(self.sized(drawing, scale, width), at);
+        if !self.detail.is_empty() {
+            let detail = Token::text(&self.detail).bold().color(self.color).scaled(120);
+            drawing.put(detail, (at.x, words.bottom() + drawing.pick(13, 11)));
+        }
+    }
+
+    /// Draws the words and the detail in one line around `at`.
+    pub(super) fn line(&self, drawing: &mut Drawing, at: Point, scale: i64) {
+        let words = Token::text(&self.words).color(self.color).bold().scaled(scale).align(Align::Start);
+        let detail = Token::text(&self.detail).bold().color(self.color).scaled(110).align(Align::Start);
+        let width = drawing.size_of(&words.clone().scaled(140)).0 + 8 + drawing.size_of(&detail).0;
+        let words = drawing.headline(words, at.offset(-width / 2, 0));
+        if !self.detail.is_empty() {
+            drawing.put(detail, (words.right() + 8, at.y + 2));
+        }
+    }
+}
