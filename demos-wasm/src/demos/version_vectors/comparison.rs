@@ -1,27 +1,27 @@
-//! The panel that compares the two most telling versions, entry by entry.
+//! The two most telling versions, enlarged and compared entry by entry.
 
 use std::cmp::Ordering;
 
-use super::VersionVectors;
 use super::mechanism::{Cart, Siblings, Version};
 use super::notation;
 use super::tokens::{Counter, Form, Tokens, color};
 use super::vector::{Dot, Order, VersionVector};
 use crate::demos::signs;
-use crate::figure::Moment;
-use crate::scene::drawing::{Color, Drawing, Icon, Line, Point, Rect, Style, Token};
+use crate::scene::drawing::{Color, Drawing, Icon, Point, Rect, Style, Token};
 use crate::sim::NodeId;
 
 /// One of the two versions.
 struct Side {
+    /// Its role or its server. Without one, the cart is named.
     heading: String,
+    color: Color,
     cart: Cart,
     vector: VersionVector,
     dot: Option<Dot>,
     is_discarded: bool,
 }
 
-struct Comparison {
+pub(super) struct Comparison {
     sides: [Side; 2],
     verdict: &'static str,
     color: Color,
@@ -33,6 +33,7 @@ impl Side {
         let own = version.map(|version| &version.past).filter(|_| siblings.shared.is_empty());
         Self {
             heading: heading.into(),
+            color: version.map_or(Color::Gray, |version| color(version.write.client)),
             cart: version.map(|version| version.cart.clone()).unwrap_or_default(),
             vector: own.unwrap_or(&siblings.shared).clone(),
             dot: version.and_then(|version| version.dot),
@@ -46,7 +47,7 @@ impl Side {
 }
 
 /// Finds the comparison that explains the most serious outcome on any server.
-fn choose(tokens: &Tokens<'_>, servers: &[(NodeId, &Siblings)]) -> Option<Comparison> {
+pub(super) fn choose(tokens: &Tokens<'_>, servers: &[(NodeId, &Siblings)]) -> Option<Comparison> {
     let (ghost, mechanism) = (tokens.ghost, tokens.mechanism);
     let replacement = |is_lost: bool| {
         servers.iter().find_map(|&(id, stored)| {
@@ -65,13 +66,10 @@ fn choose(tokens: &Tokens<'_>, servers: &[(NodeId, &Siblings)]) -> Option<Compar
                 stored.versions.iter().flat_map(|old| stored.versions.iter().map(move |new| [old, new]));
             let pair = pairs
                 .find(|[old, new]| old.mark != new.mark && ghost.has_seen(new.mark, old.mark) == is_false)?;
-            let headings = if is_false { ["outdated", "newer"] } else { ["sibling", "sibling"] };
+            let headings = if is_false { ["outdated", "newer"] } else { ["", ""] };
             let sides = [0, 1].map(|side| Side::new(headings[side], Some(pair[side]), stored));
-            let (verdict, color) = if is_false {
-                ("false conflict", Color::Red)
-            } else {
-                ("concurrent:\nkeep both", Color::Ink)
-            };
+            let (verdict, color) =
+                if is_false { ("false conflict", Color::Red) } else { ("concurrent: keep both", Color::Ink) };
             Some(Comparison { sides, verdict, color })
         })
     };
@@ -111,71 +109,78 @@ fn between(tokens: &Tokens<'_>, servers: [(NodeId, &Siblings); 2]) -> Comparison
     }
 }
 
-pub(super) fn draw(drawing: &mut Drawing, tokens: &Tokens<'_>, moment: &Moment<'_, VersionVectors>) {
-    let servers: Vec<_> =
-        moment.world.servers().map(|id| (id, moment.world.node(id).disk.siblings())).collect();
-    let Some(Comparison { sides, verdict, color }) = choose(tokens, &servers) else { return };
-    let panel = drawing.pick(Rect::new(632, 6, 244, 408), Rect::new(2, 322, 356, 116));
-    drawing.region(panel, Color::Gray, Style::Soft);
-    for (side, direction) in sides.iter().zip([-1, 1]) {
-        let x = panel.center().x + direction * drawing.pick(62, 136);
-        drawing
-            .put(Token::text(&side.heading).bold().color(Color::Gray), (x, panel.y + drawing.pick(28, 22)));
-        let scale = match side.cart.0.len() {
-            0 | 1 => 220,
-            2 => 180,
-            _ => 100,
+impl Comparison {
+    /// Whether it shows every vector that a server stores.
+    pub(super) fn covers(&self, stored: &Siblings) -> bool {
+        let is_shown = |version| {
+            let own = Side::new("", version, stored);
+            self.sides
+                .iter()
+                .any(|side| (&side.cart, &side.vector, side.dot) == (&own.cart, &own.vector, own.dot))
         };
-        let mut cart = tokens.cart(&side.cart, Form::Flat).scaled(scale).faded(side.is_discarded);
-        if side.is_discarded {
-            cart = cart.with_badge(Icon::CROSS, color);
-        }
-        drawing.put(cart, (x, panel.y + drawing.pick(82, 58)));
+        is_shown(stored.versions.first()) && stored.versions.iter().map(Some).all(is_shown)
     }
-    entries(drawing, tokens, &sides, panel);
-    let [left, right] = sides.map(|side| notation::cart(&side.cart));
-    drawing.describe(format!("Comparing “{left}” on the left with “{right}” on the right"));
-    let at = (panel.center().x, panel.bottom() - drawing.pick(38, 12));
-    let verdict = verdict.replace('\n', drawing.pick("\n", " "));
-    drawing.headline(Token::text(verdict).color(color).scaled(drawing.pick(108, 90)), at);
+
+    /// Draws a card for each version at the ends of `area`, and the verdict below it.
+    pub(super) fn draw(&self, drawing: &mut Drawing, tokens: &Tokens<'_>, area: Rect) {
+        let width = drawing.pick(204, 164);
+        for (side, x, outward) in [(&self.sides[0], area.x, -1), (&self.sides[1], area.right() - width, 1)] {
+            let card = Rect::new(x, area.y, width, area.height);
+            drawing.region(card, side.color, if side.is_discarded { Style::Dashed } else { Style::Outline });
+            let (scale, name) = match side.cart.0.len() {
+                0 => (260, "empty".to_owned()),
+                1 => (280, notation::cart(&side.cart)),
+                2 => (170, String::new()),
+                _ => (85, String::new()),
+            };
+            let mut cart = tokens.cart(&side.cart, Form::Flat).scaled(scale).faded(side.is_discarded);
+            if side.is_discarded {
+                cart = cart.with_badge(Icon::CROSS, self.color);
+            }
+            let caption = if side.heading.is_empty() { &name } else { &side.heading };
+            let picture = Token::column([cart, Token::text(caption).bold().color(Color::Ink)]);
+            drawing.put(picture, card.center().offset(outward * drawing.pick(50, 41), 0));
+        }
+        entries(drawing, tokens, &self.sides, area);
+        let [left, right] = self.sides.each_ref().map(|side| notation::cart(&side.cart));
+        drawing.describe(format!("Comparing “{left}” on the left with “{right}” on the right"));
+        let at = (area.center().x, area.bottom() + drawing.pick(24, 15));
+        drawing.headline(Token::text(self.verdict).color(self.color).scaled(drawing.pick(115, 100)), at);
+    }
 }
 
 /// Draws one row for each entry: its value in both vectors, and the sign between them.
-fn entries(drawing: &mut Drawing, tokens: &Tokens<'_>, sides: &[Side; 2], panel: Rect) {
+fn entries(drawing: &mut Drawing, tokens: &Tokens<'_>, sides: &[Side; 2], area: Rect) {
     let count = i64::try_from(tokens.actors.len()).unwrap_or(1).max(1);
-    let (top, height) = drawing.pick((130, 208), (4, 88));
-    let pitch = height / count;
+    let margin = drawing.pick(8, 2);
+    let pitch = (area.height - 2 * margin) / count;
+    let counters = |actor| sides.each_ref().map(|side| Counter::of(actor, &side.vector, side.dot));
+    let is_short =
+        |counter: Counter| !counter.actor.is_client() && counter.dot.is_none() && counter.count < 10;
     for (row, &actor) in (0..).zip(&tokens.actors) {
-        let [left, right] = [&sides[0], &sides[1]].map(|side| Counter::of(actor, &side.vector, side.dot));
+        let [left, right] = counters(actor);
         let order = match (left.includes(right), right.includes(left)) {
             (true, true) => Some(Ordering::Equal),
             (true, false) => Some(Ordering::Greater),
             (false, true) => Some(Ordering::Less),
             (false, false) => None,
         };
-        let is_roomy = count == 2;
-        let lift = if is_roomy { drawing.pick(18, 0) } else { 0 };
-        let center = Point { x: panel.center().x, y: panel.y + top + pitch * row + pitch / 2 - lift };
-        let is_long =
-            actor.is_client() || left.dot.or(right.dot).is_some() || left.count.max(right.count) > 9;
-        let scale = if is_long || !is_roomy { 95 } else { drawing.pick(150, 125) };
-        let offset = drawing.pick(66, if is_long { 54 } else { 48 });
+        let center = Point { y: area.y + margin + pitch * row + pitch / 2, ..area.center() };
+        let is_large = count == 2 && is_short(left) && is_short(right);
+        let scale = if is_large { drawing.pick(170, 140) } else { 95 };
         for (counter, other, direction) in [(left, right, -1), (right, left, 1)] {
-            let is_ahead = !other.includes(counter);
-            let token = counter.token(true).scaled(scale).highlighted(is_ahead && is_roomy);
-            let rect = drawing.put(token, center.offset(direction * offset, 0));
-            if is_ahead && is_roomy && drawing.pick(true, false) {
-                let label = if counter.dot.is_some() { "with a dot" } else { "ahead" };
-                drawing.put(
-                    Token::text(label).bold().color(color(actor)),
-                    (rect.center().x, rect.bottom() + 19),
-                );
-            }
+            let token = counter.token(true).scaled(scale).highlighted(count == 2 && !other.includes(counter));
+            drawing.put(token, center.offset(direction * drawing.pick(90, 54), 0));
         }
-        drawing.put(Token::icon(signs::horizontal(order)).scaled(if is_roomy { 140 } else { 100 }), center);
-        if drawing.pick(true, false) {
-            let y = panel.y + top + pitch * row - if is_roomy { 4 } else { 0 };
-            drawing.line(Line::new((panel.x + 12, y), (panel.right() - 12, y)).faint());
+        let sign = Token::icon(signs::horizontal(order));
+        let is_equal = order == Some(Ordering::Equal);
+        let sign = sign.color(if is_equal { Color::Gray } else { color(actor) });
+        if is_large && !is_equal && drawing.pick(true, false) {
+            let label =
+                Token::text(format!("{} ahead", notation::short_name(actor))).bold().color(color(actor));
+            drawing.put(Token::column([sign.scaled(160), label]).gap(-2), center);
+        } else {
+            drawing.put(sign.scaled(if count == 2 { drawing.pick(160, 130) } else { 100 }), center);
         }
     }
 }

@@ -8,7 +8,7 @@ use super::{VersionVectors, comparison, notation};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Rect, Side, Silhouette, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Token, Transit, Wire,
 };
 use crate::sim::{NodeId, Weight};
 
@@ -24,15 +24,23 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
     let actors = moment.world.ids().filter(is_counted).collect();
     let tokens = Tokens { ghost: moment.ghost, mechanism: demo.mechanism, actors };
     let mut drawing = moment.drawing().with_height(420, 440);
+    let servers: Vec<_> = moment.world.servers().map(|id| (id, siblings(moment, id))).collect();
+    let comparison = comparison::choose(&tokens, &servers);
     for id in moment.world.ids() {
         if id.is_client() {
             device(&mut drawing, demo, &tokens, id, siblings(moment, id));
         } else {
-            server(&mut drawing, demo, &tokens, id, siblings(moment, id));
+            let stored = siblings(moment, id);
+            let is_compared = comparison.as_ref().is_some_and(|comparison| comparison.covers(stored));
+            server(&mut drawing, demo, &tokens, id, stored, is_compared);
         }
     }
     wires(&mut drawing, demo, moment);
-    comparison::draw(&mut drawing, &tokens, moment);
+    if let Some(comparison) = comparison {
+        let top = if demo.servers == 2 { 296 } else { 322 };
+        let area = drawing.pick(Rect::new(200, 230, 480, 148), Rect::new(2, top, 356, 412 - top));
+        comparison.draw(&mut drawing, &tokens, area);
+    }
 
     let is_shown = |transit: &Transit<'_, Message>| {
         let step = transit.ended_step.and_then(|step| moment.log.records().get(step));
@@ -67,12 +75,6 @@ fn payload(
             Some(card.faded(is_trace).key(put.write.to_string()).message_label("write"))
         }
         Message::Got(read) if is_news(read) => Some(bundle(read, Form::Bare).message_label("read")),
-        // The wire between two servers is too short for a label above the payload.
-        Message::Sync(all) if is_news(all) && is_wide => {
-            let label = Token::text("sync").bold();
-            let counterweight = Token::text("").min_size(36, 0);
-            Some(Token::row([counterweight, bundle(all, form), label]))
-        }
         Message::Sync(all) if is_news(all) => Some(bundle(all, form).message_label("sync")),
         Message::Overtaken(_) => Some(Token::badge(Icon::CROSS).color(Color::Red).message_label("rejected")),
         Message::Get | Message::Got(_) | Message::Sync(_) | Message::Stored(_) => None,
@@ -95,20 +97,27 @@ fn bundle(tokens: &Tokens<'_>, siblings: &Siblings, form: Form) -> Token {
 fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
     let (index, count) = (i64::from(id.0), i64::from(servers));
     let (wide, narrow) = if count == 2 {
-        (Rect::new(316, 4 + 264 * index, 304, 148), Rect::new(2 + 190 * index, 170, 166, 128))
+        (Rect::new(150 + 390 * index, 6, 190, 126), Rect::new(2 + 206 * index, 168, 150, 102))
     } else {
-        let height = if count == 3 { 104 } else { 84 };
-        let y = 4 + (412 - height) * index / (count - 1);
-        (Rect::new(316, y, 304, height), Rect::new(2 + 190 * (index % 2), 140 + 90 * (index / 2), 166, 72))
+        let width = if count == 3 { 190 } else { 150 };
+        let x = 10 + (860 - width) * index / (count - 1);
+        (Rect::new(x, 6, width, 112), Rect::new(2 + 190 * (index % 2), 140 + 90 * (index / 2), 166, 72))
     };
     drawing.pick(wide, narrow)
 }
 
-fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
+/// A server with its versions. They are only pictures if the comparison shows their vectors.
+fn server(
+    drawing: &mut Drawing,
+    demo: &VersionVectors,
+    tokens: &Tokens<'_>,
+    id: NodeId,
+    stored: &Siblings,
+    is_compared: bool,
+) {
     let area = server_area(drawing, demo.servers, id);
-    let side = if id.0 + 1 == demo.servers { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
     let actor = Actor::new(id, Silhouette::Store, area.center()).size((area.width, area.height));
-    let inside = drawing.actor(actor.caption(side));
+    let inside = drawing.actor(actor);
 
     let ghost = tokens.ghost;
     let is_outdated = |version: &Version| {
@@ -132,14 +141,16 @@ fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id:
             let zero = (!is_shared).then(|| tokens.vector(&VersionVector::default(), None, form));
             cards.push(tokens.card(&stored.union(), zero, form).color(Color::Gray));
         }
-        if is_shared {
+        if is_shared && !is_compared {
             let form = if form == Form::Bare && tokens.actors.len() > 2 { Form::Small } else { form };
             cards.push(tokens.vector(&stored.shared, None, form).key("shared"));
         }
         cards
     };
-    let enlarged = cards(Form::Large).into_iter().map(|card| card.scaled(drawing.pick(118, 108))).collect();
-    let alternatives: Vec<Vec<Token>> = [enlarged].into_iter().chain(Form::ALL.map(cards)).collect();
+    let pictures = |scale| cards(Form::Bare).into_iter().map(|card| card.scaled(scale)).collect();
+    let mut alternatives: Vec<Vec<Token>> =
+        if is_compared { [165, 135, 100].map(pictures).into() } else { Form::ALL.map(cards).into() };
+    alternatives.extend([75, 60].map(pictures));
     fill(drawing, id, inside, &alternatives);
 
     let versions = stored.versions.iter().map(notation::version).collect::<Vec<_>>().join(" and ");
@@ -193,22 +204,28 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
     }
 }
 
-fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
-    // The silhouette, and its center and size in each arrangement.
-    let (silhouette, wide, narrow) = match (id.number(), demo.clients) {
-        (1, 2) => (Silhouette::Phone, ((84, 78), (100, 148)), ((42, 44), (60, 84))),
-        (2, 2) => (Silhouette::Laptop, ((84, 342), (164, 116)), ((300, 42), (112, 76))),
-        (1, _) => (Silhouette::Phone, ((84, 52), (72, 98)), ((30, 44), (56, 84))),
-        (2, _) => (Silhouette::Laptop, ((84, 334), (140, 88)), ((308, 42), (100, 72))),
-        _ => (Silhouette::Tablet, ((84, 196), (96, 96)), ((162, 40), (72, 76))),
+/// A device's silhouette and area.
+fn device_shape(drawing: &Drawing, clients: u8, id: NodeId) -> (Silhouette, Rect) {
+    let (silhouette, wide, narrow) = match (id.number(), clients) {
+        (1, 2) => (Silhouette::Phone, ((70, 306), (92, 136)), ((42, 44), (60, 84))),
+        (2, 2) => (Silhouette::Laptop, ((800, 318), (152, 112)), ((300, 42), (112, 76))),
+        (1, _) => (Silhouette::Phone, ((146, 340), (72, 98)), ((30, 44), (56, 84))),
+        (2, _) => (Silhouette::Laptop, ((800, 330), (140, 88)), ((308, 42), (100, 72))),
+        _ => (Silhouette::Tablet, ((44, 262), (80, 96)), ((162, 40), (72, 76))),
     };
-    let (center, size) = drawing.pick(wide, narrow);
+    let (center, (width, height)) = drawing.pick(wide, narrow);
+    (silhouette, Rect::around(Point::from(center), width, height))
+}
+
+fn device(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, view: &Siblings) {
+    let (silhouette, area) = device_shape(drawing, demo.clients, id);
     let side = match (id.number(), demo.clients) {
         (1, 2) => drawing.pick(Side::Below, Side::Right),
-        (2, 2) => drawing.pick(Side::Above, Side::Left),
+        (2, 2) => drawing.pick(Side::Below, Side::Left),
         _ => Side::Below,
     };
-    let inside = drawing.actor(Actor::new(id, silhouette, center).size(size).caption(side));
+    let actor = Actor::new(id, silhouette, area.center()).size((area.width, area.height));
+    let inside = drawing.actor(actor.caption(side));
 
     let cart = view.union();
     let removed =
@@ -247,7 +264,15 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
         for client in moment.world.ids().filter(|id| id.is_client()) {
             let is_nearest = (client.number() - 1) % demo.servers == server.0;
             if is_nearest || used.contains(&(client, server)) {
-                drawing.wire((client, server));
+                let (wire, device) =
+                    (Wire::new(client, server), device_shape(drawing, demo.clients, client).1);
+                // In a wide drawing, wires leave from the top of a device, so that they pass above the comparison.
+                let start = Point { y: device.y - 6, ..device.center() };
+                let inward = if start.x < 440 { 1 } else { -1 };
+                let is_far = (area.center().x - start.x).abs() > 300;
+                let end = (area.center().x - inward * 50, area.bottom() + 4);
+                let above = wire.ends(start, end).bend(if is_far { -inward * 40 } else { 0 });
+                drawing.wire(drawing.pick(above, wire));
             }
         }
         for other in moment.world.servers().filter(|other| *other > server) {
@@ -258,12 +283,12 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
             drawing.wire(match (demo.servers, other.0 - server.0) {
                 (2, _) => drawing.pick(wire, arch),
                 (_, 1) => wire,
-                _ => drawing.pick(wire.bend(170), wire).quiet(true),
+                _ => drawing.pick(wire.bend(90), wire).quiet(true),
             });
         }
     }
     if demo.servers == 2 {
-        let [from, to] = drawing.pick([(340, 210), (596, 210)], [(180, 100), (180, 300)]);
+        let [from, to] = drawing.pick([(440, 28), (440, 132)], [(180, 100), (180, 276)]);
         drawing.suggest_wall(from, to);
     }
 }
