@@ -6,7 +6,7 @@ use super::truth::{doubled, running};
 use super::{Kubernetes, listed};
 use crate::figure::Moment;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
 use crate::scene::{Scene, duration};
 use crate::sim::{MessageId, NodeId};
@@ -15,32 +15,35 @@ type View<'a> = Moment<'a, Kubernetes>;
 
 /// Milliseconds without a heartbeat after which the controller shows the silence.
 const OVERDUE: u64 = 15_000;
+/// The state of a running pod that the API server has given up.
+const UNWANTED: &str = "still running";
+const EXCLAMATION: Icon = Icon::stroked("warning", "M12 4v10M12 20v.01");
 
 pub(super) fn draw(moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
     controller(&mut drawing, moment);
     api_server(&mut drawing, moment);
-    let centers = drawing.pick([(762, 78), (762, 240)], [(88, 274), (268, 274)]);
+    let centers = drawing.pick([(774, 98), (774, 322)], [(82, 328), (278, 328)]);
     for (id, center) in MACHINES.into_iter().zip(centers) {
         worker(&mut drawing, moment, id, center);
     }
     drawing.wire((CONTROLLER, API));
     let ends = drawing.pick(
-        [[(467, 110), (653, 76)], [(467, 208), (653, 242)]],
-        [[(214, 154), (40, 228)], [(300, 156), (300, 228)]],
+        [[(487, 166), (669, 102)], [(487, 254), (669, 318)]],
+        [[(214, 176), (44, 268)], [(296, 178), (296, 268)]],
     );
     for (id, [from, to]) in MACHINES.into_iter().zip(ends) {
         drawing.wire(Wire::new(API, id).ends(from, to));
     }
     for [from, to] in drawing.pick(
-        vec![[(576, 34), (576, 152)], [(576, 166), (576, 284)]],
-        vec![[(104, 164), (128, 222)], [(264, 196), (336, 196)]],
+        vec![[(600, 56), (600, 196)], [(600, 224), (600, 364)]],
+        vec![[(98, 194), (134, 260)], [(256, 232), (336, 232)]],
     ) {
         drawing.suggest_wall(from, to);
     }
     messages(&mut drawing, moment);
     outcome(&mut drawing, moment);
-    history::draw(&mut drawing, moment);
+    history::describe(&mut drawing, &moment.log);
     drawing.into()
 }
 
@@ -87,8 +90,8 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) {
     let node = &moment.world.node(CONTROLLER).process;
     let is_informed = node.has_read && moment.world.is_up(CONTROLLER);
     let is_stale = is_informed && node.objects.wanted != stored(moment).wanted;
-    let mut actor = Actor::new(CONTROLLER, Silhouette::Server, drawing.pick((76, 159), (50, 74)))
-        .size(drawing.pick((140, 180), (94, 124)));
+    let mut actor = Actor::new(CONTROLLER, Silhouette::Server, drawing.pick((74, 210), (50, 90)))
+        .size(drawing.pick((136, 172), (94, 124)));
     if is_stale {
         actor = actor.status("stale cache");
     }
@@ -106,17 +109,13 @@ fn controller(drawing: &mut Drawing, moment: &View<'_>) {
         Token::column([timer, Token::text(format!("{id} silent")).color(drawing.color_of(id))]).key("timer")
     } else {
         drawing.describe(format!("The controller’s cache has {wanted} desired and {} observed", seen.len()));
-        let hexagon = || Token::icon(Icon::HEXAGON).scaled(drawing.pick(135, 100));
-        let slots = (0..wanted).map(|_| hexagon().color(Color::Gray).style(Style::Dashed));
+        let scale = if seen.len() > 2 { drawing.pick(135, 100) } else { drawing.pick(210, 170) };
+        let hexagon = || Token::icon(Icon::HEXAGON).scaled(scale);
         let pods = seen.iter().take(3).map(|(_, pod)| hexagon().color(drawing.color_of(pod.machine)));
-        let height = drawing.size_of(&hexagon()).1;
-        Token::column([
-            Token::text(format!("wants {wanted}")).bold(),
-            Token::row(slots).min_size(0, height),
-            Token::text(format!("sees {}", seen.len())).bold(),
-            Token::row(pods).min_size(0, height),
-        ])
-        .key("cache")
+        let goal = (is_stale || wanted != seen.len()).then(|| Token::text(format!("wants {wanted}")).bold());
+        let count = Token::text(format!("sees {}", seen.len())).bold();
+        let pods = Token::row(pods).min_size(0, drawing.size_of(&hexagon()).1);
+        Token::column(goal.into_iter().chain([pods, count])).key("cache")
     };
     drawing.hold(CONTROLLER, content, inside.center());
 }
@@ -135,14 +134,14 @@ fn status(objects: &Objects, pod: &Pod) -> &'static str {
 fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
     let objects = stored(moment);
     let inside = drawing.actor(
-        Actor::new(API, Silhouette::Store, drawing.pick((354, 159), (260, 80)))
-            .size(drawing.pick((216, 236), (180, 144))),
+        Actor::new(API, Silhouette::Store, drawing.pick((366, 210), (260, 90)))
+            .size(drawing.pick((232, 256), (180, 164))),
     );
-    let top = Point { y: inside.y + drawing.pick(28, 14), ..inside.center() };
+    let top = Point { y: inside.y + drawing.pick(36, 20), ..inside.center() };
     let wanted = format!("wants {}", objects.wanted);
-    drawing.hold(API, Token::text(&wanted).bold().scaled(drawing.pick(150, 125)), top);
+    drawing.hold(API, Token::text(&wanted).bold().scaled(drawing.pick(200, 160)), top);
     let missing = objects.wanted.saturating_sub(objects.pods.len().max(objects.live().len()));
-    let scale = if objects.pods.len() + missing > 2 { 90 } else { drawing.pick(135, 115) };
+    let scale = if objects.pods.len() + missing > 2 { 90 } else { drawing.pick(145, 125) };
     let mut records = Vec::new();
     for (name, record) in &objects.pods {
         let token = pod(drawing, *name, record.machine).scaled(scale);
@@ -151,7 +150,8 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
             "not ready" => token.style(Style::Outline).with_badge(Icon::QUESTION, Color::Ink),
             _ => token.style(Style::Dashed),
         };
-        let label = Token::note(status(objects, record)).color(drawing.color_of(record.machine));
+        let word = Some(status(objects, record)).filter(|word| *word != "ready");
+        let label = Token::note(word.unwrap_or(" ")).color(drawing.color_of(record.machine));
         records.push(Token::column([token, label]).key(format!("pod {}", name.0)));
     }
     records.extend((0..missing).map(|index| {
@@ -170,36 +170,32 @@ fn api_server(drawing: &mut Drawing, moment: &View<'_>) {
 fn worker(drawing: &mut Drawing, moment: &View<'_>, id: NodeId, center: (i64, i64)) {
     let side = if id == MACHINES[0] { drawing.pick(Side::Above, Side::Below) } else { Side::Below };
     let inside = drawing.actor(
-        Actor::new(id, Silhouette::Server, center).size(drawing.pick((208, 108), (164, 88))).caption(side),
+        Actor::new(id, Silhouette::Server, center).size(drawing.pick((200, 144), (156, 110))).caption(side),
     );
     let names: Vec<PodName> =
         running(moment.world).into_iter().filter(|(node, _)| *node == id).map(|(_, name)| name).collect();
     let objects = stored(moment);
     let state = |name: &PodName| match objects.pods.get(name).filter(|pod| pod.machine == id) {
-        Some(pod) if objects.is_ready(pod) => ("gets traffic", Color::Gray),
-        Some(pod) if !pod.is_ending => ("no traffic", Color::Gray),
-        _ => ("still running", Color::Red),
+        Some(pod) if objects.is_ready(pod) => "gets traffic",
+        Some(pod) if !pod.is_ending => "no traffic",
+        _ => UNWANTED,
     };
-    let mut tokens: Vec<Token> = names
-        .iter()
-        .map(|name| pod(drawing, *name, id).scaled(if names.len() > 2 { 90 } else { 104 }))
-        .collect();
-    match &names[..] {
-        [] => tokens.push(Token::note("no pods")),
-        [name] => {
-            let (traffic, color) = state(name);
-            let lines = if color == Color::Red { [traffic, "no traffic"] } else { ["running", traffic] };
-            let heading = Token::text(lines[0]).bold().color(if color == Color::Red {
-                color
-            } else {
-                drawing.color_of(id)
-            });
-            tokens.push(Token::column([heading, Token::note(lines[1])]).gap(0));
+    let scale = match names.len() {
+        0 | 1 => drawing.pick(165, 145),
+        2 => 125,
+        _ => 90,
+    };
+    let token = |name: &PodName| {
+        let token = pod(drawing, *name, id).scaled(scale);
+        if state(name) == UNWANTED {
+            token.color(Color::Red).with_badge(EXCLAMATION, Color::Red)
+        } else {
+            token
         }
-        _ => {}
-    }
+    };
+    let tokens = names.iter().map(token).collect();
     hold_row(drawing, id, tokens, inside);
-    let pods = listed(names.iter().map(|name| format!("{name} ({})", state(name).0)));
+    let pods = listed(names.iter().map(|name| format!("{name} ({})", state(name))));
     drawing.describe(format!("On {id}: {}", if names.is_empty() { "no pods" } else { &pods }));
 }
 
@@ -246,6 +242,22 @@ fn payload(drawing: &Drawing, moment: &View<'_>, transit: &Transit<'_, Message>)
 /// Draws the messages in flight, the latest one on each link, and any update that a node still lacks because it was lost.
 fn messages(drawing: &mut Drawing, moment: &View<'_>) {
     let mut links = Vec::new();
+    for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
+        let latest = moment.log.facts_of(NOTIFIED).rfind(|fact| fact.node == id);
+        let Some(transit) =
+            latest.and_then(|fact| moment.message(MessageId(fact.number(0).try_into().ok()?)))
+        else {
+            continue;
+        };
+        let cached = moment.world.node(id).process.objects.revision;
+        let is_lacking = matches!(transit.message, Message::News(news) if news.revision > cached);
+        if let Some(token) =
+            payload(drawing, moment, &transit).filter(|_| is_lacking && transit.fate == Fate::Lost)
+        {
+            links.push(id);
+            drawing.message(&transit, Some(token));
+        }
+    }
     for transit in moment.messages() {
         let token = payload(drawing, moment, &transit);
         let peer = if transit.from == API { transit.to } else { transit.from };
@@ -259,21 +271,6 @@ fn messages(drawing: &mut Drawing, moment: &View<'_>) {
         if is_shown {
             links.extend(token.is_some().then_some(peer));
             drawing.message(&transit, token);
-        }
-    }
-    for id in [CONTROLLER, MACHINES[0], MACHINES[1]] {
-        let latest = moment.log.facts_of(NOTIFIED).rfind(|fact| fact.node == id);
-        let Some(transit) =
-            latest.and_then(|fact| moment.message(MessageId(fact.number(0).try_into().ok()?)))
-        else {
-            continue;
-        };
-        let cached = moment.world.node(id).process.objects.revision;
-        let is_lacking = matches!(transit.message, Message::News(news) if news.revision > cached);
-        if let Some(token) =
-            payload(drawing, moment, &transit).filter(|_| is_lacking && transit.fate == Fate::Lost)
-        {
-            drawing.message(&transit, Some(token));
         }
     }
 }
@@ -290,10 +287,18 @@ fn outcome(drawing: &mut Drawing, moment: &View<'_>) {
         }
         None => return,
     };
-    let token = Token::text(text).color(color).scaled(drawing.pick(125, 90));
-    drawing.headline(token, drawing.pick((762, 159), (180, 343)));
+    let token = Token::text(text).color(color).scaled(drawing.pick(132, 110));
+    let area = drawing.headline(token, drawing.pick((774, 210), (180, 420)));
     if pods.len() > objects.wanted {
-        let hosts: Vec<NodeId> = pods.iter().map(|(node, _)| *node).collect();
-        drawing.outline(&hosts, color, drawing.pick(8, 3));
+        let lines = drawing.pick(
+            [Line::new((774, 150), (774, area.y)), Line::new((774, 250), (774, area.bottom()))],
+            [(82, area.x - 6), (278, area.right() + 6)]
+                .map(|(x, end)| Line::new((x, 384), (x, 420)).then((end, 420))),
+        );
+        for (id, line) in MACHINES.into_iter().zip(lines) {
+            if pods.iter().any(|(node, _)| *node == id) {
+                drawing.line(line.color(color).thick());
+            }
+        }
     }
 }
