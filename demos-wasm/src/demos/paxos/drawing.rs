@@ -5,7 +5,6 @@
 use super::Paxos;
 use super::ballots::History;
 use super::node::{Ballot, Message, Value, name};
-use crate::demos::lock::products::LAMP;
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::drawing::{
@@ -15,7 +14,7 @@ use crate::scene::{Align, Scene};
 use crate::sim::NodeId;
 
 /// The height at which proposers hold their values.
-const PROPOSER_Y: i64 = 95;
+const PROPOSER_Y: i64 = 86;
 
 /// The area of one ballot.
 struct Panel<'a> {
@@ -36,8 +35,9 @@ impl Panel<'_> {
     /// The size of its tokens, in percent.
     fn scale(&self) -> i64 {
         match self.width {
+            _ if self.is_collapsed && self.width > 120 => 140,
             ..280 => 100,
-            280..600 => 120,
+            280..520 => 120,
             _ => 140,
         }
     }
@@ -47,7 +47,7 @@ impl Panel<'_> {
     }
 
     fn proposal(&self) -> Point {
-        (self.x(58), PROPOSER_Y).into()
+        (self.x(60), PROPOSER_Y).into()
     }
 
     fn promise_x(&self) -> i64 {
@@ -87,7 +87,9 @@ pub(super) fn draw(moment: &Moment<'_, Paxos>) -> Scene {
     let servers: Vec<NodeId> = moment.world.servers().collect();
     let mut picture = Picture { drawing, moment, is_dense: servers.len() > 3, servers };
     let panels = picture.panels(&recent);
-    picture.prize(earlier);
+    if earlier > 0 {
+        picture.drawing.put(Token::note(format!("+{earlier} earlier")).align(Align::Start), (4, 15));
+    }
     for panel in &panels {
         picture.frame(panel);
     }
@@ -126,18 +128,19 @@ fn chip(value: Value) -> Token {
 impl Picture<'_> {
     fn y(&self, id: NodeId) -> i64 {
         let (first, last) =
-            if self.is_dense { (160, 372) } else { self.drawing.pick((176, 356), (170, 374)) };
+            if self.is_dense { (160, 372) } else { self.drawing.pick((178, 354), (176, 366)) };
         let gaps = self.servers.last().map_or(1, |last| i64::from(last.0));
         first + (last - first) * i64::from(id.0) / gaps
     }
 
     fn footer_y(&self) -> i64 {
-        self.drawing.pick(403, 418)
+        self.drawing.pick(402, 418)
     }
 
     /// Divides the width among the ballots, lowest first.
     fn panels<'a>(&self, recent: &'a [History<'a>]) -> Vec<Panel<'a>> {
-        let (mut left, right, collapsed) = self.drawing.pick((186, 880, 92), (90, 362, 76));
+        let mut left = if self.is_dense { self.drawing.pick(186, 90) } else { self.drawing.pick(126, 84) };
+        let (right, collapsed) = self.drawing.pick((880, if recent.len() > 2 { 92 } else { 160 }), (362, 76));
         let gap = self.drawing.pick(10, 5);
         if recent.is_empty() {
             return vec![Panel {
@@ -148,7 +151,9 @@ impl Picture<'_> {
                 is_collapsed: false,
             }];
         }
-        let full = self.drawing.pick(2, 1);
+        // Once the previous ballot has succeeded, only its result matters.
+        let is_settled = recent.get(1).is_some_and(|history| self.is_chosen(history));
+        let full = if is_settled { 1 } else { self.drawing.pick(2, 1) };
         let room = right - left - recent.iter().skip(full).map(|_| collapsed).sum::<i64>();
         let previous = if recent.len().min(full) > 1 { room * 42 / 100 } else { 0 };
         let ages = in_order(0..recent.len(), |age| recent[*age].ballot);
@@ -165,69 +170,48 @@ impl Picture<'_> {
         ages.into_iter().map(panel).collect()
     }
 
-    /// The lamp, with the customer who gets it, under the number of ballots that have no panel.
-    fn prize(&mut self, earlier: usize) {
-        let chosen = self.moment.ghost.chosen();
-        let first = chosen.first().map(|(_, value)| *value);
-        let second = chosen.iter().map(|(_, value)| *value).find(|value| Some(*value) != first);
-        let unknown = Token::chip("?").style(Style::Dashed).color(Color::Gray).min_size(44, 0);
-        let owners = [first.map_or(unknown, chip)]
-            .into_iter()
-            .chain(second.map(|value| chip(value).with_badge(Icon::CROSS, Color::Red)));
-        let lamp = Token::icon(LAMP).color(first.map_or(Color::Gray, color));
-        let parts = [lamp.scaled(self.drawing.pick(220, 160)), Token::column(owners)];
-        let prize = self.drawing.pick(Token::row(parts.clone()), Token::column(parts));
-        let x = self.drawing.pick(96, 45);
-        let heading = if earlier > 0 { format!("+{earlier} earlier") } else { "last lamp".to_owned() };
-        self.drawing.put(Token::note(heading), (x, 15));
-        self.drawing.put(prize, (x, self.drawing.pick(62, 68)));
+    fn is_chosen(&self, history: &History<'_>) -> bool {
+        self.moment.ghost.chosen().iter().any(|(ballot, _)| *ballot == history.ballot)
     }
 
+    /// The heading of a lane, with a check mark once the server has learned the chosen value.
     fn server(&mut self, id: NodeId) {
-        let (node, y) = (&self.moment.world.node(id).process, self.y(id));
-        let (x, width) = self.drawing.pick((96, 140), (47, 74));
+        let y = self.y(id);
+        let (x, edge) = if self.is_dense {
+            (self.drawing.pick(56, 20), 8)
+        } else {
+            self.drawing.pick((66, 18), (45, 10))
+        };
         for &other in &self.servers[id.index() + 1..] {
             let wire = Wire::new(id, other).quiet(true);
-            let edge = if self.is_dense { 8 } else { x - width / 2 - 3 };
             let around = wire.ends((edge, y), (edge, self.y(other))).bend(edge - 6);
             self.drawing.wire(if other.0 == id.0 + 1 { wire } else { around });
         }
-        let between = (y + self.y(NodeId(id.0 + 1))) / 2;
-        self.drawing.suggest_wall((4, between), (x + width / 2, between));
+        let between = (y + self.y(NodeId(id.0 + 1))) / 2 + if self.is_dense { 0 } else { 6 };
+        self.drawing.suggest_wall((4, between), (self.drawing.pick(116, 80), between));
+        let actor = Actor::new(id, Silhouette::Heading, (x, y));
         if self.is_dense {
-            let actor = Actor::new(id, Silhouette::Heading, self.drawing.pick((56, y), (20, y)));
             let actor =
                 self.drawing.pick(actor.clone(), actor.size((32, 26)).short_name(id.number().to_string()));
             self.drawing.actor(actor.caption(Side::Right));
             return;
         }
-        let actor = Actor::new(id, Silhouette::Server, (x, y)).size((width, self.drawing.pick(68, 78)));
-        let center =
-            self.drawing.actor(actor.caption(if id.0 == 0 { Side::Above } else { Side::Below })).center();
-        let (promise, vote) = self.drawing.pick(((-32, 2), (33, 2)), ((-6, -11), (0, 13)));
-        if node.disk.promised == Ballot::NONE {
-            self.drawing.put(Token::note("acceptor"), center);
-        } else {
-            let parts =
-                [Token::icon(Icon::SHIELD).scaled(75), Token::text(node.disk.promised.to_string()).bold()];
-            self.drawing.hold(id, Token::row(parts).gap(2), center.offset(promise.0, promise.1));
-        }
-        if let Some((_, value)) = node.disk.accepted {
-            let token = chip(value).scaled(94);
-            let is_learned = node.chosen == Some(value);
-            let token = if is_learned { token.with_badge(Icon::CHECK, Color::Green) } else { token };
-            self.drawing.hold(id, token, center.offset(vote.0, vote.1));
+        let has_learned = self.moment.world.node(id).process.chosen.is_some();
+        let area = self.drawing.actor(actor);
+        if has_learned {
+            let check = Token::icon(Icon::CHECK).color(Color::Green).scaled(75);
+            self.drawing.hold(id, check, (area.right() - 10, area.y - 11));
         }
     }
 
     /// An acceptor's lane, which has the color of each value from the ballot in which it accepted that value.
     fn lane(&mut self, panels: &[Panel<'_>], id: NodeId) {
         let (y, right) = (self.y(id), self.drawing.bounds().right() - self.drawing.pick(10, 3));
-        self.drawing.line(Line::new((self.drawing.pick(168, 86), y), (right, y)).faint());
+        self.drawing.line(Line::new((self.drawing.pick(112, 80), y), (right, y)).faint());
         let mut held: Option<(i64, Value)> = None;
         let mut band = |held: Option<(i64, Value)>, end: i64| {
             if let Some((start, value)) = held {
-                self.drawing.region(Rect::new(start, y - 4, end - start, 8), color(value), Style::Solid);
+                self.drawing.region(Rect::new(start, y - 2, end - start, 4), color(value), Style::Solid);
             }
         };
         for (panel, history) in panels.iter().filter_map(|panel| Some((panel, panel.history?))) {
@@ -244,28 +228,18 @@ impl Picture<'_> {
         band(held.filter(|(_, value)| Some(*value) == current), right);
     }
 
-    /// A ballot's background, its title, and the names of its phases.
+    /// A ballot's background and title.
     fn frame(&mut self, panel: &Panel<'_>) {
         let tint = panel.history.map_or(Color::Gray, |history| color(history.wanted));
-        let height = self.drawing.bounds().height - 32;
-        let split = if panel.is_collapsed { panel.left + panel.width } else { panel.proposal().x };
-        let phases = if panel.is_collapsed {
-            vec![(if panel.shows_votes() { "2. accept" } else { "1. prepare" }, panel.left, split)]
-        } else {
-            vec![("1. prepare", panel.left, split - 2), ("2. accept", split + 2, panel.left + panel.width)]
-        };
-        for (phase, left, right) in phases {
-            self.drawing.region(Rect::new(left, 30, right - left, height), tint, Style::Soft);
-            let scale = if panel.width > 260 { 112 } else { 94 };
-            self.drawing.put(Token::text(phase).bold().scaled(scale), ((left + right) / 2, 48));
-        }
+        let height = self.drawing.bounds().height - 2;
+        self.drawing.region(Rect::new(panel.left, 0, panel.width, height), tint, Style::Soft);
         if let Some(History { ballot, .. }) = panel.history {
             let title = match (panel.is_collapsed, ballot.round) {
                 (true, 10..) => ballot.to_string(),
                 (true, _) => format!("ballot {ballot}"),
                 (false, _) => format!("{}’s ballot {ballot}", ballot.proposer),
             };
-            self.drawing.put(Token::text(title).bold().color(tint), (panel.x(50), 15));
+            self.drawing.put(Token::text(title).bold().color(tint), (panel.x(50), 17));
         }
     }
 
@@ -273,15 +247,19 @@ impl Picture<'_> {
     fn proposer(&mut self, panel: &Panel<'_>) {
         let Some(history) = panel.history else { return };
         let (wanted, ballot) = (history.wanted, history.ballot);
-        let scale = panel.scale();
+        let scale = panel.scale() * self.drawing.pick(125, 108) / 100;
         if panel.is_collapsed {
-            self.drawing.put(chip(history.proposed().unwrap_or(wanted)), panel.wish());
+            let value = history.proposed().unwrap_or(wanted);
+            let area =
+                self.drawing.put(chip(value).scaled(panel.scale()).style(Style::Outline), panel.wish());
+            let verb = if value == wanted { "wants" } else { "adopts" };
+            self.drawing.put(Token::note(verb), (area.center().x, area.y - 13));
             return;
         }
         let is_adopted = history.proposed().is_some_and(|value| value != wanted);
         let wish = chip(wanted).scaled(scale).style(Style::Outline).key(format!("wish {ballot}"));
         let wish = self.drawing.put(if is_adopted { wish.struck() } else { wish }, panel.wish());
-        self.drawing.put(Token::note("wants"), (wish.center().x, wish.y - 9));
+        self.drawing.put(Token::note("wants"), (wish.center().x, wish.y - 13));
         let proposal = match history.proposed() {
             Some(value) => chip(value).highlighted(is_adopted && panel.is_latest),
             None => Token::chip("?").style(Style::Dashed).color(Color::Gray).min_size(44, 0),
@@ -289,8 +267,12 @@ impl Picture<'_> {
         let rect =
             self.drawing.put(proposal.scaled(scale).key(format!("proposal {ballot}")), panel.proposal());
         if is_adopted {
-            let label = Token::text("adopts").bold().align(Align::Start);
-            self.drawing.put(label, (rect.right() + 7, PROPOSER_Y));
+            self.drawing.put(Token::text("adopts").bold(), (rect.center().x, rect.y - 16));
+        }
+        if panel.is_latest && self.is_chosen(history) && panel.vote_x() - rect.right() > 20 {
+            let (x, top) = (panel.vote_x(), self.y(NodeId(0)) - 34);
+            self.drawing
+                .line(Line::new((rect.right() + 9, PROPOSER_Y), (x, PROPOSER_Y)).then((x, top)).arrow());
         }
         if rect.x - wish.right() > 30 {
             let line = Line::new((wish.right() + 8, PROPOSER_Y), (rect.x - 9, PROPOSER_Y)).arrow();
@@ -312,7 +294,7 @@ impl Picture<'_> {
         let (y, slot) = (self.y(id), i64::from(id.0));
         let (reach, rise) =
             if self.is_dense { (14, 6) } else { (self.drawing.pick(25, 20) * panel.scale() / 100, 14) };
-        let below = self.drawing.pick(20, 18) * panel.scale() / 100;
+        let below = self.drawing.pick(24, 20) * panel.scale() / 100;
         let spread = if self.is_dense { 2 } else { self.drawing.pick(7, 4) };
         let (promise, vote) = (panel.promise_x(), panel.vote_x());
         [
@@ -325,13 +307,6 @@ impl Picture<'_> {
         ]
     }
 
-    /// Draws a message of the latest ballot that has arrived.
-    fn trace(&mut self, panel: &Panel<'_>, (from, to): (Point, Point), color: Color) {
-        if panel.is_latest {
-            self.drawing.line(Line::new(from, to).color(color).arrow());
-        }
-    }
-
     fn rejection(&mut self, request: Token, at: (i64, i64)) {
         let rect = self.drawing.put(request.style(Style::Dashed).with_badge(Icon::CROSS, Color::Ink), at);
         if !self.is_dense && rect.bottom() + 28 < self.footer_y() {
@@ -341,14 +316,14 @@ impl Picture<'_> {
 
     /// Phase 1.
     fn promises(&mut self, panel: &Panel<'_>) {
-        let (mut count, mut is_report_shown) = (0, false);
+        let mut is_report_shown = false;
         let adopted = panel.history.and_then(|history| {
             let is_reported =
                 |value: &Value| self.servers.iter().any(|id| history.reported(*id) == Some(*value));
             history.proposed().filter(is_reported)
         });
         for id in self.servers.clone().into_iter().rev() {
-            let (at, [request, reply, _]) = ((panel.promise_x(), self.y(id)), self.paths(panel, id));
+            let (at, [_, reply, _]) = ((panel.promise_x(), self.y(id)), self.paths(panel, id));
             let Some(history) = panel.history.filter(|it| it.has_promised(id) || it.has_rejected_prepare(id))
             else {
                 let slot = Token::icon(Icon::SHIELD).scaled(if self.is_dense {
@@ -359,39 +334,35 @@ impl Picture<'_> {
                 self.drawing.put(slot.style(Style::Outline).color(Color::Gray).faded(true), at);
                 continue;
             };
-            self.trace(panel, request, color(history.wanted));
             if !history.has_promised(id) {
                 self.rejection(self.shield(panel, history), at);
                 continue;
             }
-            count += 1;
             self.drawing.put(self.shield(panel, history).key(format!("promise {} {id}", history.ballot)), at);
-            match history.reported(id) {
-                _ if !history.is_counted(id) || !panel.is_latest => {}
-                None => self.trace(panel, reply, color(history.wanted)),
-                Some(value) => {
-                    self.drawing.line(Line::new(reply.0, reply.1).color(color(value)).thick().arrow());
-                    let is_decisive = adopted.is_none_or(|adopted| adopted == value);
-                    if is_decisive && !self.is_dense && !is_report_shown {
-                        self.report(panel, value, reply);
-                        is_report_shown = true;
-                    }
+            let reported = history.reported(id).filter(|_| history.is_counted(id) && panel.is_latest);
+            let Some(value) = reported else { continue };
+            let line = Line::new(reply.0, reply.1).color(color(value));
+            if adopted.is_some_and(|adopted| adopted != value) {
+                self.drawing.line(line.arrow());
+            } else if std::mem::replace(&mut is_report_shown, true) {
+                self.drawing.line(line.faint());
+            } else {
+                self.drawing.line(line.thick().arrow());
+                if !self.is_dense {
+                    self.report(panel, value, reply);
                 }
             }
         }
-        let label = if panel.is_collapsed {
-            format!("{count} of {}", self.servers.len())
-        } else {
-            format!("{count} promised")
-        };
-        self.drawing
-            .put(Token::text(label).scaled(panel.scale().min(112)), (panel.promise_x(), self.footer_y()));
+        self.drawing.put(
+            Token::text("1. promise").scaled(panel.scale().min(112)),
+            (panel.promise_x(), self.footer_y()),
+        );
     }
 
     /// Puts an accepted value on the promise that reported it, just above the acceptor's lane.
     fn report(&mut self, panel: &Panel<'_>, value: Value, (from, to): (Point, Point)) {
-        let share = (38_000 / (from.y - to.y)).min(300);
-        let rect = self.drawing.put(chip(value), from.towards(to, share));
+        let share = (34_000 / (from.y - to.y).max(1)).min(450);
+        let rect = self.drawing.put(chip(value).scaled(panel.scale().min(120)), from.towards(to, share));
         if panel.width > 350 && from.y - to.y > 80 {
             let label = Token::text("reported").bold().color(color(value)).align(Align::Start);
             self.drawing.put(label, (rect.right() + 5, rect.center().y));
@@ -405,9 +376,9 @@ impl Picture<'_> {
         let tone = outcome.map(|(_, value)| if *value == chosen[0].1 { Color::Green } else { Color::Red });
         let scale = if self.is_dense { 100 } else { panel.scale() };
         let mut groups: Vec<Rect> = Vec::new();
-        let (mut count, mut is_adjacent) = (0, false);
+        let mut is_adjacent = false;
         for id in self.servers.clone() {
-            let (at, [.., request]) = ((panel.vote_x(), self.y(id)), self.paths(panel, id));
+            let at = (panel.vote_x(), self.y(id));
             let follows_vote = std::mem::take(&mut is_adjacent);
             let history = panel.history.filter(|it| it.accepted(id).is_some() || it.has_rejected_value(id));
             let Some((history, value)) =
@@ -417,7 +388,6 @@ impl Picture<'_> {
                 self.drawing.put(slot.style(Style::Outline).color(Color::Gray).faded(true), at);
                 continue;
             };
-            self.trace(panel, request, color(value));
             if history.accepted(id).is_none() {
                 self.rejection(chip(value), at);
                 continue;
@@ -428,15 +398,14 @@ impl Picture<'_> {
                 Some(group) if follows_vote => *group = group.union(rect),
                 _ => groups.push(rect),
             }
-            (count, is_adjacent) = (count + 1, true);
+            is_adjacent = true;
         }
         let label = match tone {
             Some(tone) => {
                 groups.into_iter().for_each(|group| self.drawing.region(group, tone, Style::Outline));
                 Token::text("chosen").bold().color(tone).scaled(scale)
             }
-            None if panel.width < 260 => Token::text(format!("{count} of {}", self.servers.len())),
-            None => Token::text(format!("{count} accepted")).scaled(scale.min(112)),
+            None => Token::text("2. accept").scaled(scale.min(112)),
         };
         self.drawing.put(label, (panel.vote_x(), self.footer_y()));
     }
