@@ -21,6 +21,8 @@ struct View<'a, 'b> {
     way: Way,
     leaders: Vec<NodeId>,
     lost: Vec<Order>,
+    /// An acknowledged order that is lost, unavailable, or unknown to a new leader.
+    missing: Option<Order>,
     /// The orders that have a slot in every replica.
     slots: BTreeSet<Order>,
 }
@@ -33,18 +35,23 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     // The first lost order keeps its slot, however many orders follow.
     let others = stored.iter().rev().filter(|order| lost.first() != Some(*order));
     let slots = lost.first().into_iter().chain(others).take(SLOTS).copied().collect();
-    let view = View { moment, way, leaders: leaders(world), lost, slots };
+    let missing = lost.first().copied().or_else(|| moment.ghost.unavailable(world).first().copied());
+    let mut view = View { moment, way, leaders: leaders(world), lost, missing, slots };
+    view.missing = missing.or_else(|| view.unknown_to(view.new_leader()?));
 
     let mut drawing = moment.drawing().with_height(420, 440);
     world.servers().for_each(|id| view.replica(&mut drawing, id));
     [ANN, BEN].into_iter().for_each(|id| view.client(&mut drawing, id));
     view.wires(&mut drawing);
-    view.missing_copies(&mut drawing);
+    view.steps_to_loss(&mut drawing);
     view.copy_timer(&mut drawing);
     view.messages(&mut drawing);
-    drawing.put(Token::note(mode(way)), drawing.pick((440, 400), (180, 428)));
+    drawing.put(Token::note(mode(way)), drawing.pick((400, 400), (180, 428)));
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((440, 268), (180, 102)));
+        drawing.headline(
+            Token::text(words).color(color).scaled(drawing.pick(140, 100)),
+            drawing.pick((400, 272), (180, 102)),
+        );
     }
     drawing.into()
 }
@@ -59,14 +66,14 @@ fn mode(way: Way) -> &'static str {
     }
 }
 
-/// Each client is above its nearest replica.
+/// Each client is in line with its nearest replica.
 fn position(drawing: &Drawing, node: NodeId) -> Point {
     let (wide, narrow) = match node {
-        BEN => ((128, 80), (30, 56)),
-        ANN => ((752, 80), (330, 56)),
-        NodeId(0) => ((440, 80), (180, 184)),
-        NodeId(1) => ((150, 328), (73, 366)),
-        _ => ((730, 328), (287, 366)),
+        BEN => ((112, 100), (30, 56)),
+        ANN => ((112, 328), (330, 56)),
+        NodeId(0) => ((376, 100), (180, 184)),
+        NodeId(1) => ((772, 100), (73, 366)),
+        _ => ((772, 328), (287, 366)),
     };
     drawing.pick(wide, narrow).into()
 }
@@ -125,6 +132,15 @@ impl<'a> View<'a, '_> {
             && self.moment.log.facts_of(PROMOTED).any(|fact| fact.node != id)
     }
 
+    fn new_leader(&self) -> Option<NodeId> {
+        self.leaders.first().copied().filter(|id| self.is_new_leader(*id))
+    }
+
+    /// The first acknowledged order that a replica lacks.
+    fn unknown_to(&self, id: NodeId) -> Option<Order> {
+        self.moment.ghost.confirmed.iter().copied().find(|order| !self.log(id).contains(order))
+    }
+
     fn role(&self, id: NodeId) -> &'static str {
         let node = self.moment.world.node(id);
         match self.way {
@@ -141,18 +157,22 @@ impl<'a> View<'a, '_> {
 
     fn replica(&self, drawing: &mut Drawing, id: NodeId) {
         let is_leader = self.way != Way::Leaderless && self.leaders.contains(&id);
-        let side = if id == NodeId(0) { drawing.pick(Side::Below, Side::Above) } else { Side::Below };
+        let side = if id.0 < drawing.pick(2, 1) { Side::Above } else { Side::Below };
         let role = self.role(id);
         let mut actor = Actor::new(id, Silhouette::Store, position(drawing, id))
-            .size(drawing.pick((208, 128), (128, 92)))
+            .size(drawing.pick((208, if id == NodeId(2) { 132 } else { 148 }), (128, 92)))
             .caption(side)
-            .status(Token::text(role).bold());
+            .status(if matches!(role, "follower" | "peer") {
+                Token::note(role)
+            } else {
+                Token::text(role).bold()
+            });
         if is_leader {
             actor = actor.color(Color::Teal).filled(true);
         }
         let actor = if is_leader || role == "stale leader" { actor.icon(Icon::CROWN) } else { actor };
         let inside = drawing.actor(actor);
-        let pitch = drawing.pick(if self.slots.len() < SLOTS { 76 } else { 62 }, 41);
+        let pitch = drawing.pick(if self.slots.len() < SLOTS { 86 } else { 62 }, 41);
         let left = (1 - i64::try_from(self.slots.len()).unwrap_or(0)) * pitch / 2;
         for (index, &order) in (0..).zip(&self.slots) {
             drawing.hold(id, self.slot(drawing, id, order), inside.center().offset(left + index * pitch, -1));
@@ -160,7 +180,7 @@ impl<'a> View<'a, '_> {
         let hidden = self.log(id).iter().filter(|order| !self.slots.contains(order)).count();
         if hidden > 0 {
             let (dx, dy) = drawing.pick(
-                (if id == NodeId(2) { -128 } else { 128 }, 44),
+                if id == NodeId(2) { (-128, 44) } else { (70, 88) },
                 (if id == NodeId(2) { -80 } else { 80 }, 30),
             );
             drawing.hold(id, Token::note(format!("+{hidden}")), position(drawing, id).offset(dx, dy));
@@ -170,96 +190,105 @@ impl<'a> View<'a, '_> {
 
     /// An order in a replica, or the gap where it belongs.
     fn slot(&self, drawing: &Drawing, id: NodeId, order: Order) -> Token {
-        let card = card(drawing, order);
+        let card =
+            card(drawing, order).scaled(if self.slots.len() < SLOTS { drawing.pick(118, 100) } else { 100 });
         if self.log(id).contains(&order) {
             return card;
         }
         let mut overwritten = self.moment.log.facts_of(OVERWRITTEN);
         if overwritten.any(|fact| fact.node == id && facts::orders(fact).contains(&order.number.into())) {
-            return card.color(Color::Red).struck().with_badge(Icon::CROSS, Color::Red);
+            return card.color(Color::Red).struck().highlighted(true).with_badge(Icon::CROSS, Color::Red);
         }
         let (width, height) = drawing.size_of(&card);
-        let color = if self.lost.contains(&order) { Color::Red } else { Color::Gray };
-        Token::block(width, height).style(Style::Dashed).color(color).key(format!("gap {}", order.number))
+        Token::block(width, height)
+            .style(Style::Dashed)
+            .color(Color::Gray)
+            .key(format!("gap {}", order.number))
     }
 
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let center = position(drawing, id);
-        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above));
         let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
-        let (order, state, color) = match (self.pending(id), acknowledged) {
-            (Some((order, ..=1)), _) => (order, "waiting", Color::Gray),
-            (Some((order, _)), _) => (order, "retrying", Color::Ink),
-            (None, Some(order)) if self.lost.contains(order) => (*order, "lost", Color::Red),
-            (None, Some(order)) => (*order, "", Color::Green),
+        let is_bystander = self.missing.is_some_and(|order| order.by != id)
+            && self.pending(id).is_none()
+            && !acknowledged.is_some_and(|order| self.lost.contains(order));
+        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above).faded(is_bystander));
+        let (order, state) = match (self.pending(id), acknowledged) {
+            (Some((order, _)), _) => (order, "not acknowledged yet"),
+            (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
+            (None, Some(order)) => (*order, "acknowledged"),
             (None, None) => return,
         };
-        let card = card(drawing, order).highlighted(color == Color::Red);
-        let card = if self.pending(id).is_some() {
-            card.style(Style::Dashed)
-        } else {
-            card.with_badge(Icon::CHECK, Color::Green)
-        };
-        let outward = if id == BEN { -1 } else { 1 };
-        let (dx, dy) = drawing.pick((76 * outward, 0), (-68 * outward, -18));
-        let area = drawing.hold(id, card, center.offset(dx, dy));
-        let below = (area.center().x, area.bottom() + drawing.pick(16, 11));
-        drawing.hold(id, Token::text(state).bold().color(color), below);
-        let state = match state {
-            "" => "acknowledged",
-            "lost" => "acknowledged but lost",
-            _ => "not acknowledged yet",
-        };
+        let (dx, dy) = drawing.pick((-72, 0), (if id == BEN { 68 } else { -68 }, -18));
+        let (card, at) = (card(drawing, order), center.offset(dx, dy));
+        if let Some((_, attempts)) = self.pending(id) {
+            let area = drawing.hold(id, card.style(Style::Dashed), at);
+            let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
+            drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(16, 11)));
+        } else if !is_bystander {
+            drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
+        }
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
     }
 
     fn wires(&self, drawing: &mut Drawing) {
         let is_idle = |id| self.way.has_leader() && !self.leaders.contains(&id);
         for (a, b) in [(0, 1), (0, 2), (1, 2)].map(|(a, b)| (NodeId(a), NodeId(b))) {
-            drawing.wire(Wire::new(a, b).quiet(is_idle(a) && is_idle(b)));
+            let wire = Wire::new(a, b).quiet(is_idle(a) && is_idle(b));
+            // The top wire is low, which leaves room above it for a copy that was never sent.
+            let is_top = b == NodeId(1) && drawing.pick(true, false);
+            drawing.wire(if is_top { wire.ends((485, 128), (663, 128)) } else { wire });
         }
-        let bend = drawing.pick(14, 84);
-        for (client, near, far, bend) in
-            [(BEN, NodeId(1), NodeId(2), bend), (ANN, NodeId(2), NodeId(1), -bend)]
-        {
-            drawing.wire(Wire::new(client, NodeId(0)).quiet(is_idle(NodeId(0))));
-            drawing.wire(Wire::new(client, near).quiet(is_idle(near)));
-            drawing.wire(Wire::new(client, far).bend(bend).quiet(true));
+        let is_quiet = |id| is_idle(id) || self.missing.is_some();
+        for (client, near, far, bends) in [
+            (BEN, NodeId(1), NodeId(2), drawing.pick((110, 44), (0, 84))),
+            (ANN, NodeId(2), NodeId(1), drawing.pick((0, 20), (0, -84))),
+        ] {
+            drawing.wire(Wire::new(client, NodeId(0)).quiet(is_quiet(NodeId(0))));
+            drawing.wire(Wire::new(client, near).bend(bends.0).quiet(is_quiet(near) || bends.0 != 0));
+            drawing.wire(Wire::new(client, far).bend(bends.1).quiet(true));
         }
     }
 
-    /// Marks the way that a lost or unavailable order never took: from the replica that acknowledged it to the others.
-    fn missing_copies(&self, drawing: &mut Drawing) {
-        let unavailable = self.moment.ghost.unavailable(self.moment.world);
-        let Some(&order) = self.lost.first().or(unavailable.first()) else { return };
+    /// Numbers the steps by which an order went missing: its acknowledgment, the copy that never arrived, and the overwrite.
+    fn steps_to_loss(&self, drawing: &mut Drawing) {
+        let Some(order) = self.missing else { return };
         let facts = |kind| {
             self.moment
                 .log
                 .facts_of(kind)
                 .filter(move |fact| facts::orders(fact).contains(&order.number.into()))
         };
-        let Some(source) = facts(ACKNOWLEDGED).find_map(|fact| self.cause(fact)).map(|transit| transit.from)
-        else {
-            return;
-        };
+        let Some(acknowledgment) = facts(ACKNOWLEDGED).find_map(|fact| self.cause(fact)) else { return };
+        let check = Token::badge(Icon::CHECK).scaled(140).message_label("1. confirmed");
+        drawing.message(&acknowledgment, Some(drawing.pick(check, Token::chip("1. OK")).color(Color::Green)));
         let overwrite = facts(OVERWRITTEN).filter_map(|fact| self.cause(fact)).next_back();
         if let Some(transit) = &overwrite {
-            drawing.message(transit, Some(Token::chip("overwrite").color(Color::Teal)));
+            drawing.message(transit, Some(Token::chip("3. overwrite").color(Color::Teal)));
         }
-        for id in self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id)) {
-            let (from, to) = (position(drawing, source), position(drawing, id));
-            if from.y == to.y
-                || overwrite.as_ref().is_some_and(|transit| (transit.from, transit.to) == (id, source))
-            {
-                continue;
+        let (from, is_wide) = (position(drawing, acknowledgment.from), drawing.pick(true, false));
+        let has_room = |id: &NodeId| {
+            if position(drawing, *id).y == from.y {
+                is_wide
+            } else {
+                overwrite.as_ref().is_none_or(|transit| transit.from != *id)
             }
-            let [start, end] = [280, 520].map(|share| from.towards(to, share));
-            drawing.line(Line::new(start, end).color(Color::Red).dashed());
-            let copy = parcel(order).style(Style::Dashed).with_badge(Icon::CROSS, Color::Red);
-            let area = drawing.put(copy.key(format!("not copied to {id}")), end);
+        };
+        let mut lacking =
+            self.moment.world.servers().filter(|id| !facts(STORED).any(|fact| fact.node == *id));
+        let Some(to) = lacking.find(has_room).map(|id| position(drawing, id)) else { return };
+        let is_level = from.y == to.y;
+        let [start, end] =
+            [280, 510].map(|share| from.towards(to, share).offset(0, if is_level { -28 } else { 0 }));
+        drawing.line(Line::new(start, end.step(start, 20)).color(Color::Ink).dashed());
+        let copy = parcel(order).style(Style::Dashed).with_badge(Icon::CROSS, Color::Ink);
+        let area = drawing.put(copy.key("not copied"), end);
+        if is_level {
+            drawing.put(Token::text("2. not copied").bold(), (end.x, area.y - 24));
+        } else {
             let side = if end.x < drawing.bounds().center().x { -1 } else { 1 };
-            let label = Token::text("not\ncopied").bold().color(Color::Red);
-            drawing.put(label, end.offset(side * (area.width / 2 + drawing.pick(44, 32)), -8));
+            let at = end.offset(side * (area.width / 2 + drawing.pick(44, 38)), -8);
+            drawing.put(Token::text("2. not\ncopied").bold(), at);
         }
     }
 
@@ -278,11 +307,11 @@ impl<'a> View<'a, '_> {
             .iter()
             .any(|flight| matches!(&flight.message, Message::Copy(_, log, _) if log.contains(order)));
         if let Some((left, total)) =
-            self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.lost.is_empty())
+            self.moment.log.countdown(leader, TimerId(0)).filter(|_| !is_sent && self.missing.is_none())
         {
             let timer =
                 Token::column([Token::gauge(left, total, "").scaled(130), Token::text("next copy")]).gap(0);
-            drawing.hold(leader, timer, drawing.pick((440, 204), (180, 290)));
+            drawing.hold(leader, timer, drawing.pick((574, 70), (180, 290)));
         }
     }
 
@@ -309,8 +338,9 @@ impl<'a> View<'a, '_> {
         }
         for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {
             // Without a leader, the last response is only one of several that were needed.
-            let acknowledgment =
-                self.latest(ACKNOWLEDGED, id).filter(|fact| has_newest(fact) && self.way != Way::Leaderless);
+            let acknowledgment = self.latest(ACKNOWLEDGED, id).filter(|fact| {
+                has_newest(fact) && self.way != Way::Leaderless && self.missing != Some(newest)
+            });
             let began =
                 [READ_SENT, ACKNOWLEDGED].map(|kind| self.latest(kind, id).map_or(0, |fact| fact.step));
             let read =
@@ -371,9 +401,8 @@ impl<'a> View<'a, '_> {
         {
             return Some((format!("{} of 3 copies", holders(world, order).count()), Color::Ink));
         }
-        let leader =
-            self.leaders.first().filter(|id| self.is_new_leader(**id) && !ghost.confirmed.is_empty())?;
-        Some(match ghost.confirmed.iter().find(|order| !self.log(*leader).contains(order)) {
+        let leader = self.new_leader().filter(|_| !ghost.confirmed.is_empty())?;
+        Some(match self.unknown_to(leader) {
             Some(order) => (format!("Leader lacks #{}", order.number), Color::Ink),
             None => ("Nothing lost".to_owned(), Color::Green),
         })
