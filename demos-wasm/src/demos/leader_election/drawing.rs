@@ -2,14 +2,14 @@
 
 use super::node::{Algorithm, Message, Node, Role, holder};
 use super::{LeaderElection, believers, told};
-use crate::demos::lock::intervals::intervals;
+use crate::demos::lock::intervals::{Interval, intervals};
 use crate::demos::lock::lanes::Lanes;
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Style, Token, Transit,
 };
-use crate::scene::{Align, Fact, Scene};
+use crate::scene::{Align, EventLog, Fact, Scene};
 use crate::sim::{Action, Change, NodeId, TimerId, World};
 use crate::view::geometry::on_ring;
 
@@ -26,6 +26,8 @@ const LEADS: &str = "leads";
 const SPLIT: &str = "split";
 /// The lease expired in the store.
 const EXPIRED: &str = "expired";
+/// A server got a new lease while it was acting as leader.
+const REGAINED: &str = "regained";
 /// A server started an election.
 const ELECTION: &str = "election";
 
@@ -39,6 +41,9 @@ pub(super) fn facts(world: &World<Node>, action: Action, change: &Change<Node>) 
     if was_leader != is_leader {
         facts.push(Fact::new(LEADS, id).with_text(if is_leader { "leader" } else { "" }));
         facts.push(Fact::new(SPLIT, id).with_text(if leaders.len() > 1 { "split brain" } else { "" }));
+    }
+    if was_leader && is_leader && before.lease != after.lease {
+        facts.push(Fact::new(REGAINED, id));
     }
     if is_timeout && holder(&before.store).is_some() {
         facts.push(Fact::new(EXPIRED, id));
@@ -208,8 +213,8 @@ fn history(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId]) {
     let last_led = |id: &NodeId| log.facts_of(LEADS).rfind(|fact| fact.node == *id).map(|fact| fact.step);
     let by_recency = in_order(servers.iter().copied(), |id| (last_led(id), *id));
     let recent = servers.iter().filter(|id| by_recency[servers.len() - LANES..].contains(id));
-    let mut lanes = Lanes::new(drawing.pick((540, 868), (30, 354)), drawing.pick(40, 22), 0, log.now());
-    let (rows, top, bottom) = drawing.pick(([150, 240, 330], 104, 372), ([334, 367, 400], 316, 418));
+    let mut lanes = Lanes::new(drawing.pick((540, 868), (30, 354)), drawing.pick(76, 22), 0, log.now());
+    let (rows, top, bottom) = drawing.pick(([140, 230, 326], 100, 374), ([334, 367, 400], 316, 418));
     for split in intervals(log.facts_of(SPLIT)) {
         let Some(bar) = lanes.interval(0, split.from, split.to) else { continue };
         drawing.region(Rect::new(bar.x, top, bar.width, bottom - top), Color::Red, Style::Outline);
@@ -223,19 +228,18 @@ fn history(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId]) {
     }
     for (&id, y) in recent.zip(rows) {
         for (rect, name) in lanes.lane(drawing, log, id, y) {
-            let label = Token::text(name).bold();
-            let place = Rect::new(rect.x, rect.y + drawing.pick(-37, 0), rect.width, rect.height);
+            let icon = if name == "paused" { Icon::PAUSE } else { Icon::CROSS };
+            let parts = [Token::icon(icon).scaled(75), Token::text(name).bold()];
+            let label = Token::row(parts).gap(2).color(Color::Ink);
+            let place = Rect::new(rect.x, rect.y, rect.width, drawing.pick(28, 18));
             lanes.label_inside(drawing, label, place);
         }
-        for term in intervals(log.facts_of(LEADS).filter(|fact| fact.node == id)) {
-            if let Some(rect) = lanes.interval(y, term.from, term.to) {
-                lanes.bar(drawing, rect, Color::Teal, "leader");
-                if term.to.is_none() {
-                    let crown = Token::icon(Icon::CROWN)
-                        .color(leader_color(moment, id))
-                        .scaled(drawing.pick(130, 100));
-                    lanes.label(drawing, crown, (rect.right() + drawing.pick(22, 15), y));
-                }
+        for period in intervals(log.facts_of(LEADS).filter(|fact| fact.node == id)) {
+            let Some(rect) = term(drawing, &mut lanes, log, &period, y) else { continue };
+            if period.to.is_none() {
+                let crown =
+                    Token::icon(Icon::CROWN).color(leader_color(moment, id)).scaled(drawing.pick(130, 100));
+                lanes.label(drawing, crown, (rect.right() + drawing.pick(22, 15), y));
             }
         }
         for election in log.facts_of(ELECTION).filter(|fact| fact.node == id) {
@@ -246,4 +250,45 @@ fn history(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId]) {
         }
     }
     lanes.label(drawing, Token::note("time"), (drawing.pick(850, 340), bottom + drawing.pick(16, 11)));
+}
+
+/// Draws the bar of a term as leader, which is red wherever the leader's lease had expired. Returns its area, if it is visible.
+fn term(
+    drawing: &mut Drawing,
+    lanes: &mut Lanes,
+    log: &EventLog<'_>,
+    term: &Interval<'_>,
+    y: i64,
+) -> Option<Rect> {
+    // The bar is thinner than its lane, so that a pause shows around it.
+    let has_room = drawing.pick(true, log.outages(term.fact.node).is_empty());
+    let (top, height) = if has_room { drawing.pick((y - 15, 34), (y - 11, 22)) } else { (y + 2, 11) };
+    let bar = |lanes: &Lanes, from, to| {
+        lanes.interval(y, from, to).map(|rect| Rect::new(rect.x, top, rect.width, height))
+    };
+    let whole = bar(lanes, term.from, term.to)?;
+    let mut parts = Vec::new();
+    let (mut since, mut is_valid) = (term.from, true);
+    let during = |fact: &&Fact| fact.step > term.fact.step && term.to.is_none_or(|to| fact.at.0 < to);
+    for fact in log.facts().iter().filter(during) {
+        let is_change = if is_valid {
+            fact.kind == EXPIRED
+        } else {
+            fact.kind == REGAINED && fact.node == term.fact.node
+        };
+        if is_change {
+            parts.push((bar(lanes, since, Some(fact.at.0)), is_valid));
+            (since, is_valid) = (fact.at.0, !is_valid);
+        }
+    }
+    parts.push((bar(lanes, since, term.to), is_valid));
+    for (rect, is_valid) in parts {
+        let (color, label) = if is_valid { (Color::Teal, "leader") } else { (Color::Red, "no lease") };
+        match rect {
+            Some(rect) if has_room => lanes.bar(drawing, rect, color, label),
+            Some(rect) => drawing.region(rect, color, Style::Solid),
+            None => {}
+        }
+    }
+    Some(whole)
 }
