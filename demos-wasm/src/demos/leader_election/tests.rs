@@ -188,6 +188,17 @@ fn the_scene_shows_the_lease_record_and_the_time_with_two_leaders() {
 }
 
 #[test]
+fn the_bar_of_a_paused_leader_changes_when_its_lease_expires() {
+    let settings = crate::shell::parse_settings("scenario=frozen-holder");
+    let run = crate::shell::pace::guided(find_run("leader-election").unwrap(), &settings).unwrap();
+    let mut html = crate::view::Html::new();
+    run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
+    for label in [">paused<", ">no lease<"] {
+        assert_eq!(html.as_str().matches(label).count(), 1, "{label}");
+    }
+}
+
+#[test]
 fn labels_fit_with_every_algorithm_and_size() {
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|name| [(name, 3), (name, 4), (name, 5)]) {
         for scenario in ["cut-off", "frozen-holder"] {
