@@ -75,8 +75,10 @@ fn show_state(drawing: &mut Drawing, picture: Picture<'_>, moment: &View<'_>, id
         let is_small = screen.height < 76;
         let stacks = picture.scaled(if is_small { 80 } else { 100 }).state(state, before);
         let total = Token::text(state::total(kind, state)).bold().color(Color::Ink);
-        if screen.width > screen.height * 5 / 4 {
-            Token::row([stacks, total.scaled(220)]).gap(screen.width / 10)
+        let row = Token::row([stacks.clone(), total.clone().scaled(220)]).gap(screen.width / 10);
+        let has_room_for_row = drawing.size_of(&row.clone().scaled(70)).0 <= screen.width;
+        if screen.width > screen.height * 5 / 4 && has_room_for_row {
+            row
         } else {
             Token::column([total.scaled(if is_small { 100 } else { 190 }), stacks]).gap(0)
         }
