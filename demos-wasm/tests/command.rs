@@ -123,7 +123,7 @@ fn svg_is_one_document_with_the_styles_for_what_it_draws() {
         assert!(root.starts_with("<svg ") && root.contains("xmlns=\"http://www.w3.org/2000/svg\""), "{root}");
         assert_eq!(root_elements(&markup), 1, "{id}");
         let applied = applied_declarations(&markup, style);
-        for declaration in ["color: #", "fill: #", "stroke: currentColor", "text-anchor:"] {
+        for declaration in ["color: #", "fill: currentColor", "stroke: currentColor", "text-anchor:"] {
             assert!(applied.contains(declaration), "{id}: no rule gives the picture `{declaration}`");
         }
         for unknown in ["var(--", "light-dark", "color-mix"] {
