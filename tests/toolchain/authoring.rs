@@ -44,9 +44,12 @@ fn play_and_edit_scaffold(site: &Starter) {
         assert_eq!(browser.script("return !!document.querySelector('nav a[aria-current]')").await, true);
         browser.click("figure [data-do='choose:1']").await;
         browser.click("figure [data-do='play']").await;
-        browser.until(&shows("S2 holds token 2, so only S2 may write.")).await;
+        // `textContent` would include the hidden sentences that reserve room for the narration.
+        browser.until(&format!("{FIGURE}.innerText.includes('S2 holds token 2, so only S2')")).await;
         // A button on a card sends its request, and doesn't select the card.
-        browser.script("document.querySelector('.demo-scene [data-do=\"request:2:pass\"]').focus()").await;
+        let pass = "document.querySelector('.demo-scene [data-do=\"request:2:pass\"]')";
+        browser.until(pass).await;
+        browser.script(&format!("{pass}.focus()")).await;
         browser.press(" ").await;
         browser.until("document.querySelector('.player[data-phase=free]:not(:has(.selected))')").await;
         browser.expect_no_complaint("while playing").await;
