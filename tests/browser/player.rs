@@ -146,6 +146,22 @@ fn the_playground_marks_the_current_run() {
 }
 
 #[test]
+fn the_playground_shows_the_title_and_the_controls_in_the_first_screen() {
+    in_browser(|browser| async move {
+        let server = serve();
+        // These demos have the longest title and the tallest stage.
+        for (demo, width, height) in [("cap", 390, 844), ("crdt-text", 1_440, 900)] {
+            browser.resize(width, height).await;
+            browser.open(&format!("{}playground/{demo}/index.html", server.url())).await;
+            browser.until("document.querySelector('figure[data-live]')").await;
+            let script = "const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+              return [box('h1').top >= 4, box('.strip > .bar').bottom <= innerHeight + 1]";
+            assert_eq!(browser.script(script).await, json!([true, true]), "{demo}");
+        }
+    });
+}
+
+#[test]
 fn page_down_continues_a_guided_run_only_in_full_screen() {
     in_browser(|browser| async move {
         let script = "
