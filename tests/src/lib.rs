@@ -135,3 +135,14 @@ pub fn brotli(bytes: &[u8]) -> usize {
     writer.write_all(bytes).expect("compressed in memory");
     writer.into_inner().expect("compressed in memory").len()
 }
+
+/// Removes the notes that every project of a generator gets, about its feeds, sitemap and print page.
+///
+/// The `publishing` tests of `site-gen` cover those notes.
+#[must_use]
+pub fn without_standard_notes(mut site: site_gen::Generated) -> site_gen::Generated {
+    let subjects =
+        ["further pages of long lists", "the sitemap is not written", "`print.html` and its anchors"];
+    site.report.diagnostics.retain(|found| !subjects.iter().any(|subject| found.message.contains(subject)));
+    site
+}

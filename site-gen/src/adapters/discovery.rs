@@ -188,6 +188,7 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<
     let (projects, generators): (Vec<_>, Vec<_>) = loaded.into_iter().unzip();
     let mut project = projects.into_iter().reduce(merge).unwrap_or_else(|| plain_repository::load(site));
     project.layout.tool_folder = Some(site.folder.path.clone()).filter(|folder| *folder != site.root.path);
+    diagnostics.extend(unknown_language(site, &project));
     // Templates of new projects say English, whatever the pages are later written in.
     project.metadata.language.take_if(|tag| !language::is_tag(tag) || tag.starts_with("en"));
     project.dialect.has_formulas |=
@@ -211,6 +212,17 @@ fn load(site: &Located<'_>, diagnostics: &mut Vec<Diagnostic>) -> (Project, Vec<
     });
     project.layout.watched.extend(project.layout.copied.iter().map(|mount| mount.source.clone()));
     (project, generators)
+}
+
+/// A note if the tool's configuration names a language that is ignored.
+fn unknown_language(site: &Located<'_>, project: &Project) -> Option<Diagnostic> {
+    let tag =
+        project.metadata.language.as_ref().filter(|tag| !language::is_tag(tag) && !tag.starts_with("en"))?;
+    let file =
+        detect(&site.folder).find_map(|found| found.config).unwrap_or_else(|| site.folder.path.clone());
+    let message = format!("the language `{tag}` is ignored because it is not a known language tag");
+    let note = Diagnostic::warning("ignored-setting", file.display().to_string(), message).note();
+    Some(note.hint("set `language` in `site.toml` to a tag such as `de` or `pt-BR`"))
 }
 
 /// Combines the configurations of two tools, as in a project that is being migrated. The conventions are those of `first`;

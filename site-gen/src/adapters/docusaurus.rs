@@ -12,7 +12,7 @@ use self::publisher::DocusaurusPublisher;
 use super::shared::exclusions::undecided;
 use super::shared::files::{ConfigFile, Folder, Located};
 use super::shared::folders::{
-    content_outside, copy_folders, file_routes, scripted_front_page, use_static_folder,
+    content_outside, copy_folders, file_routes, other_routes, scripted_front_page, use_static_folder,
 };
 use super::shared::publisher::{Generator, lost_urls};
 
@@ -90,7 +90,9 @@ impl Adapter for Docusaurus {
         if let Some(main) = scripts.main().next() {
             let pages = main.path.with_file_name("src/pages");
             project.links.absent.extend(file_routes(&pages, Absence::Reported));
-            diagnostics.extend(scripted_front_page(&site.folder, &pages));
+            diagnostics.extend(
+                scripted_front_page(&site.folder, &pages).into_iter().chain(other_routes(&pages, false)),
+            );
             if !site.is_whole_folder() {
                 project.layout.translations = translations(site, &main.path, &project);
                 report_unread_folders(site, &scripts, main, &mut project, diagnostics);
@@ -100,7 +102,7 @@ impl Adapter for Docusaurus {
         }
         use_static_folder(site, &mut project);
         let generator = generator(site, &scripts, &mut project, diagnostics)?;
-        Some((project, generator))
+        Some((project, Generator { sitemap: scripts.file_with_key("url"), ..generator }))
     }
 }
 

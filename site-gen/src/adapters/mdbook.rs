@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::shared::branding::Collector;
 use super::shared::files::{ConfigFile, Folder, Located};
-use super::shared::publisher::{Context, Generator, Publisher, Source, Verdicts, each, page};
+use super::shared::publisher::{Context, Generator, Publisher, Source, Verdicts, each, lost_urls, page};
 use super::shared::settings::{Settings, strings};
 use super::shared::{base_path, generated, plugins};
 use super::{Adapter, Detection};
@@ -63,6 +63,9 @@ impl Adapter for MdBook {
         // Books are often published next to each other, and link to each other with `../`.
         project.links.stops_at_root = false;
         project.redirects = redirects(&settings);
+        if settings.get("output.html.print.enable").is_none_or(|value| *value != false) {
+            diagnostics.push(lost_urls(file.path.display().to_string(), "`print.html` and its anchors"));
+        }
         project.branding = branding(&site.folder, &settings);
         Some((project, Generator::new("mdBook", Vec::new(), MdBookPublisher::of(&settings))))
     }

@@ -69,10 +69,19 @@ impl Rules {
             self.generators.iter().flat_map(|generator| &generator.exclusions).chain(&self.withhold);
         let Context { mut diagnostics, folder_urls, .. } = context;
         diagnostics.extend(exclusions.flat_map(|exclusion| exclusion.unmatched(&all)));
+        diagnostics.extend(self.lost_sitemap(config));
         if diagnostics.iter().any(|problem| problem.severity == Severity::Error) {
             return Selected { diagnostics, ..Selected::default() };
         }
         Selected { selection: Selection { verdicts, folder_urls }, static_files, diagnostics }
+    }
+
+    /// A note if the generator writes a sitemap, and we cannot.
+    fn lost_sitemap(&self, config: &Config) -> Option<Diagnostic> {
+        let file = self.generators.first()?.sitemap.as_ref().filter(|_| config.base_url.is_none())?;
+        let note =
+            Diagnostic::warning("lost-url", file, "the sitemap is not written because `base_url` is not set");
+        Some(note.hint("set `base_url` in `site.toml`, or pass `--base-url`").note())
     }
 
     /// The files of the content, including those that could not be read.

@@ -4,7 +4,7 @@ mod branding;
 mod publisher;
 
 use super::shared::files::{Folder, Located};
-use super::shared::folders::{copy_folders, file_routes, scripted_front_page};
+use super::shared::folders::{copy_folders, file_routes, other_routes, scripted_front_page};
 use super::shared::publisher::Generator;
 use super::shared::script_evaluator::Evaluator;
 use super::shared::script_values::Js;
@@ -57,7 +57,8 @@ impl Adapter for Starlight {
         links.sibling_links_use_url = true;
         links.index_without_slash = true;
         links.has_fallback_urls = true;
-        diagnostics.extend(scripted_front_page(&site.folder, &pages));
+        diagnostics
+            .extend(scripted_front_page(&site.folder, &pages).into_iter().chain(other_routes(&pages, true)));
 
         let mut evaluator = Evaluator::new(&site.folder);
         let config = evaluator.export(&main.file, "default");
@@ -68,7 +69,8 @@ impl Adapter for Starlight {
         ));
         let public = evaluator.mention("publicDir").map_or(Js::Undefined, |_| config.get("publicDir"));
         copy_folders(site, &site.folder, public.texts_or("public").unwrap_or_default(), &mut project);
-        Some((project, publisher::read(site, &config, diagnostics)))
+        let generator = publisher::read(site, &config, diagnostics);
+        Some((project, Generator { sitemap: scripts.file_with_key("site"), ..generator }))
     }
 }
 

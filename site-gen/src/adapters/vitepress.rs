@@ -62,7 +62,8 @@ impl Adapter for VitePress {
         project.links.absent = generated(&["sitemap.xml"]);
         project.links.rejects_dead_links = !scripts.is_true("ignoreDeadLinks");
         project.links.rewrites = scripts.0.iter().any(|script| script.has_key("rewrites"));
-        Some((project, publisher::read(site, &own.with_file_name(""), &scripts, diagnostics)))
+        let generator = publisher::read(site, &own.with_file_name(""), &scripts, diagnostics);
+        Some((project, Generator { sitemap: scripts.file_with_key("sitemap"), ..generator }))
     }
 }
 

@@ -4,6 +4,7 @@
 
 mod hidden_text;
 mod listing;
+mod lost;
 mod urls;
 mod withheld;
 

@@ -393,7 +393,8 @@ fn links_to_pages_that_a_tool_generates_are_told_as_such_and_once() {
     ] {
         let pages = [("src/pages/shop.astro", ""), ("src/pages/people/[name].astro", "")];
         let site = project(&[&pages[..], &[(config, ""), ("content/a.md", links)]].concat());
-        let [only] = &told(&site)[..] else { panic!("{:?}", told(&site)) };
+        let dead = Vec::from_iter(told(&site).into_iter().filter(|found| found.rule != "lost-url"));
+        let [only] = &dead[..] else { panic!("{dead:?}") };
         assert!(only.message.contains("original generator"), "{only:?}");
     }
 }

@@ -43,7 +43,7 @@ fn project(files: &[(&str, &str)]) -> Generated {
         theme: Some(root.join("../theme/")),
         ..BuildOptions::new(root.join("site.toml"))
     };
-    generate(&options, &Silent).unwrap()
+    whole_site_tests::without_standard_notes(generate(&options, &Silent).unwrap())
 }
 
 fn page(site: &Generated, folder: &str) -> String {

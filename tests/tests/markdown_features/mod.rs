@@ -37,7 +37,7 @@ fn build_themed(files: &[File<'_>]) -> Generated {
         theme: Some(root.path().join("theme")).filter(|theme| theme.is_dir()),
         ..BuildOptions::new(root.path().join("site.toml"))
     };
-    generate(&options, &Silent).unwrap()
+    whole_site_tests::without_standard_notes(generate(&options, &Silent).unwrap())
 }
 
 /// Builds a project whose pages consist of their title and body.

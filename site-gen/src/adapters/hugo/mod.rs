@@ -9,6 +9,7 @@ mod menus;
 mod mounts;
 mod publisher;
 mod shortcodes;
+mod templates;
 mod urls;
 
 use std::collections::BTreeMap;
@@ -66,7 +67,7 @@ impl Adapter for Hugo {
         let params = settings.get("params").into_iter().chain(in_language);
         project.includes.variables =
             params.map(|values| Variables { prefix: "", values: values.clone() }).collect();
-        shortcodes::read(site, &mut project);
+        shortcodes::read(site, &layout_folders(&settings), &mut project);
 
         project.pages = PageRules {
             readme_beside_index: true,
@@ -140,7 +141,24 @@ fn generator(
     let static_exclusions =
         [mounts::read_static(site, settings, project, diagnostics), ignored.clone()].concat();
     project.layout.watched.extend(site.folder.subfolder("config"));
-    Generator { static_exclusions, ..Generator::new("Hugo", ignored, publisher) }
+    if is_certain {
+        diagnostics.extend(templates::report(site, settings, &publisher.file));
+    }
+    let sitemap =
+        (is_certain && !templates::is_disabled(settings, "sitemap")).then(|| publisher.file.clone());
+    Generator { static_exclusions, sitemap, ..Generator::new("Hugo", ignored, publisher) }
+}
+
+/// The template folders of the project, its themes and its vendored modules, in order of precedence.
+fn layout_folders(settings: &Settings) -> Vec<String> {
+    const THEMES_MAX: usize = 50;
+    let own = settings.text(&["layoutDir"]).unwrap_or_else(|| "layouts".to_owned());
+    let parent = settings.text(&["themesDir"]).unwrap_or_else(|| "themes".to_owned());
+    let modules = settings.items("module.imports").filter_map(|module| member(module, "path")?.as_str());
+    let themes = strings(settings.get("theme")).chain(modules).take(THEMES_MAX);
+    let folders =
+        themes.flat_map(|name| [format!("{parent}/{name}/layouts"), format!("_vendor/{name}/layouts")]);
+    [own].into_iter().chain(folders).collect()
 }
 
 fn default_language(settings: &Settings) -> String {

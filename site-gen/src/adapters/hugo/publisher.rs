@@ -134,6 +134,7 @@ impl Publisher for HugoPublisher {
             let bundle = owners.find_map(|folder| bundles.get(&(entry.tree, folder)));
             verdicts.insert(entry.source.path.clone(), resource(entry, bundle != Some(&false), context));
         }
+        context.diagnostics.extend(moved_resources(&entries, &verdicts));
         context
             .diagnostics
             .extend(has_terms.then(|| lost_urls(&self.file, "the pages of tags and other taxonomies")));
@@ -377,6 +378,20 @@ impl HugoPublisher {
             is_noindex: false,
         }
     }
+}
+
+/// A note for each bundle whose files Hugo publishes at the page's URL, where that differs from their path.
+fn moved_resources(entries: &[Entry<'_>], verdicts: &Verdicts) -> Vec<Diagnostic> {
+    let files = verdicts.iter().filter(|(_, verdict)| **verdict == Verdict::File);
+    let folders: BTreeSet<_> = files.map(|(path, _)| path.folder()).collect();
+    let moved = entries.iter().filter(|entry| entry.is_bundle_index()).filter(|entry| {
+        let folder = entry.source.path.folder();
+        let Some(Verdict::Page(page)) = verdicts.get(&entry.source.path) else { return false };
+        folders.contains(folder)
+            && page.original_urls.iter().any(|url| SourcePath::new(url).folder() != folder)
+    });
+    let what = "the original URLs of the images and downloads in this page's bundle";
+    moved.map(|entry| lost_urls(entry.source.name(), what).one_of("such bundles")).collect()
 }
 
 /// Withholds a page that may be hidden, with a warning.

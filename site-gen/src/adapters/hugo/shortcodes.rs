@@ -1,4 +1,4 @@
-//! The project's own shortcodes: their output where it is constant, and whether they show their bodies.
+//! The shortcodes of the project and its themes: their output where it is constant, and whether they show their bodies.
 
 use walkdir::WalkDir;
 
@@ -7,7 +7,7 @@ use crate::adapters::shared::files::Located;
 use crate::site::project::{IncludeRules, Project};
 
 /// In order of precedence.
-const FOLDERS: [&str; 2] = ["layouts/shortcodes", "layouts/_shortcodes"];
+const FOLDERS: [&str; 2] = ["shortcodes", "_shortcodes"];
 
 /// The largest template that is read, in bytes.
 const TEMPLATE_MAX: u64 = 1 << 18;
@@ -18,9 +18,12 @@ const CONSTANT_MAX: usize = 1_024;
 /// How a template refers to a parameter of the site.
 const PARAMETERS: [&str; 4] = [".Site.Params.", "site.Params.", "$.Site.Params.", ".Page.Site.Params."];
 
-/// Adds the shortcodes to a project whose variables are already set.
-pub(super) fn read(site: &Located<'_>, project: &mut Project) {
-    for folder in FOLDERS.map(|name| site.folder.join(name)) {
+/// Adds the shortcodes to a project whose variables are already set. The first of `layouts` is the project's own.
+pub(super) fn read(site: &Located<'_>, layouts: &[String], project: &mut Project) {
+    let folders = layouts.iter().enumerate().flat_map(|(rank, layout)| {
+        FOLDERS.map(|name| (rank == 0, site.folder.join(&format!("{layout}/{name}"))))
+    });
+    for (is_own, folder) in folders.filter(|(is_own, folder)| *is_own || site.folder.contains(folder)) {
         let paths =
             WalkDir::new(&folder).sort_by_file_name().into_iter().flatten().map(walkdir::DirEntry::into_path);
         for path in paths
@@ -33,7 +36,8 @@ pub(super) fn read(site: &Located<'_>, project: &mut Project) {
             };
             let bodies = &mut project.includes.shortcode_bodies;
             bodies.entry(name.to_owned()).or_insert_with(|| inner::visibility(&file.text));
-            let is_small_text = file.text.len() <= CONSTANT_MAX && !file.text.contains("<script");
+            // The output of a theme's shortcode depends on that theme's style sheets.
+            let is_small_text = is_own && file.text.len() <= CONSTANT_MAX && !file.text.contains("<script");
             if let Some(output) = expand(&file.text, &project.includes).filter(|_| is_small_text) {
                 project.includes.shortcodes.entry(name.to_owned()).or_insert(output);
             }

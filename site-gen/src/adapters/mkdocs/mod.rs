@@ -79,7 +79,9 @@ impl Adapter for MkDocs {
         let marked = read(&site.folder, with_marks);
         let publisher = MkDocsPublisher::read(site, &marked, has_file_urls, diagnostics);
         project.pages.publishes_drafts = publisher.blogs.iter().any(|blog| blog.options["draft"] == true);
-        Some((project, Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher)))
+        let generator = Generator::new("MkDocs", exclusions::read(site, &marked, diagnostics), publisher);
+        let sitemap = settings.get("site_url").map(|_| file.path.display().to_string());
+        Some((project, Generator { sitemap, ..generator }))
     }
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use walkdir::WalkDir;
 
 use super::files::{Folder, Located};
-use super::publisher::Location;
+use super::publisher::{Location, lost_urls};
 use crate::Diagnostic;
 use crate::base::path::{SourcePath, linked_path};
 use crate::site::project::{Absence, Mount, Project};
@@ -60,6 +60,28 @@ pub(in crate::adapters) fn scripted_front_page(folder: &Folder<'_>, pages: &Path
     let message = "this home page is ignored because it is written in code rather than Markdown";
     let problem = Diagnostic::warning("unsupported", file.path.display().to_string(), message);
     Some(problem.hint("the site uses `index.md` in the content folder as its home page, or a list of pages if there is no such file"))
+}
+
+/// A note for the pages in a folder such as `src/pages` that are written in code, other than the home page.
+///
+/// With `counts_markdown`, it also names the Markdown pages.
+pub(in crate::adapters) fn other_routes(pages: &Path, counts_markdown: bool) -> Option<Diagnostic> {
+    const NAMED_MAX: usize = 10;
+    const CODE: [&str; 6] = ["astro", "html", "js", "jsx", "ts", "tsx"];
+    let entries = WalkDir::new(pages).follow_root_links(false).sort_by_file_name().min_depth(1).into_iter();
+    let entries = entries.filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with(['_', '.']));
+    let paths = entries.flatten().filter(|entry| entry.file_type().is_file()).filter_map(|entry| {
+        Some(SourcePath::new(entry.path().strip_prefix(pages).ok()?.to_str()?.replace('\\', "/")))
+    });
+    let is_route = |path: &SourcePath| {
+        let is_code = path.name().rsplit_once('.').is_some_and(|(_, extension)| CODE.contains(&extension));
+        is_code && (path.folder(), path.stem()) != ("", "index") || counts_markdown && path.is_markdown()
+    };
+    let routes: Vec<_> = paths.filter(is_route).map(|path| format!("`{path}`")).collect();
+    let rest = if routes.len() > NAMED_MAX { ", and others" } else { "" };
+    let names = routes[..routes.len().min(NAMED_MAX)].join(", ");
+    let what = format!("the pages in this folder ({names}{rest})");
+    (!routes.is_empty()).then(|| lost_urls(pages.display().to_string(), &what))
 }
 
 /// An error if `name`, the content folder that `config` asks for, is above the project's root. Only the user can allow reading it.

@@ -21,6 +21,8 @@ pub(in crate::adapters) struct Generator {
     pub(in crate::adapters) exclusions: Vec<Exclusion>,
     /// The patterns that hide files of its static folders.
     pub(in crate::adapters) static_exclusions: Vec<Exclusion>,
+    /// The name of the configuration file, if the generator writes a sitemap.
+    pub(in crate::adapters) sitemap: Option<String>,
     pub(in crate::adapters) publisher: Box<dyn Publisher>,
 }
 
@@ -30,7 +32,13 @@ impl Generator {
         exclusions: Vec<Exclusion>,
         publisher: impl Publisher + 'static,
     ) -> Self {
-        Self { name, exclusions, static_exclusions: Vec::new(), publisher: Box::new(publisher) }
+        Self {
+            name,
+            exclusions,
+            static_exclusions: Vec::new(),
+            sitemap: None,
+            publisher: Box::new(publisher),
+        }
     }
 }
 

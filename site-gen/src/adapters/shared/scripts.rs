@@ -189,6 +189,11 @@ impl Scripts {
         self.main().flat_map(|script| script.resolved(key)).filter_map(literal)
     }
 
+    /// The name of the first script that has a key.
+    pub(in crate::adapters) fn file_with_key(&self, key: &str) -> Option<String> {
+        Some(self.0.iter().find(|script| script.has_key(key))?.path.display().to_string())
+    }
+
     /// Whether any script sets a key to `true`.
     pub(in crate::adapters) fn is_true(&self, key: &str) -> bool {
         let mut values = self.0.iter().flat_map(|script| script.values(key));

@@ -290,16 +290,17 @@ const KINDS_LISTED: usize = 30;
 #[must_use]
 pub fn for_people<'a>(diagnostics: impl IntoIterator<Item = &'a Diagnostic>, color: bool) -> Vec<String> {
     let diagnostics = grouping::most_common_first(diagnostics);
-    let is_about_hosting = |note: &Diagnostic| {
-        note.is(RuleId::HostFile) || note.is(RuleId::LargeFile) || note.is(RuleId::AbsoluteLink)
+    let needs_review = |note: &Diagnostic| {
+        use RuleId::{AbsoluteLink, HostFile, IgnoredSetting, LargeFile, LostUrl};
+        matches!(note.rule_id(), Some(AbsoluteLink | HostFile | IgnoredSetting | LargeFile | LostUrl))
     };
     let mut texts = Vec::new();
-    for (title, is_hosting) in [
+    for (title, is_review) in [
         ("some minor content was omitted or is displayed differently", false),
         ("check these before you publish", true),
     ] {
         let notes = diagnostics.iter().filter(|diagnostic| diagnostic.severity == Severity::Note);
-        let notes = listed(notes.filter(|note| is_about_hosting(note) == is_hosting));
+        let notes = listed(notes.filter(|note| needs_review(note) == is_review));
         texts.extend((!notes.is_empty()).then(|| format!("note: {title}:{notes}")));
     }
     for (severity, shown) in SHOWN {

@@ -1,0 +1,51 @@
+//! Reports the files that Hugo generates from templates and we do not, such as feeds and `robots.txt`.
+
+use std::collections::BTreeSet;
+
+use crate::Diagnostic;
+use crate::adapters::shared::files::Located;
+use crate::adapters::shared::publisher::lost_urls;
+use crate::adapters::shared::settings::{Settings, strings};
+
+/// The kinds of page that have a feed by default.
+const LIST_KINDS: [&str; 4] = ["home", "section", "taxonomy", "term"];
+
+/// The notes for a project. `file` is the name of its main configuration file.
+pub(super) fn report(site: &Located<'_>, settings: &Settings, file: &str) -> Vec<Diagnostic> {
+    let mut lost = vec!["any further pages of long lists (`page/2/`)".to_owned()];
+    lost.extend(other_formats(settings).into_iter().map(|format| match format.as_str() {
+        "rss" => "the RSS feeds (`index.xml`)".to_owned(),
+        _ => format!("the files in the output format `{format}`"),
+    }));
+    lost.reverse();
+    [lost_urls(file, &lost.join(" and "))].into_iter().chain(robots_template(site, settings)).collect()
+}
+
+/// Whether `disableKinds` has this kind.
+pub(super) fn is_disabled(settings: &Settings, kind: &str) -> bool {
+    strings(settings.get("disableKinds")).any(|disabled| disabled.eq_ignore_ascii_case(kind))
+}
+
+/// The output formats other than HTML, in lowercase.
+fn other_formats(settings: &Settings) -> BTreeSet<String> {
+    let configured = settings.entries("outputs").flat_map(|(_, formats)| strings(Some(formats)));
+    let has_default_feed =
+        |kind: &&str| settings.get(&format!("outputs.{kind}")).is_none() && !is_disabled(settings, kind);
+    let formats = configured.chain(LIST_KINDS.iter().any(has_default_feed).then_some("rss"));
+    formats
+        .map(str::to_lowercase)
+        .filter(|format| format != "html" && !is_disabled(settings, format))
+        .collect()
+}
+
+/// A note if Hugo renders `robots.txt` from a template, which may keep crawlers away.
+fn robots_template(site: &Located<'_>, settings: &Settings) -> Option<Diagnostic> {
+    settings.get("enableRobotsTXT").filter(|value| **value == true && !is_disabled(settings, "robotstxt"))?;
+    let folders = super::layout_folders(settings);
+    let mut names =
+        folders.iter().flat_map(|folder| ["", "_default/"].map(|it| format!("{folder}/{it}robots.txt")));
+    let template = names.find_map(|name| site.folder.entry(&name))?;
+    let message = "this template is not run, so its rules for crawlers are not published";
+    let note = Diagnostic::warning("host-file", template.display().to_string(), message).note();
+    (!site.folder.has("static/robots.txt")).then(|| note.hint("write the rules to `static/robots.txt`"))
+}
