@@ -34,6 +34,7 @@ pub(super) const TRUTHS: &[Truth] = &[
         let asked = ["ask", "entries"].into_iter().filter(|class| arrived(run, class).next().is_some());
         Choice::Answer(asked.count() - 1)
     }),
+    ("paxos", "after-a-majority", chosen_value),
     ("paxos", "second-proposal", chosen_value),
     ("paxos", "accepted-by-one", chosen_value),
     ("paxos", "who-wins", |run| match first_majority(run) {

@@ -72,22 +72,20 @@ pub(super) struct History<'a> {
 }
 
 impl<'a> History<'a> {
-    /// The last `count` ballots to begin, latest first, and the number of earlier ones.
-    pub(super) fn recent(log: &EventLog<'a>, count: usize) -> (Vec<Self>, usize) {
+    /// The last `count` ballots to begin, latest first.
+    pub(super) fn recent(log: &EventLog<'a>, count: usize) -> Vec<Self> {
         let mut recent: Vec<Self> = Vec::new();
-        let mut earlier = 0;
         for began in log.facts_of(BEGAN).rev() {
             let ballot = Ballot { round: u32::try_from(began.number(0)).unwrap_or(0), proposer: began.node };
             // A proposer that has lost its disk can use a ballot twice.
             if recent.len() == count || recent.iter().any(|known| known.ballot == ballot) {
-                earlier += 1;
                 continue;
             }
             let since = &log.facts()[log.facts().partition_point(|fact| fact.step < began.step)..];
             let facts = since.iter().filter(|fact| fact.numbers.get(..2) == began.numbers.get(..2)).collect();
             recent.push(Self { ballot, wanted: value(began).unwrap_or_default(), facts });
         }
-        (recent, earlier)
+        recent
     }
 
     fn values(&self, kind: &'static str, node: NodeId) -> impl Iterator<Item = Option<Value>> {

@@ -1,6 +1,4 @@
-//! The drawing: a lane for each acceptor, crossed by the two phases of each recent ballot.
-//!
-//! An accepted value runs along its acceptor's lane until a later ballot's promise carries it up to that ballot's proposer.
+//! The drawing: the acceptors between two ballots. Each ballot outlines its majority, so that the overlap shows.
 
 use super::Paxos;
 use super::ballots::History;
@@ -13,103 +11,59 @@ use crate::scene::drawing::{
 use crate::scene::{Align, Scene};
 use crate::sim::NodeId;
 
-/// The height at which proposers hold their values.
-const PROPOSER_Y: i64 = 86;
+const PERSON: Icon = Icon::filled("customer", "M12 1a5.2 5.2 0 1 0 .01 0zM1.5 23a10.5 10 0 0 1 21 0z");
+const LAMP: Icon = Icon::filled("lamp", "M7.5 1h9L21 12h-7.7v8H18v3H6v-3h4.7v-8H3z");
+const DOWN: Icon = Icon::stroked("becomes", "M12 3v17M6 14l6 6 6-6");
 
-/// The area of one ballot.
-struct Panel<'a> {
-    /// `None` for the empty panel before the first proposal.
-    history: Option<&'a History<'a>>,
-    left: i64,
-    width: i64,
+/// A ballot on one side of the acceptors.
+#[derive(Clone, Copy)]
+struct Wing<'a> {
+    history: &'a History<'a>,
+    /// -1 for the left or top side, and 1 for the other.
+    side: i64,
     is_latest: bool,
-    /// Whether there is room for only the last phase that it reached.
-    is_collapsed: bool,
 }
 
-impl Panel<'_> {
-    fn x(&self, percent: i64) -> i64 {
-        self.left + self.width * if self.is_collapsed { 50 } else { percent } / 100
-    }
-
-    /// The size of its tokens, in percent.
-    fn scale(&self) -> i64 {
-        match self.width {
-            _ if self.is_collapsed && self.width > 120 => 140,
-            ..280 => 100,
-            280..520 => 120,
-            _ => 140,
-        }
-    }
-
-    fn wish(&self) -> Point {
-        (self.x(15), PROPOSER_Y).into()
-    }
-
-    fn proposal(&self) -> Point {
-        (self.x(60), PROPOSER_Y).into()
-    }
-
-    fn promise_x(&self) -> i64 {
-        self.x(31)
-    }
-
-    fn vote_x(&self) -> i64 {
-        self.x(82)
-    }
-
-    fn shows_promises(&self) -> bool {
-        !self.is_collapsed || self.history.and_then(History::proposed).is_none()
-    }
-
-    fn shows_votes(&self) -> bool {
-        !self.is_collapsed || !self.shows_promises()
-    }
+/// The two phases have separate tracks between a ballot and an acceptor.
+#[derive(Clone, Copy)]
+enum Phase {
+    Promise,
+    Accept,
 }
 
 struct Picture<'a> {
     drawing: Drawing,
     moment: &'a Moment<'a, Paxos>,
     servers: Vec<NodeId>,
-    /// Whether there are so many servers that their lanes have room for only small marks.
+    wings: Vec<Wing<'a>>,
+    /// Whether there are so many servers that each has room for only small marks.
     is_dense: bool,
 }
 
 pub(super) fn draw(moment: &Moment<'_, Paxos>) -> Scene {
-    let drawing = moment.drawing().with_height(420, 440);
-    let (mut recent, mut earlier) = History::recent(&moment.log, 4);
-    // The latest ballot gets the most room, followed by the one that explains its value.
-    let is_chosen = |history: &History<'_>| moment.ghost.chosen().iter().any(|it| it.0 == history.ballot);
-    if let Some(index) = recent.iter().skip(1).position(is_chosen) {
-        recent[1..=index + 1].rotate_right(1);
-    }
-    earlier += recent.drain(recent.len().min(drawing.pick(4, 2))..).count();
+    let recent = History::recent(&moment.log, 4);
     let servers: Vec<NodeId> = moment.world.servers().collect();
-    let mut picture = Picture { drawing, moment, is_dense: servers.len() > 3, servers };
-    let panels = picture.panels(&recent);
-    if earlier > 0 {
-        picture.drawing.put(Token::note(format!("+{earlier} earlier")).align(Align::Start), (4, 15));
-    }
-    for panel in &panels {
-        picture.frame(panel);
-    }
+    let drawing = moment.drawing().with_height(420, 440);
+    let mut picture = Picture { drawing, moment, is_dense: servers.len() > 3, servers, wings: Vec::new() };
+    picture.choose_wings(&recent);
     for id in picture.servers.clone() {
-        picture.server(id);
-        picture.lane(&panels, id);
+        picture.acceptor(id);
+        picture.wires(id);
     }
-    for panel in &panels {
-        picture.proposer(panel);
-        if panel.shows_promises() {
-            picture.promises(panel);
-        }
-        if panel.shows_votes() {
-            picture.votes(panel);
-        }
+    for (side, customer) in [(-1, 'a'), (1, 'b')] {
+        let Some(wing) = picture.wings.iter().copied().find(|wing| wing.side == side) else {
+            picture.idle_customer(side, customer);
+            continue;
+        };
+        picture.ballot(wing);
+        picture.outline(wing);
+        picture.servers.clone().into_iter().for_each(|id| picture.exchange(wing, id));
     }
     for transit in moment.messages().filter(|transit| transit.fate != Fate::Delivered) {
-        picture.message(&panels, &transit);
+        picture.message(&transit);
     }
-    picture.describe(&panels);
+    picture.outcome();
+    picture.describe(&recent);
     picture.drawing.into()
 }
 
@@ -125,328 +79,342 @@ fn chip(value: Value) -> Token {
     Token::chip(name(value)).color(color(value))
 }
 
-impl Picture<'_> {
-    fn y(&self, id: NodeId) -> i64 {
-        let (first, last) =
-            if self.is_dense { (160, 372) } else { self.drawing.pick((178, 354), (176, 366)) };
-        let gaps = self.servers.last().map_or(1, |last| i64::from(last.0));
-        first + (last - first) * i64::from(id.0) / gaps
-    }
+fn customer(value: Value) -> Token {
+    Token::row([Token::icon(PERSON).scaled(150), Token::icon(LAMP)]).color(color(value))
+}
 
-    fn footer_y(&self) -> i64 {
-        self.drawing.pick(402, 418)
-    }
-
-    /// Divides the width among the ballots, lowest first.
-    fn panels<'a>(&self, recent: &'a [History<'a>]) -> Vec<Panel<'a>> {
-        let mut left = if self.is_dense { self.drawing.pick(186, 90) } else { self.drawing.pick(126, 84) };
-        let (right, collapsed) = self.drawing.pick((880, if recent.len() > 2 { 92 } else { 160 }), (362, 76));
-        let gap = self.drawing.pick(10, 5);
-        if recent.is_empty() {
-            return vec![Panel {
-                history: None,
-                left,
-                width: right - left - gap,
-                is_latest: true,
-                is_collapsed: false,
-            }];
-        }
-        // Once the previous ballot has succeeded, only its result matters.
-        let is_settled = recent.get(1).is_some_and(|history| self.is_chosen(history));
-        let full = if is_settled { 1 } else { self.drawing.pick(2, 1) };
-        let room = right - left - recent.iter().skip(full).map(|_| collapsed).sum::<i64>();
-        let previous = if recent.len().min(full) > 1 { room * 42 / 100 } else { 0 };
-        let ages = in_order(0..recent.len(), |age| recent[*age].ballot);
-        let panel = |age: usize| {
-            let width = match age {
-                0 => room - previous,
-                _ if age < full => previous,
-                _ => collapsed,
-            };
-            left += width;
-            let (history, is_latest, is_collapsed) = (Some(&recent[age]), age == 0, age >= full);
-            Panel { history, left: left - width, width: width - gap, is_latest, is_collapsed }
-        };
-        ages.into_iter().map(panel).collect()
+impl<'a> Picture<'a> {
+    /// Shows the latest ballot, and the one that best explains its value. Ann's proposals are on the left.
+    fn choose_wings(&mut self, recent: &'a [History<'a>]) {
+        let Some((latest, earlier)) = recent.split_first() else { return };
+        let other = earlier.iter().find(|history| self.is_chosen(history)).or(earlier.first());
+        let is_left = other.map_or(latest.wanted == 'a', |other| {
+            (latest.wanted, latest.ballot) < (other.wanted, other.ballot)
+        });
+        let side = if is_left { -1 } else { 1 };
+        self.wings.push(Wing { history: latest, side, is_latest: true });
+        self.wings.extend(other.map(|history| Wing { history, side: -side, is_latest: false }));
     }
 
     fn is_chosen(&self, history: &History<'_>) -> bool {
         self.moment.ghost.chosen().iter().any(|(ballot, _)| *ballot == history.ballot)
     }
 
-    /// The heading of a lane, with a check mark once the server has learned the chosen value.
-    fn server(&mut self, id: NodeId) {
-        let y = self.y(id);
-        let (x, edge) = if self.is_dense {
-            (self.drawing.pick(56, 20), 8)
+    /// A ballot's round, followed by its proposer only if that breaks a tie with another ballot in the drawing.
+    fn number(&self, ballot: Ballot) -> String {
+        let promised = self.servers.iter().map(|id| self.moment.world.node(*id).process.disk.promised);
+        let mut shown = self.wings.iter().map(|wing| wing.history.ballot).chain(promised);
+        let is_tied = shown.any(|other| other.round == ballot.round && other != ballot);
+        if is_tied { ballot.to_string() } else { ballot.round.to_string() }
+    }
+
+    /// The majority that explains a ballot: its promises if an earlier ballot is shown, and otherwise its votes.
+    fn majority(&self, wing: Wing<'_>) -> Option<(Phase, Vec<NodeId>)> {
+        let history = wing.history;
+        let is_later = wing.is_latest && self.wings.len() > 1;
+        let servers = self.servers.iter().copied();
+        let (phase, members): (Phase, Vec<NodeId>) = if self.is_chosen(history) && !is_later {
+            (Phase::Accept, servers.filter(|id| history.accepted(*id).is_some()).collect())
         } else {
-            self.drawing.pick((66, 18), (45, 10))
+            (Phase::Promise, servers.filter(|id| history.is_counted(*id)).collect())
         };
-        for &other in &self.servers[id.index() + 1..] {
-            let wire = Wire::new(id, other).quiet(true);
-            let around = wire.ends((edge, y), (edge, self.y(other))).bend(edge - 6);
-            self.drawing.wire(if other.0 == id.0 + 1 { wire } else { around });
-        }
-        let between = (y + self.y(NodeId(id.0 + 1))) / 2 + if self.is_dense { 0 } else { 6 };
-        self.drawing.suggest_wall((4, between), (self.drawing.pick(116, 80), between));
-        let actor = Actor::new(id, Silhouette::Heading, (x, y));
-        if self.is_dense {
-            let actor =
-                self.drawing.pick(actor.clone(), actor.size((32, 26)).short_name(id.number().to_string()));
-            self.drawing.actor(actor.caption(Side::Right));
-            return;
-        }
-        let has_learned = self.moment.world.node(id).process.chosen.is_some();
-        let area = self.drawing.actor(actor);
-        if has_learned {
-            let check = Token::icon(Icon::CHECK).color(Color::Green).scaled(75);
-            self.drawing.hold(id, check, (area.right() - 10, area.y - 11));
-        }
+        (members.len() > self.servers.len() / 2).then_some((phase, members))
     }
 
-    /// An acceptor's lane, which has the color of each value from the ballot in which it accepted that value.
-    fn lane(&mut self, panels: &[Panel<'_>], id: NodeId) {
-        let (y, right) = (self.y(id), self.drawing.bounds().right() - self.drawing.pick(10, 3));
-        self.drawing.line(Line::new((self.drawing.pick(112, 80), y), (right, y)).faint());
-        let mut held: Option<(i64, Value)> = None;
-        let mut band = |held: Option<(i64, Value)>, end: i64| {
-            if let Some((start, value)) = held {
-                self.drawing.region(Rect::new(start, y - 2, end - start, 4), color(value), Style::Solid);
-            }
-        };
-        for (panel, history) in panels.iter().filter_map(|panel| Some((panel, panel.history?))) {
-            if history.has_promised(id) && history.reported(id) != held.map(|(_, value)| value) {
-                // The value is from a ballot that isn't shown, or it was lost with the disk.
-                band(held, panel.left);
-                held = history.reported(id).map(|value| (panel.left, value));
-            }
-            if let Some(value) = history.accepted(id) {
-                band(held.replace((panel.vote_x(), value)), panel.vote_x());
-            }
-        }
-        let current = self.moment.world.node(id).process.disk.accepted.map(|(_, value)| value);
-        band(held.filter(|(_, value)| Some(*value) == current), right);
+    fn is_in_both(&self, id: NodeId) -> bool {
+        let has_member = |wing: &&Wing<'_>| self.majority(**wing).is_some_and(|(_, all)| all.contains(&id));
+        self.wings.iter().filter(has_member).count() == 2
     }
 
-    /// A ballot's background and title.
-    fn frame(&mut self, panel: &Panel<'_>) {
-        let tint = panel.history.map_or(Color::Gray, |history| color(history.wanted));
-        let height = self.drawing.bounds().height - 2;
-        self.drawing.region(Rect::new(panel.left, 0, panel.width, height), tint, Style::Soft);
-        if let Some(History { ballot, .. }) = panel.history {
-            let title = match (panel.is_collapsed, ballot.round) {
-                (true, 10..) => ballot.to_string(),
-                (true, _) => format!("ballot {ballot}"),
-                (false, _) => format!("{}’s ballot {ballot}", ballot.proposer),
-            };
-            self.drawing.put(Token::text(title).bold().color(tint), (panel.x(50), 17));
-        }
-    }
-
-    /// The value that a proposer wants, and the one that it proposes in phase 2.
-    fn proposer(&mut self, panel: &Panel<'_>) {
-        let Some(history) = panel.history else { return };
-        let (wanted, ballot) = (history.wanted, history.ballot);
-        let scale = panel.scale() * self.drawing.pick(125, 108) / 100;
-        if panel.is_collapsed {
-            let value = history.proposed().unwrap_or(wanted);
-            let area =
-                self.drawing.put(chip(value).scaled(panel.scale()).style(Style::Outline), panel.wish());
-            let verb = if value == wanted { "wants" } else { "adopts" };
-            self.drawing.put(Token::note(verb), (area.center().x, area.y - 13));
-            return;
-        }
-        let is_adopted = history.proposed().is_some_and(|value| value != wanted);
-        let wish = chip(wanted).scaled(scale).style(Style::Outline).key(format!("wish {ballot}"));
-        let wish = self.drawing.put(if is_adopted { wish.struck() } else { wish }, panel.wish());
-        self.drawing.put(Token::note("wants"), (wish.center().x, wish.y - 13));
-        let proposal = match history.proposed() {
-            Some(value) => chip(value).highlighted(is_adopted && panel.is_latest),
-            None => Token::chip("?").style(Style::Dashed).color(Color::Gray).min_size(44, 0),
-        };
-        let rect =
-            self.drawing.put(proposal.scaled(scale).key(format!("proposal {ballot}")), panel.proposal());
-        if is_adopted {
-            self.drawing.put(Token::text("adopts").bold(), (rect.center().x, rect.y - 16));
-        }
-        if panel.is_latest && self.is_chosen(history) && panel.vote_x() - rect.right() > 20 {
-            let (x, top) = (panel.vote_x(), self.y(NodeId(0)) - 34);
-            self.drawing
-                .line(Line::new((rect.right() + 9, PROPOSER_Y), (x, PROPOSER_Y)).then((x, top)).arrow());
-        }
-        if rect.x - wish.right() > 30 {
-            let line = Line::new((wish.right() + 8, PROPOSER_Y), (rect.x - 9, PROPOSER_Y)).arrow();
-            self.drawing.line(if history.proposed().is_some() { line } else { line.dashed() });
-        }
-    }
-
-    fn shield(&self, panel: &Panel<'_>, history: &History<'_>) -> Token {
-        let shield = if self.is_dense || history.ballot.round > 99 {
-            Token::icon(Icon::SHIELD)
+    fn body(&self, id: NodeId) -> Rect {
+        let count = self.servers.last().map_or(1, |last| i64::from(last.0) + 1);
+        let pitch = self.drawing.pick(372, if self.is_dense { 357 } else { 351 }) / count;
+        let along = pitch * (2 * i64::from(id.0) + 1 - count) / 2;
+        let (width, height) = if self.is_dense {
+            self.drawing.pick((210, 34), (44, 88))
         } else {
-            Token::emblem(Icon::SHIELD, history.ballot.to_string()).scaled(panel.scale())
+            self.drawing.pick((200, 100), (102, 104))
         };
-        shield.color(color(history.wanted))
+        Rect::around(self.drawing.pick((440, 210 + along), (180 + along, 220)).into(), width, height)
     }
 
-    /// The paths of an acceptor's prepare request, its promise, and its accept request.
-    fn paths(&self, panel: &Panel<'_>, id: NodeId) -> [(Point, Point); 3] {
-        let (y, slot) = (self.y(id), i64::from(id.0));
-        let (reach, rise) =
-            if self.is_dense { (14, 6) } else { (self.drawing.pick(25, 20) * panel.scale() / 100, 14) };
-        let below = self.drawing.pick(24, 20) * panel.scale() / 100;
-        let spread = if self.is_dense { 2 } else { self.drawing.pick(7, 4) };
-        let (promise, vote) = (panel.promise_x(), panel.vote_x());
-        [
-            (panel.wish().offset(-spread * slot, below), (promise - reach, y - rise).into()),
-            ((promise + reach, y - rise).into(), panel.proposal().offset(spread * (slot - 3), below)),
-            (
-                panel.proposal().offset(spread * (3 - slot) + 4, below),
-                (vote - reach - self.drawing.pick(16, 8), y - rise - 4).into(),
-            ),
-        ]
+    fn card(&self, side: i64) -> Rect {
+        let (center, (width, height)) =
+            self.drawing.pick(((440 + side * 364, 210), (144, 250)), ((180, 220 + side * 189), (352, 58)));
+        Rect::around(center.into(), width, height)
     }
 
-    fn rejection(&mut self, request: Token, at: (i64, i64)) {
-        let rect = self.drawing.put(request.style(Style::Dashed).with_badge(Icon::CROSS, Color::Ink), at);
-        if !self.is_dense && rect.bottom() + 28 < self.footer_y() {
-            self.drawing.put(Token::note("rejected"), (at.0, rect.bottom() + 11));
-        }
-    }
-
-    /// Phase 1.
-    fn promises(&mut self, panel: &Panel<'_>) {
-        let mut is_report_shown = false;
-        let adopted = panel.history.and_then(|history| {
-            let is_reported =
-                |value: &Value| self.servers.iter().any(|id| history.reported(*id) == Some(*value));
-            history.proposed().filter(is_reported)
-        });
-        for id in self.servers.clone().into_iter().rev() {
-            let (at, [_, reply, _]) = ((panel.promise_x(), self.y(id)), self.paths(panel, id));
-            let Some(history) = panel.history.filter(|it| it.has_promised(id) || it.has_rejected_prepare(id))
-            else {
-                let slot = Token::icon(Icon::SHIELD).scaled(if self.is_dense {
-                    100
-                } else {
-                    panel.scale() * 17 / 10
-                });
-                self.drawing.put(slot.style(Style::Outline).color(Color::Gray).faded(true), at);
-                continue;
-            };
-            if !history.has_promised(id) {
-                self.rejection(self.shield(panel, history), at);
-                continue;
-            }
-            self.drawing.put(self.shield(panel, history).key(format!("promise {} {id}", history.ballot)), at);
-            let reported = history.reported(id).filter(|_| history.is_counted(id) && panel.is_latest);
-            let Some(value) = reported else { continue };
-            let line = Line::new(reply.0, reply.1).color(color(value));
-            if adopted.is_some_and(|adopted| adopted != value) {
-                self.drawing.line(line.arrow());
-            } else if std::mem::replace(&mut is_report_shown, true) {
-                self.drawing.line(line.faint());
-            } else {
-                self.drawing.line(line.thick().arrow());
-                if !self.is_dense {
-                    self.report(panel, value, reply);
-                }
-            }
-        }
-        self.drawing.put(
-            Token::text("1. promise").scaled(panel.scale().min(112)),
-            (panel.promise_x(), self.footer_y()),
+    /// The track of one phase, from a ballot to an acceptor.
+    fn track(&self, side: i64, id: NodeId, phase: Phase) -> (Point, Point) {
+        let (card, body) = (self.card(side), self.body(id));
+        let lane = if self.is_dense { 6 } else { self.drawing.pick(20, 23) };
+        let lane = if matches!(phase, Phase::Promise) { -lane } else { lane };
+        let Point { x, y } = body.center();
+        let wide = (
+            (card.center().x - side * (card.width / 2 + 5), 210 + (y - 210) * 3 / 5 + lane),
+            (x + side * (body.width / 2 + 5), y + lane),
         );
+        let narrow = (
+            (x + lane, card.center().y - side * (card.height / 2 + 3)),
+            (x + lane, y + side * (body.height / 2 + 4)),
+        );
+        let (from, to) = self.drawing.pick(wide, narrow);
+        (from.into(), to.into())
     }
 
-    /// Puts an accepted value on the promise that reported it, just above the acceptor's lane.
-    fn report(&mut self, panel: &Panel<'_>, value: Value, (from, to): (Point, Point)) {
-        let share = (34_000 / (from.y - to.y).max(1)).min(450);
-        let rect = self.drawing.put(chip(value).scaled(panel.scale().min(120)), from.towards(to, share));
-        if panel.width > 350 && from.y - to.y > 80 {
-            let label = Token::text("reported").bold().color(color(value)).align(Align::Start);
-            self.drawing.put(label, (rect.right() + 5, rect.center().y));
+    /// An acceptor's promise: the lowest ballot that it still lets through.
+    fn shield(&self, promised: Ballot) -> Token {
+        if promised == Ballot::NONE {
+            let scale = if self.is_dense { 100 } else { 170 };
+            return Token::icon(Icon::SHIELD).scaled(scale).style(Style::Dashed).color(Color::Gray);
+        }
+        let wing = self.wings.iter().find(|wing| wing.history.ballot == promised);
+        let text = format!("≥{}", self.number(promised));
+        let shield = match text.chars().count() {
+            ..3 if !self.is_dense => Token::emblem(Icon::SHIELD, text).scaled(105),
+            ..5 => Token::chip(text).style(Style::Outline),
+            _ => Token::text(text).bold(),
+        };
+        shield.color(wing.map_or(Color::Gray, |wing| color(wing.history.wanted)))
+    }
+
+    fn acceptor(&mut self, id: NodeId) {
+        let (body, node) = (self.body(id), &self.moment.world.node(id).process);
+        let (is_in_both, Point { x, y }) = (self.is_in_both(id), body.center());
+        let (shield, accepted) =
+            (self.shield(node.disk.promised), node.disk.accepted.map(|(_, value)| value));
+        let empty = Token::chip("").style(Style::Dashed).color(Color::Gray);
+        let mut vote = accepted.map_or(empty, chip);
+        if accepted.is_some() && node.chosen == accepted {
+            vote = vote.with_badge(Icon::CHECK, Color::Green);
+        }
+        if self.is_dense {
+            let actor = Actor::new(id, Silhouette::Heading, self.drawing.pick((x - 60, y), (x, y - 30)));
+            let small = actor.clone().size((32, 26)).short_name(id.number().to_string()).caption(Side::Above);
+            self.drawing.actor(self.drawing.pick(actor.caption(Side::Left), small).filled(is_in_both));
+            self.drawing.hold(id, shield, self.drawing.pick((x + 18, y), (x, y)));
+            self.drawing.hold(id, vote, self.drawing.pick((x + 76, y), (x, y + 28)));
+            return;
+        }
+        let side = if id.index() == 2 { self.drawing.pick(Side::Right, Side::Below) } else { Side::Below };
+        let actor = Actor::new(id, Silhouette::Server, (x, y)).size((body.width, body.height)).caption(side);
+        let title = self.drawing.pick(format!("{id}: in both"), format!("{}: in both", id.number()));
+        self.drawing.actor(if is_in_both { actor.short_name(title).filled(true) } else { actor });
+        let vote = vote.scaled(125).min_size(self.drawing.pick(68, 52), 0);
+        self.drawing.hold(id, shield, self.drawing.pick((x - 48, y + 4), (x, y - 4)));
+        self.drawing.hold(id, vote, self.drawing.pick((x + 46, y + 4), (x, y + 33)));
+        if self.drawing.pick(true, false) {
+            self.drawing.put(Token::note("promise"), (x - 48, y + 36));
+            self.drawing.put(Token::note("accepted"), (x + 46, y + 36));
         }
     }
 
-    /// Phase 2.
-    fn votes(&mut self, panel: &Panel<'_>) {
-        let chosen = self.moment.ghost.chosen();
-        let outcome = chosen.iter().find(|(ballot, _)| panel.history.is_some_and(|it| it.ballot == *ballot));
-        let tone = outcome.map(|(_, value)| if *value == chosen[0].1 { Color::Green } else { Color::Red });
-        let scale = if self.is_dense { 100 } else { panel.scale() };
-        let mut groups: Vec<Rect> = Vec::new();
-        let mut is_adjacent = false;
+    /// The links between servers appear only when they have a fault.
+    fn wires(&mut self, id: NodeId) {
+        let body = self.body(id);
+        for &other in &self.servers[id.index() + 1..] {
+            let [from, to] = [body, self.body(other)].map(|body| {
+                self.drawing.pick((body.x - 4, body.center().y), (body.center().x, body.bottom() + 4))
+            });
+            let bend = if other.0 == id.0 + 1 { 22 } else { 44 };
+            self.drawing.wire(Wire::new(id, other).quiet(true).ends(from, to).bend(bend));
+        }
+        let gap = body.center().towards(self.body(NodeId(id.0 + 1)).center(), 500);
+        let (dx, dy) = self.drawing.pick((160, 0), (0, 110));
+        self.drawing.suggest_wall(gap.offset(-dx, -dy), gap.offset(dx, dy));
+    }
+
+    /// A customer on whose behalf no server has made a proposal.
+    fn idle_customer(&mut self, side: i64, value: Value) {
+        let card = self.card(side);
+        self.drawing.region(card, color(value), Style::Dashed);
+        let parts = [
+            customer(value).scaled(self.drawing.pick(170, 130)),
+            chip(value).style(Style::Outline).scaled(150),
+            Token::note("no proposal"),
+        ];
+        let content = self.drawing.pick(Token::column(parts.clone()), Token::row(parts));
+        self.drawing.put(content.gap(14), card.center());
         for id in self.servers.clone() {
-            let at = (panel.vote_x(), self.y(id));
-            let follows_vote = std::mem::take(&mut is_adjacent);
-            let history = panel.history.filter(|it| it.accepted(id).is_some() || it.has_rejected_value(id));
-            let Some((history, value)) =
-                history.and_then(|it| Some((it, it.accepted(id).or(it.proposed())?)))
-            else {
-                let slot = Token::chip("").scaled(scale).min_size(self.drawing.pick(48, 40) * scale / 100, 0);
-                self.drawing.put(slot.style(Style::Outline).color(Color::Gray).faded(true), at);
-                continue;
-            };
-            if history.accepted(id).is_none() {
-                self.rejection(chip(value), at);
-                continue;
+            let (from, to) = self.track(side, id, Phase::Promise);
+            let (dx, dy) = if self.is_dense { (0, 0) } else { self.drawing.pick((0, 20), (23, 0)) };
+            self.drawing.line(Line::new(from.offset(dx, dy), to.offset(dx, dy)).faint());
+        }
+    }
+
+    /// A ballot's number, its proposer, and its value.
+    fn ballot(&mut self, wing: Wing<'_>) {
+        let (card, History { ballot, wanted, .. }) = (self.card(wing.side), wing.history);
+        self.drawing.region(card, color(*wanted), Style::Outline);
+        let number = self.number(*ballot);
+        let noun = if number.contains('.') { "ballot" } else { "round" };
+        let title = Token::text(format!("{noun} {number}")).bold().color(color(*wanted));
+        let title = title.scaled(if number.len() > 3 { 115 } else { 150 });
+        let heading = Token::column([title, Token::note(format!("by {}", ballot.proposer))]).gap(0);
+        self.drawing.put(heading, self.drawing.pick((card.center().x, card.y + 38), (66, card.center().y)));
+        let parts = match wing.history.proposed().filter(|value| value != wanted) {
+            Some(adopted) => {
+                let (down, right) = (Token::icon(DOWN), Token::icon(Icon::ARROW));
+                let verb = Token::text("adopts").bold();
+                let step = self.drawing.pick(Token::row([down, verb.clone()]), Token::column([verb, right]));
+                let wish = chip(*wanted).style(Style::Outline).scaled(130).struck();
+                vec![wish, step.gap(0), chip(adopted).scaled(170).highlighted(wing.is_latest)]
             }
-            let vote = chip(value).scaled(scale).key(format!("vote {} {id}", history.ballot));
-            let rect = self.drawing.put(vote, at).grown(if self.is_dense { 3 } else { 7 });
+            None => vec![customer(*wanted).scaled(self.drawing.pick(170, 130)), chip(*wanted).scaled(170)],
+        };
+        let value = self.drawing.pick(Token::column(parts.clone()), Token::row(parts)).gap(12);
+        self.drawing.put(value, self.drawing.pick(card.center().offset(0, 30), card.center().offset(62, 0)));
+    }
+
+    /// Outlines a ballot's majority. It reaches toward the ballot, so that both outlines show where they overlap.
+    fn outline(&mut self, wing: Wing<'_>) {
+        let Some((phase, members)) = self.majority(wing) else { return };
+        let tint = color(wing.history.wanted);
+        let padding = if self.is_dense { 3 } else { self.drawing.pick(9, 5) };
+        let mut groups: Vec<Rect> = Vec::new();
+        for (index, &id) in members.iter().enumerate() {
+            let body = self.body(id).grown(padding);
+            let (dx, dy) = self.drawing.pick((20 * wing.side, 0), (0, 8 * wing.side));
+            let rect = body.union(Rect::new(body.x + dx, body.y + dy, body.width, body.height));
             match groups.last_mut() {
-                Some(group) if follows_vote => *group = group.union(rect),
+                Some(group) if members[index - 1].0 + 1 == id.0 => *group = group.union(rect),
                 _ => groups.push(rect),
             }
-            is_adjacent = true;
         }
-        let label = match tone {
-            Some(tone) => {
-                groups.into_iter().for_each(|group| self.drawing.region(group, tone, Style::Outline));
-                Token::text("chosen").bold().color(tone).scaled(scale)
-            }
-            None => Token::text("2. accept").scaled(scale.min(112)),
-        };
-        self.drawing.put(label, (panel.vote_x(), self.footer_y()));
+        groups.into_iter().for_each(|group| self.drawing.region(group, tint, Style::Outline));
+        if self.drawing.pick(true, false) {
+            let verb = if matches!(phase, Phase::Accept) { "chosen" } else { "promised" };
+            let label = Token::chip(format!("{verb} by {} of {}", members.len(), self.servers.len()));
+            let align = if wing.side < 0 { Align::End } else { Align::Start };
+            let y = if members.contains(&NodeId(0)) { 15 } else { 405 };
+            self.drawing.put(label.color(tint).align(align), (440 + 6 * wing.side, y));
+        }
     }
 
-    /// Draws a message inside its ballot's panel, or else as a dot between the servers.
-    fn message(&mut self, panels: &[Panel<'_>], transit: &Transit<'_, Message>) {
-        let ballot = match *transit.message {
-            Message::Prepare(ballot)
-            | Message::Promise(ballot, _)
-            | Message::Accept(ballot, _)
-            | Message::Accepted(ballot)
-            | Message::Refused { ballot, .. } => ballot,
-            Message::Chosen(_) => Ballot::NONE,
+    /// What has come of a ballot at one acceptor.
+    fn exchange(&mut self, wing: Wing<'_>, id: NodeId) {
+        let history = wing.history;
+        let (card, acceptor) = self.track(wing.side, id, Phase::Promise);
+        let reported = history.reported(id).filter(|_| history.is_counted(id) && wing.is_latest);
+        let is_blocked = |id: &NodeId| history.has_rejected_value(*id) || history.has_rejected_prepare(*id);
+        // A blocked request needs the room of the promises, which no longer matter.
+        let has_room = !self.servers.iter().any(is_blocked);
+        let (own, middle) = (color(history.wanted), acceptor.towards(card, 540));
+        if let Some(value) = reported.filter(|_| has_room) {
+            let line = Line::new(acceptor, card).color(color(value)).arrow();
+            self.drawing.line(if history.proposed() == Some(value) { line.thick() } else { line });
+            self.label_track(chip(value), "reports", middle);
+        } else if has_room && history.is_counted(id) && history.proposed().is_none() {
+            self.drawing.line(Line::new(acceptor, card).color(own).arrow());
+            self.label_track(Token::icon(Icon::SHIELD).color(own), "promises", middle);
+        }
+        let (from, to) = self.track(wing.side, id, Phase::Accept);
+        if let Some(value) = history.accepted(id) {
+            let line = Line::new(from, to).color(own).arrow();
+            let has_report = wing.is_latest && self.servers.iter().any(|id| history.reported(*id).is_some());
+            self.drawing.line(if has_report { line } else { line.thick() });
+            // Next to the reports, one label stands for all accept requests.
+            let is_labeled = !has_report || self.servers.last() == Some(&id);
+            if is_labeled && (has_room || !self.servers[..id.index()].iter().any(is_blocked)) {
+                let is_crowded = has_report && reported.is_some();
+                self.label_track(chip(value), if is_crowded { "" } else { "accept" }, from.towards(to, 420));
+            }
+        } else if is_blocked(&id) {
+            self.blocked(wing, id);
+        }
+    }
+
+    /// Puts a token on a track, with a word above it if there is room.
+    fn label_track(&mut self, token: Token, word: &str, at: Point) {
+        if self.is_dense {
+            return;
+        }
+        let area = self.drawing.put(token.scaled(self.drawing.pick(110, 100)), at);
+        if !word.is_empty() && self.drawing.pick(true, false) {
+            self.drawing.put(Token::text(word).bold(), at.offset(0, -area.height / 2 - 12));
+        }
+    }
+
+    /// A request that ran into an acceptor's promise.
+    fn blocked(&mut self, wing: Wing<'_>, id: NodeId) {
+        let (history, (from, to)) = (wing.history, self.track(wing.side, id, Phase::Accept));
+        let promised = self.moment.world.node(id).process.disk.promised;
+        let stop = to.step(from, if self.is_dense { 70 } else { self.drawing.pick(44, 36) });
+        self.drawing.line(Line::new(from, stop).color(color(history.wanted)).dashed());
+        if self.is_dense || promised <= history.ballot {
+            self.drawing.put(Token::badge(Icon::CROSS).color(Color::Red), stop);
+            return;
+        }
+        let area = self.drawing.put(self.shield(promised).with_badge(Icon::CROSS, Color::Red), stop);
+        if let Some(value) = history.proposed().filter(|_| id.0 > 0) {
+            let at = from.towards(to, self.drawing.pick(300, 160));
+            self.label_track(chip(value).style(Style::Dashed), "", at);
+        }
+        let comparison = format!("{} < {}: blocked", self.number(history.ballot), self.number(promised));
+        if self.drawing.pick(comparison.len() < 20, false) {
+            let label = Token::text(comparison).bold().color(Color::Red);
+            self.drawing.put(label, (stop.x + 40 * wing.side, area.bottom() + 13));
+        }
+    }
+
+    /// Draws a message on its ballot's track, if that is shown. An announcement of the result is a dot between the servers.
+    fn message(&mut self, transit: &Transit<'_, Message>) {
+        let (ballot, phase) = match *transit.message {
+            Message::Prepare(ballot) | Message::Promise(ballot, _) => (ballot, Phase::Promise),
+            Message::Accept(ballot, _) | Message::Accepted(ballot) | Message::Refused { ballot, .. } => {
+                (ballot, Phase::Accept)
+            }
+            Message::Chosen(_) => (Ballot::NONE, Phase::Accept),
         };
-        let mut open = panels.iter().filter(|it| !it.is_collapsed).filter_map(|it| Some((it, it.history?)));
-        let Some((panel, history)) = open.find(|(_, history)| history.ballot == ballot) else {
-            if transit.fate != Fate::Lost {
+        let Some(wing) = self.wings.iter().find(|wing| wing.history.ballot == ballot) else {
+            if ballot == Ballot::NONE && transit.fate != Fate::Lost {
                 self.drawing.message(transit, None);
             }
             return;
         };
-        let is_late_promise = matches!(transit.message, Message::Promise(..)) && history.proposed().is_some();
-        if is_late_promise || transit.fate == Fate::Lost && !panel.is_latest {
+        let history = wing.history;
+        let is_late = matches!(phase, Phase::Promise) && history.proposed().is_some();
+        if is_late || transit.fate == Fate::Lost && !wing.is_latest {
             return;
         }
-        let acceptor = if transit.from == ballot.proposer { transit.to } else { transit.from };
-        let [prepare, promise, accept] = self.paths(panel, acceptor);
-        let small_shield = Token::icon(Icon::SHIELD).color(color(history.wanted));
-        let ((from, to), payload) = match *transit.message {
-            Message::Prepare(_) => (prepare, small_shield.style(Style::Outline)),
-            Message::Promise(_, accepted) => (promise, accepted.map_or(small_shield, |it| chip(it.1))),
-            Message::Accept(_, value) => (accept, chip(value).scaled(94)),
-            Message::Accepted(_) => ((accept.1, accept.0), Token::badge(Icon::CHECK).color(Color::Green)),
-            _ if history.has_rejected_value(acceptor) => ((accept.1, accept.0), Token::badge(Icon::CROSS)),
-            _ => (promise, Token::badge(Icon::CROSS)),
+        let shield = Token::icon(Icon::SHIELD).color(color(history.wanted));
+        let payload = match *transit.message {
+            Message::Prepare(_) => shield.style(Style::Outline).scaled(125).message_label("prepare"),
+            Message::Promise(_, None) => shield.scaled(125).message_label("promise"),
+            Message::Promise(_, Some((_, value))) => chip(value).message_label("reports"),
+            Message::Accept(_, value) => chip(value).message_label("accept"),
+            Message::Accepted(_) => Token::badge(Icon::CHECK).color(Color::Green),
+            // The blocked request already shows the rejection.
+            Message::Refused { .. } | Message::Chosen(_) => return,
         };
+        let is_request = transit.from == ballot.proposer;
+        let (card, acceptor) =
+            self.track(wing.side, if is_request { transit.to } else { transit.from }, phase);
+        let (from, to) = if is_request { (card, acceptor) } else { (acceptor, card) };
         self.drawing.message_between(transit, Some(payload), from, to);
     }
 
-    fn describe(&mut self, panels: &[Panel<'_>]) {
-        for history in panels.iter().filter_map(|panel| panel.history) {
+    /// States the result below the latest ballot, once that has succeeded.
+    fn outcome(&mut self) {
+        let chosen = self.moment.ghost.chosen();
+        let Some(wing) = self.wings.first().filter(|wing| self.is_chosen(wing.history)) else { return };
+        let (words, tone) = match chosen {
+            _ if self.moment.ghost.two_values().is_some() => ("2 chosen".to_owned(), Color::Red),
+            [(_, value)] => (format!("{} chosen", name(*value)), Color::Green),
+            [(_, value), ..] => (format!("still {}", name(*value)), Color::Green),
+            [] => return,
+        };
+        if self.drawing.pick(true, false) {
+            self.drawing.headline(Token::text(words).color(tone), (self.card(wing.side).center().x, 362));
+        } else {
+            let card = self.card(wing.side);
+            let icon = if tone == Color::Green { Icon::CHECK } else { Icon::CROSS };
+            self.drawing.put(Token::badge(icon).color(tone), (card.right() - 12, card.y + 12));
+        }
+    }
+
+    fn describe(&mut self, recent: &[History<'_>]) {
+        for history in in_order(recent, |history| history.ballot) {
             let (ballot, wanted, all) = (history.ballot, history.wanted, self.servers.len());
             let promises = self.servers.iter().filter(|id| history.has_promised(**id)).count();
             let votes = self.servers.iter().filter(|id| history.accepted(**id).is_some()).count();
@@ -459,6 +427,12 @@ impl Picture<'_> {
                 ballot.proposer,
                 name(wanted)
             ));
+            for id in self.servers.iter().filter(|id| history.has_rejected_value(**id)) {
+                self.drawing.describe(format!("{id}’s promise blocked ballot {ballot}"));
+            }
+        }
+        if let Some(id) = self.servers.iter().find(|id| self.is_in_both(**id)) {
+            self.drawing.describe(format!("{id} is in both majorities"));
         }
         let votes = self.moment.ghost;
         self.drawing.describe(votes.two_values().unwrap_or_else(|| match votes.chosen().first() {

@@ -1,10 +1,10 @@
 //! The guided runs.
 
-use super::node::{Ballot, name};
+use super::node::{Ballot, Message, name};
 use super::{Options, Paxos};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
 use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
-use crate::sim::{CommandId, EventKind, Intervention, NodeId, Record};
+use crate::sim::{CommandId, EventKind, Intervention, MessageId, NodeId, Record};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
@@ -29,7 +29,7 @@ fn accepted(now: &NowOf<'_, Paxos>, id: NodeId) -> Option<char> {
 }
 
 /// All of them; the first is played when nobody names one.
-pub(super) const ALL: &[ScenarioOf<Paxos>] = &[TWO_ROUNDS, SECOND_VALUE, MINORITY, DUEL, DISK];
+pub(super) const ALL: &[ScenarioOf<Paxos>] = &[TWO_ROUNDS, OVERLAP, SECOND_VALUE, MINORITY, DUEL, DISK];
 
 /// Asked where it is a, b or both.
 fn which_value(now: &NowOf<'_, Paxos>, _: &[Record], _: Choice) -> Judgement {
@@ -183,6 +183,111 @@ const TWO_ROUNDS: ScenarioOf<Paxos> = Scenario {
         },
     ],
     ..Scenario::new("two-rounds", "A single proposer")
+};
+
+/// The oldest message of some kind that is in flight from one server to another.
+fn in_flight(
+    now: &NowOf<'_, Paxos>,
+    link: (NodeId, NodeId),
+    is_kind: fn(&Message) -> bool,
+) -> Option<MessageId> {
+    let mut flights = now.world.flights().iter();
+    flights
+        .find(|flight| (flight.from, flight.to) == link && is_kind(&flight.message))
+        .map(|flight| flight.id)
+}
+
+/// S1's accept request to S3.
+fn late_accept(now: &NowOf<'_, Paxos>) -> Option<MessageId> {
+    in_flight(now, (S1, S3), |message| matches!(message, Message::Accept(..)))
+}
+
+/// Drops the oldest message of some kind on a link.
+fn lose(now: &NowOf<'_, Paxos>, link: (NodeId, NodeId), is_kind: fn(&Message) -> bool) -> Vec<Intervention> {
+    in_flight(now, link, is_kind).map(Intervention::Drop).into_iter().collect()
+}
+
+const OVERLAP: ScenarioOf<Paxos> = Scenario {
+    questions: &[Question {
+        id: "after-a-majority",
+        text: "Ann and Ben both want the last lamp. S1 and S2 accept Ann. S3 doesn’t hear of that, and \
+               proposes Ben. Which value is chosen in the end?",
+        choices: Choices::Answers(&["Still Ann", "Ben instead of Ann", "Both"]),
+        judge: which_value,
+    }],
+    answer: "Any two majorities share an acceptor. That acceptor reports the chosen value with its promise, \
+             so every later proposer must adopt it.",
+    now_try: "Turn off “Adopt accepted values” and replay the run.",
+    requires: &[Options::nodes.is(3)],
+    opening: all_started,
+    cues: &[
+        A_IS_CHOSEN,
+        Cue {
+            when: |now| late_accept(now).is_some(),
+            act: |now| vec![Intervention::Hold(late_accept(now))],
+            say: |_| {
+                "A majority has promised to reject anything below round 1, so S1 asks the acceptors to \
+                 accept Ann. Its request to S3 is delayed."
+                    .to_owned()
+            },
+        },
+        Cue {
+            when: |now| now.world.node(S1).process.chosen.is_some(),
+            act: |now| lose(now, (S1, S3), |message| matches!(message, Message::Chosen(_))),
+            say: |_| String::new(),
+        },
+        Cue {
+            when: |now| now.world.flights().len() <= 1,
+            act: |_| vec![propose(S3, "b")],
+            say: |_| {
+                "Two of three have accepted Ann, so Ann is chosen. S3 doesn’t know that. It wants Ben, and \
+                 asks for promises in a higher round."
+                    .to_owned()
+            },
+        },
+        Cue {
+            when: |_| true,
+            act: |now| lose(now, (S3, S1), |message| matches!(message, Message::Prepare(_))),
+            say: |_| String::new(),
+        },
+        Cue {
+            when: |now| now.world.node(S2).process.disk.promised.proposer == S3,
+            act: |now| late_accept(now).map(Intervention::Deliver).into_iter().collect(),
+            say: |now| {
+                let fate = match now.ghost.broken_promise() {
+                    None => "S3’s promise blocks it",
+                    Some(_) => "S3 accepts it despite its promise",
+                };
+                format!(
+                    "The delayed request from round 1 arrives, and {fate}. Meanwhile, S2 promises too, and reports that it has accepted Ann."
+                )
+            },
+        },
+        Cue {
+            when: |now| {
+                now.world.node(S3).process.disk.accepted.is_some_and(|(ballot, _)| ballot.proposer == S3)
+            },
+            act: |_| Vec::new(),
+            say: |now| {
+                let result = match accepted(now, S3) {
+                    Some('a') => "S3 must give up Ben and adopt Ann",
+                    _ => "S3 ignores the report and proposes Ben",
+                };
+                format!("S2 is in both majorities, so its report reaches the new proposer. {result}.")
+            },
+        },
+        Cue {
+            when: quiet,
+            act: |_| Vec::new(),
+            say: |now| match now.ghost.two_values() {
+                None => {
+                    "Both rounds chose Ann. The second proposal could not change the decision.".to_owned()
+                }
+                Some(both) => format!("Agreement is violated: {both}."),
+            },
+        },
+    ],
+    ..Scenario::new("overlap", "Two majorities overlap")
 };
 
 const SECOND_VALUE: ScenarioOf<Paxos> = Scenario {

@@ -108,6 +108,11 @@ fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
             "second-value;adopt=false",
             ["It proposes Ben", "Ann was chosen in ballot 1.1", "Ben in ballot 2.3"],
         ),
+        (
+            "overlap",
+            ["Server 2 is in both majorities", "Server 3’s promise blocked ballot 1.1", "It adopts Ann"],
+        ),
+        ("overlap;adopt=false", ["Server 2 is in both majorities", "It proposes Ben", "Ben in ballot 2.3"]),
         ("minority", ["It proposes Ann, and 1 of 3 have accepted", "It adopts Ben", "Ben is chosen"]),
         ("minority;nodes=5", ["It proposes Ann, and 1 of 5 have accepted", "It adopts Ben", "Ben is chosen"]),
         ("duel", ["In ballot 1.1", "In ballot 4.3", "1 of 3 have accepted"]),
@@ -118,6 +123,15 @@ fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
         for words in expected {
             assert!(scene.contains(words), "{words}: {scene}");
         }
+    }
+}
+
+#[test]
+fn the_majorities_overlap_in_server_2_with_every_seed() {
+    for seed in 0..50 {
+        let settings = crate::shell::parse_settings(&format!("seed={seed};scenario=overlap"));
+        let run = crate::shell::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
+        assert!(run.describe().contains("Server 2 is in both majorities"), "seed {seed}: {}", run.describe());
     }
 }
 
