@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::facts::{self, ACKNOWLEDGED, OVERWRITTEN, PROMOTED, READ_RETURNED, READ_SENT, STORED};
 use super::node::{Message, Order, Way, told};
-use super::{ANN, BEN, Replication, holders, leaders, products};
+use super::{ANN, BEN, Replication, history, holders, leaders, products};
 use crate::figure::Moment;
 use crate::scene::drawing::{
     Actor, Color, Drawing, Fate, Icon, Line, Point, Side, Silhouette, Style, Token, Transit, Wire,
@@ -46,11 +46,14 @@ pub(super) fn draw(way: Way, moment: &Moment<'_, Replication>) -> Scene {
     view.steps_to_loss(&mut drawing);
     view.copy_timer(&mut drawing);
     view.messages(&mut drawing);
-    drawing.put(Token::note(mode(way)), drawing.pick((400, 400), (180, 428)));
+    drawing.put(Token::note(mode(way)), drawing.pick((76, 14), (180, 428)));
+    if drawing.pick(true, false) {
+        history::draw(&mut drawing, moment, &view.lost);
+    }
     if let Some((words, color)) = view.outcome() {
         drawing.headline(
-            Token::text(words).color(color).scaled(drawing.pick(140, 100)),
-            drawing.pick((400, 272), (180, 102)),
+            Token::text(words).color(color).scaled(drawing.pick(130, 100)),
+            drawing.pick((376, 248), (180, 102)),
         );
     }
     drawing.into()
@@ -66,13 +69,12 @@ fn mode(way: Way) -> &'static str {
     }
 }
 
-/// Each client is in line with its nearest replica.
 fn position(drawing: &Drawing, node: NodeId) -> Point {
     let (wide, narrow) = match node {
-        BEN => ((112, 100), (30, 56)),
-        ANN => ((112, 328), (330, 56)),
-        NodeId(0) => ((376, 100), (180, 184)),
-        NodeId(1) => ((772, 100), (73, 366)),
+        BEN => ((112, 94), (30, 56)),
+        ANN => ((112, 222), (330, 56)),
+        NodeId(0) => ((376, 104), (180, 184)),
+        NodeId(1) => ((772, 104), (73, 366)),
         _ => ((772, 328), (287, 366)),
     };
     drawing.pick(wide, narrow).into()
@@ -86,7 +88,7 @@ fn card(drawing: &Drawing, order: Order) -> Token {
 }
 
 /// An order on a wire.
-fn parcel(order: Order) -> Token {
+pub(super) fn parcel(order: Order) -> Token {
     let color = if order.by == ANN { Color::Gold } else { Color::Blue };
     Token::icon(products::icon(order.number)).framed().color(color).key(products::label(order.number))
 }
@@ -150,7 +152,7 @@ impl<'a> View<'a, '_> {
             _ if node.up && node.process.copies.is_some() => "stale leader",
             _ if node.up && node.process.is_candidate() => "taking over",
             _ if self.latest(PROMOTED, id).is_none() => "follower",
-            _ if node.up && !self.moment.log.outages(id).is_empty() => "restarted",
+            _ if node.up && !self.moment.log.outages(id).is_empty() => "crashed, restarted",
             _ => "old leader",
         }
     }
@@ -170,7 +172,11 @@ impl<'a> View<'a, '_> {
         if is_leader {
             actor = actor.color(Color::Teal).filled(true);
         }
-        let actor = if is_leader || role == "stale leader" { actor.icon(Icon::CROWN) } else { actor };
+        if is_leader || role == "stale leader" {
+            actor = actor.icon(Icon::CROWN);
+        } else if role == "crashed, restarted" {
+            actor = actor.icon(history::CRASH);
+        }
         let inside = drawing.actor(actor);
         let pitch = drawing.pick(if self.slots.len() < SLOTS { 86 } else { 62 }, 41);
         let left = (1 - i64::try_from(self.slots.len()).unwrap_or(0)) * pitch / 2;
@@ -209,10 +215,7 @@ impl<'a> View<'a, '_> {
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let center = position(drawing, id);
         let acknowledged = self.moment.ghost.confirmed.iter().rfind(|order| order.by == id);
-        let is_bystander = self.missing.is_some_and(|order| order.by != id)
-            && self.pending(id).is_none()
-            && !acknowledged.is_some_and(|order| self.lost.contains(order));
-        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above).faded(is_bystander));
+        drawing.actor(Actor::new(id, Silhouette::Person, center).caption(Side::Above));
         let (order, state) = match (self.pending(id), acknowledged) {
             (Some((order, _)), _) => (order, "not acknowledged yet"),
             (None, Some(order)) if self.lost.contains(order) => (*order, "acknowledged but lost"),
@@ -225,8 +228,16 @@ impl<'a> View<'a, '_> {
             let area = drawing.hold(id, card.style(Style::Dashed), at);
             let label = Token::note(if attempts > 1 { "retrying" } else { "waiting" }).bold();
             drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(16, 11)));
-        } else if !is_bystander {
-            drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
+        } else if self.lost.contains(&order) {
+            let area = drawing.hold(id, card.color(Color::Red).with_badge(Icon::CHECK, Color::Green), at);
+            let label = Token::text("lost").bold().color(Color::Red);
+            drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(13, 10)));
+        } else {
+            let area = drawing.hold(id, card.with_badge(Icon::CHECK, Color::Green), at);
+            if !self.lost.is_empty() && self.leaders.iter().any(|leader| self.log(*leader).contains(&order)) {
+                let label = Token::text("kept").bold().color(Color::Green);
+                drawing.hold(id, label, (at.x, area.bottom() + drawing.pick(13, 10)));
+            }
         }
         drawing.describe(format!("{id}’s order {} is {state}", order.number));
     }
@@ -239,18 +250,21 @@ impl<'a> View<'a, '_> {
             let is_top = b == NodeId(1) && drawing.pick(true, false);
             drawing.wire(if is_top { wire.ends((485, 128), (663, 128)) } else { wire });
         }
-        let is_quiet = |id| is_idle(id) || self.missing.is_some();
         for (client, near, far, bends) in [
             (BEN, NodeId(1), NodeId(2), drawing.pick((110, 44), (0, 84))),
-            (ANN, NodeId(2), NodeId(1), drawing.pick((0, 20), (0, -84))),
+            (ANN, NodeId(2), NodeId(1), drawing.pick((0, 60), (0, -84))),
         ] {
-            drawing.wire(Wire::new(client, NodeId(0)).quiet(is_quiet(NodeId(0))));
-            drawing.wire(Wire::new(client, near).bend(bends.0).quiet(is_quiet(near) || bends.0 != 0));
+            drawing.wire(Wire::new(client, NodeId(0)).quiet(is_idle(NodeId(0))));
+            drawing.wire(
+                Wire::new(client, near).bend(bends.0).quiet(is_idle(near) || drawing.pick(true, false)),
+            );
             drawing.wire(Wire::new(client, far).bend(bends.1).quiet(true));
         }
     }
 
-    /// Numbers the steps by which an order went missing: its acknowledgment, the copy that never arrived, and the overwrite.
+    /// Shows how an order went missing: its acknowledgment, the copy that never arrived, and the overwrite.
+    ///
+    /// The steps are numbered in a narrow drawing, which has no time axis.
     fn steps_to_loss(&self, drawing: &mut Drawing) {
         let Some(order) = self.missing else { return };
         let facts = |kind| {
@@ -260,11 +274,14 @@ impl<'a> View<'a, '_> {
                 .filter(move |fact| facts::orders(fact).contains(&order.number.into()))
         };
         let Some(acknowledgment) = facts(ACKNOWLEDGED).find_map(|fact| self.cause(fact)) else { return };
-        let check = Token::badge(Icon::CHECK).scaled(140).message_label("1. confirmed");
+        let check = Token::badge(Icon::CHECK).scaled(140).message_label("confirmed");
         drawing.message(&acknowledgment, Some(drawing.pick(check, Token::chip("1. OK")).color(Color::Green)));
         let overwrite = facts(OVERWRITTEN).filter_map(|fact| self.cause(fact)).next_back();
         if let Some(transit) = &overwrite {
-            drawing.message(transit, Some(Token::chip("3. overwrite").color(Color::Teal)));
+            drawing.message(
+                transit,
+                Some(Token::chip(drawing.pick("overwrite", "3. overwrite")).color(Color::Teal)),
+            );
         }
         let (from, is_wide) = (position(drawing, acknowledgment.from), drawing.pick(true, false));
         let has_room = |id: &NodeId| {
@@ -280,15 +297,16 @@ impl<'a> View<'a, '_> {
         let is_level = from.y == to.y;
         let [start, end] =
             [280, 510].map(|share| from.towards(to, share).offset(0, if is_level { -28 } else { 0 }));
-        drawing.line(Line::new(start, end.step(start, 20)).color(Color::Ink).dashed());
-        let copy = parcel(order).style(Style::Dashed).with_badge(Icon::CROSS, Color::Ink);
+        drawing.line(Line::new(start, end.step(start, 20)).color(Color::Gray).dashed());
+        let copy = parcel(order).style(Style::Dashed).with_badge(history::CRASH, Color::Red);
         let area = drawing.put(copy.key("not copied"), end);
         if is_level {
-            drawing.put(Token::text("2. not copied").bold(), (end.x, area.y - 24));
+            drawing.put(Token::text("not copied").bold().color(Color::Red), (end.x, area.y - 24));
         } else {
             let side = if end.x < drawing.bounds().center().x { -1 } else { 1 };
             let at = end.offset(side * (area.width / 2 + drawing.pick(44, 38)), -8);
-            drawing.put(Token::text("2. not\ncopied").bold(), at);
+            drawing
+                .put(Token::text(drawing.pick("not\ncopied", "2. not\ncopied")).bold().color(Color::Red), at);
         }
     }
 
@@ -318,7 +336,10 @@ impl<'a> View<'a, '_> {
     /// Draws the messages in flight, the latest response to a client, and the copies of the newest order.
     fn messages(&self, drawing: &mut Drawing) {
         let is_current = |transit: &Transit<'_, Message>| match transit.message {
-            _ if transit.fate != Fate::Lost => true,
+            // Heartbeats would distract from a missing order, and one that has just left would sit on its sender.
+            _ if transit.fate != Fate::Lost => {
+                self.payload(transit).is_some() || self.missing.is_none() && transit.fate != Fate::InFlight(0)
+            }
             Message::Order(order) => !self.moment.ghost.confirmed.contains(order),
             Message::Latest(_) => self.moment.world.node(transit.from).process.is_candidate(),
             _ => self.moment.ghost.unavailable(self.moment.world).is_empty(),
@@ -333,7 +354,7 @@ impl<'a> View<'a, '_> {
                 cause.filter(|transit| !transit.from.is_client() && !self.lost.contains(&newest))
             {
                 let label = if matches!(transit.message, Message::Has(..)) { "fetched" } else { "copied" };
-                drawing.message(&transit, Some(parcel(newest).message_label(label)));
+                drawing.message(&transit, Some(parcel(newest).color(Color::Gray).message_label(label)));
             }
         }
         for id in [ANN, BEN].into_iter().filter(|id| self.pending(*id).is_none()) {

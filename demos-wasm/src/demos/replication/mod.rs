@@ -6,6 +6,7 @@
 
 mod drawing;
 mod facts;
+mod history;
 pub mod node;
 mod products;
 mod scenarios;
