@@ -7,8 +7,7 @@ use super::node::{DESKS, Message, Node, PRICE, Rules, SHOP, STORE, Server, Shop,
 use crate::figure::Moment;
 use crate::parts::store::{Revision, Version};
 use crate::scene::drawing::{
-    Actor, Align, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
-    Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
 };
 use crate::scene::{Fact, Scene};
 use crate::sim::world::place_of;
@@ -16,6 +15,8 @@ use crate::sim::{Intervention, NodeId};
 
 /// The number of revisions that are shown. One more column holds the next revision.
 const REVISIONS: usize = 5;
+
+const REPLAY: Icon = Icon::stroked("replayed", "M4 12a8 8 0 1 0 3-6.2M6 1v6h6");
 
 /// An instant of a run, and the areas of the two large actors.
 struct View<'a, 'b> {
@@ -42,9 +43,9 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
         server,
         shop,
         changes: &all[all.len().saturating_sub(REVISIONS)..],
-        store_body: drawing.pick(Rect::new(250, 12, 620, 140), Rect::new(4, 126, 352, 104)),
-        shop_body: drawing.pick(Rect::new(250, 276, 620, 118), Rect::new(4, 326, 352, 92)),
-        pitch: drawing.pick(78, 45),
+        store_body: drawing.pick(Rect::new(220, 2, 654, 162), Rect::new(4, 126, 352, 104)),
+        shop_body: drawing.pick(Rect::new(220, 280, 654, 118), Rect::new(4, 326, 352, 92)),
+        pitch: drawing.pick(86, 45),
     };
     view.store(&mut drawing);
     view.watcher(&mut drawing);
@@ -52,7 +53,7 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, Etcd>) -> Scene {
     view.watch(&mut drawing);
     view.messages(&mut drawing);
     if let Some((words, color)) = view.outcome() {
-        drawing.headline(Token::text(words).color(color), drawing.pick((125, 372), (180, 26)));
+        drawing.headline(Token::text(words).color(color), drawing.pick((110, 350), (180, 26)));
     }
     drawing.into()
 }
@@ -66,6 +67,32 @@ impl View<'_, '_> {
     fn column(&self, revision: Revision) -> i64 {
         let index = self.changes.iter().filter(|change| change.revision < revision).count();
         self.store_body.x + 6 + self.pitch * 11 / 20 + self.pitch * i64::try_from(index).unwrap_or(0)
+    }
+
+    /// The area around the cells of some revisions, in the row at `y`.
+    fn span(&self, drawing: &Drawing, revisions: &[Revision], y: i64) -> Option<Rect> {
+        let (left, right) = (self.column(*revisions.first()?), self.column(*revisions.last()?));
+        Some(Rect::around((left.midpoint(right), y).into(), right - left + self.pitch, drawing.pick(56, 36)))
+    }
+
+    /// The latest consecutive revisions that were written while a partition cut off the shop.
+    fn missed(&self) -> Vec<Revision> {
+        let is_missed =
+            |change: &&Version| self.write(change).is_some_and(|write| self.was_partitioned(write.step));
+        let latest = self.changes.iter().rev().skip_while(|change| !is_missed(change)).take_while(is_missed);
+        let mut revisions: Vec<Revision> = latest.map(|change| change.revision).collect();
+        revisions.reverse();
+        revisions
+    }
+
+    /// The revisions that the shop last received in one batch.
+    fn replayed(&self) -> Vec<Revision> {
+        let batch = self.moment.log.facts_of(EVENTS).rfind(|fact| fact.number(0) < fact.number(1));
+        let is_in_batch = |change: &&Version| {
+            batch.is_some_and(|fact| (fact.number(0)..=fact.number(1)).contains(&change.revision.0.into()))
+                && self.has_received(change)
+        };
+        self.changes.iter().filter(is_in_batch).map(|change| change.revision).collect()
     }
 
     fn write(&self, change: &Version) -> Option<&Fact> {
@@ -117,7 +144,19 @@ impl View<'_, '_> {
         let (body, store) = (self.store_body, &self.server.store);
         let actor = Actor::new(STORE, Silhouette::Store, body.center()).size((body.width, body.height));
         let inside = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Above)));
-        let y = inside.y + drawing.pick(58, 41);
+        let y = inside.y + drawing.pick(64, 41);
+        if let Some(area) = self.span(drawing, &self.missed(), y) {
+            let top = drawing.pick(22, 16);
+            let band = Token::block(area.width, area.height + top).style(Style::Dashed).color(Color::Gray);
+            drawing.hold(STORE, band.key("missed"), area.center().offset(0, -top / 2));
+            if area.width > self.pitch && drawing.pick(true, false) {
+                drawing.hold(
+                    STORE,
+                    Token::text("written during partition").bold(),
+                    (area.center().x, area.bottom() + 11),
+                );
+            }
+        }
         for change in self.changes {
             let (x, is_kept) = (self.column(change.revision), store.versions().contains(change));
             drawing.hold(
@@ -187,12 +226,20 @@ impl View<'_, '_> {
         let inside = drawing
             .actor(Actor::new(SHOP, Silhouette::Server, body.center()).size((body.width, body.height)));
         let (y, (width, height)) = (inside.center().y - drawing.pick(6, 5), drawing.pick((64, 44), (39, 30)));
+        let replayed = self.replayed();
+        if let Some(area) = self.span(drawing, &replayed, y) {
+            let band = Token::block(area.width, area.height).style(Style::Outline);
+            drawing.hold(SHOP, band.key("replayed"), area.center());
+            drawing.describe(format!("{} revisions were replayed", replayed.len()));
+        }
         for change in self.changes {
             let gap = Token::block(width, height)
                 .style(Style::Dashed)
                 .color(Color::Gray)
                 .key(format!("gap {}", change.revision));
-            let token = if self.has_received(change) {
+            let token = if replayed.contains(&change.revision) {
+                self.cell(drawing, change).with_badge(REPLAY, drawing.color_of(SHOP))
+            } else if self.has_received(change) {
                 self.cell(drawing, change)
             } else if change.revision < self.cursor() {
                 drawing.describe(format!("The shop missed revision {}", change.revision));
@@ -245,9 +292,9 @@ impl View<'_, '_> {
     fn client(&self, drawing: &mut Drawing, id: NodeId) {
         let is_first = id == DESKS[0];
         let (center, end) = if is_first {
-            drawing.pick(((56, 54), (244, 54)), ((96, 32), (96, 124)))
+            drawing.pick(((44, 40), (214, 40)), ((96, 32), (96, 124)))
         } else {
-            drawing.pick(((56, 230), (244, 118)), ((264, 32), (264, 124)))
+            drawing.pick(((44, 190), (214, 120)), ((264, 32), (264, 124)))
         };
         let side = drawing.pick(Side::Below, if is_first { Side::Left } else { Side::Right });
         let mut actor = Actor::new(id, Silhouette::Person, center).caption(side);
@@ -263,8 +310,19 @@ impl View<'_, '_> {
             actor = actor.status(if self.server.leases.contains_key(&id) { "online" } else { "no lease" });
         }
         drawing.actor(actor);
-        drawing
-            .wire(Wire::new(id, STORE).ends(Point::from(center).step(end.into(), drawing.pick(36, 27)), end));
+        let start = Point::from(center).step(end.into(), drawing.pick(36, 27));
+        drawing.wire(Wire::new(id, STORE).ends(start, end));
+        // Between requests, the wire keeps the client's latest write, which explains the colors of the revisions.
+        let is_busy = self.moment.world.flights().iter().any(|flight| flight.from == id || flight.to == id);
+        let latest = self.moment.log.facts_of(WRITE).rfind(|write| write.node == id && write.number(1) > 0);
+        if let Some(write) = latest.filter(|_| !is_busy && self.moment.log.is_connected(id, STORE)) {
+            drawing.line(Line::new(start, end).color(drawing.color_of(id)).arrow());
+            let price = Token::chip(format!("€{}", write.number(0))).color(drawing.color_of(id));
+            let area = drawing.put(price.key(format!("written by {id}")), start.towards(end.into(), 500));
+            if drawing.pick(true, false) {
+                drawing.put(Token::note("wrote"), (area.center().x, area.y - 12));
+            }
+        }
     }
 
     /// The ends of a path from etcd down to the shop.
@@ -283,7 +341,7 @@ impl View<'_, '_> {
         state.unwrap_or(false)
     }
 
-    /// Draws the watch’s wire, the arrows of the latest events, and the place where a partition used to be.
+    /// Draws the watch’s wire, the arrows of the latest events, and what is left of a healed partition.
     fn watch(&self, drawing: &mut Drawing) {
         let [top, bottom] = self.drop_at(self.column(self.watched()));
         drawing.wire(Wire::new(STORE, SHOP).ends(top, bottom));
@@ -298,35 +356,20 @@ impl View<'_, '_> {
                 let [from, to] = self.drop_at(self.column(change.revision));
                 drawing.line(Line::new(from, to).color(drawing.color_of(SHOP)).thick().arrow());
             }
-            let first = self.column(Revision(u32::try_from(fact.number(0)).unwrap_or(0)));
-            if fact.kind == EVENTS
-                && fact.number(0) < fact.number(1)
-                && first - self.store_body.x > 2 * self.pitch
-            {
-                let label = Token::text(format!("resumed at rev {}", fact.number(0)))
-                    .bold()
-                    .color(drawing.color_of(SHOP));
-                drawing.put(label.align(Align::End), (first - 10, y - drawing.pick(34, 20)));
-            }
         }
-        let is_delayed =
-            |change: &&Version| self.write(change).is_some_and(|write| self.was_partitioned(write.step));
-        let columns: Vec<i64> =
-            self.changes.iter().filter(is_delayed).map(|change| self.column(change.revision)).collect();
-        if let (true, Some(first)) = (is_connected, columns.first()) {
-            // What is left of the wall on both sides of the revisions that it held back.
-            let last = self.column(self.server.store.revision().next());
-            let (left, right) = (self.store_body.x + 8, self.store_body.right() - 8);
-            let remains = [(left, first - self.pitch / 2), (last + self.pitch / 2, right)];
-            for (from, to) in remains.into_iter().filter(|(from, to)| to - from > 60) {
-                drawing.region(Rect::new(from, y - 5, to - from, 10), Color::Gray, Style::Hatched);
-            }
-            if let Some((from, to)) = remains.into_iter().find(|(from, to)| to - from > 60) {
-                drawing.put(
-                    Token::note(if to - from > 120 { "partition healed" } else { "healed" }),
-                    (from.midpoint(to), y + 18),
-                );
-            }
+        let (missed, replayed) = (self.missed(), self.replayed());
+        let Some(area) = self.span(drawing, &missed, y).filter(|_| is_connected) else { return };
+        let left = self.store_body.x + 8;
+        if area.x - left > drawing.pick(140, 80) {
+            drawing.region(Rect::new(left, y - 6, area.x - left - 8, 12), Color::Gray, Style::Hatched);
+            let label = Token::note(drawing.pick("partition healed", "healed"));
+            drawing.put(label, (left.midpoint(area.x), y - 20));
+        }
+        if let Some(first) =
+            replayed.first().filter(|_| latest.is_some_and(|fact| fact.number(0) < fact.number(1)))
+        {
+            let label = Token::chip(format!("replay from rev {first}")).color(drawing.color_of(SHOP));
+            drawing.put(label.scaled(drawing.pick(125, 100)), (area.center().x.max(left + 100), y - 10));
         }
     }
 
@@ -349,6 +392,8 @@ impl View<'_, '_> {
                     );
                 }
                 (Message::Watch(_), Fate::Lost) | (Message::News(..), Fate::Delivered) => {}
+                // The shop repeats its watch request even when it is up to date.
+                (Message::Watch(_), _) if self.payload(&transit).is_none() => {}
                 _ => on_wires.push(transit),
             }
         }

@@ -61,7 +61,10 @@ fn a_write_whose_response_is_lost_is_not_retried() {
 
 #[test]
 fn the_final_scene_shows_cause_and_outcome() {
-    assert_final_scene::<Etcd>("away", &["shows €14 and waits for revision 7", "Caught up"]);
+    assert_final_scene::<Etcd>(
+        "away",
+        &["shows €14 and waits for revision 7", "3 revisions were replayed", "Caught up"],
+    );
     assert_final_scene::<Etcd>("compacted", &["missed revision 4", "missed revision 5", "Listed again"]);
     assert_final_scene::<Etcd>("race", &["write of €11 failed with a conflict", "the price is €12"]);
     assert_final_scene::<Etcd>("owner", &["at revision 5", "key has a lease"]);
