@@ -7,16 +7,16 @@ use crate::demos::lock::lanes::Lanes;
 use crate::figure::Moment;
 use crate::order::in_order;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Style, Token, Transit,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Style, Token, Transit,
 };
-use crate::scene::{Align, EventLog, Fact, Scene};
+use crate::scene::{Align, EventLog, Fact, OutageKind, Scene};
 use crate::sim::{Action, Change, NodeId, TimerId, World};
 use crate::view::geometry::on_ring;
 
 type View<'a> = Moment<'a, LeaderElection>;
 
-/// How many servers have a lane: those that led most recently.
-const LANES: usize = 3;
+const PENCIL: Icon = Icon::filled("write", "M2 22l2-7L17 2l5 5L9 20z");
+
 /// A silence this long, in milliseconds, means that a follower has missed a heartbeat.
 const SILENCE: u64 = 130;
 
@@ -75,6 +75,7 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
     drawing.put(Token::note(rule).align(Align::Start), drawing.pick((14, 30), (4, 20)));
     if demo.algorithm == Algorithm::Lease {
         store(&mut drawing, moment, NodeId(demo.servers));
+        shared_data(&mut drawing, demo, moment);
     }
     if demo.algorithm == Algorithm::Bully {
         for &leader in &leaders {
@@ -91,14 +92,15 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
             );
         }
     }
-    history(&mut drawing, moment, &servers);
+    history(&mut drawing, demo, moment);
     let headline = match leaders.len() {
         0 => Token::text("no leader"),
         1 => Token::text("1 leader").color(Color::Teal),
         count => Token::text(format!("{count} leaders")).color(Color::Red),
     };
-    let narrow = if demo.algorithm == Algorithm::Lease { (52, 250) } else { (310, 18) };
-    drawing.headline(headline, drawing.pick((705, 36), narrow));
+    let (wide, narrow) =
+        if demo.algorithm == Algorithm::Lease { ((790, 30), (62, 274)) } else { ((705, 36), (310, 18)) };
+    drawing.headline(headline, drawing.pick(wide, narrow));
 
     // Only the messages that explain the current roles remain as arrows.
     let last_change = moment.log.facts_of(LEADS).next_back().map(|fact| fact.step);
@@ -114,9 +116,14 @@ pub(super) fn draw(demo: &LeaderElection, moment: &View<'_>) -> Scene {
         (Fate::Delivered, Message::Elected(leader)) => leaders.contains(leader),
         (Fate::Delivered, _) => false,
         (Fate::Lost, Message::AreYouUp | Message::Halt) => Some(transit.sent_step) >= last_change,
+        // The followers' polls would distract from two leaders.
+        (_, Message::Acquire(_)) => leaders.len() < 2 || leaders.contains(&transit.from),
+        (_, Message::Taken(_)) => leaders.len() < 2,
         _ => true,
     };
-    drawing.traffic(moment.messages().filter(is_current), servers.len(), |transit| payload(moment, transit));
+    drawing.traffic(moment.messages().filter(is_current), servers.len(), |transit| {
+        Some(payload(moment, transit))
+    });
     drawing.into()
 }
 
@@ -133,27 +140,29 @@ fn leader_color(moment: &View<'_>, id: NodeId) -> Color {
     if is_rightful || !leaders.contains(&id) { Color::Teal } else { Color::Red }
 }
 
-fn payload(moment: &View<'_>, transit: &Transit<'_, Message>) -> Option<Token> {
+fn payload(moment: &View<'_>, transit: &Transit<'_, Message>) -> Token {
     let from_leader = |icon| Token::badge(icon).scaled(125).color(Color::Teal);
     match *transit.message {
-        Message::Leads => Some(from_leader(Icon::HEART).message_label("heartbeat")),
-        Message::Elected(_) => Some(from_leader(Icon::CROWN)),
-        Message::AreYouUp => Some(Token::badge(Icon::QUESTION).color(Color::Ink).message_label("election")),
-        Message::Up => Some(Token::chip("alive").color(Color::Ink)),
-        Message::Halt => Some(Token::chip("halt").color(Color::Ink)),
-        Message::Highest(candidate) => Some(Token::chip(format!("{candidate}?")).color(Color::Ink)),
-        Message::Granted(_, lease) => Some(Token::chip(format!("lease {lease}")).color(Color::Teal)),
+        Message::Leads => from_leader(Icon::HEART).message_label("heartbeat"),
+        Message::Elected(_) => from_leader(Icon::CROWN),
+        Message::AreYouUp => Token::badge(Icon::QUESTION).color(Color::Ink).message_label("election"),
+        Message::Up => Token::chip("alive").color(Color::Ink),
+        Message::Halt => Token::chip("halt").color(Color::Ink),
+        Message::Highest(candidate) => Token::chip(format!("{candidate}?")).color(Color::Ink),
+        Message::Granted(_, lease) => Token::chip(format!("lease {lease}")).color(Color::Teal),
         Message::Acquire(_) if moment.world.node(transit.from).process.role == Role::Leads => {
-            Some(Token::badge(Icon::CLOCK).color(Color::Teal).message_label("renew"))
+            Token::badge(Icon::CLOCK).color(Color::Teal).message_label("renew")
         }
-        Message::Acquire(_) | Message::Taken(_) => None,
+        Message::Acquire(_) => Token::chip("free?").color(Color::Gray).style(Style::Outline),
+        Message::Taken(_) => Token::chip("taken").color(Color::Gray).style(Style::Outline),
     }
 }
 
 fn position(drawing: &Drawing, demo: &LeaderElection, id: NodeId) -> Point {
     if demo.algorithm == Algorithm::Lease {
-        let (left, width, y) = drawing.pick((70, 360, 84), (42, 276, 58));
-        return (left + width * i64::from(id.0) / i64::from(demo.servers - 1), y).into();
+        let spread = |length: i64| length * i64::from(id.0) / i64::from(demo.servers - 1);
+        let margin = if demo.servers == 3 { 44 } else { 30 };
+        return drawing.pick((400, margin + spread(2 * (136 - margin))), (42 + spread(276), 166)).into();
     }
     let (center, radius) = match demo.servers {
         3 => drawing.pick(((245, 246), (200, 160)), ((180, 168), (148, 110))),
@@ -164,9 +173,13 @@ fn position(drawing: &Drawing, demo: &LeaderElection, id: NodeId) -> Point {
 
 fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: NodeId) {
     let (server, at) = (&moment.world.node(id).process, position(drawing, demo, id));
-    let size = if demo.servers == 3 { drawing.pick(88, 56) } else { drawing.pick(66, 44) };
     let is_lease = demo.algorithm == Algorithm::Lease;
-    let side = if is_lease || at.y < drawing.pick(200, 130) { Side::Above } else { Side::Below };
+    let (size, side) = if is_lease {
+        (if demo.servers == 3 { drawing.pick(76, 52) } else { 44 }, drawing.pick(Side::Right, Side::Below))
+    } else {
+        let size = if demo.servers == 3 { drawing.pick(88, 56) } else { drawing.pick(66, 44) };
+        (size, if at.y < drawing.pick(200, 130) { Side::Above } else { Side::Below })
+    };
     let actor = Actor::new(id, Silhouette::Disc, at).size((size, size)).caption(side);
     let timeout = moment.log.countdown(id, TimerId(0)).filter(|(left, total)| total - left > SILENCE);
     let color = leader_color(moment, id);
@@ -176,64 +189,98 @@ fn server(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>, id: N
         }
         (Role::Asks | Role::Halts, _) => actor.dashed(true).status("candidate"),
         (_, Some(_)) if timeout.is_some() && !is_lease => actor.timer(timeout).status("timing out"),
+        (_, Some(_)) if is_lease => actor.faded(true).status(Token::note("standby")),
         (_, Some(leader)) => actor.status(format!("follows {leader}")),
         (_, None) => actor.status("waiting"),
     });
-    if let Some(lease) = server.lease.filter(|_| server.role == Role::Leads && moment.world.is_up(id)) {
-        let chip = Token::chip(format!("lease {lease}")).color(color);
-        let below = at.offset(0, size / 2 + drawing.pick(24, 18));
-        if color == Color::Red {
-            let rect = drawing.hold(id, chip.style(Style::Dashed), below);
-            drawing.put(Token::text("expired").bold().color(color), (at.x, rect.bottom() + 11));
+}
+
+/// The data that a lease protects, with an arrow from each server that believes that it may write to it.
+fn shared_data(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
+    let (leaders, center) = (believers(moment.world), Point::from(drawing.pick((800, 136), (180, 274))));
+    let is_contested = leaders.len() > 1;
+    let tone = if is_contested { Color::Red } else { Color::Gray };
+    let page = Token::icon(Icon::DOCUMENT).style(Style::Outline).color(tone).scaled(drawing.pick(460, 280));
+    let area = drawing.put(page.key("shared data"), center);
+    let label = if is_contested { "writes can\nconflict" } else { "shared\ndata" };
+    let at = drawing.pick((center.x, area.bottom() + 24), (area.right() + 46, center.y));
+    drawing.put(Token::text(label).bold().color(tone), at);
+    let pencils = leaders.iter().take(2).map(|id| Token::icon(PENCIL).color(leader_color(moment, *id)));
+    drawing.put(Token::row(pencils).gap(0).scaled(drawing.pick(130, 85)), center.offset(0, 6));
+    for &id in &leaders {
+        let (at, color) = (position(drawing, demo, id), leader_color(moment, id));
+        let from = drawing.pick(at.offset(112, 0), at.offset(0, 54));
+        let to = drawing.pick(
+            (area.x + 8, center.y + (at.y - center.y) / 3),
+            (center.x + (at.x - center.x) / 6, area.y - 3),
+        );
+        // A paused leader writes only once it resumes.
+        let arrow = Line::new(from, to).color(color).arrow();
+        let is_paused = moment.log.outages(id).last().is_some_and(|outage| outage.to.is_none());
+        drawing.line(if is_paused { arrow.dashed() } else { arrow.thick() });
+        let Some(lease) = moment.world.node(id).process.lease else { continue };
+        let is_expired = color == Color::Red;
+        if is_expired {
             drawing.describe(format!("{id}’s lease {lease} has expired"));
-        } else {
-            drawing.hold(id, chip, below);
+        }
+        if drawing.pick(true, false) {
+            let text = if is_expired { format!("lease {lease} expired") } else { format!("lease {lease}") };
+            let chip = Token::chip(text).color(color).scaled(110).key(format!("lease {lease}"));
+            drawing.hold(id, chip, from.towards(to.into(), 420));
         }
     }
 }
 
 fn store(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
-    let actor = Actor::new(id, Silhouette::Store, drawing.pick((250, 352), (180, 244)));
-    let actor = actor.size(drawing.pick((230, 112), (150, 80))).short_name(format!("Lease store ({id})"));
-    let center = drawing.actor(actor.caption(Side::Right)).center();
+    let actor = Actor::new(id, Silhouette::Store, drawing.pick((100, 136), (180, 42)));
+    let actor = actor.size(drawing.pick((190, 130), (150, 80))).short_name(format!("Lease store ({id})"));
+    let center = drawing.actor(actor.caption(drawing.pick(Side::Below, Side::Right))).center();
     let Some((holder, lease)) = holder(&moment.world.node(id).process.store) else {
         drawing.hold(id, Token::chip("no holder").style(Style::Dashed).color(Color::Gray), center);
         return;
     };
     let (left, total) = moment.log.countdown(id, TimerId(0)).unwrap_or_default();
     let lines = [Token::chip(format!("lease {lease}: {holder}")), Token::note(format!("{left} ms left"))];
-    let record = Token::row([Token::gauge(left, total, "").scaled(160), Token::column(lines).gap(1)]);
+    let record = Token::row([Token::gauge(left, total, "").scaled(150), Token::column(lines).gap(1)]);
     drawing.hold(id, record.gap(8).color(Color::Teal).key(format!("lease {lease}")), center);
     drawing.describe(format!("The store has granted lease {lease} to {holder}"));
 }
 
-/// Who acted as leader when, and the faults and timeouts that led to it.
-fn history(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId]) {
+/// Who acted as leader when, and the faults and timeouts that led to it. The servers that led most recently have a lane.
+fn history(drawing: &mut Drawing, demo: &LeaderElection, moment: &View<'_>) {
     let log = &moment.log;
+    let (extent, rows, top, bottom): (_, &[i64], _, _) = if demo.algorithm == Algorithm::Lease {
+        drawing.pick(((44, 868), &[336, 396], 302, 416), ((30, 354), &[366, 416], 334, 434))
+    } else {
+        drawing.pick(((540, 868), &[140, 230, 326], 100, 374), ((30, 354), &[366, 416], 334, 434))
+    };
     let last_led = |id: &NodeId| log.facts_of(LEADS).rfind(|fact| fact.node == *id).map(|fact| fact.step);
-    let by_recency = in_order(servers.iter().copied(), |id| (last_led(id), *id));
-    let recent = servers.iter().filter(|id| by_recency[servers.len() - LANES..].contains(id));
-    let mut lanes = Lanes::new(drawing.pick((540, 868), (30, 354)), drawing.pick(76, 22), 0, log.now());
-    let (rows, top, bottom) = drawing.pick(([140, 230, 326], 100, 374), ([334, 367, 400], 316, 418));
+    let by_recency = in_order(NodeId::all(demo.servers), |id| (last_led(id), *id));
+    let recent =
+        NodeId::all(demo.servers).filter(|id| by_recency[by_recency.len() - rows.len()..].contains(id));
+    let mut lanes = Lanes::new(extent, drawing.pick(30, 22), 0, log.now());
+    let mut split_labels = Vec::new();
     for split in intervals(log.facts_of(SPLIT)) {
         let Some(bar) = lanes.interval(0, split.from, split.to) else { continue };
         drawing.region(Rect::new(bar.x, top, bar.width, bottom - top), Color::Red, Style::Outline);
-        let label = Token::text("split brain").bold().color(Color::Red);
-        lanes.label(drawing, label, (bar.center().x, bottom + drawing.pick(16, 11)));
+        split_labels.push(bar);
         drawing.describe(format!("Split brain began at {} ms", split.from));
     }
     lanes.network_faults(drawing, log, (top, bottom));
     for expiry in log.facts_of(EXPIRED) {
         lanes.instant(drawing, expiry.at.0, "lease expires", (top, bottom));
     }
-    for (&id, y) in recent.zip(rows) {
-        for (rect, name) in lanes.lane(drawing, log, id, y) {
-            let icon = if name == "paused" { Icon::PAUSE } else { Icon::CROSS };
-            let parts = [Token::icon(icon).scaled(75), Token::text(name).bold()];
-            let label = Token::row(parts).gap(2).color(Color::Ink);
-            let place = Rect::new(rect.x, rect.y, rect.width, drawing.pick(28, 18));
-            lanes.label_inside(drawing, label, place);
-        }
+    for bar in split_labels {
+        let label = Token::text("split brain").bold().color(Color::Red);
+        let x = bar.center().x;
+        [(x, top - 10), (x + 40, top - 10), (x, top + 10)]
+            .into_iter()
+            .any(|at| lanes.label(drawing, label.clone(), at));
+    }
+    for (id, &y) in recent.zip(rows) {
+        lanes.label(drawing, Token::text(id.to_string()).bold(), (extent.0 - 18, y));
+        drawing.line(Line::new((extent.0, y), (extent.1, y)).faint().arrow());
+        outages(drawing, &mut lanes, log, id, y);
         for period in intervals(log.facts_of(LEADS).filter(|fact| fact.node == id)) {
             let Some(rect) = term(drawing, &mut lanes, log, &period, y) else { continue };
             if period.to.is_none() {
@@ -245,11 +292,25 @@ fn history(drawing: &mut Drawing, moment: &View<'_>, servers: &[NodeId]) {
         for election in log.facts_of(ELECTION).filter(|fact| fact.node == id) {
             let Some(x) = lanes.x(election.at.0) else { continue };
             if lanes.label(drawing, Token::badge(Icon::CLOCK), (x, y)) {
-                lanes.label(drawing, Token::note("timeout"), drawing.pick((x, y - 32), (x - 38, y)));
+                lanes.label(drawing, Token::note("timeout"), drawing.pick((x, y - 26), (x - 38, y)));
             }
         }
     }
-    lanes.label(drawing, Token::note("time"), (drawing.pick(850, 340), bottom + drawing.pick(16, 11)));
+    lanes.label(drawing, Token::note("time"), (extent.1 - 16, rows[0] - 18));
+}
+
+/// Brackets a server's pauses and crashes above its lane.
+fn outages(drawing: &mut Drawing, lanes: &mut Lanes, log: &EventLog<'_>, id: NodeId, y: i64) {
+    for outage in log.outages(id) {
+        let Some(bar) = lanes.interval(y, outage.from.0, outage.to.map(|to| to.0)) else { continue };
+        let (left, right, top) = (bar.x, bar.right(), bar.y - drawing.pick(14, 12));
+        let bracket = Line::new((left, bar.y - 3), (left, top)).then((right, top)).then((right, bar.y - 3));
+        drawing.line(bracket.color(Color::Ink));
+        let name = if outage.kind == OutageKind::Paused { "paused" } else { "crashed" };
+        let label = Token::chip(name).style(Style::Soft).color(Color::Ink).scaled(94);
+        let half = drawing.size_of(&label).0 / 2;
+        lanes.label(drawing, label, (left + half + 14, top - 2));
+    }
 }
 
 /// Draws the bar of a term as leader, which is red wherever the leader's lease had expired. Returns its area, if it is visible.
@@ -260,12 +321,7 @@ fn term(
     term: &Interval<'_>,
     y: i64,
 ) -> Option<Rect> {
-    // The bar is thinner than its lane, so that a pause shows around it.
-    let has_room = drawing.pick(true, log.outages(term.fact.node).is_empty());
-    let (top, height) = if has_room { drawing.pick((y - 15, 34), (y - 11, 22)) } else { (y + 2, 11) };
-    let bar = |lanes: &Lanes, from, to| {
-        lanes.interval(y, from, to).map(|rect| Rect::new(rect.x, top, rect.width, height))
-    };
+    let bar = |lanes: &Lanes, from, to| lanes.interval(y, from, to);
     let whole = bar(lanes, term.from, term.to)?;
     let mut parts = Vec::new();
     let (mut since, mut is_valid) = (term.from, true);
@@ -284,10 +340,8 @@ fn term(
     parts.push((bar(lanes, since, term.to), is_valid));
     for (rect, is_valid) in parts {
         let (color, label) = if is_valid { (Color::Teal, "leader") } else { (Color::Red, "no lease") };
-        match rect {
-            Some(rect) if has_room => lanes.bar(drawing, rect, color, label),
-            Some(rect) => drawing.region(rect, color, Style::Solid),
-            None => {}
+        if let Some(rect) = rect {
+            lanes.bar(drawing, rect, color, label);
         }
     }
     Some(whole)

@@ -193,7 +193,7 @@ fn the_bar_of_a_paused_leader_changes_when_its_lease_expires() {
     let run = crate::shell::pace::guided(find_run("leader-election").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
-    for label in [">paused<", ">no lease<"] {
+    for label in [">no lease<", ">lease 1 expired<", ">conflict<"] {
         assert_eq!(html.as_str().matches(label).count(), 1, "{label}");
     }
 }
