@@ -19,6 +19,7 @@
 //! length. Second requests that are taken back once the first is answered, which would save some of their work.
 
 mod examples;
+mod fan_out;
 mod options;
 pub mod page;
 mod picture;

@@ -3,7 +3,7 @@
 
 use super::examples::Task;
 use super::page::{Loaded, PAGES, Page, percentile, slow};
-use super::sheet::{Drawing, percent, told};
+use super::sheet::{Drawing, told};
 use crate::editor::Document as _;
 use crate::lesson::Standing;
 use crate::put;
@@ -11,14 +11,16 @@ use crate::view::geometry::{Tenths, letters};
 use crate::view::{Flag, Html};
 
 /// Where the bars stand, and how high the highest is.
-const BASE: i64 = 160;
-const HEIGHT: i64 = 95;
+const BASE: i64 = 104;
+const HEIGHT: i64 = 62;
 /// So many pages are on their way down at a time.
 const FALLING: i64 = 100;
 
 /// From 4 ms to half a minute time doubles so often, with eight columns each time.
 const DOUBLINGS: std::ops::Range<u32> = 12..25;
 const COLUMNS: usize = 13 * 8;
+/// A bar covers this many columns.
+const BAR: usize = 4;
 /// 2^(0/8), 2^(1/8) … in 1,024ths.
 const STEPS: [u64; 8] = [1_024, 1_117, 1_218, 1_328, 1_448, 1_579, 1_722, 1_878];
 
@@ -36,11 +38,11 @@ fn x(column: usize) -> Tenths {
     Tenths(47 + 34 * i64::try_from(column).unwrap_or(0))
 }
 
-/// How many pages are in each column: fast ones, slow ones.
-fn count(pages: &[Loaded]) -> [[i64; 2]; COLUMNS] {
-    let mut columns = [[0; 2]; COLUMNS];
+/// The number of fast and of slow pages in each bar.
+fn count(pages: &[Loaded]) -> [[i64; 2]; COLUMNS / BAR] {
+    let mut columns = [[0; 2]; COLUMNS / BAR];
     for page in pages {
-        columns[column(page.time)][usize::from(page.is_slow)] += 1;
+        columns[column(page.time) / BAR][usize::from(page.is_slow)] += 1;
     }
     columns
 }
@@ -53,7 +55,7 @@ fn bars(columns: &[[i64; 2]], highest: i64, is_slow: bool) -> String {
         let [fast, slow] = counts.map(height);
         let (bottom, height) = if is_slow { (BASE - fast, slow) } else { (BASE, fast) };
         if height > 0 {
-            path.push_str(&format!("M{} {bottom}v-{height}", x(column)));
+            path.push_str(&format!("M{} {bottom}v-{height}", Tenths(x(column * BAR).0 + 51)));
         }
     }
     path
@@ -114,8 +116,9 @@ impl Drawing {
         let spoken = if self.is_revealed() { self.result(down) } else { self.describe() };
         put!(
             html,
-            "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 192\" role=\"img\" aria-label=\"{}\"><g class=\"axis\">",
-            spoken
+            "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 136\" role=\"img\" aria-label=\"{}\"><g class=\"axis\"><path d=\"M4 {}H356\"/>",
+            spoken,
+            BASE
         );
         for (time, label) in
             [(10_000, "10 ms"), (100_000, "100 ms"), (1_000_000, "1 s"), (10_000_000, "10 s")]
@@ -127,7 +130,7 @@ impl Drawing {
         put!(
             html,
             "<text x=\"180\" y=\"{}\">Latency of 2,000 {} (log scale)</text></g>\
-             <path class=\"fast\" d=\"{}\"/><path class=\"slow\" d=\"{}\"/><path class=\"drops\" d=\"{}\"/>",
+             <path class=\"request\" stroke-width=\"12.5\" d=\"{}\"/><path class=\"straggler\" stroke-width=\"12.5\" d=\"{}\"/><path class=\"drops\" d=\"{}\"/>",
             BASE + 29,
             what,
             bars(&columns, highest, false),
@@ -167,24 +170,9 @@ impl Drawing {
             );
         }
         let (down, _) = self.pages.split_at(self.fallen());
-        let share = slow(down);
-        let width = Tenths(i64::try_from(share * 34 / 10_000).unwrap_or(0));
-        put!(
-            html,
-            "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 44\" role=\"img\" aria-label=\"{} of the pages are slow\">\
-             <text x=\"180\" y=\"13\">{} of the pages are slow</text><rect class=\"all\" x=\"10\" y=\"18\" width=\"340\" height=\"10\"/>\
-             <rect class=\"slow-part\" x=\"10\" y=\"18\" width=\"{}\" height=\"10\"/>",
-            percent(share),
-            percent(share),
-            width
-        );
         let is_asked = matches!(self.example.task, Task::Answer { .. }) && self.is_opening();
-        if let Some(answer) = self.answer().filter(|_| is_asked) {
-            let (at, text) =
-                (Tenths(100 + 34 * i64::try_from(answer).unwrap_or(0)), format!("your estimate: {answer}%"));
-            put!(html, "<g class=\"mark answer\"><path d=\"M{} 15v16\"/>", at);
-            put!(html, "<text x=\"{}\" y=\"42\">{}</text></g>", within(at, &text), text);
-        }
-        put!(html, "</svg>");
+        let shares: Vec<(u64, u64)> =
+            self.smaller_fan_outs.iter().copied().chain([(self.page().calls, slow(down))]).collect();
+        super::fan_out::draw(&shares, self.answer().filter(|_| is_asked), html);
     }
 }

@@ -103,6 +103,8 @@ pub(super) struct Drawing {
     moved: Option<&'static str>,
     /// All pages, in the order in which they fall.
     pub(super) pages: Vec<Loaded>,
+    /// The slow pages in a million if the page made only 1 or 10 calls, where that is fewer than it makes.
+    pub(super) smaller_fan_outs: Vec<(u64, u64)>,
     /// The calls of the page load that is shown in detail.
     sample: Vec<Call>,
     /// Within what time 99 pages in 100 were there if nobody was asked twice; none where nobody is.
@@ -141,6 +143,7 @@ impl Drawing {
             future: Vec::new(),
             moved: None,
             pages: Vec::new(),
+            smaller_fan_outs: Vec::new(),
             sample: Vec::new(),
             unhedged: None,
             mark: None,
@@ -179,6 +182,8 @@ impl Drawing {
     fn renew(&mut self) {
         let page = self.page();
         self.pages = page.load(self.now.seed, PAGES);
+        let share = |calls| (calls, slow(&Page { calls, ..page }.load(self.now.seed, PAGES)));
+        self.smaller_fan_outs = [1, 10].into_iter().filter(|calls| *calls < page.calls).map(share).collect();
         let without = page.hedge_after.map(|_| Page { hedge_after: None, ..page }.load(self.now.seed, PAGES));
         self.unhedged = without.as_deref().map(|pages| percentile(pages, 99));
         // The sample is the first load that meets a slow server, so it stays the same when hedging is turned on. If hedging

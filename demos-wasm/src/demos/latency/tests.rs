@@ -411,3 +411,14 @@ fn the_waterfall_is_one_of_the_page_loads_in_the_histogram() {
     act(&mut *demo, "play;set:hedge 30");
     assert!(part(&*demo, "waterfall").contains("A hedged request avoids a slow server"));
 }
+
+#[test]
+fn the_share_of_slow_pages_is_shown_for_growing_fan_outs() {
+    let page = drawing("one-in-a-hundred");
+    let [(1, one), (10, ten)] = page.smaller_fan_outs[..] else { panic!("{:?}", page.smaller_fan_outs) };
+    assert!(one.abs_diff(10_000) < 6_000 && ten.abs_diff(95_600) < 20_000, "{one}, {ten}");
+    let mut demo = widget("one-in-a-hundred");
+    assert!(!part(&*demo, "slow").contains("per page"));
+    act(&mut *demo, "play");
+    assert_eq!(part(&*demo, "slow").matches("per page").count(), 3);
+}

@@ -1,4 +1,4 @@
-//! Draws one page load: the page, the servers that it calls, and a waterfall chart with a row for each call.
+//! Draws one page load: the page, the servers that it calls, and a waterfall chart of the calls.
 
 use super::page::Call;
 use super::sheet::told;
@@ -13,20 +13,32 @@ const TOP: i64 = 240;
 const HEIGHT: i64 = 900;
 /// The left edge and the side of the square in which the servers are drawn, in tenths of a unit.
 const SERVERS: (i64, i64) = (780, 900);
+/// The number of parallel calls that have a row.
+const ROWS: usize = 6;
 
 pub(super) fn draw(calls: &[Call], html: &mut Html) {
     let Some(slowest) = calls.iter().max_by_key(|call| call.end - call.start) else { return };
     let loaded = calls.iter().map(|call| call.end).fold(0, u64::max);
     let span = calls.iter().map(|call| call.first_end).fold(1, u64::max);
     let x = |time: u64| LEFT + i64::try_from(time * WIDTH / span).unwrap_or(0);
-    let pitch = HEIGHT / i64::try_from(calls.len()).unwrap_or(1);
+    let shown = rows(calls);
+    let pitch = HEIGHT / i64::try_from(shown.len()).unwrap_or(1);
+    let mut labels = Html::new();
     let mut paths = [const { String::new() }; 4];
-    for (row, call) in (0..).zip(calls) {
+    for (row, call) in (0..).zip(shown) {
         let y = Tenths(TOP + pitch * row + pitch / 2);
         let mut bar = |path: usize, from: u64, to: u64| {
-            paths[path].push_str(&format!("M{} {y}h{}", Tenths(x(from)), Tenths((x(to) - x(from)).max(10))));
+            paths[path].push_str(&format!(
+                "M{} {y}h{}",
+                Tenths(x(from)),
+                Tenths((x(to) - x(from)).max(if shown.len() > ROWS { 10 } else { 30 }))
+            ));
         };
         bar(usize::from(call.is_slow), call.start, call.end);
+        if shown.len() <= ROWS && x(call.first_end) < LEFT + 1_100 {
+            let (at, time) = (Tenths(x(call.first_end) + 120), told(call.end - call.start));
+            put!(labels, "<text class=\"start\" x=\"{}\" y=\"{}\">{}</text>", at, Tenths(y.0 + 42), time);
+        }
         if let Some(sent) = call.hedged_at.filter(|_| call.end < call.first_end) {
             bar(2, call.end, call.first_end);
             bar(3, sent, call.end);
@@ -36,15 +48,21 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
         html,
         "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 136\" role=\"img\" aria-label=\"One page load takes {}. {}\">\
          <text class=\"heading\" x=\"10\" y=\"14\">One page</text><text class=\"heading\" x=\"80\" y=\"14\">{} {}</text>\
-         <text class=\"heading\" x=\"180\" y=\"14\">Waiting for each</text>\
+         <text class=\"heading\" x=\"180\" y=\"14\">{}</text>\
          <path class=\"device\" d=\"M12 54h42v28H12zM7 87h52\"/><path d=\"M18 62h30M18 68h30M18 74h18M58 62l17-30M58 68h17M58 74l17 30\"/>",
         told(loaded),
         remark(calls, slowest),
         calls.len(),
-        if calls.len() == 1 { "server" } else { "servers" }
+        if calls.len() == 1 { "server" } else { "servers" },
+        if shown.len() < calls.len() {
+            format!("{ROWS} of the {} calls", calls.len())
+        } else {
+            "Each call".to_owned()
+        }
     );
     servers(calls, html);
-    let thin = (pitch * 3 / 4).min(60);
+    html.add(&labels);
+    let thin = (pitch * 3 / 4).min(110);
     let styles =
         [("request", thin), ("straggler", thin.max(30)), ("abandoned", thin), ("second", thin.max(30))];
     for ((class, stroke), path) in styles.into_iter().zip(paths) {
@@ -59,6 +77,17 @@ pub(super) fn draw(calls: &[Call], html: &mut Html) {
         Tenths(x(loaded).max(LEFT + 900)),
         told(loaded)
     );
+}
+
+/// The calls that have a row: all of them if they run in sequence, and otherwise those around the one whose first server is slowest.
+fn rows(calls: &[Call]) -> &[Call] {
+    if calls.len() <= ROWS || calls.iter().any(|call| call.start > 0) {
+        return calls;
+    }
+    let slowest =
+        (0..calls.len()).max_by_key(|index| (calls[*index].first_end, calls[*index].end)).unwrap_or(0);
+    let first = slowest.saturating_sub(2).min(calls.len() - ROWS);
+    &calls[first..first + ROWS]
 }
 
 /// Draws one dot for each server, in a square. Those that were slow are larger.

@@ -1,0 +1,50 @@
+//! Draws the share of slow pages for a growing number of calls, each as a grid of 100 pages.
+
+use super::sheet::percent;
+use crate::put;
+use crate::view::Html;
+
+/// The distance between the squares of a grid.
+const PITCH: u64 = 6;
+
+/// `shares` holds each number of calls with its slow pages in a million. The last is the reader's own page.
+pub(super) fn draw(shares: &[(u64, u64)], estimate: Option<usize>, html: &mut Html) {
+    let noun = |calls: u64| if calls == 1 { "call" } else { "calls" };
+    let spoken: Vec<String> = shares
+        .iter()
+        .map(|&(calls, share)| {
+            format!("With {calls} {}, {} of the pages are slow.", noun(calls), percent(share))
+        })
+        .collect();
+    put!(
+        html,
+        "<svg class=\"demo-timeline spread\" viewBox=\"0 0 360 104\" role=\"img\" aria-label=\"{}\">\
+         <text class=\"heading\" x=\"6\" y=\"13\">Slow pages out of 100</text>",
+        spoken.join(" ")
+    );
+    for (left, &(calls, share)) in (6..).step_by(114).zip(shares) {
+        let slow = (share + 5_000) / 10_000;
+        put!(html, "<g stroke-width=\"5\" stroke-dasharray=\"5 1\">");
+        put!(html, "<path class=\"request\" opacity=\".3\" d=\"{}\"/>", squares(left, 100));
+        put!(html, "<path class=\"straggler\" d=\"{}\"/></g>", squares(left, slow));
+        put!(html, "<text class=\"start\" x=\"{}\" y=\"33\">{} {} per page</text>", left, calls, noun(calls));
+        let scale = if slow < 100 { "1.7" } else { "1.4" };
+        put!(
+            html,
+            "<text class=\"warn start\" transform=\"translate({} 76) scale({})\">{}%</text>",
+            left + 64,
+            scale,
+            slow
+        );
+    }
+    if let Some(estimate) = estimate {
+        put!(html, "<text class=\"end\" x=\"354\" y=\"13\">your estimate: {}%</text>", estimate);
+    }
+    put!(html, "</svg>");
+}
+
+/// The path of a grid's first `count` squares, from the bottom row up. Its dashes separate the squares.
+fn squares(left: u64, count: u64) -> String {
+    let row = |row: u64| format!("M{left} {}h{}", 98 - row * PITCH, (count - row * 10).min(10) * PITCH - 1);
+    (0..count.div_ceil(10)).map(row).fold("M0 0".to_owned(), |path, row| path + row.as_str())
+}
