@@ -20,7 +20,9 @@ const BAR: i64 = 42;
 /// The height of one key's row in the single copy.
 const REGISTER: i64 = 26;
 /// The number of time steps that a short history is spread over.
-const STEPS_MIN: i64 = 32;
+const STEPS_MIN: i64 = 22;
+/// The height of the verdict below the timeline.
+const VERDICT: i64 = 34;
 
 /// A person and a cylinder, each 16 units wide, standing on the current point.
 const CLIENT: &str = "a8 7 0 0 1 16 0zm8-15.5a3.7 3.7 0 1 0 .01 0z";
@@ -81,7 +83,24 @@ fn verb(operation: &Operation) -> &'static str {
     if operation.is_write { "write" } else { "read" }
 }
 
+/// “Linearizable” or “Not linearizable”. A session guarantee is a noun, so it keeps its name.
+fn verdict(model: Model, holds: bool) -> String {
+    match model {
+        _ if holds => format!("✓ {}", name(model)),
+        Model::Linearizable | Model::Sequential | Model::Causal => {
+            format!("✗ Not {}", name(model).to_lowercase())
+        }
+        _ => format!("✗ {}", name(model)),
+    }
+}
+
 impl Drawing {
+    /// The number of lanes. Clients after the last one that has an operation have none.
+    pub(super) fn lanes(&self) -> usize {
+        let used = self.history().operations.iter().map(|one| one.client + 1).fold(2, usize::max);
+        used.min(self.history().clients.len())
+    }
+
     /// The keys for which the picture shows the value of a single copy.
     fn registers(&self) -> Vec<usize> {
         let is_used = |item: &usize| self.history().operations.iter().any(|one| one.item == *item);
@@ -92,13 +111,13 @@ impl Drawing {
 
     /// The top of a row of the single copy.
     fn register_top(&self, row: usize) -> i64 {
-        top(self.history().clients.len()) + 24 + REGISTER * i64::try_from(row).unwrap_or(0)
+        top(self.lanes()) + 34 + REGISTER * i64::try_from(row).unwrap_or(0)
     }
 
     fn height(&self) -> i64 {
         match self.registers().len() {
-            0 => top(self.history().clients.len()) + 4,
-            rows => self.register_top(rows),
+            0 => top(self.lanes()) + 4 + VERDICT,
+            rows => self.register_top(rows) + 16 + VERDICT,
         }
     }
 
@@ -115,7 +134,7 @@ impl Drawing {
 
     /// The names of the lanes. They stay in place when the diagram scrolls.
     pub(super) fn names(&self, html: &mut Html) {
-        let clients = &self.history().clients;
+        let clients = &self.history().clients[..self.lanes()];
         self.frame(clients.iter().map(|client| letters(&client_text(client)) * 8 + 32).fold(104, i64::max))
             .open_hidden(html);
         let baseline = if self.scale().fits { 16 } else { LINE + 5 };
@@ -131,7 +150,7 @@ impl Drawing {
             );
         }
         if !self.registers().is_empty() {
-            let y = self.register_top(0) - 6;
+            let y = self.register_top(self.registers().len()) + 14;
             put!(html, "<path class=\"store\" d=\"M6 {}{}\"/>", y, STORE);
             put!(html, "<text class=\"row\" x=\"27\" y=\"{}\">a single copy</text>", y);
         }
@@ -148,7 +167,7 @@ impl Drawing {
             crate::editor::Document::describe(self)
         );
         put!(html, "<text class=\"row\" text-anchor=\"end\" x=\"{}\" y=\"12\">time →</text>", right - 8);
-        for lane in 0..self.history().clients.len() {
+        for lane in 0..self.lanes() {
             let y = top(lane) + LINE;
             put!(html, "<line class=\"lane\" x1=\"0\" x2=\"100%\" y1=\"{}\" y2=\"{}\"/>", y, y);
             if live {
@@ -176,7 +195,20 @@ impl Drawing {
         for (index, one) in self.history().operations.iter().enumerate() {
             self.call(html, live, &scale, index, one);
         }
-        put!(html, "</g></svg>");
+        put!(html, "</g>");
+        if self.is_revealed() {
+            let (model, y) = (self.shown_model(), self.height() - 10);
+            let color = if self.holds(model) { Color::Green } else { Color::Red };
+            put!(
+                html,
+                "<text class=\"{}\" x=\"{}\" y=\"{}\" fill=\"currentColor\" font-size=\"18\" font-weight=\"700\" text-anchor=\"middle\">{}</text>",
+                color.class(),
+                FIT_WIDTH / 2,
+                y,
+                verdict(model, self.holds(model))
+            );
+        }
+        put!(html, "</svg>");
     }
 
     /// The values that a single copy of one key would hold, with a line from each operation to the instant it takes effect.
@@ -204,6 +236,10 @@ impl Drawing {
             return segment(html, MARGIN, end, "?", Color::Gray.class());
         };
         let (mut from, mut value, mut class) = (MARGIN, None, Color::Gray.class());
+        // The first invalid read, and the value that the single copy holds in the middle of it.
+        let is_invalid = |(index, one): &(usize, &Operation)| one.item == item && witness.is_invalid(*index);
+        let invalid = history.operations.iter().enumerate().find(is_invalid).map(|(_, one)| one);
+        let mut expected = None;
         for (&index, &instant) in witness.order.iter().zip(&witness.instants) {
             let (one, x) = (&history.operations[index], scale.x_of_instant(instant));
             if one.item == item {
@@ -212,6 +248,9 @@ impl Drawing {
             if one.item == item && one.is_write {
                 segment(html, from, x, &value_text(value), class);
                 (from, value, class) = (x, one.value, Color::nth(one.client).class());
+                if invalid.is_some_and(|read| instant <= i64::from(read.from + read.to) * 50) {
+                    expected = one.value;
+                }
             }
         }
         segment(html, from, end.max(from), &value_text(value), class);
@@ -219,6 +258,10 @@ impl Drawing {
             if one.item == item && witness.is_invalid(index) {
                 connect(lines, one, scale.x(one.from).midpoint(scale.x(one.to)), " invalid");
             }
+        }
+        if let Some(read) = invalid.filter(|read| read.value != expected && self.registers() == [item]) {
+            let at = Point { x: scale.x(read.from).midpoint(scale.x(read.to)), y: y - 19 };
+            mismatch(html, at, end, read.value, expected);
         }
     }
 
@@ -307,6 +350,14 @@ impl Drawing {
                     .map_or(left.midpoint(right), |instant| scale.x_of_instant(*instant));
                 put!(html, "<g class=\"point\" transform=\"translate({} {})\">", x, y + BAR / 2 + 7);
                 put!(html, "<circle r=\"9\"/><text y=\"4\">{}</text></g>", position + 1);
+                if history.operations.len() == 2 && position == 0 && !witness.instants.is_empty() {
+                    put!(
+                        html,
+                        "<text class=\"row\" x=\"{}\" y=\"{}\">takes effect</text>",
+                        x + 12,
+                        y + BAR / 2 + 14
+                    );
+                }
             }
         }
         put!(html, "</svg>");
@@ -338,16 +389,15 @@ impl Drawing {
             for (index, model) in
                 Model::ALL.into_iter().enumerate().filter(|(_, model)| self.is_featured(*model) == featured)
             {
-                let (class, sign) = if self.holds(model) { ("holds", "✓") } else { ("fails", "✗") };
+                let class = if self.holds(model) { "holds" } else { "fails" };
                 put!(
                     html,
-                    "<button type=\"button\" class=\"{}\" data-do=\"model:{}\" aria-pressed=\"{}\"{}>{} {}</button>",
+                    "<button type=\"button\" class=\"{}\" data-do=\"model:{}\" aria-pressed=\"{}\"{}>{}</button>",
                     class,
                     index,
                     self.model == Some(model),
                     Flag("disabled", !live),
-                    sign,
-                    name(model)
+                    verdict(model, self.holds(model))
                 );
             }
         };
@@ -360,6 +410,30 @@ impl Drawing {
         }
         put!(html, "</div>");
     }
+}
+
+/// Sets what a read returned against what the single copy held, on the line between them.
+fn mismatch(
+    html: &mut Html,
+    Point { x, y }: Point,
+    right: i64,
+    returned: Option<u32>,
+    expected: Option<u32>,
+) {
+    let text = format!("read {} ≠ stored {}", value_text(returned), value_text(expected));
+    let half = width(&text) / 2 + 6;
+    let x = x.min(right - half).max(half);
+    put!(
+        html,
+        "<g class=\"call write c-red\" pointer-events=\"none\"><rect class=\"bar\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"22\" rx=\"11\"/>\
+         <text x=\"{}\" y=\"{}\">{}</text></g>",
+        x - half,
+        y - 11,
+        2 * half,
+        x,
+        y + 4,
+        text
+    );
 }
 
 /// An arrow from one bar to another.

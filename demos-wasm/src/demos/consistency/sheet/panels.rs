@@ -20,7 +20,14 @@ impl Drawing {
     }
 
     pub(super) fn tools(&self, live: bool, html: &mut Html) {
-        let Some(one) = self.chosen.and_then(|place| self.history().operations.get(place)) else { return };
+        let Some(one) = self.chosen.and_then(|place| self.history().operations.get(place)) else {
+            if self.is_revealed() && self.lanes() < self.history().clients.len() {
+                put!(html, "<div class=\"actions\">");
+                write_buttons(&[(format!("grow:{}", self.lanes()), "Add client".to_owned())], live, html);
+                put!(html, "</div>");
+            }
+            return;
+        };
         put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Edit the selected operation\">");
         let mut buttons = vec![];
         if !one.is_write {

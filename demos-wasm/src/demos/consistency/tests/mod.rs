@@ -241,7 +241,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
         "{told}"
     );
     assert!(
-        part(&*sheet, "models").contains("✗ Linearizable")
+        part(&*sheet, "models").contains("✗ Not linearizable")
             && part(&*sheet, "models").contains("✓ Sequential")
     );
     // To the left, beside the write, and not yet let go.
@@ -252,9 +252,9 @@ fn the_map_follows_a_call_while_it_is_dragged() {
             .contains("<strong>After your edit, your answer is no longer correct.</strong>")
     );
     sheet.handle("drop:e1", "");
-    assert!(part(&*sheet, "models").contains("✗ Linearizable"), "it was let go nowhere");
+    assert!(part(&*sheet, "models").contains("✗ Not linearizable"), "it was let go nowhere");
     // A write onto a read: that is what it has seen.
-    sheet.handle("drop:e0", "160 120");
+    sheet.handle("drop:e0", "230 120");
     assert!(part(&*sheet, "drawing").contains("cart reads paid = 1"));
     assert!(part(&*sheet, "models").contains("✓ Linearizable"));
     sheet.handle("model:0", "");
@@ -266,7 +266,7 @@ fn the_map_follows_a_call_while_it_is_dragged() {
 #[test]
 fn marked_models_are_judged_once_the_answer_is_moved_by_pointer_keys_or_button() {
     let by_keys = [vec![("go:right", ""); 2], vec![("later", ""); 6]].concat();
-    for moves in [vec![("drop:e2", "250 196")], by_keys, vec![("move-last", "")]] {
+    for moves in [vec![("drop:e2", "300 196")], by_keys, vec![("move-last", "")]] {
         for marks in 0..8 {
             let mut sheet = sheet("which-go-out");
             sheet.handle(&format!("choose:{marks}"), "");
@@ -307,4 +307,16 @@ fn the_timeline_shows_the_causal_chain_only_after_the_answer() {
     assert_eq!(part(&*sheet, "over").matches("✗ stale").count(), 1);
     let models = part(&*sheet, "models");
     assert_eq!(models.split("<details>").next().unwrap().matches("<button").count(), 3);
+}
+
+#[test]
+fn a_stale_read_is_set_against_the_stored_value_and_idle_clients_have_no_lane() {
+    let mut sheet = sheet("one-copy");
+    assert!(!part(&*sheet, "drawing").contains("linearizable") && !part(&*sheet, "names").contains("stock"));
+    sheet.handle("choose:1", "");
+    let drawing = part(&*sheet, "drawing");
+    assert!(drawing.contains("read nil ≠ stored 1") && drawing.contains("✗ Not linearizable"), "{drawing}");
+    assert!(part(&*sheet, "tools").contains("data-do=\"grow:2\">Add client"));
+    sheet.handle("grow:2", "");
+    assert!(part(&*sheet, "names").contains("stock"));
 }
