@@ -1,8 +1,8 @@
-//! The scene: the coordinator's votes and decision, and each participant's data and lock.
+//! The scene: Ann's order, the coordinator's votes and decision, and each participant's data and lock.
 
 use demos_engine::prelude::*;
 use demos_engine::scene::OutageKind;
-use demos_engine::scene::drawing::{Actor, Color, Drawing, Icon, Side, Silhouette, Style, Token};
+use demos_engine::scene::drawing::{Actor, Color, Drawing, Fate, Icon, Side, Silhouette, Style, Token};
 
 use crate::TwoPhaseCommitDemo;
 use crate::node::{CHECKOUT, Message, PARTICIPANTS, PAYMENT, State, nodes_in};
@@ -10,6 +10,8 @@ use crate::node::{CHECKOUT, Message, PARTICIPANTS, PAYMENT, State, nodes_in};
 type View<'a> = Moment<'a, TwoPhaseCommitDemo>;
 
 const LAMP: Icon = Icon::filled("lamp", "M7.5 1h9l4.5 12h-7.8v7H18v3H6v-3h4.8v-7H3z");
+const OPEN_LOCK: Icon =
+    Icon::filled("open lock", "M1 11h11V6a5.5 5.5 0 0 1 11 0v3h-3V6a2.5 2.5 0 0 0-5 0v5h2v12H1z");
 
 pub fn scene(moment: &View<'_>) -> Scene {
     let mut drawing = moment.drawing().with_height(420, 440);
@@ -20,7 +22,7 @@ pub fn scene(moment: &View<'_>) -> Scene {
     }
     drawing.traffic(moment.messages(), 2, |transit| Some(token(*transit.message)));
     if let Some(outcome) = outcome(moment) {
-        drawing.headline(outcome, drawing.pick((490, 204), (180, 262)));
+        drawing.headline(outcome.scaled(drawing.pick(130, 100)), drawing.pick((460, 206), (180, 262)));
     }
     drawing.into()
 }
@@ -52,65 +54,84 @@ fn decision(state: Option<State>) -> Token {
 
 fn coordinator(drawing: &mut Drawing, moment: &View<'_>) {
     let node = &moment.world.node(CHECKOUT).process;
+    let actor = Actor::new(CHECKOUT, Silhouette::Server, drawing.pick((146, 216), (180, 92)));
     let has_restarted = moment.log.outages(CHECKOUT).iter().any(|outage| outage.kind == OutageKind::Crashed);
-    let actor = Actor::new(CHECKOUT, Silhouette::Server, drawing.pick((140, 206), (180, 82)))
-        .size(drawing.pick((240, 260), (250, 112)))
-        .caption(Side::Above)
-        .status(if has_restarted { "coordinator, restarted" } else { "coordinator" });
-    drawing.actor(actor);
+    let role = if has_restarted { "coordinator, restarted after a crash" } else { "coordinator" };
+    drawing.actor(actor.size(drawing.pick((272, 360), (340, 136))).caption(Side::Above).status(role));
+    let order =
+        [Token::icon(LAMP).scaled(290).color(Color::Purple), Token::text("Ann’s order\n1 lamp, €30").bold()];
+    let order = drawing.pick(Token::row(order.clone()).scaled(120), Token::column(order));
+    drawing.put(order, drawing.pick((146, 124), (60, 104)));
 
-    drawing.put(Token::text("1. votes"), drawing.pick((140, 134), (128, 72)));
-    for (id, slot) in PARTICIPANTS.into_iter().zip([-1, 1]) {
+    drawing.put(Token::note("1. votes"), drawing.pick((146, 190), (172, 66)));
+    for (id, row) in PARTICIPANTS.into_iter().zip([0, 1]) {
+        let mut ended = moment.messages().filter(|transit| !matches!(transit.fate, Fate::InFlight(_)));
         // A crashed node's memory is gone, although `process` still shows it.
-        let has_vote = moment.world.is_up(CHECKOUT) && node.yes_votes.contains(&id);
-        let vote = if has_vote { token(Message::Yes).color(drawing.color_of(id)) } else { unknown() };
-        let at = drawing.pick((140 + 42 * slot, 176), (128 + 30 * slot, 104));
-        drawing.hold(CHECKOUT, vote.scaled(120).key(format!("{id} {has_vote}")), at);
+        let is_counted = moment.world.is_up(CHECKOUT) && node.yes_votes.contains(&id);
+        let vote = match ended.find(|transit| transit.from == id && *transit.message != Message::Query) {
+            _ if is_counted => token(Message::Yes),
+            Some(transit) if (*transit.message, transit.fate) == (Message::No, Fate::Delivered) => {
+                token(Message::No)
+            }
+            Some(_) => Token::chip("lost").scaled(110).style(Style::Dashed),
+            None => unknown(),
+        };
+        let slot = Token::row([Token::text(id.to_string()).bold().min_size(drawing.pick(80, 58), 0), vote]);
+        let at = drawing.pick((146, 224 + 44 * row), (172, 96 + 36 * row));
+        drawing.hold(CHECKOUT, slot.color(drawing.color_of(id)).scaled(drawing.pick(115, 100)), at);
     }
-    drawing.put(Token::text("2. decision"), drawing.pick((140, 240), (248, 72)));
-    drawing.hold(CHECKOUT, decision(node.state()).scaled(120), drawing.pick((140, 282), (248, 104)));
+    drawing.put(Token::note("2. decision"), drawing.pick((146, 316), (296, 66)));
+    drawing.hold(CHECKOUT, decision(node.state()).scaled(130), drawing.pick((146, 356), (296, 112)));
 }
 
 fn participant(drawing: &mut Drawing, moment: &View<'_>, id: NodeId) {
     let node = &moment.world.node(id).process;
-    let is_locked = node.state() == Some(State::Prepared);
-    let (wide, narrow) = if id == PAYMENT { ((730, 96), (90, 350)) } else { ((730, 306), (270, 350)) };
-    let mut actor = Actor::new(id, Silhouette::Store, drawing.pick(wide, narrow))
-        .size(drawing.pick((260, 168), (168, 128)));
-    let time_of = |kind| moment.log.facts_of(kind).find(|fact| fact.node == id).map(|fact| fact.at.0);
-    if let Some(start) = time_of("locked") {
-        let held = duration(time_of("unlocked").unwrap_or(moment.log.now()) - start);
-        actor = actor.status(format!("{} for {held}", if is_locked { "locked" } else { "was locked" }));
-    }
-    let center = drawing.actor(actor).center();
+    let (wide, narrow) = if id == PAYMENT { ((738, 96), (90, 350)) } else { ((738, 306), (270, 350)) };
+    let actor = Actor::new(id, Silhouette::Store, drawing.pick(wide, narrow));
+    let center = drawing.actor(actor.size(drawing.pick((272, 180), (172, 136)))).center();
 
+    // The order's change is tentative until the participant commits it.
     let unit = if id == PAYMENT { "€" } else { "×" };
-    let amount = |amount: u32| Token::text(format!("{unit}{amount}")).bold();
-    let has_changed = node.state() == Some(State::Committed);
-    let data = [
-        (id != PAYMENT).then(|| Token::icon(LAMP).scaled(170)),
-        has_changed.then(|| amount(node.disk.amount + node.cost).color(Color::Gray).struck()),
-        Some(amount(node.disk.amount).scaled(190)),
-        is_locked.then(|| Token::icon(Icon::LOCK).scaled(190)),
-    ];
-    let data = Token::row(data.into_iter().flatten()).gap(10).key("data");
-    let (dx, dy) = drawing.pick((50, 28), (38, 22));
-    drawing.hold(id, data, center.offset(0, if node.state().is_some() { -dy } else { 0 }));
-    if node.disk.log.contains(&State::Prepared) {
-        drawing.hold(id, token(Message::Yes), center.offset(-dx, dy));
-        drawing.hold(id, decision(node.state()), center.offset(dx * 2 / 3, dy));
-    } else if node.state().is_some() {
-        drawing.hold(id, decision(node.state()), center.offset(0, dy));
-    }
+    let amount = Token::text(format!("{unit}{}", node.disk.amount)).bold().scaled(200);
+    let lamp = (id != PAYMENT).then(|| Token::icon(LAMP).scaled(190));
+    let change = Token::chip(format!("−{}{}", if id == PAYMENT { unit } else { "" }, node.cost)).scaled(140);
+    let change = node.state().map(|state| match state {
+        State::Committed => change.color(Color::Green),
+        State::Aborted => change.style(Style::Dashed).color(Color::Gray).struck(),
+        _ => change.style(Style::Dashed),
+    });
+    let data = Token::column([Token::row(lamp.into_iter().chain([amount]))].into_iter().chain(change));
+    drawing.hold(id, data.key("data"), center.offset(drawing.pick(-60, -42), -4));
+
+    let time_of = |kind| moment.log.facts_of(kind).find(|fact| fact.node == id).map(|fact| fact.at.0);
+    let held =
+        time_of("locked").map(|start| duration(time_of("unlocked").unwrap_or(moment.log.now()) - start));
+    let (icon, label, color) = match held {
+        Some(held) if node.state() == Some(State::Prepared) => (
+            Icon::LOCK,
+            format!("locked\n{held}"),
+            if is_blocked(moment, id) { Color::Red } else { Color::Ink },
+        ),
+        Some(held) => (OPEN_LOCK, format!("was locked\n{held}"), Color::Gray),
+        None => (OPEN_LOCK, "unlocked".to_owned(), Color::Gray),
+    };
+    let lock = Token::column([Token::icon(icon).scaled(290), Token::text(label).bold()]).color(color);
+    drawing.hold(id, lock.gap(0).key("lock"), center.offset(drawing.pick(66, 44), -4));
+}
+
+fn is_blocked(moment: &View<'_>, id: NodeId) -> bool {
+    nodes_in(moment.world, State::Prepared).contains(&id)
+        && !(moment.world.is_up(CHECKOUT) && moment.log.is_connected(id, CHECKOUT))
 }
 
 fn outcome(moment: &View<'_>) -> Option<Token> {
-    let [prepared, committed, aborted] =
-        [State::Prepared, State::Committed, State::Aborted].map(|state| nodes_in(moment.world, state));
-    let is_cut_off = |&id: &NodeId| !moment.world.is_up(CHECKOUT) || !moment.log.is_connected(id, CHECKOUT);
+    let [committed, aborted] = [State::Committed, State::Aborted].map(|state| nodes_in(moment.world, state));
     if !committed.is_empty() && !aborted.is_empty() {
         Some(Token::text("not atomic").color(Color::Red))
     } else {
-        prepared.iter().any(is_cut_off).then(|| Token::text("blocked").color(Color::Red))
+        PARTICIPANTS
+            .into_iter()
+            .any(|id| is_blocked(moment, id))
+            .then(|| Token::text("blocked").color(Color::Red))
     }
 }
