@@ -131,7 +131,11 @@ fn payload(drawing: &Drawing, rules: Rules, transit: &Transit<'_, Message>) -> O
         Message::Write(token, orders) => {
             write(drawing, rules, &Contents::of(orders), *token).key("file").message_label("write")
         }
-        _ => return None,
+        _ if transit.fate == Fate::Lost => return None,
+        Message::Acquire(_) => Token::badge(Icon::QUESTION).message_label("lock"),
+        Message::Taken => Token::badge(Icon::CROSS).color(Color::Gray).message_label("taken"),
+        Message::Release(_) => Token::icon(Icon::LOCK).style(Style::Outline).message_label("release"),
+        Message::Written(_) | Message::Refused(_) => return None,
     };
     Some(token)
 }

@@ -74,8 +74,13 @@ pub(super) fn draw(rules: Rules, moment: &Moment<'_, ZooKeeper>) -> Scene {
         view.client(&mut drawing, id, index);
     }
     view.watches(&mut drawing);
-    let is_current =
-        |transit: &Transit<'_, Message>| transit.fate != Fate::Lost || *transit.message == Message::Event;
+    let is_current = |transit: &Transit<'_, Message>| match (transit.message, transit.fate) {
+        (message, Fate::Lost) => *message == Message::Event,
+        // Heartbeats would make the clients that a deletion didn't wake look busy.
+        (Message::Ping(_) | Message::Rewatch(..) | Message::Pong(_), _) => view.deletion.is_none(),
+        (Message::Deleted(_), Fate::InFlight(0)) => false,
+        _ => true,
+    };
     drawing.traffic(moment.messages().filter(is_current), 0, |transit| view.payload(transit));
     if let Some((words, color)) = view.outcome() {
         drawing.headline(Token::text(words).color(color), drawing.pick((790, 39), (304, 33)));
@@ -299,6 +304,9 @@ impl View<'_, '_> {
             Message::Event if !self.queue.iter().any(|(_, owner)| *owner == Some(transit.to)) => return None,
             Message::Event => Token::badge(BELL).color(receiver).scaled(135).message_label("wake up"),
             Message::Expired(_) => Token::badge(Icon::CLOCK).color(Color::Red).message_label("expired"),
+            Message::Ping(_) | Message::Rewatch(..) | Message::Pong(_) => {
+                Token::icon(Icon::HEART).scaled(75).color(Color::Gray).message_label("heartbeat")
+            }
             _ => return None,
         })
     }
