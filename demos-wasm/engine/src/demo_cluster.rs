@@ -7,13 +7,14 @@ use crate::lesson::{Choice, Judgement, Mission, ScenarioText, Standing};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::narration;
-use crate::run::{ClusterView, RunText};
+use crate::run::{ClusterView, RunText, Verdict};
 use crate::scene::{EventLog, Fact, Scene};
 use crate::sim::cluster::{Cluster, Progress, Report, Sent};
 use crate::sim::history::{Content, Record, Violation};
+use crate::sim::world::TrackedContext;
 use crate::sim::{
     Action, Change, CommandId, Intervention, Lane, Links, MessageId, MessageMark, NodeId, Process, Roster,
-    StepContext, TimerId, Weight, World,
+    StepContext, StepInputs, Tick, TimerId, Weight, World,
 };
 use crate::view::{Html, RenderContext};
 
@@ -35,6 +36,17 @@ pub struct DemoCluster<D: Demo> {
     facts: Vec<Fact>,
     /// The messages that the last narrated step sent.
     sent: Vec<(MessageId, Content)>,
+    /// The inputs that the last action read.
+    inputs: StepInputs,
+    liveness_check: Option<LivenessCheck>,
+}
+
+/// A check of the liveness property whose time bound has started.
+#[derive(Clone, Copy)]
+struct LivenessCheck {
+    deadline: Tick,
+    baseline: u64,
+    is_decided: bool,
 }
 
 impl<D: Demo> DemoCluster<D> {
@@ -60,6 +72,8 @@ impl<D: Demo> DemoCluster<D> {
             violations: Vec::new(),
             facts: Vec::new(),
             sent: Vec::new(),
+            inputs: StepInputs::default(),
+            liveness_check: None,
         }
     }
 
@@ -82,10 +96,10 @@ impl<D: Demo> DemoCluster<D> {
         Now { world: &self.world, ghost: &self.ghost, progress }
     }
 
-    fn change(&mut self, action: Action, context: StepContext) -> Option<Change<D::Process>> {
-        let Action::Request(id, ask) = action else { return self.world.apply_in(context, action) };
+    fn change(&mut self, action: Action, context: &mut TrackedContext) -> Option<Change<D::Process>> {
+        let Action::Request(id, ask) = action else { return self.world.apply_tracked(context, action) };
         let command = self.command(id, ask)?;
-        let change = self.world.command_in(context, id, command)?;
+        let change = self.world.command_tracked(context, id, command)?;
         self.requests += 1;
         Some(change)
     }
@@ -167,7 +181,9 @@ impl<D: Demo> Cluster for DemoCluster<D> {
 
     fn apply(&mut self, action: Action, context: StepContext) -> Option<Report> {
         let speak = context.is_heard;
-        let change = self.change(action, context)?;
+        let mut tracked = TrackedContext::new(context);
+        let change = self.change(action, &mut tracked)?;
+        self.inputs = tracked.inputs;
         D::observe(&mut self.ghost, &self.world, action, &change);
         self.judge(change.node);
         // Messages that this step loses on cut links follow as silent actions, which must not erase its facts.
@@ -251,6 +267,32 @@ impl<D: Demo> Cluster for DemoCluster<D> {
 
     fn violations(&self) -> &[Violation] {
         &self.violations
+    }
+
+    fn last_inputs(&self) -> StepInputs {
+        self.inputs
+    }
+
+    #[cfg(feature = "exhaustive")]
+    fn has_undecided_invariant(&self) -> bool {
+        D::undecided(&self.ghost).is_some()
+    }
+
+    fn start_liveness_bound(&mut self, now: Tick) -> Option<String> {
+        let status = self.liveness(0).filter(|_| self.liveness_check.is_none())?;
+        let deadline = Tick(now.0.saturating_add(status.within));
+        self.liveness_check = Some(LivenessCheck { deadline, baseline: status.baseline, is_decided: false });
+        Some(self.in_words(status.expectation()))
+    }
+
+    fn check_liveness(&mut self, now: Tick) -> Option<String> {
+        let check = self.liveness_check.filter(|check| !check.is_decided && now >= check.deadline)?;
+        let status = self.liveness(check.baseline)?;
+        self.liveness_check = Some(LivenessCheck { is_decided: true, ..check });
+        // The liveness property is numbered after the invariants.
+        let invariant = D::invariants().len();
+        self.violations.extend(status.evidence().map(|evidence| Violation { invariant, evidence }));
+        Some(self.in_words(status.conclusion()))
     }
 
     fn cues(&self) -> usize {
@@ -380,6 +422,19 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
             unmet: (property.unmet)(&self.world, &self.ghost, baseline).map(|text| self.in_words(text)),
             baseline: (property.baseline)(&self.world, &self.ghost),
             requests: (property.requests)(&self.world),
+            assumptions: property.assumptions,
+        })
+    }
+
+    fn liveness_verdict(&self) -> Option<Verdict> {
+        let check = self.liveness_check?;
+        let violation = self.violations.iter().find(|violation| violation.invariant == D::invariants().len());
+        Some(Verdict {
+            name: self.demo.liveness()?.claim,
+            meaning: "This must happen within a time bound after the last fault.",
+            source: "liveness property",
+            broken: violation.map(|violation| violation.evidence.clone()),
+            undecided: (!check.is_decided).then(|| format!("the deadline is at {} ms", check.deadline.0)),
         })
     }
 }

@@ -1,65 +1,7 @@
 //! Hints that steer a random search toward the violation that a rule prevents, without prescribing a schedule.
 
+pub use crate::sim::Fault;
 use crate::sim::{CommandId, Intervention, TimerId};
-
-/// A kind of intervention that a random schedule injects at a random place and time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fault {
-    /// A crash, which preserves the disk.
-    Crash,
-    /// A power failure, which discards unsynced writes.
-    PowerFailure,
-    /// A restart of a node that is down.
-    Restart,
-    /// A request to a node. It goes to a client if there are clients and the hint lists requests.
-    Request,
-    /// A client's fixed request: the first client makes the hint's first request, the second client the second, and so on.
-    Habit,
-    /// A timer fires early.
-    Hurry,
-    /// One node is partitioned from all others.
-    Isolate,
-    /// The network heals and is then partitioned into two groups.
-    Split,
-    /// The network heals and is then partitioned into two groups, with one server that can still reach both.
-    Bridge,
-    /// One direction between two nodes is cut.
-    Cut,
-    /// A node pauses, or resumes if it is paused.
-    Freeze,
-    /// A message is lost.
-    Lose,
-    /// A message is delivered immediately.
-    Deliver,
-    /// A message is duplicated.
-    Duplicate,
-    /// A power failure followed by an immediate restart.
-    Reboot,
-    /// A node receives a request and is then isolated, while the links between all other nodes are restored.
-    AskAndIsolate,
-    /// The network heals.
-    Heal,
-}
-
-impl Fault {
-    /// The default set of faults. Healing isn't listed, because schedules heal the network anyway.
-    pub const USUAL: &'static [Self] = &[
-        Self::Crash,
-        Self::PowerFailure,
-        Self::Restart,
-        Self::Request,
-        Self::Hurry,
-        Self::Isolate,
-        Self::Split,
-        Self::Cut,
-        Self::Freeze,
-        Self::Lose,
-        Self::Deliver,
-        Self::Duplicate,
-        Self::Reboot,
-        Self::AskAndIsolate,
-    ];
-}
 
 /// Guides the search for the violation that a rule prevents. The hint also applies with the rule enabled, when the search should find
 /// nothing.

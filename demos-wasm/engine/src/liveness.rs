@@ -1,9 +1,10 @@
 //! Liveness properties: what a protocol must achieve once faults stop.
 //!
-//! Invariants only check safety, which a protocol also satisfies by doing nothing. [`find_stall`](crate::explore::find_stall) injects
-//! random faults, then repairs the network, restarts every node and checks the property after its time bound.
+//! Invariants only check safety, which a protocol also satisfies by doing nothing. A
+//! [liveness search](crate::explore::CounterexampleSearch::liveness) injects random faults, then repairs the network, restarts every
+//! node, and checks the property after its time bound.
 
-use crate::sim::{Intervention, Process, World};
+use crate::sim::{Fault, Intervention, Process, World};
 
 /// A property that must hold `within` milliseconds after the last fault, given fair delivery.
 #[non_exhaustive]
@@ -18,12 +19,33 @@ pub struct Liveness<P: Process, W> {
     pub baseline: fn(&World<P>, &W) -> u64,
     /// Client requests for protocols that only act on demand. They are sent halfway through the time bound.
     pub requests: fn(&World<P>) -> Vec<Intervention>,
+    pub(crate) assumptions: Assumptions,
+}
+
+/// The conditions under which a liveness property is claimed.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Assumptions {
+    /// The conditions on the options, each with whether the current options meet it.
+    pub conditions: Vec<(&'static str, bool)>,
+    /// The rules without which the protocol can stall.
+    pub rules: Vec<&'static str>,
+    /// The faults that the protocol recovers from.
+    pub faults: &'static [Fault],
+}
+
+impl Assumptions {
+    /// The first condition that the current options don't meet.
+    pub fn unmet(&self) -> Option<&'static str> {
+        self.conditions.iter().find(|(_, holds)| !holds).map(|(condition, _)| *condition)
+    }
 }
 
 impl<P: Process, W> Liveness<P, W> {
-    /// A property without a baseline or requests.
+    /// A property without a baseline, requests, or assumptions.
     pub fn new(claim: &'static str, within: u64, unmet: fn(&World<P>, &W, u64) -> Option<String>) -> Self {
-        Self { claim, within, unmet, baseline: |_, _| 0, requests: |_| Vec::new() }
+        let assumptions = Assumptions { conditions: Vec::new(), rules: Vec::new(), faults: Fault::USUAL };
+        Self { claim, within, unmet, baseline: |_, _| 0, requests: |_| Vec::new(), assumptions }
     }
 
     /// Sets [`Liveness::baseline`].
@@ -36,6 +58,32 @@ impl<P: Process, W> Liveness<P, W> {
     #[must_use]
     pub fn after(self, requests: fn(&World<P>) -> Vec<Intervention>) -> Self {
         Self { requests, ..self }
+    }
+
+    /// States a condition on the options, such as “timeouts are randomized”, and whether the current options meet it.
+    ///
+    /// If they don't, `hunt` and the conformance suite skip the property, and readers can search for the resulting stall in the Lab.
+    #[must_use]
+    pub fn assuming(mut self, condition: &'static str, holds: bool) -> Self {
+        self.assumptions.conditions.push((condition, holds));
+        self
+    }
+
+    /// Names a rule that the protocol needs in order to make progress, such as retransmission.
+    ///
+    /// With that rule disabled, `hunt` and the Lab search for a stall, and the conformance suite expects one.
+    #[must_use]
+    pub fn depends_on(mut self, rule: &'static str) -> Self {
+        self.assumptions.rules.push(rule);
+        self
+    }
+
+    /// Limits the faults that searches inject before they check the property. The default is [`Fault::USUAL`]. Messages are
+    /// delayed in any case.
+    #[must_use]
+    pub fn with_faults(mut self, faults: &'static [Fault]) -> Self {
+        self.assumptions.faults = faults;
+        self
     }
 }
 
@@ -53,4 +101,26 @@ pub struct LivenessStatus {
     pub baseline: u64,
     /// The requests to send in this state.
     pub requests: Vec<Intervention>,
+    /// The conditions under which the property is claimed.
+    pub assumptions: Assumptions,
+}
+
+impl LivenessStatus {
+    /// The narration at the start of the time bound.
+    pub(crate) fn expectation(&self) -> String {
+        format!("There are no more faults. Expected within {} ms: {}.", self.within, self.claim)
+    }
+
+    /// The narration at the deadline.
+    pub(crate) fn conclusion(&self) -> String {
+        match self.unmet {
+            Some(_) => "The deadline passes without the expected progress.".to_owned(),
+            None => format!("At the deadline, the liveness property holds: {}.", self.claim),
+        }
+    }
+
+    /// Describes the violation at the deadline; `None` if the property holds.
+    pub(crate) fn evidence(&self) -> Option<String> {
+        self.unmet.as_ref().map(|unmet| format!("{} ms after the last fault, {unmet}", self.within))
+    }
 }

@@ -97,6 +97,10 @@ pub trait ClusterView: Cluster {
     fn liveness(&self, _baseline: u64) -> Option<LivenessStatus> {
         None
     }
+    /// The status of the liveness property, once a [`Directive::Recovered`](crate::sim::Directive::Recovered) has started its time bound.
+    fn liveness_verdict(&self) -> Option<Verdict> {
+        None
+    }
 }
 
 impl Clone for Box<dyn ClusterView> {
@@ -347,7 +351,7 @@ impl DemoRun {
         self.cluster().state(html);
     }
 
-    /// The status of every invariant.
+    /// The status of every invariant, followed by that of the liveness property if the run checks it.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let violations = self.cluster().violations();
         let undecided = self.cluster().undecided();
@@ -361,6 +365,7 @@ impl DemoRun {
                 .map(|found| found.evidence.clone()),
             undecided: undecided.clone().filter(|found| found.invariant == place).map(|found| found.evidence),
         };
-        self.cluster().text().invariants.iter().enumerate().map(verdict).collect()
+        let invariants = self.cluster().text().invariants.iter().enumerate().map(verdict);
+        invariants.chain(self.cluster().liveness_verdict()).collect()
     }
 }

@@ -5,41 +5,54 @@ use crate::figure::{Figure, Settings, Value};
 use crate::model::Bounds;
 
 use super::commands::Answer;
+use super::progress::Meter;
 use super::report::report;
-use super::select::explain;
+use super::select::{added_options, explain};
 
-/// Actions at a time; nobody waits for anything between them.
-const SLICE: usize = 100_000;
-
-/// Visits the model of `figure`, but for what `settings` say otherwise, and gives up after so many states.
+/// Visits the demo's model, with `settings` taking precedence, and stops after `states_max` states.
 ///
 /// # Errors
-/// Settings that the demo refuses, or with which its network does things by itself.
+/// If the demo rejects the settings, or a violation can't be reproduced in a run.
 pub fn check(figure: &'static dyn Figure, settings: &Settings, states_max: usize) -> Result<Answer, String> {
-    let mut quest = CounterexampleSearch::check(figure, settings.clone(), figure.model().bounds, states_max)
+    let mut search = CounterexampleSearch::check(figure, settings.clone(), figure.model().bounds, states_max)
         .map_err(explain)?;
-    while !quest.is_over() {
-        quest.advance(SLICE);
-    }
-    let (id, progress) = (figure.info().id, quest.progress());
+    let id = figure.info().id;
+    Meter::new().finish(&mut search, id, None);
+    let progress = search.progress();
     let (states, depth) = (progress.states, progress.depth);
-    let passed = |text: String| Answer { remark: Some(scope(figure, settings)), ..Answer::new(text) };
-    match (progress.phase, quest.found()) {
+    let mut text = match (progress.phase, search.found()) {
         (Phase::Found, Some(found)) => {
-            report(figure, found, &format!("{id}, the shortest in its model, after {states} states"))
+            return report(figure, found, &format!("{id}, the shortest in its model, after {states} states"));
         }
-        (Phase::Found, None) => Err(format!(
-            "{id}: an invariant breaks, but not in a run with these settings: its network loses or doubles messages by \
-             itself; leave that to the model"
-        )),
+        (Phase::Found, None) => {
+            return Err(format!(
+                "{id}: an invariant is violated in the model, but the run can't be reproduced. Either the demo's links lose or \
+                 duplicate messages, which `Demo::MODEL` should turn off, or the violation depends on clocks that stay at 0."
+            ));
+        }
         (Phase::Nothing, _) => {
-            Ok(passed(format!("{id}: nothing broke; {states} unique states, all there are, depth {depth}\n")))
+            format!("{id}: nothing broke; {states} unique states within the bounds, depth {depth}\n")
         }
-        _ => Ok(passed(format!(
-            "{id}: nothing broke so far; {states} unique states, all up to depth {depth}, {} not looked at\n",
+        _ => format!(
+            "{id}: nothing broke so far; {states} unique states, up to depth {depth}, {} not looked at\n",
             progress.frontier
-        ))),
+        ),
+    };
+    for limitation in search.limitations() {
+        text.push_str(&format!("incomplete: {limitation}\n"));
     }
+    let remark = format!(
+        "{}\nnote: states are compared by 64-bit hashes; the chance that a collision hid one is about {:.0e}{}",
+        scope(figure, settings),
+        collision_probability(states),
+        added_options(settings, search.settings())
+    );
+    Ok(Answer { remark: Some(remark), ..Answer::new(text) })
+}
+
+/// The birthday bound for 64-bit hashes.
+fn collision_probability(states: u64) -> f64 {
+    f64::from(u32::try_from(states).unwrap_or(u32::MAX)).powi(2) / 2_f64.powi(65)
 }
 
 /// States the bounds of a search that found nothing, so that its result isn't mistaken for a proof.

@@ -9,12 +9,10 @@ use crate::shell::sound_settings;
 use crate::sim::Generator;
 
 use super::commands::Answer;
-use super::liveness::check_liveness;
+use super::liveness::{check_liveness, lacks_liveness_rule};
+use super::progress::Meter;
 use super::report::report;
-use super::select::explain;
-
-/// Events at a time; nobody waits for anything between them.
-const SLICE: usize = 100_000;
+use super::select::{added_options, explain};
 
 /// Schedules in a row with the same settings, where a demo is searched with all of them.
 const ALIKE: usize = 100;
@@ -29,32 +27,25 @@ pub fn hunt(
     rule: &str,
     seeds: u64,
 ) -> Result<Answer, String> {
-    let quest = search(figure, settings, rule, seeds)?;
+    // Without a rule that progress depends on, a stall is the likely result, so look for it first.
+    let early = lacks_liveness_rule(figure, settings).then(|| check_liveness(figure, settings, seeds));
+    let early = match early.transpose()? {
+        Some(stall) if stall.code != 0 => return Ok(stall),
+        passed => passed,
+    };
     let id = figure.info().id;
-    match quest.found() {
-        Some(found) => report(figure, found, &format!("{id}, seed {}", found.settings.seed)),
-        None => {
-            let events = quest.progress().states;
-            let safety = format!("{id}: nothing broke in {seeds} schedules, {events} events\n");
-            let liveness = check_liveness(figure, settings, seeds)?;
-            Ok(Answer { text: safety + &liveness.text, ..liveness })
-        }
+    let mut search = CounterexampleSearch::hunt(figure, settings.clone(), rule, seeds).map_err(explain)?;
+    Meter::new().finish(&mut search, id, Some(seeds));
+    if let Some(found) = search.found() {
+        return report(figure, found, &format!("{id}, seed {}", found.settings.seed));
     }
-}
-
-/// Such a search at its end.
-fn search(
-    figure: &'static dyn Figure,
-    settings: &Settings,
-    rule: &str,
-    schedules: u64,
-) -> Result<CounterexampleSearch, String> {
-    let mut search =
-        CounterexampleSearch::hunt(figure, settings.clone(), rule, schedules).map_err(explain)?;
-    while !search.is_over() {
-        search.advance(SLICE);
-    }
-    Ok(search)
+    let safety = format!("{id}: nothing broke in {seeds} schedules, {} events\n", search.progress().states);
+    let liveness = early.map_or_else(|| check_liveness(figure, settings, seeds), Ok)?;
+    let remark = (liveness.code == 0).then(|| {
+        let added = added_options(settings, search.settings());
+        format!("note: random schedules are only a sample of all runs, so this is not a proof{added}")
+    });
+    Ok(Answer { text: safety + &liveness.text, remark, ..liveness })
 }
 
 /// Tries so many schedules with each demo: its guided runs in turn, each time with another choice of what can be chosen, and with all
@@ -64,11 +55,14 @@ fn search(
 /// Settings that a demo refuses.
 pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> Result<Answer, String> {
     let (mut answer, mut total) = (Answer::new(String::new()), (0, 0));
+    let mut meter = Meter::new();
     for &figure in figures {
         let (id, scenarios, mut played) = (figure.info().id, figure.scenarios(), (0, 0));
         for (scenario, first) in scenarios.iter().cycle().zip((0..schedules).step_by(ALIKE)) {
             let settings = drawn_settings(figure, scenario.id, seed + first)?;
-            let search = search(figure, &settings, "", (schedules - first).min(ALIKE as u64))?;
+            let count = (schedules - first).min(ALIKE as u64);
+            let mut search = CounterexampleSearch::hunt(figure, settings, "", count).map_err(explain)?;
+            meter.finish(&mut search, &format!("{id}, after {first} of {schedules}"), Some(count));
             let progress = search.progress();
             played = (played.0 + progress.schedules, played.1 + progress.states);
             if let Some(found) = search.found() {

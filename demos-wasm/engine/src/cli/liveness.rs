@@ -1,10 +1,12 @@
 //! The liveness part of `demo hunt`: inject faults, repair them, and check that the demo makes progress in time.
 
-use crate::explore::{Counterexample, RunLength, Stall, find_stall};
-use crate::figure::{Figure, Settings};
+use crate::explore::{Counterexample, CounterexampleSearch, StallConfig};
+use crate::figure::{Figure, Settings, Value};
+use crate::liveness::LivenessStatus;
 use crate::shell::{Shell, sound_settings};
 
 use super::commands::Answer;
+use super::progress::Meter;
 use super::select::explain;
 
 /// A liveness run lasts much longer than a safety schedule, so there is one short run for this many schedules.
@@ -24,50 +26,85 @@ pub fn check_liveness(
     let id = figure.info().id;
     let run = figure.open(settings).map_err(explain)?;
     let skipped = |reason: &str| Ok(Answer::new(format!("{id}: liveness not checked: {reason}\n")));
-    if !figure.open(&sound_settings(figure, settings)).is_ok_and(|sound| sound.values() == run.values()) {
-        return skipped("these options give up a safety guarantee");
+    let property = run.cluster().liveness(0);
+    let mut sound = sound_settings(figure, settings);
+    sound
+        .options
+        .extend(disabled_liveness_rules(figure, settings).map(|rule| (rule.to_owned(), Value::Flag(false))));
+    if !figure.open(&sound).is_ok_and(|sound| sound.values() == run.values()) {
+        return skipped(
+            "these options give up a safety guarantee; if progress needs a rule, name it in `Liveness::depends_on`",
+        );
     }
-    let Some(property) = run.cluster().liveness(0) else {
+    let Some(property) = property else {
         return skipped("the demo does not guarantee progress with these options");
     };
+    if let Some(condition) = property.assumptions.unmet() {
+        return skipped(&format!("it assumes that {condition}"));
+    }
     let (short, long) =
         (schedules.div_ceil(SCHEDULES_PER_SHORT_RUN), schedules.div_ceil(SCHEDULES_PER_LONG_RUN));
-    for (length, runs) in [(RunLength::Short, short), (RunLength::Long, long)] {
-        for offset in 0..runs {
-            let settings = Settings { seed: settings.seed.wrapping_add(offset), ..settings.clone() };
-            if let Some(stall) = find_stall(figure, &settings, length) {
-                return report(figure, settings, stall);
-            }
-        }
+    let config = StallConfig::new(short).with_long_schedules(long);
+    let mut search = CounterexampleSearch::liveness(figure, settings.clone(), config).map_err(explain)?;
+    Meter::new().finish(&mut search, &format!("{id}, liveness"), Some(short + long));
+    if let Some(found) = search.found() {
+        return report(figure, &property, found);
     }
     let (claim, within) = (property.claim, property.within);
-    Ok(Answer::new(format!(
-        "{id}: liveness held in {short} short and {long} long runs: within {within} ms of the last fault, {claim}\n"
-    )))
+    Ok(Answer::new(match search.inconclusive() {
+        0 => format!(
+            "{id}: liveness held in {short} short and {long} long runs: within {within} ms of the last fault, {claim}\n"
+        ),
+        count => format!(
+            "{id}: no stall found, but the search was incomplete: {count} of {} runs reached the event limit before the deadline; \
+             lower the bound of {within} ms or send fewer messages\n",
+            short + long
+        ),
+    }))
 }
 
-/// Describes a stall, with a link that opens the run at its deadline.
-fn report(figure: &'static dyn Figure, settings: Settings, stall: Stall) -> Result<Answer, String> {
-    let Stall { claim, within, evidence, recovered_at, interventions, events, .. } = stall;
-    let (id, seed) = (figure.info().id, settings.seed);
-    let summary = format!(
-        "{id}, seed {seed}: liveness is violated\n\nExpected: within {within} ms of the last fault, {claim}\n\
-         Found: the faults stopped at {} ms, and at the deadline {evidence}\n",
-        recovered_at.0
-    );
-    let mut shell = Shell::new(figure, id, settings.clone(), None).map_err(explain)?;
-    shell.show_counterexample(Counterexample {
-        settings,
-        deeds: interventions,
-        events,
-        invariant: 0,
-        evidence,
-    });
-    let replay = match shell.fragment() {
+/// Whether the settings disable a rule that the liveness property depends on.
+pub(super) fn lacks_liveness_rule(figure: &dyn Figure, settings: &Settings) -> bool {
+    disabled_liveness_rules(figure, settings).next().is_some()
+}
+
+fn disabled_liveness_rules(
+    figure: &dyn Figure,
+    settings: &Settings,
+) -> impl Iterator<Item = &'static str> + use<> {
+    let run = figure.open(settings).ok();
+    let property = run.as_ref().and_then(|run| run.cluster().liveness(0));
+    let rules = property.into_iter().flat_map(|property| property.assumptions.rules);
+    rules.filter(move |rule| run.as_ref().is_some_and(|run| run.values().find(rule) == Some(0)))
+}
+
+/// Describes a stall: the property, the interventions that lead to it, and a link that opens the run at its deadline.
+fn report(
+    figure: &'static dyn Figure,
+    property: &LivenessStatus,
+    found: &Counterexample,
+) -> Result<Answer, String> {
+    let (id, seed) = (figure.info().id, found.settings.seed);
+    let mut shell = Shell::new(figure, id, found.settings.clone(), None).map_err(explain)?;
+    shell.show_counterexample(found.clone());
+    let forced = found.deeds.iter().filter_map(|action| shell.run().records().get(action.step));
+    let forced: Vec<String> =
+        forced.map(|record| format!("* {}\t{}\n", record.at.0, record.sentence)).collect();
+    let link = match shell.fragment() {
         link if link.is_empty() => {
             format!("The run is too long for a link. To reproduce it, add `--seed {seed} --seeds 1`.")
         }
         link => format!("#{link}"),
     };
-    Ok(Answer { code: 1, ..Answer::new(format!("{summary}{replay}\n")) })
+    let text = format!(
+        "{id}, seed {seed}: liveness is violated after {} events, {} of them forced by the search (*)\n\n{}\n\
+         Expected: within {} ms of the last fault, {}\nFound: {}\n{link}\n",
+        found.events,
+        forced.len(),
+        forced.concat(),
+        property.within,
+        property.claim,
+        found.evidence
+    );
+    Ok(Answer { code: 1, ..Answer::new(text) })
 }

@@ -21,6 +21,7 @@ mod hunt;
 mod list;
 mod liveness;
 mod picture;
+mod progress;
 mod report;
 mod run;
 mod select;

@@ -62,6 +62,16 @@ fn option(set: &str) -> Result<(String, Value), String> {
     parse_settings(set).options.pop().ok_or_else(problem)
 }
 
+/// A note on a line of its own that lists the options that a search added to the user's; empty if it added none.
+pub(super) fn added_options(given: &Settings, searched: &Settings) -> String {
+    let added = searched.options.iter().skip(given.options.len());
+    let added: Vec<String> = added.map(|(name, value)| format!("{name}={value}")).collect();
+    if added.is_empty() {
+        return String::new();
+    }
+    format!("\nnote: invariants were checked with {}; use `--set` for other values", added.join(", "))
+}
+
 /// A settings error, followed by its hint.
 pub(super) fn explain(problem: SettingsError) -> String {
     match &problem.hint {

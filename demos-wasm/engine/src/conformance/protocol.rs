@@ -72,7 +72,7 @@ pub fn invariants_hold_when_old_messages_arrive_again(demos: &[DemoEntry]) -> Ou
     })
 }
 
-/// For each rule, the search that readers start in the Lab finds a run that breaks an invariant without it.
+/// For each rule, the search that readers start in the Lab finds a run that violates an invariant, or stalls, without it.
 pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
         let mut rules = figure.options().iter().filter(|option| option.is_rule()).map(|option| option.name);
@@ -87,8 +87,9 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
                     shell.region("ask").as_str().contains("Without the rule")
                         && shell.region("story").as_str().contains("<p class=\"violation\""),
                     "the search finds no violation with the rule disabled\nhelp: try `cargo run -- hunt {} --off {rule}`. If the \
-                     violation is rare, steer the search with `Demo::HINTS`. If no invariant depends on this option, make it a \
-                     choice or a flag that is off by default, because every flag that is on by default counts as a rule.",
+                     violation is rare, steer the search with `Demo::HINTS`. If the rule is needed for progress, name it in \
+                     `Liveness::depends_on`. If no property depends on this option, make it a choice or a flag that is off by \
+                     default, because every flag that is on by default counts as a rule.",
                     figure.info().id
                 );
                 Ok(())

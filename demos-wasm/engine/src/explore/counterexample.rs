@@ -2,18 +2,20 @@
 
 #[cfg(feature = "exhaustive")]
 use super::exhaustive::Exhaustive;
+#[cfg(feature = "exhaustive")]
+use super::limitation::Limitation;
+use super::minimize::Minimizer;
 use super::random::{Find, Hunt};
+use super::reenact::reenact;
 use super::shrink::{Shrinker, Trimmer};
+use super::stall::{StallConfig, StallSearch};
 use crate::figure::{Figure, Settings, SettingsError};
 use crate::hint::Hint;
 #[cfg(feature = "exhaustive")]
 use crate::model::Bounds;
-use crate::sim::{Action, Intervention, Tick, TimedIntervention, Violation};
+use crate::sim::{TimedIntervention, Violation};
 
-/// The time between two interventions, in milliseconds. It is long enough to distinguish them in a picture.
-const SOON: u64 = 5;
-
-/// A run that violates an invariant.
+/// A run that violates an invariant or the liveness property.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Counterexample {
     /// The settings of the run.
@@ -22,7 +24,7 @@ pub struct Counterexample {
     pub deeds: Vec<TimedIntervention>,
     /// The number of events up to and including the violation.
     pub events: usize,
-    /// The index in the list of invariants.
+    /// The index in the list of invariants. The liveness property is numbered after them.
     pub invariant: usize,
     /// A description of the violation.
     pub evidence: String,
@@ -61,18 +63,23 @@ pub struct Progress {
 enum Search {
     Random(Box<Hunt>),
     #[cfg(feature = "exhaustive")]
-    Everything(Exhaustive, usize),
-    Shrinking(Shrinker, u64),
+    Everything(Box<Exhaustive>, usize),
+    Stalls(Box<StallSearch>),
+    /// A shrinker, and the number of actions that it had left when its result was last recorded.
+    Shrinking(Shrinker, usize),
     Trimming(Trimmer),
+    Minimizing(Box<Minimizer>),
 }
 
-/// An incremental search for an invariant violation, which the caller can advance, inspect, and stop.
+/// An incremental search for a violation, which the caller can advance, inspect, and stop.
 pub struct CounterexampleSearch {
     figure: &'static dyn Figure,
     settings: Settings,
     search: Search,
     progress: Progress,
     found: Option<Counterexample>,
+    inconclusive: u64,
+    shrink_events: u64,
 }
 
 impl CounterexampleSearch {
@@ -92,8 +99,54 @@ impl CounterexampleSearch {
         let hint = hint.unwrap_or(if rule.is_empty() { Hint::ANYTHING } else { Hint::NONE });
         let settings = with_options(figure, settings, hint.options);
         let settings = with_options(figure, settings, figure.model().options);
+        Self::random(figure, settings, hint, schedules)
+    }
+
+    /// Like [`CounterexampleSearch::hunt`], with exactly these settings and the faults of this hint.
+    ///
+    /// # Errors
+    /// The same as [`Figure::validate`].
+    pub fn random(
+        figure: &'static dyn Figure,
+        settings: Settings,
+        hint: Hint,
+        schedules: u64,
+    ) -> Result<Self, SettingsError> {
+        figure.validate(&settings)?;
         let search = Search::Random(Box::new(Hunt::new(figure, settings.clone(), hint, schedules)));
         Ok(Self::new(figure, settings, search))
+    }
+
+    /// Starts a random search for a stall: a run in which the demo's liveness property doesn't hold in time after the last fault. The
+    /// first stall found is shrunk. Invariants are ignored, and so are the property's [conditions](crate::liveness::Liveness::assuming).
+    /// If the demo has no such property, no schedule is played.
+    ///
+    /// # Errors
+    /// The same as [`Figure::validate`].
+    pub fn liveness(
+        figure: &'static dyn Figure,
+        settings: Settings,
+        config: StallConfig,
+    ) -> Result<Self, SettingsError> {
+        figure.validate(&settings)?;
+        let search = StallSearch::random(figure, settings.clone(), config);
+        Ok(Self::new(figure, settings, Search::Stalls(Box::new(search))))
+    }
+
+    /// Plays one given schedule, repairs its faults, and waits for the liveness deadline. If an invariant or the liveness property is
+    /// violated, the schedule is shrunk. Only the event limit and the shrink limit of `config` apply.
+    ///
+    /// # Errors
+    /// The same as [`Figure::validate`].
+    pub fn for_schedule(
+        figure: &'static dyn Figure,
+        settings: Settings,
+        interventions: Vec<TimedIntervention>,
+        config: StallConfig,
+    ) -> Result<Self, SettingsError> {
+        figure.validate(&settings)?;
+        let search = StallSearch::given(figure, settings.clone(), interventions, config);
+        Ok(Self::new(figure, settings, Search::Stalls(Box::new(search))))
     }
 
     /// Starts an exhaustive search of the demo's [`Model`](super::Model) within `bounds`. Options in `settings` take precedence. The
@@ -110,15 +163,14 @@ impl CounterexampleSearch {
     ) -> Result<Self, SettingsError> {
         figure.validate(&settings)?;
         let settings = with_options(figure, settings, figure.model().options);
-        let mut run = figure.open(&settings)?;
-        run.seek(run.roster().len());
-        let search = Search::Everything(Exhaustive::new(run.cluster().box_clone(), bounds), states_max);
+        let search =
+            Search::Everything(Box::new(Exhaustive::of_run(figure.open(&settings)?, bounds)), states_max);
         Ok(Self::new(figure, settings, search))
     }
 
     fn new(figure: &'static dyn Figure, settings: Settings, search: Search) -> Self {
         let progress = Progress { phase: Phase::Searching, states: 0, schedules: 0, depth: 0, frontier: 0 };
-        Self { figure, settings, search, progress, found: None }
+        Self { figure, settings, search, progress, found: None, inconclusive: 0, shrink_events: 0 }
     }
 
     /// Whether the search has ended.
@@ -131,33 +183,40 @@ impl CounterexampleSearch {
         if self.is_over() {
             return self.progress;
         }
+        if self.progress.phase == Phase::Shrinking {
+            self.shrink_events = self.shrink_events.saturating_add(events as u64);
+            self.shrink(events);
+        } else {
+            self.look_for_violation(events);
+        }
+        self.progress
+    }
+
+    fn look_for_violation(&mut self, events: usize) {
         match &mut self.search {
             Search::Random(hunt) => {
                 hunt.advance(events);
                 self.progress.states = hunt.events();
                 self.progress.schedules = hunt.tried();
                 let is_timed = hunt.is_timed();
-                if let Some(found) = hunt.take_found() {
-                    self.begin_to_shrink(found, is_timed);
+                if let Some((found, seeds)) = hunt.take_found_with_seeds() {
+                    self.begin_to_shrink(found, &seeds, is_timed);
                 } else if hunt.is_over() {
                     self.progress.phase = Phase::Nothing;
                 }
             }
-            Search::Shrinking(shrinker, seed) => {
-                shrinker.advance(events);
-                if shrinker.is_over() {
-                    let settings = Settings { seed: *seed, ..self.settings.clone() };
-                    if let Some(shrunk) = play(self.figure, &settings, shrinker.actions()) {
-                        self.found = Some(shrunk);
-                    }
-                    self.progress.phase = Phase::Found;
-                }
-            }
-            Search::Trimming(trimmer) => {
-                trimmer.advance(events);
-                self.found = Some(trimmer.found().clone());
-                if trimmer.is_over() {
-                    self.progress.phase = Phase::Found;
+            Search::Stalls(search) => {
+                let failure = search.advance(events);
+                (self.progress.states, self.progress.schedules) = (search.events, search.completed);
+                self.inconclusive = search.inconclusive;
+                if let Some(failure) = failure {
+                    let minimizer =
+                        Minimizer::new(self.figure, failure, search.rules, search.config.shrink_limit);
+                    self.found = Some(minimizer.found().clone());
+                    self.search = Search::Minimizing(Box::new(minimizer));
+                    self.progress.phase = Phase::Shrinking;
+                } else if search.is_over() {
+                    self.progress.phase = Phase::Nothing;
                 }
             }
             #[cfg(feature = "exhaustive")]
@@ -166,20 +225,45 @@ impl CounterexampleSearch {
                 self.progress.states = exhaustive.states() as u64;
                 self.progress.depth = exhaustive.depth();
                 self.progress.frontier = exhaustive.frontier();
-                if let Some((actions, _)) = exhaustive.found() {
-                    self.found = play(self.figure, &self.settings, &actions);
+                if let Some((steps, violation)) = exhaustive.found_with_seeds() {
+                    self.found = reenact(self.figure, &self.settings, &steps, violation.invariant);
                     self.progress.phase = Phase::Found;
                 } else if exhaustive.is_over() {
                     self.progress.phase = Phase::Nothing;
                 } else if exhaustive.states() > *states_max {
-                    self.progress.phase = Phase::Stopped;
+                    self.stop();
                 }
             }
+            Search::Shrinking(..) | Search::Trimming(_) | Search::Minimizing(_) => {}
         }
-        self.progress
     }
 
-    fn begin_to_shrink(&mut self, found: Find, is_timed: bool) {
+    /// Advances the shrinking phase, and records its result so far, so that the search can be stopped at any time.
+    fn shrink(&mut self, events: usize) {
+        let (shorter, is_over) = match (&mut self.search, &self.found) {
+            (Search::Shrinking(shrinker, recorded), Some(found)) => {
+                shrinker.advance(events);
+                let has_changed = std::mem::replace(recorded, shrinker.actions().len()) != *recorded;
+                let replay = || reenact(self.figure, &found.settings, &shrinker.steps(), found.invariant);
+                ((has_changed || shrinker.is_over()).then(replay).flatten(), shrinker.is_over())
+            }
+            (Search::Trimming(trimmer), _) => {
+                trimmer.advance(events);
+                (Some(trimmer.found().clone()), trimmer.is_over())
+            }
+            (Search::Minimizing(minimizer), _) => {
+                minimizer.advance(events);
+                (Some(minimizer.found().clone()), minimizer.is_over())
+            }
+            _ => (None, true),
+        };
+        self.found = shorter.or(self.found.take());
+        if is_over {
+            self.progress.phase = Phase::Found;
+        }
+    }
+
+    fn begin_to_shrink(&mut self, found: Find, seeds: &[u64], is_timed: bool) {
         let Find { seed, root, actions, deeds, events, violation } = found;
         let settings = Settings { seed, ..self.settings.clone() };
         let Violation { invariant, evidence } = violation;
@@ -189,8 +273,10 @@ impl CounterexampleSearch {
         if is_timed {
             self.search = Search::Trimming(Trimmer::new(self.figure, found));
             self.progress.phase = Phase::Shrinking;
-        } else if let Some(shrinker) = Shrinker::new(root, &actions, invariant) {
-            self.search = Search::Shrinking(shrinker, seed);
+        } else if let Some(shrinker) = Shrinker::new(root.box_clone(), &actions, invariant)
+            .or_else(|| Shrinker::with_seeds(root, &actions, seeds, invariant))
+        {
+            self.search = Search::Shrinking(shrinker, actions.len());
             self.progress.phase = Phase::Shrinking;
         }
     }
@@ -198,6 +284,24 @@ impl CounterexampleSearch {
     /// The progress so far.
     pub fn progress(&self) -> Progress {
         self.progress
+    }
+
+    /// The number of schedules of a liveness search that reached the event limit before their deadline.
+    pub fn inconclusive(&self) -> u64 {
+        self.inconclusive
+    }
+
+    /// The approximate number of events played while shrinking. [`Progress::states`] doesn't include them.
+    pub fn shrink_events(&self) -> u64 {
+        self.shrink_events
+    }
+
+    /// The reasons why an exhaustive search was incomplete. Empty for a random search, which is never complete.
+    #[cfg(feature = "exhaustive")]
+    pub fn limitations(&self) -> Vec<Limitation> {
+        let Search::Everything(exhaustive, _) = &self.search else { return Vec::new() };
+        let stopped = (self.progress.phase == Phase::Stopped).then_some(Limitation::Stopped);
+        exhaustive.limitations().iter().copied().chain(stopped).collect()
     }
 
     /// Stops the search, keeping the shortest counterexample recorded so far.
@@ -232,51 +336,4 @@ fn with_options(figure: &dyn Figure, mut settings: Settings, options: &[(&str, i
         }
     }
     settings
-}
-
-/// Builds the run that performs exactly these actions after all nodes have started. Returns `None` if the configured network interferes
-/// by dropping or duplicating other messages.
-fn play(figure: &dyn Figure, settings: &Settings, actions: &[Action]) -> Option<Counterexample> {
-    let mut run = figure.open(settings).ok()?;
-    run.seek(run.roster().len());
-    for &action in actions {
-        if run.next_action() == Some(action) {
-            run.forward();
-            continue;
-        }
-        let at = match action {
-            Action::Deliver(message) => run.scheduler().journey(message).map(|(_, arrival)| arrival),
-            _ => None,
-        };
-        let soon = Tick(run.now().0 + SOON);
-        if !run.intervene(at.map_or(soon, |at| at.max(soon)), intervention(action)?) {
-            return None;
-        }
-    }
-    let last = run.position().checked_sub(1)?;
-    let violation = run.records().get(last)?.violation.clone()?;
-    Some(Counterexample {
-        settings: settings.clone(),
-        deeds: run.deeds().to_vec(),
-        events: run.position(),
-        invariant: violation.invariant,
-        evidence: violation.evidence,
-    })
-}
-
-/// The intervention that causes an action; `None` for a node's first start, which happens automatically.
-fn intervention(action: Action) -> Option<Intervention> {
-    Some(match action {
-        Action::Start(_) => return None,
-        Action::Deliver(message) => Intervention::Deliver(message),
-        Action::Lose(message) => Intervention::Drop(message),
-        Action::Duplicate(message) => Intervention::Duplicate(message),
-        Action::Fire(node, timer) => Intervention::Hurry(node, Some(timer)),
-        Action::Crash(node) => Intervention::Crash(node),
-        Action::PowerFailure(node) => Intervention::PowerFailure(node),
-        Action::Restart(node) => Intervention::Restart(node),
-        Action::Flush(node) => Intervention::Flush(node),
-        Action::Wipe(node) => Intervention::Wipe(node),
-        Action::Request(node, ask) => Intervention::Request(node, ask),
-    })
 }

@@ -5,11 +5,17 @@
 //! from the root. That is cheap, because consecutive states share most of their path and the clusters along the current path are
 //! cached: one per step of the path, not one per state.
 
+use super::limitation::Limitation;
+use super::shrink::seeded;
 use super::used_bounds::UsedBounds;
 use super::visited::Visited;
 use crate::model::Bounds;
+use crate::run::DemoRun;
 use crate::sim::history::Violation;
-use crate::sim::{Action, Cluster, StepContext};
+use crate::sim::{Action, Cluster, EventKind, StepInputs};
+
+/// The maximum number of outcomes that are tried for one action.
+pub(super) const OUTCOMES_MAX: usize = 100_000;
 
 /// A state that was rebuilt by replaying its path.
 struct Standing {
@@ -26,6 +32,11 @@ pub struct Exhaustive {
     /// Each state's parent and the action that leads from it, indexed by state number. The root, state 0, is its own parent and has a
     /// placeholder action.
     ways: Vec<(u32, Action)>,
+    /// The seed of the action that leads to a state, for the states where it isn't 0. Sorted by state number.
+    seeds: Vec<(u32, u64)>,
+    /// The number of nodes that start during the search. The first actions of every path start them, in order.
+    starts: usize,
+    limitations: Vec<Limitation>,
     /// The next state to expand, and its depth.
     next: usize,
     depth: usize,
@@ -39,15 +50,46 @@ pub struct Exhaustive {
 impl Exhaustive {
     /// Creates a search that starts from `root`.
     pub fn new(root: Box<dyn Cluster>, bounds: Bounds) -> Self {
+        Self::with_starts(root, bounds, 0)
+    }
+
+    /// Creates a search from the state in which all nodes of a run have started. If they make choices as they start, the search
+    /// begins before that instead.
+    pub(super) fn of_run(mut run: DemoRun, bounds: Bounds) -> Self {
+        let roster = run.roster();
+        run.seek(0);
+        let mut probe = run.cluster().box_clone();
+        let mut start = |node| probe.apply(Action::Start(node), seeded(0)).map(|_| probe.last_inputs());
+        let inputs: Vec<StepInputs> = roster.ids().filter_map(&mut start).collect();
+        if inputs.iter().any(|inputs| inputs.next_seed.is_some()) {
+            return Self::with_starts(run.cluster().box_clone(), bounds, roster.len());
+        }
+        run.seek(roster.len());
+        let mut search = Self::new(run.cluster().box_clone(), bounds);
+        if inputs.iter().any(|inputs| inputs.used_random) {
+            search.add_limitation(Limitation::RandomNumbers);
+        }
+        let has_started =
+            run.records().iter().take(roster.len()).all(|record| record.happening == EventKind::Start);
+        if !has_started || run.cluster().flights().len() != probe.flights().len() {
+            search.add_limitation(Limitation::Startup);
+        }
+        search
+    }
+
+    fn with_starts(root: Box<dyn Cluster>, bounds: Bounds, starts: usize) -> Self {
         let spent = UsedBounds::default();
         let mut visited = Visited::default();
-        visited.insert(Bounds::fingerprint(&*root, spent));
+        visited.insert(fingerprint(&*root, spent, starts));
         let found = root.violations().first().map(|violation| (0, violation.clone()));
         let anything = Action::Start(crate::sim::NodeId(0));
         Self {
             bounds,
             visited,
             ways: vec![(0, anything)],
+            seeds: Vec::new(),
+            starts,
+            limitations: Vec::new(),
             next: 0,
             depth: 0,
             level_end: 1,
@@ -69,26 +111,74 @@ impl Exhaustive {
         }
     }
 
-    /// Tries every action that is possible in the next state, and returns the number of actions.
+    /// Tries every outcome of every action that is possible in the next state, and returns the number of outcomes.
     fn look(&mut self) -> usize {
         self.stand_at(self.next);
-        let Some(here) = self.path.last() else { return 0 };
-        let choices = self.bounds.choices(&*here.cluster, here.spent);
-        for &action in &choices {
-            let Some((cluster, spent)) = act(&self.bounds, here, action) else { continue };
-            // A violation counts even if the state exceeds the bounds.
-            let violation = cluster.violations().first();
-            let is_admitted = violation.is_some() || self.bounds.admits(&*cluster);
-            if !is_admitted || !self.visited.insert(Bounds::fingerprint(&*cluster, spent)) {
-                continue;
-            }
-            self.ways.push((here.state, action));
-            if let Some(violation) = violation {
-                self.found = Some((number(self.ways.len() - 1), violation.clone()));
-                break;
+        let Some(here) = self.path.pop() else { return 0 };
+        let actions = match here.cluster.roster().ids().nth(self.depth).filter(|_| self.depth < self.starts) {
+            Some(node) => vec![Action::Start(node)],
+            None => self.bounds.choices(&*here.cluster, here.spent),
+        };
+        let mut tried = 0;
+        for action in actions {
+            let (mut next_seed, limit) = (Some(0), tried + OUTCOMES_MAX);
+            while let Some(seed) = next_seed.filter(|_| self.found.is_none()) {
+                if tried == limit {
+                    self.add_limitation(Limitation::Outcomes);
+                    break;
+                }
+                tried += 1;
+                next_seed = self.visit(&here, action, seed);
             }
         }
-        choices.len()
+        self.path.push(here);
+        tried
+    }
+
+    /// Records the state that one outcome of an action leads to, and returns the seed of the action's next outcome.
+    fn visit(&mut self, here: &Standing, action: Action, seed: u64) -> Option<u64> {
+        let (cluster, spent) = act(&self.bounds, here, action, seed)?;
+        let StepInputs { next_seed, used_random, read_clock, .. } = cluster.last_inputs();
+        if used_random {
+            self.add_limitation(Limitation::RandomNumbers);
+        }
+        if read_clock && self.depth >= self.starts {
+            self.add_limitation(Limitation::Clock);
+        }
+        // A violation counts even if the state exceeds the bounds.
+        let violation = cluster.violations().first();
+        if violation.is_none() && self.depth >= self.starts && !self.bounds.admits(&*cluster) {
+            self.add_limitation(Limitation::InFlight(self.bounds.in_flight));
+        } else if self.visited.insert(fingerprint(
+            &*cluster,
+            spent,
+            self.starts.saturating_sub(self.depth + 1),
+        )) {
+            let state = number(self.ways.len());
+            self.ways.push((here.state, action));
+            self.seeds.extend((seed != 0).then_some((state, seed)));
+            self.found = violation.map(|violation| (state, violation.clone()));
+            if cluster.has_undecided_invariant() {
+                self.add_limitation(Limitation::Undecided);
+            }
+        }
+        next_seed
+    }
+
+    fn add_limitation(&mut self, limitation: Limitation) {
+        if !self.limitations.contains(&limitation) {
+            self.limitations.push(limitation);
+        }
+    }
+
+    /// The reasons why the search has so far missed runs that the limits on requests, timeouts, and faults allow.
+    pub fn limitations(&self) -> &[Limitation] {
+        &self.limitations
+    }
+
+    /// The seed of the action that leads to a state.
+    fn seed(&self, state: u32) -> u64 {
+        self.seeds.binary_search_by_key(&state, |(state, _)| *state).map_or(0, |index| self.seeds[index].1)
     }
 
     /// Rebuilds a state at the current depth.
@@ -105,7 +195,7 @@ impl Exhaustive {
         for &state in missing.iter().rev() {
             let Some(parent) = self.path.last() else { return };
             let action = self.ways[state as usize].1;
-            let Some((cluster, spent)) = act(&self.bounds, parent, action) else { return };
+            let Some((cluster, spent)) = act(&self.bounds, parent, action, self.seed(state)) else { return };
             self.path.push(Standing { state, cluster, spent });
         }
     }
@@ -132,12 +222,18 @@ impl Exhaustive {
 
     /// The shortest path from the root to a state that violates an invariant, and the violation.
     pub fn found(&self) -> Option<(Vec<Action>, &Violation)> {
+        let (steps, violation) = self.found_with_seeds()?;
+        Some((steps.into_iter().map(|(action, _)| action).collect(), violation))
+    }
+
+    /// Like [`Exhaustive::found`], with the [seed](crate::sim::StepContext::seed) that reproduces each action's choices.
+    pub fn found_with_seeds(&self) -> Option<(Vec<(Action, u64)>, &Violation)> {
         let (state, violation) = self.found.as_ref()?;
         let mut actions = Vec::new();
         let mut at = *state;
         while at != 0 {
             let (parent, action) = self.ways[at as usize];
-            actions.push(action);
+            actions.push((action, self.seed(at)));
             at = parent;
         }
         actions.reverse();
@@ -146,10 +242,20 @@ impl Exhaustive {
 }
 
 /// The successor state after an action; `None` if the action isn't possible.
-fn act(bounds: &Bounds, from: &Standing, action: Action) -> Option<(Box<dyn Cluster>, UsedBounds)> {
+fn act(
+    bounds: &Bounds,
+    from: &Standing,
+    action: Action,
+    seed: u64,
+) -> Option<(Box<dyn Cluster>, UsedBounds)> {
     let mut cluster = from.cluster.box_clone();
-    cluster.apply(action, StepContext::default())?;
+    cluster.apply(action, seeded(seed))?;
     Some((cluster, bounds.spend(from.spent, action)))
+}
+
+/// Hashes a state in which `unstarted` nodes have yet to start. The count matters because starting a node may change nothing else.
+fn fingerprint(cluster: &dyn Cluster, spent: UsedBounds, unstarted: usize) -> u64 {
+    Bounds::fingerprint(cluster, spent).wrapping_add(unstarted as u64)
 }
 
 fn number(state: usize) -> u32 {

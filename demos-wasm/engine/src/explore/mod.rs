@@ -1,12 +1,13 @@
-//! Searches for a schedule that violates an invariant, natively or in the browser.
+//! Searches for a schedule that violates an invariant or a liveness property, natively or in the browser.
 //!
 //! * [`Exhaustive`] visits every state within [`Bounds`], breadth first. Its counterexamples are as short as possible, and if it finds
-//!   none, none exists within the bounds.
+//!   none, none exists within the bounds unless it reports a [`Limitation`].
 //! * [`Hunt`] plays random schedules with faults, each of which a reader could reproduce. It reaches depths that the exhaustive search
 //!   can't, but guarantees nothing. A demo can guide it with a [`Hint`].
 //! * [`Shrinker`] removes the events that a violation doesn't need. [`Trimmer`] removes interventions instead, for violations that
 //!   depend on timing.
-//! * [`CounterexampleSearch`] runs one of these searches to completion, in increments that the caller chooses.
+//! * [`CounterexampleSearch`] runs one of these searches, or a [search for stalls](CounterexampleSearch::liveness), to completion,
+//!   in increments that the caller chooses.
 //!
 //! The result is a [`Counterexample`]: a list of [`TimedIntervention`](crate::sim::TimedIntervention)s. Like any other run, it supports
 //! playback and seeking, and can be shared as a link.
@@ -16,7 +17,12 @@
 mod counterexample;
 #[cfg(feature = "exhaustive")]
 mod exhaustive;
+#[cfg(feature = "exhaustive")]
+mod limitation;
+mod minimize;
 mod random;
+mod reenact;
+mod schedule;
 mod shrink;
 mod stall;
 #[cfg(feature = "exhaustive")]
@@ -29,9 +35,11 @@ pub use crate::model::{Bounds, Model};
 pub use counterexample::{Counterexample, CounterexampleSearch, Phase, Progress};
 #[cfg(feature = "exhaustive")]
 pub use exhaustive::Exhaustive;
+#[cfg(feature = "exhaustive")]
+pub use limitation::Limitation;
 pub use random::{Find, Hunt};
 pub use shrink::{Shrinker, Trimmer};
-pub use stall::{RunLength, Stall, find_stall};
+pub use stall::{RunLength, Stall, StallConfig, find_stall};
 #[cfg(feature = "exhaustive")]
 pub use used_bounds::UsedBounds;
 #[cfg(feature = "exhaustive")]

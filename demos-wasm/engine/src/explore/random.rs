@@ -5,8 +5,8 @@ use crate::figure::{Figure, Settings};
 use crate::hint::{Fault, Hint};
 use crate::run::DemoRun;
 use crate::sim::{
-    Action, Cluster, Generator, Groups, Intervention, MessageId, NodeId, Tick, TimedIntervention, TimerId,
-    Violation,
+    Action, Cluster, Generator, Intervention, MessageId, NodeId, Partition, Tick, TimedIntervention, TimerId,
+    Violation, uses_cuts,
 };
 
 /// The maximum number of events in a schedule.
@@ -42,8 +42,8 @@ pub struct Hunt {
     left: u64,
     tried: u64,
     events: u64,
-    chase: Option<Chase>,
-    found: Option<Find>,
+    chase: Option<(DemoRun, Chase)>,
+    found: Option<(Find, Vec<u64>)>,
 }
 
 impl Hunt {
@@ -59,25 +59,26 @@ impl Hunt {
             if self.chase.is_none() {
                 self.begin();
             }
-            let Some(chase) = &mut self.chase else { return };
-            let before = chase.run.position();
-            let goes_on = chase.step();
-            self.events += (chase.run.position() - before) as u64;
+            let Some((run, chase)) = &mut self.chase else { return };
+            let before = run.position();
+            let goes_on = chase.step(run);
+            self.events += (run.position() - before) as u64;
             if !goes_on {
                 self.chase = None;
                 self.tried += 1;
-                self.settings.seed += 1;
+                self.settings.seed = self.settings.seed.wrapping_add(1);
                 continue;
             }
-            self.found = chase.found(self.settings.seed);
+            self.found = finding(run, self.settings.seed);
         }
     }
 
     fn begin(&mut self) {
         match self.figure.open(&self.settings) {
-            Ok(run) if self.left > 0 => {
+            Ok(mut run) if self.left > 0 => {
                 self.left -= 1;
-                self.chase = Some(Chase::new(run, self.hint, self.settings.seed));
+                let chase = Chase::new(&mut run, self.hint, self.settings.seed);
+                self.chase = Some((run, chase));
             }
             Ok(_) | Err(_) => self.left = 0,
         }
@@ -105,22 +106,17 @@ impl Hunt {
 
     /// Removes and returns the finding, if there is one.
     pub fn take_found(&mut self) -> Option<Find> {
+        self.take_found_with_seeds().map(|(found, _)| found)
+    }
+
+    /// Like [`Hunt::take_found`], with the seed of each of the finding's actions.
+    pub(super) fn take_found_with_seeds(&mut self) -> Option<(Find, Vec<u64>)> {
         self.found.take()
     }
 }
 
-/// Continues a run with random faults for up to `events` events, with up to `stretch_max` events between two faults.
-pub(super) fn run_with_faults(mut run: DemoRun, seed: u64, events: usize, stretch_max: u64) -> DemoRun {
-    run.intervene(run.now(), Intervention::TakeOver);
-    let mut chase = Chase::new(run, Hint { stretch_max, echoes: 0, ..Hint::ANYTHING }, seed);
-    chase.end = chase.run.position() + 1 + chase.fate.below(events as u64);
-    while chase.step() {}
-    chase.run
-}
-
-/// One random schedule.
-struct Chase {
-    run: DemoRun,
+/// Injects the faults of one random schedule into a run.
+pub(super) struct Chase {
     fate: Fate,
     delays: Delays,
     echoes: Option<Echoes>,
@@ -131,12 +127,12 @@ struct Chase {
 }
 
 impl Chase {
-    fn new(mut run: DemoRun, hint: Hint, seed: u64) -> Self {
+    fn new(run: &mut DemoRun, hint: Hint, seed: u64) -> Self {
         run.hush();
         if !hint.opening.is_empty() {
             run.seek(run.roster().len());
         }
-        let echoes = Echoes::new(hint, seed, &run);
+        let echoes = Echoes::new(hint, seed, run);
         // Each stale copy takes three events.
         let end = run.position() + if echoes.is_some() { 3 * EVENTS_MAX } else { EVENTS_MAX };
         let mut fate = Fate::new(hint, seed);
@@ -148,42 +144,51 @@ impl Chase {
             }
         }
         fate.then.extend(hint.opening.iter().rev());
-        let delays = Delays::new(hint, seed, &run);
-        Self { run, fate, delays, echoes, wait: 0, stretch: 0, end }
+        let delays = Delays::new(hint, seed, run);
+        Self { fate, delays, echoes, wait: 0, stretch: 0, end }
+    }
+
+    /// A schedule whose length is drawn at random, up to `events` events.
+    pub(super) fn of_random_length(run: &mut DemoRun, hint: Hint, seed: u64, events: usize) -> Self {
+        let mut chase = Self::new(run, hint, seed);
+        chase.end = run.position() + 1 + chase.fate.below(events as u64);
+        chase
     }
 
     /// Plays one event. Returns false at the end of the schedule.
-    fn step(&mut self) -> bool {
-        if self.run.position() >= self.end {
+    pub(super) fn step(&mut self, run: &mut DemoRun) -> bool {
+        if run.position() >= self.end {
             return false;
         }
-        let is_quiet = self.fate.is_quiet(&self.run);
+        let is_quiet = self.fate.is_quiet(run);
         // Never intervene between simultaneous events, so that the time alone identifies an intervention's position.
-        let is_between = self.run.next_at() != Some(self.run.now());
-        while is_between && let Some((at, what)) = self.delays.next(&self.run) {
-            if self.run.intervene(at, what) {
+        let is_between = run.next_at() != Some(run.now());
+        while is_between && let Some((at, what)) = self.delays.next(run) {
+            if run.intervene(at, what) {
                 return true;
             }
         }
         while HAS_ECHOES
             && is_between
-            && let Some(what) = self.echoes.as_mut().and_then(|echoes| echoes.next(&self.run))
+            && let Some(what) = self.echoes.as_mut().and_then(|echoes| echoes.next(run))
         {
-            if self.run.intervene(self.run.now(), what) {
+            if run.intervene(run.now(), what) {
                 return true;
             }
         }
         if is_between && self.wait >= self.stretch && (!is_quiet || self.wait >= QUIET_MAX) {
-            let what = self.fate.next(&self.run);
+            let what = self.fate.next(run);
             self.stretch = self.fate.stretch();
-            if self.run.intervene(self.run.now(), what) {
+            if run.intervene(run.now(), what) {
                 self.wait = 0;
+                // The cuts of one large partition would otherwise use up the whole schedule.
+                self.end += usize::from(uses_cuts(run.roster()) && matches!(what, Intervention::Cut(..)));
                 return true;
             }
             self.stretch = self.stretch.max(self.wait + 1);
         }
         self.wait += 1;
-        self.run.forward() || self.goes_on_at_rest()
+        run.forward() || self.goes_on_at_rest()
     }
 
     /// When the cluster is idle, a search that targets no particular rule injects the next fault immediately. Otherwise, a demo that
@@ -192,18 +197,18 @@ impl Chase {
         (self.stretch, self.end) = (0, self.end - 1);
         self.fate.hint.rule.is_empty()
     }
+}
 
-    /// Returns the run as a finding if its last event violated an invariant.
-    fn found(&mut self, seed: u64) -> Option<Find> {
-        let violation = self.run.records().last()?.violation.clone()?;
-        let events = self.run.position();
-        let start = self.run.roster().len();
-        let actions = happened(&self.run, start);
-        let deeds = self.run.deeds().to_vec();
-        self.run.seek(start);
-        let root = self.run.cluster().box_clone();
-        Some(Find { seed, root, actions, deeds, events, violation })
-    }
+/// Returns the run as a finding if its last event violated an invariant, together with a seed for each of the finding's actions.
+fn finding(run: &mut DemoRun, seed: u64) -> Option<(Find, Vec<u64>)> {
+    let violation = run.records().last()?.violation.clone()?;
+    let events = run.position();
+    let start = run.roster().len();
+    let (actions, seeds) = happened(run, start).into_iter().unzip();
+    let deeds = run.deeds().to_vec();
+    run.seek(start);
+    let root = run.cluster().box_clone();
+    Some((Find { seed, root, actions, deeds, events, violation }, seeds))
 }
 
 /// The condition that releases a held message.
@@ -454,6 +459,10 @@ impl Fate {
         self.then.pop().unwrap_or_else(|| self.draw(run))
     }
 
+    fn push_partition(&mut self, run: &DemoRun, partition: Partition) {
+        self.then.extend(partition.interventions(run.roster()).into_iter().rev());
+    }
+
     fn draw(&mut self, run: &DemoRun) -> Intervention {
         let total: u64 = self.weights.iter().sum();
         let mut ticket = self.below(total) as u64;
@@ -491,14 +500,16 @@ impl Fate {
                 Intervention::Hurry(node, self.one_of(&timers))
             }
             Fault::Isolate => {
-                Intervention::Partition(Groups::alone(run.roster().position(self.speaker(run))))
+                let node = self.speaker(run);
+                self.push_partition(run, Partition::alone(run.roster().position(node)));
+                self.next(run)
             }
             Fault::Split => {
-                let mut groups = Groups::default();
+                let mut groups = Partition::default();
                 for position in 0..run.roster().len() {
                     groups = groups.with(position, u8::from(self.generator.chance(50)));
                 }
-                self.then.push(Intervention::Partition(groups));
+                self.push_partition(run, groups);
                 Intervention::Heal
             }
             Fault::Bridge => {
@@ -535,7 +546,7 @@ impl Fate {
             }
             Fault::AskAndIsolate => {
                 let node = self.speaker(run);
-                self.then.push(Intervention::Partition(Groups::alone(run.roster().position(node))));
+                self.push_partition(run, Partition::alone(run.roster().position(node)));
                 self.then.push(Intervention::Heal);
                 self.ask(run, node)
             }

@@ -19,6 +19,8 @@ use crate::sim::{
 #[derive(Debug, Clone, Copy)]
 struct Event {
     action: Action,
+    /// The seed of the step, which determines its choices and random numbers.
+    seed: u64,
     /// The message that the action refers to, if any.
     parcel: Option<Parcel>,
 }
@@ -59,7 +61,17 @@ impl Shrinker {
     /// Creates a shrinker for the actions of a run after the state `root`. Returns `None` if the actions alone don't violate the
     /// invariant, because the violation also depends on timing.
     pub fn new(root: Box<dyn Cluster>, actions: &[Action], invariant: usize) -> Option<Self> {
-        let events = tell(&*root, actions)?;
+        Self::with_seeds(root, actions, &[], invariant)
+    }
+
+    /// Like [`Shrinker::new`], with a seed for each action. Missing seeds are 0.
+    pub(super) fn with_seeds(
+        root: Box<dyn Cluster>,
+        actions: &[Action],
+        seeds: &[u64],
+        invariant: usize,
+    ) -> Option<Self> {
+        let events = tell(&*root, actions, seeds)?;
         let everything: Vec<usize> = (0..events.len()).collect();
         let (kept, actions) = (Vec::new(), Vec::new());
         let mut shrinker = Self { root, invariant, events, kept, actions, next: Next::Nothing };
@@ -76,6 +88,15 @@ impl Shrinker {
     /// The remaining actions.
     pub fn actions(&self) -> &[Action] {
         &self.actions
+    }
+
+    /// The remaining actions, each with its seed.
+    pub(super) fn steps(&self) -> Vec<(Action, u64)> {
+        self.actions
+            .iter()
+            .zip(&self.kept)
+            .map(|(action, index)| (*action, self.events[*index].seed))
+            .collect()
     }
 
     /// Tries shorter lists until about `actions` actions have been played or shrinking ends.
@@ -132,7 +153,7 @@ impl Shrinker {
         let mut first_sent = vec![None; self.events.len()];
         let (mut kept, mut actions) = (Vec::new(), Vec::new());
         for &place in places {
-            let Event { action, parcel } = self.events[place];
+            let Event { action, seed, parcel } = self.events[place];
             let action = match parcel {
                 None => Some(action),
                 Some(parcel) => {
@@ -140,9 +161,7 @@ impl Shrinker {
                 }
             };
             let first = cluster.messages_sent();
-            let Some(action) =
-                action.filter(|&action| cluster.apply(action, StepContext::default()).is_some())
-            else {
+            let Some(action) = action.filter(|&action| cluster.apply(action, seeded(seed)).is_some()) else {
                 continue;
             };
             first_sent[place] = Some(first);
@@ -173,11 +192,12 @@ fn find(cluster: &dyn Cluster, parcel: Parcel, first_sent: &[Option<u32>]) -> Op
 }
 
 /// Converts actions to events by finding the event that sent each message. Returns `None` if the actions can't be replayed.
-fn tell(root: &dyn Cluster, actions: &[Action]) -> Option<Vec<Event>> {
+fn tell(root: &dyn Cluster, actions: &[Action], seeds: &[u64]) -> Option<Vec<Event>> {
     let mut cluster = root.box_clone();
     let mut first_sent = Vec::new();
     let mut events = Vec::new();
-    for &action in actions {
+    for (index, &action) in actions.iter().enumerate() {
+        let seed = seeds.get(index).copied().unwrap_or(0);
         let mut parcel = None;
         if let Some(message) = message(action) {
             let (from, to) = cluster.flight(message)?;
@@ -185,11 +205,16 @@ fn tell(root: &dyn Cluster, actions: &[Action]) -> Option<Vec<Event>> {
             let sent = sender.map(|sender: usize| (sender, message.0 - first_sent[sender]));
             parcel = Some(Parcel { sent, from, to });
         }
-        events.push(Event { action, parcel });
+        events.push(Event { action, seed, parcel });
         first_sent.push(cluster.messages_sent());
-        cluster.apply(action, StepContext::default())?;
+        cluster.apply(action, seeded(seed))?;
     }
     Some(events)
+}
+
+/// The context of a step in a search, in which no time passes.
+pub(super) fn seeded(seed: u64) -> StepContext {
+    StepContext { seed, ..StepContext::default() }
 }
 
 fn message(action: Action) -> Option<MessageId> {
@@ -208,15 +233,12 @@ fn with_message(action: Action, message: MessageId) -> Action {
     }
 }
 
-/// A message's sender, recipient, and send time.
-type Way = (NodeId, NodeId, Tick);
-
 /// Incrementally removes interventions from a run until none can be removed.
 pub struct Trimmer {
     figure: &'static dyn Figure,
     found: Counterexample,
-    /// The sender, recipient, and send time of each message of that run, indexed by ID.
-    ways: Vec<Way>,
+    /// The messages of that run.
+    messages: MessageMatcher,
     /// The number of interventions, counted from the end, that were tried without success since the last removal.
     tried: usize,
 }
@@ -224,14 +246,14 @@ pub struct Trimmer {
 impl Trimmer {
     /// Creates a trimmer for a run that violates an invariant. The run must have no intervention between two simultaneous events.
     pub fn new(figure: &'static dyn Figure, found: Counterexample) -> Self {
-        let mut ways = Vec::new();
+        let mut messages = MessageMatcher::default();
         if let Ok(mut run) = figure.open(&found.settings) {
             run.hush();
             run.replay(found.deeds.clone());
             run.seek(found.events);
-            ways = ways_of(&run);
+            messages = MessageMatcher::new(&run);
         }
-        Self { figure, found, ways, tried: 0 }
+        Self { figure, found, messages, tried: 0 }
     }
 
     /// Whether nothing more can be removed.
@@ -252,9 +274,9 @@ impl Trimmer {
             deeds.remove(deeds.len() - 1 - self.tried);
             played += self.found.events;
             match self.attempt(&deeds) {
-                Some((shorter, ways)) => {
+                Some((shorter, messages)) => {
                     self.found = shorter;
-                    self.ways = ways;
+                    self.messages = messages;
                     self.tried = 0;
                 }
                 None => self.tried += 1,
@@ -263,19 +285,19 @@ impl Trimmer {
     }
 
     /// Replays the interventions at their original times, skipping impossible ones, for at most as many events as before.
-    fn attempt(&self, deeds: &[TimedIntervention]) -> Option<(Counterexample, Vec<Way>)> {
+    fn attempt(&self, deeds: &[TimedIntervention]) -> Option<(Counterexample, MessageMatcher)> {
         let Counterexample { settings, events, invariant, .. } = &self.found;
         let mut run = self.figure.open(settings).ok()?;
         run.hush();
         run.seek(run.roster().len());
         let mut deeds = deeds.iter();
         let mut next = deeds.next();
-        let mut numbers = Vec::new();
+        let mut messages = self.messages.clone();
         while run.position() < *events {
             let is_time = |deed: &&TimedIntervention| run.next_at().is_none_or(|due| due > deed.at);
             if let Some(deed) = next.filter(is_time) {
                 next = deeds.next();
-                let what = self.renumbered(&run, deed.what, &mut numbers);
+                let what = messages.renumber(&run, deed.what);
                 if !what.is_some_and(|what| run.intervene(deed.at, what)) {
                     continue;
                 }
@@ -291,30 +313,40 @@ impl Trimmer {
                     invariant: *invariant,
                     evidence,
                 };
-                return (violation.invariant == *invariant).then(|| (shorter, ways_of(&run)));
+                return (violation.invariant == *invariant).then(|| (shorter, MessageMatcher::new(&run)));
             }
         }
         None
     }
+}
 
-    /// Rewrites an intervention to use the ID that its message has in this run. `numbers` holds pairs of old and new IDs. Returns
-    /// `None` if no such message is in flight.
-    fn renumbered(
-        &self,
-        run: &DemoRun,
-        what: Intervention,
-        numbers: &mut Vec<(MessageId, MessageId)>,
-    ) -> Option<Intervention> {
+/// Finds the messages of one run in a similar run, where they have other IDs.
+#[derive(Clone, Default)]
+pub(super) struct MessageMatcher {
+    /// The sender, recipient, and send time of each message of the original run, indexed by ID.
+    originals: Vec<(NodeId, NodeId, Tick)>,
+    /// The pairs of old and new IDs matched so far.
+    matches: Vec<(MessageId, MessageId)>,
+}
+
+impl MessageMatcher {
+    pub(super) fn new(original: &DemoRun) -> Self {
+        let originals = original.flights().iter().map(|flight| (flight.from, flight.to, flight.sent_at));
+        Self { originals: originals.collect(), matches: Vec::new() }
+    }
+
+    /// Rewrites an intervention to use the ID that its message has in `run`. Returns `None` if no such message is in flight.
+    pub(super) fn renumber(&mut self, run: &DemoRun, what: Intervention) -> Option<Intervention> {
         let Some(old) = message_of(what) else { return Some(what) };
-        let new = match numbers.iter().find(|(known, _)| *known == old) {
+        let new = match self.matches.iter().find(|(known, _)| *known == old) {
             Some((_, new)) => *new,
             None => {
-                let &(from, to, at) = self.ways.get(old.index())?;
+                let &(from, to, at) = self.originals.get(old.index())?;
                 let same_way = run.cluster().flights().into_iter().filter(|it| (it.1, it.2) == (from, to));
                 let (new, ..) = same_way.min_by_key(|(id, ..)| {
                     run.flights().get(id.index()).map(|it| it.sent_at.0.abs_diff(at.0))
                 })?;
-                numbers.push((old, new));
+                self.matches.push((old, new));
                 new
             }
         };
@@ -329,10 +361,6 @@ impl Trimmer {
     }
 }
 
-fn ways_of(run: &DemoRun) -> Vec<Way> {
-    run.flights().iter().map(|flight| (flight.from, flight.to, flight.sent_at)).collect()
-}
-
 /// The single message that an intervention applies to, if any.
 fn message_of(what: Intervention) -> Option<MessageId> {
     match what {
@@ -344,21 +372,22 @@ fn message_of(what: Intervention) -> Option<MessageId> {
     }
 }
 
-/// The actions of a run from step `start` to its current position. Losses are omitted: a lost message is simply never delivered.
-pub(super) fn happened(run: &DemoRun, start: usize) -> Vec<Action> {
+/// The actions of a run from step `start` to its current position, each with its seed. Losses are omitted: a lost message is simply
+/// never delivered.
+pub(super) fn happened(run: &DemoRun, start: usize) -> Vec<(Action, u64)> {
     let mut actions = Vec::new();
     let mut flights = run.flights().iter();
     for (step, record) in run.records().iter().enumerate().take(run.position()) {
         let is_new = step >= start;
         if is_new && !matches!(record.happening, EventKind::Loss(_)) {
-            actions.extend(record.action);
+            actions.extend(record.action.map(|action| (action, run.seeds()[step])));
         }
         // Include the messages that the link duplicated.
         let is_reader = matches!(record.action, Some(Action::Duplicate(_)));
         while let Some(flight) = flights.as_slice().first().filter(|flight| flight.sent_by == step) {
             flights.next();
             if is_new && !is_reader {
-                actions.extend(flight.copy_of.map(Action::Duplicate));
+                actions.extend(flight.copy_of.map(|original| (Action::Duplicate(original), 0)));
             }
         }
     }

@@ -1,9 +1,12 @@
 //! The random search for liveness violations.
 
-use super::random::run_with_faults;
+use super::minimize::Failure;
+use super::random::Chase;
+use super::schedule::{FaultSource, Outcome, Schedule, StopRules, take_over};
 use crate::figure::{Figure, Settings};
-use crate::run::DemoRun;
-use crate::sim::{Intervention, NodeId, Tick, TimedIntervention, Trouble};
+use crate::hint::{Fault, Hint};
+use crate::sim::history::STEPS_MAX;
+use crate::sim::{Tick, TimedIntervention};
 
 /// How long the faulty phase of a schedule lasts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,50 +36,191 @@ pub struct Stall {
     pub events: usize,
 }
 
-/// Plays one random schedule, chosen by `settings.seed`, and checks the demo's liveness property after the faults stop.
-///
-/// Returns `None` if the property holds, or if the demo claims none for these settings.
-pub fn find_stall(figure: &'static dyn Figure, settings: &Settings, length: RunLength) -> Option<Stall> {
-    let run = figure.open(settings).ok()?;
-    run.cluster().liveness(0)?;
-    let (events, stretch) = match length {
-        RunLength::Short => (300, 30),
-        RunLength::Long => (12_000, 6_000),
-    };
-    let mut run = run_with_faults(run, settings.seed, events, stretch);
-    recover(&mut run);
-    let recovered_at = run.now();
-    let start = run.cluster().liveness(0)?;
-
-    let halfway = Tick(recovered_at.0 + start.within / 2);
-    run_until(&mut run, halfway);
-    for request in run.cluster().liveness(start.baseline)?.requests {
-        run.intervene(halfway, request);
-    }
-    run_until(&mut run, Tick(recovered_at.0 + start.within));
-
-    let evidence = run.cluster().liveness(start.baseline)?.unmet?;
-    let (interventions, events) = (run.deeds().to_vec(), run.position());
-    Some(Stall { claim: start.claim, within: start.within, evidence, recovered_at, interventions, events })
+/// The effort and the fault model of a [liveness search](super::CounterexampleSearch::liveness).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StallConfig {
+    short_schedules: u64,
+    long_schedules: u64,
+    faults: Option<&'static [Fault]>,
+    delay_percent: u8,
+    fault_events: usize,
+    pub(super) event_limit: usize,
+    pub(super) shrink_limit: u64,
 }
 
-/// Ends every fault, and makes delivery fair even where a demo's network loses messages by default.
-fn recover(run: &mut DemoRun) {
-    let nodes: Vec<NodeId> = run.roster().ids().collect();
-    let mut repairs = vec![Intervention::Heal, Intervention::Release(None)];
-    repairs.extend(nodes.iter().flat_map(|&id| [Intervention::Resume(id), Intervention::Restart(id)]));
-    for repair in repairs {
-        run.intervene(run.now(), repair);
-    }
-    for &from in &nodes {
-        for &to in nodes.iter().filter(|to| **to != from) {
-            if run.links().get(from, to).has(Trouble::Lossy) {
-                run.intervene(run.now(), Intervention::Trouble(from, to, Trouble::Lossy));
-            }
+impl StallConfig {
+    /// A search of this many [short](RunLength::Short) schedules. They use consecutive seeds, starting with the one in the settings.
+    pub const fn new(schedules: u64) -> Self {
+        Self {
+            short_schedules: schedules,
+            long_schedules: 0,
+            faults: None,
+            delay_percent: Hint::ANYTHING.late,
+            fault_events: 300,
+            event_limit: STEPS_MAX,
+            shrink_limit: 2_000_000,
         }
     }
+
+    /// Adds this many [long](RunLength::Long) schedules after the short ones.
+    #[must_use]
+    pub const fn with_long_schedules(self, long_schedules: u64) -> Self {
+        Self { long_schedules, ..self }
+    }
+
+    /// Injects these faults instead of the [property's own](crate::liveness::Liveness::with_faults).
+    #[must_use]
+    pub const fn with_faults(self, faults: &'static [Fault]) -> Self {
+        Self { faults: Some(faults), ..self }
+    }
+
+    /// Sets the percentage of messages that are delayed. The default is 15.
+    #[must_use]
+    pub const fn with_delay_percent(self, delay_percent: u8) -> Self {
+        Self { delay_percent, ..self }
+    }
+
+    /// Sets the maximum length of a short schedule's faulty phase, in events. The default is 300.
+    #[must_use]
+    pub const fn with_fault_events(self, fault_events: usize) -> Self {
+        Self { fault_events, ..self }
+    }
+
+    /// Sets the number of events after which a schedule is abandoned as [inconclusive](super::CounterexampleSearch::inconclusive). The
+    /// default is the maximum length of a run.
+    #[must_use]
+    pub const fn with_event_limit(self, event_limit: usize) -> Self {
+        Self { event_limit, ..self }
+    }
+
+    /// Sets the maximum number of events that are played to shrink a counterexample. The default is 2,000,000.
+    #[must_use]
+    pub const fn with_shrink_limit(self, shrink_limit: u64) -> Self {
+        Self { shrink_limit, ..self }
+    }
+
+    /// Opens the random schedule for `settings.seed`. Returns `None` if the demo has no liveness property with these settings.
+    fn open(&self, figure: &dyn Figure, settings: &Settings, length: RunLength) -> Option<Schedule> {
+        let mut run = figure.open(settings).ok()?;
+        let harms = self.faults.unwrap_or(run.cluster().liveness(0)?.assumptions.faults);
+        let (events, stretch_max) = match length {
+            RunLength::Short => (self.fault_events, 30),
+            RunLength::Long => (12_000, 6_000),
+        };
+        take_over(&mut run);
+        let hint = Hint { harms, stretch_max, late: self.delay_percent, ..Hint::NONE };
+        let chase = Chase::of_random_length(&mut run, hint, settings.seed, events);
+        let rules = StopRules { events: self.event_limit, on_invariant: false };
+        Some(Schedule::new(run, FaultSource::Random(Box::new(chase)), rules))
+    }
 }
 
-fn run_until(run: &mut DemoRun, deadline: Tick) {
-    while run.next_at().is_some_and(|next| next <= deadline) && run.forward() {}
+/// Incrementally plays schedules until one violates a property.
+pub(super) struct StallSearch {
+    figure: &'static dyn Figure,
+    settings: Settings,
+    pub(super) config: StallConfig,
+    pub(super) rules: StopRules,
+    /// The schedule in progress, and its settings.
+    current: Option<(Schedule, Settings)>,
+    /// The number of schedules in all, and the number completed.
+    total: u64,
+    pub(super) completed: u64,
+    pub(super) inconclusive: u64,
+    pub(super) events: u64,
+}
+
+impl StallSearch {
+    /// A search of random schedules for a violation of the liveness property.
+    pub(super) fn random(figure: &'static dyn Figure, settings: Settings, config: StallConfig) -> Self {
+        let rules = StopRules { events: config.event_limit, on_invariant: false };
+        let total = config.short_schedules.saturating_add(config.long_schedules);
+        Self {
+            figure,
+            settings,
+            config,
+            rules,
+            current: None,
+            total,
+            completed: 0,
+            inconclusive: 0,
+            events: 0,
+        }
+    }
+
+    /// A search of one given schedule for a violation of any property.
+    pub(super) fn given(
+        figure: &'static dyn Figure,
+        settings: Settings,
+        faults: Vec<TimedIntervention>,
+        config: StallConfig,
+    ) -> Self {
+        let rules = StopRules { events: config.event_limit, on_invariant: true };
+        let current = figure.open(&settings).ok().map(|mut run| {
+            run.seek(faults.first().map_or(usize::MAX, |fault| fault.step).min(run.position()));
+            (Schedule::new(run, FaultSource::Steps(faults.into()), rules), settings.clone())
+        });
+        Self { rules, current, total: 1, ..Self::random(figure, settings, config) }
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        self.completed >= self.total
+    }
+
+    /// Plays about `events` events, and returns early with the first failure.
+    pub(super) fn advance(&mut self, events: usize) -> Option<Failure> {
+        for _ in 0..events {
+            if self.is_over() {
+                break;
+            }
+            if self.current.is_none() {
+                self.current = self.open_next();
+            }
+            let Some((schedule, settings)) = &mut self.current else {
+                self.total = self.completed;
+                break;
+            };
+            self.events += 1;
+            match schedule.step() {
+                None => continue,
+                Some(Outcome::Violated) => return Failure::of(schedule, settings),
+                Some(Outcome::Inconclusive) => self.inconclusive += 1,
+                Some(Outcome::Passed) => {}
+            }
+            self.current = None;
+            self.completed += 1;
+        }
+        None
+    }
+
+    fn open_next(&self) -> Option<(Schedule, Settings)> {
+        let (length, offset) = match self.completed.checked_sub(self.config.short_schedules) {
+            None => (RunLength::Short, self.completed),
+            Some(offset) => (RunLength::Long, offset),
+        };
+        let settings = Settings { seed: self.settings.seed.wrapping_add(offset), ..self.settings.clone() };
+        Some((self.config.open(self.figure, &settings, length)?, settings))
+    }
+}
+
+/// Plays one random schedule, chosen by `settings.seed`, and checks the demo's liveness property after the faults stop. For a search
+/// that runs in increments and shrinks its result, use [`CounterexampleSearch::liveness`](super::CounterexampleSearch::liveness).
+///
+/// Returns `None` if the property holds, if the demo claims none for these settings, or if they don't meet its assumptions.
+pub fn find_stall(figure: &'static dyn Figure, settings: &Settings, length: RunLength) -> Option<Stall> {
+    let mut schedule = StallConfig::new(1).open(figure, settings, length)?;
+    if schedule.run.cluster().liveness(0)?.assumptions.unmet().is_some() {
+        return None;
+    }
+    while schedule.step().is_none() {}
+    let run = &schedule.run;
+    let status = run.cluster().liveness(schedule.baseline)?;
+    Some(Stall {
+        claim: status.claim,
+        within: status.within,
+        evidence: status.unmet?,
+        recovered_at: schedule.recovery().at,
+        interventions: run.deeds().to_vec(),
+        events: run.position(),
+    })
 }

@@ -4,7 +4,7 @@ use super::Player;
 use super::command::{Action, Edit};
 use crate::figure::Typing;
 use crate::scene::Arrangement;
-use crate::sim::{Groups, Intervention, NodeId, Tick};
+use crate::sim::{Groups, Intervention, NodeId, Partition, Tick};
 use crate::view::geometry::Point;
 
 /// A ready-made partition: its name, and a function from a server's index and the number of servers to its group.
@@ -24,6 +24,7 @@ impl Player {
             Action::CrashOrRestart(id) if id.index() < self.run.nodes() => self.crash_or_restart(id),
             Action::CrashOrRestart(_) => {}
             Action::Isolate(id) => self.isolate(id),
+            Action::PartitionGroups => self.partition(self.input.groups.into()),
             Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
             Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
             Action::Slash(ends) => self.slash(ends),
@@ -63,8 +64,14 @@ impl Player {
     }
 
     pub(super) fn isolate(&mut self, id: NodeId) {
-        self.intervene(Intervention::Partition(Groups::alone(self.run.roster().position(id))));
+        self.partition(Partition::alone(self.run.roster().position(id)));
         self.warn_of_isolation(id);
+    }
+
+    fn partition(&mut self, partition: Partition) {
+        for what in partition.interventions(self.run.roster()) {
+            self.intervene(what);
+        }
     }
 
     pub(super) fn both_ways(&mut self, change: fn(NodeId, NodeId) -> Intervention, a: NodeId, b: NodeId) {
@@ -80,8 +87,8 @@ impl Player {
         if cut.is_whole {
             let sides = cut.sides.iter().enumerate();
             let groups =
-                sides.fold(Groups::default(), |groups, (position, side)| groups.with(position, *side));
-            return self.intervene(Intervention::Partition(groups));
+                sides.fold(Partition::default(), |groups, (position, side)| groups.with(position, *side));
+            return self.partition(groups);
         }
         for (a, b) in cut.crossed {
             self.both_ways(Intervention::Cut, a, b);

@@ -6,7 +6,7 @@ use std::fmt;
 use super::Player;
 use super::share::{actions_in, settings_text};
 use crate::lesson::Solution;
-use crate::sim::{Intervention, TimedIntervention};
+use crate::sim::{Intervention, Roster, TimedIntervention, uses_cuts};
 
 /// What is counted.
 const KINDS: [(&str, &str); 3] = [("crash", "crashes"), ("partition", "partitions"), ("request", "requests")];
@@ -17,10 +17,14 @@ pub(super) struct Tally([usize; KINDS.len()]);
 
 impl Tally {
     /// Of all that was done to a run.
-    pub(super) fn of(deeds: &[TimedIntervention]) -> Self {
+    pub(super) fn of(deeds: &[TimedIntervention], roster: Roster) -> Self {
         let mut tally = Self::default();
-        for deed in deeds {
-            let kind = match deed.what {
+        let is_cut = |action: &TimedIntervention| matches!(action.what, Intervention::Cut(..));
+        // A large cluster records one partition as a series of cuts.
+        for series in deeds.chunk_by(|a, b| uses_cuts(roster) && is_cut(a) && is_cut(b) && a.at == b.at) {
+            let kind = match series[0].what {
+                _ if series.len() > 1 => 1,
+                what if what.directive().is_some() => continue,
                 Intervention::Crash(_) | Intervention::PowerFailure(_) => 0,
                 Intervention::Partition(_) => 1,
                 // A link that is cut both ways is one cut.
@@ -77,7 +81,7 @@ fn counted(count: usize, one: &str, more: &str) -> String {
 impl Player {
     /// What the reader did in this run.
     pub(super) fn tally(&self) -> Tally {
-        Tally::of(self.run.deeds())
+        Tally::of(self.run.deeds(), self.run.roster())
     }
 
     /// A link to the beginning of the mission that says what it took here, and not how it was done; as a URL fragment without `#`.

@@ -29,6 +29,8 @@ pub(super) enum Command<'a> {
     Split(usize),
     /// Searches for a counterexample with this rule disabled.
     Find(&'a str),
+    /// Searches for a run that violates the liveness property.
+    FindStall,
     StopSearch,
     Share,
     Challenge,
@@ -63,6 +65,8 @@ pub(super) enum Action {
     Intervene(Intervention),
     CrashOrRestart(NodeId),
     Isolate(NodeId),
+    /// Separates the groups that were assigned in the Lab.
+    PartitionGroups,
     CutLink(NodeId, NodeId),
     RestoreLink(NodeId, NodeId),
     /// Cuts the links that a line crosses. Its ends are in the picture's units.
@@ -204,6 +208,7 @@ impl<'a> Command<'a> {
             }
             "group" => Self::Group(first.parse().ok()?, value.parse().ok()),
             "split" => Self::Split(first.parse().ok()?),
+            "find" if first.is_empty() => Self::FindStall,
             "find" => Self::Find(first),
             "stop" => Self::StopSearch,
             "share" => Self::Share,
@@ -277,6 +282,7 @@ impl<'a> Words<'a> {
         Some(match verb {
             "toggle" => Action::CrashOrRestart(node(first)?),
             "isolate" => Action::Isolate(node(first)?),
+            "partition" if first == "groups" => Action::PartitionGroups,
             "cut-both" => Action::CutLink(node(first)?, node(second)?),
             "mend-both" => Action::RestoreLink(node(first)?, node(second)?),
             "slash" => Action::Slash(line(value)?),

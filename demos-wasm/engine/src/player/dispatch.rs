@@ -76,12 +76,16 @@ impl Player {
             Command::SelectEvent(step) => {
                 self.input.event = Some(step).filter(|_| self.input.event != Some(step));
             }
-            Command::Deselect => self.input.selection = Selection::None,
+            Command::Deselect => (self.input.selection, self.input.tool) = (Selection::None, None),
             Command::Undo => self.undo(),
             Command::Group(position, group) => self.assign_group(position, group),
             Command::Split(preset) => self.apply_preset(preset),
             Command::Find(rule) => {
                 self.find_without(rule);
+                return PageRequest::Look;
+            }
+            Command::FindStall => {
+                self.find_stall("");
                 return PageRequest::Look;
             }
             Command::StopSearch => self.stop_search(),

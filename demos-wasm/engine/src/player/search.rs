@@ -1,12 +1,14 @@
-//! Searches for a run that violates an invariant when one rule is disabled.
+//! Searches for a run that violates an invariant when one rule is disabled, or for a run that stalls.
 
 use super::Player;
 use super::mode::Mode;
-use crate::explore::{Counterexample, CounterexampleSearch, Hint};
+use crate::explore::{Counterexample, CounterexampleSearch, Hint, StallConfig};
 use crate::figure::{OptionKind, Settings, Value};
 
 /// The search gives up after this many schedules.
 const SCHEDULES_MAX: u64 = 100_000;
+/// The effort of a search for a stall, which is the same as the default of `hunt`.
+const STALL_SEARCH: StallConfig = StallConfig::new(200).with_long_schedules(10);
 /// How many events are searched per frame, which takes a few milliseconds.
 const EVENTS_PER_FRAME: usize = 1_500;
 
@@ -14,6 +16,9 @@ impl Player {
     /// Starts a search with this rule disabled.
     pub(super) fn find_without(&mut self, rule: &str) {
         let Some(spec) = self.figure.options().iter().find(|spec| spec.name == rule) else { return };
+        if self.run.cluster().liveness(0).is_some_and(|property| property.assumptions.rules.contains(&rule)) {
+            return self.find_stall(spec.name);
+        }
         // The search uses the default scenario and keeps the reader's enumerated options, unless a hint says that the rule needs
         // others. Among several hints, the first one that is closest to the reader's options wins.
         let values = self.run.values();
@@ -34,6 +39,22 @@ impl Player {
         self.playback.is_playing = false;
         let search = CounterexampleSearch::hunt(self.figure, settings, rule, SCHEDULES_MAX);
         self.search = search.ok().map(|search| (spec.name, search));
+    }
+
+    /// Starts a search for a stall with the reader's settings, and with `rule` disabled unless it is empty.
+    pub(super) fn find_stall(&mut self, rule: &'static str) {
+        // A mission would replace the verdict with its own.
+        let mut settings =
+            if self.run.mission().is_some() { Settings::default() } else { self.settings.clone() };
+        if !rule.is_empty() {
+            settings.options.retain(|(name, _)| name != rule);
+            settings.options.push((rule.to_owned(), Value::Flag(false)));
+        }
+        self.playback.is_playing = false;
+        match CounterexampleSearch::liveness(self.figure, settings, STALL_SEARCH) {
+            Ok(search) => self.search = Some((rule, search)),
+            Err(problem) => self.refuse(&problem),
+        }
     }
 
     pub(super) fn is_searching(&self) -> bool {
@@ -84,6 +105,6 @@ impl Player {
     /// The disabled rule, if the current run is a counterexample that a search found.
     pub(super) fn disabled_rule(&self) -> Option<&'static str> {
         let (rule, _) = self.search.as_ref().filter(|_| self.is_recorded())?;
-        (!self.run.values().is_on(rule)).then_some(*rule)
+        (self.run.values().find(rule) == Some(0)).then_some(*rule)
     }
 }

@@ -14,14 +14,15 @@ use super::regions::controls::button;
 use super::{Player, StoredRun};
 use crate::figure::{Figure, Info, Settings, SettingsError, Value};
 use crate::put;
-use crate::sim::Tick;
 use crate::sim::history::TimedIntervention;
+use crate::sim::{Intervention, Tick};
 use crate::view::{Flag, Html};
 use replay::{Refusal, Replayed};
 
 /// The longest run that a link can hold, in steps: a page plays it before it does anything else.
 const LINKED_MAX: usize = 20_000;
-/// An action counts as this many steps, because a pending request slows down every later step.
+/// An action counts as this many steps, because a pending request slows down every later step. Cuts are exempt: they are cheap,
+/// and one partition of 64 nodes can consist of thousands.
 const STEPS_PER_ACTION: usize = 20;
 
 /// The field of a link that opens free play. It has no value, so it can't be mistaken for an option.
@@ -113,7 +114,8 @@ fn actions_text(actions: &[TimedIntervention]) -> String {
 /// Whether a run is too long for a link, up to this position and with what was done to it.
 fn is_too_long(position: usize, deeds: &[TimedIntervention]) -> bool {
     let end = deeds.iter().map(|deed| deed.step).fold(position, usize::max);
-    end.saturating_add(STEPS_PER_ACTION * deeds.len()) > LINKED_MAX
+    let costly = deeds.iter().filter(|action| !matches!(action.what, Intervention::Cut(..))).count();
+    end.saturating_add(STEPS_PER_ACTION * costly) > LINKED_MAX
 }
 
 impl Player {

@@ -6,6 +6,7 @@
 use std::ops::RangeInclusive;
 
 use super::Intervention;
+use super::choice::StepInputs;
 use super::command::CommandId;
 use super::fact::Fact;
 use super::history::{Record, Violation};
@@ -95,6 +96,23 @@ pub trait Cluster {
     }
     /// The first violation of each invariant so far, in order of occurrence.
     fn violations(&self) -> &[Violation];
+    /// The inputs that the last action read.
+    fn last_inputs(&self) -> StepInputs {
+        StepInputs::default()
+    }
+    /// Whether an invariant is too expensive to decide in this state.
+    #[cfg(feature = "exhaustive")]
+    fn has_undecided_invariant(&self) -> bool {
+        false
+    }
+    /// Starts the time bound of the liveness property, and describes that step. Returns `None` if there is no such property.
+    fn start_liveness_bound(&mut self, _now: Tick) -> Option<String> {
+        None
+    }
+    /// Evaluates the liveness property, records any violation, and describes that step. Returns `None` unless the time bound has passed.
+    fn check_liveness(&mut self, _now: Tick) -> Option<String> {
+        None
+    }
 
     /// The number of cues in the scenario.
     fn cues(&self) -> usize;

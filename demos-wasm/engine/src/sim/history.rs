@@ -2,10 +2,12 @@
 
 use super::cluster::{Cluster, Progress};
 use super::command::CommandId;
+use super::directive::Directive;
 use super::fact::Fact;
 use super::intervention::Intervention;
 use super::look::{Lane, MessageMark};
 use super::network::{Links, Trouble};
+use super::partition::uses_cuts;
 use super::process::{NodeId, Roster, Weight};
 use super::scheduler::{Scheduler, Step, Tick};
 use super::world::{Action, MessageId};
@@ -187,6 +189,8 @@ pub struct History<C: ?Sized> {
     records: Vec<Record>,
     /// The [`Cluster::digest`] after each recorded step.
     digests: Vec<u64>,
+    /// For each recorded step that applied an action, a seed that reproduces it.
+    seeds: Vec<u64>,
     flights: Vec<MessageRecord>,
     /// The content of each message in `flights`, so that scenes can draw it after it has arrived.
     contents: Vec<Option<Content>>,
@@ -226,6 +230,7 @@ where
             opened_at: None,
             records: Vec::new(),
             digests: Vec::new(),
+            seeds: Vec::new(),
             flights: Vec::new(),
             contents: Vec::new(),
             facts: Vec::new(),
@@ -308,6 +313,7 @@ where
         if fresh {
             self.log(&step);
             self.record(step, note, broken);
+            self.seeds.push(self.moment.scheduler.last_seed());
             self.digests.push(if self.is_hushed { 0 } else { self.moment.cluster.digest() });
         }
         self.position += 1;
@@ -361,7 +367,8 @@ where
     /// Adds the facts and the intervention of the current step to the event log.
     fn log(&mut self, taken: &Step) {
         let (step, at) = (self.position, self.now());
-        self.interventions.extend(taken.by.map(|what| TimedIntervention { step, at, what }));
+        let by = taken.by.filter(|what| what.directive().is_none());
+        self.interventions.extend(by.map(|what| TimedIntervention { step, at, what }));
         // A step that only changes the network or a clock doesn't reach the cluster.
         if taken.action.is_some() && !self.is_hushed {
             self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
@@ -393,7 +400,8 @@ where
         let node = step.report.node;
         let sentence = match step.by {
             Some(what) if step.report.sentence.is_empty() && !self.is_hushed => {
-                self.moment.cluster.in_words(network_sentence(what, step.lost.len()))
+                let cuts = self.join_cuts();
+                self.moment.cluster.in_words(network_sentence(what, cuts, step.lost.len()))
             }
             Some(_) | None => step.report.sentence,
         };
@@ -428,7 +436,9 @@ where
             node.and_then(|node| self.records.iter().rposition(|record| record.node == Some(node)));
         let is_new =
             |lane: &Lane| previous.is_some_and(|step| self.records[step].lane.as_ref() != Some(lane));
-        let is_done = step.by.is_some() && step.by != Some(Intervention::TakeOver);
+        let is_done = step.by.is_some_and(|what| {
+            what != Intervention::TakeOver && !matches!(what.directive(), Some(Directive::Seed(..)))
+        });
         let is_important = step.report.weight == Weight::Important
             || is_done
             || note.is_some()
@@ -458,6 +468,21 @@ where
         });
     }
 
+    /// Counts the consecutive cuts that end with the current step, in a cluster that records partitions as cuts. Only the last one
+    /// remains important, so that playback treats the partition as a single event.
+    fn join_cuts(&mut self) -> usize {
+        let (now, is_large) = (self.now(), uses_cuts(self.roster()));
+        let latest = self.interventions.iter().rev().zip((0..=self.position).rev());
+        let cuts = latest.take_while(|(event, step)| {
+            is_large && (event.step, event.at) == (*step, now) && matches!(event.what, Intervention::Cut(..))
+        });
+        let count = cuts.count();
+        if let Some(previous) = self.records.last_mut().filter(|record| count > 1 && record.note.is_none()) {
+            previous.weight = Weight::Routine;
+        }
+        count
+    }
+
     fn end_flight(&mut self, message: MessageId, at: Tick, index: usize, lost: bool) {
         if let Some(flight) = self.flights.get_mut(message.index()) {
             flight.ends_at = at;
@@ -482,6 +507,7 @@ where
         self.facts.retain(|fact| fact.step < position);
         self.interventions.retain(|event| event.step < position);
         self.digests.truncate(position);
+        self.seeds.truncate(position);
         self.deeds.retain(|deed| deed.step < position);
         self.checkpoints.truncate(position / self.checkpoint_every + 1);
         self.flights.truncate(self.moment.cluster.messages_sent() as usize);
@@ -508,6 +534,10 @@ where
 
     /// Whether an intervention is possible at the current position, at time `at`.
     pub fn can(&self, at: Tick, what: Intervention) -> bool {
+        // A large partition consists of thousands of cuts, which is too many to try each on a copy of the run.
+        if let Intervention::Cut(from, to) = what {
+            return from != to && self.roster().has(from) && self.roster().has(to);
+        }
         self.moment.clone().intervene(at, what, false).is_some()
     }
 
@@ -636,6 +666,11 @@ where
         &self.digests
     }
 
+    /// For each of the [records](Self::records) that has an action, a seed that reproduces its choices and random numbers.
+    pub(crate) fn seeds(&self) -> &[u64] {
+        &self.seeds
+    }
+
     /// All recorded messages, indexed by ID, including those sent after the current position.
     pub fn flights(&self) -> &[MessageRecord] {
         &self.flights
@@ -734,9 +769,11 @@ fn happening(step: &Step) -> EventKind {
     }
 }
 
-/// Describes a change to the link matrix or a clock. The sentence is the same for every protocol.
-fn network_sentence(what: Intervention, lost: usize) -> String {
+/// Describes a change to the link matrix or a clock. The sentence is the same for every protocol. `cuts` is the number of cuts in the
+/// series that this step continues.
+fn network_sentence(what: Intervention, cuts: usize, lost: usize) -> String {
     let mut sentence = match what {
+        Intervention::Cut(from, to) if cuts > 2 => format!("{cuts} links are cut, including {from} → {to}"),
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),
         Intervention::Mend(from, to) => format!("The link {from} → {to} is restored"),
         Intervention::Trouble(from, to, trouble) => match trouble {

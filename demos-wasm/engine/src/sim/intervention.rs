@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use super::command::CommandId;
+use super::directive::Directive;
 use super::network::Trouble;
 use super::process::{NodeId, TimerId};
 use super::world::MessageId;
@@ -59,7 +60,8 @@ pub enum Intervention {
     TakeOver,
 }
 
-/// Assigns each node to a partition group from 0 to 3. Stores two bits per node, in roster order, for at most 16 nodes.
+/// Assigns each node to a partition group from 0 to 3. Stores two bits per node, in roster order, for at most 16 nodes. For a
+/// larger cluster, use [`Partition`](super::Partition).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Groups(pub u32);
 
@@ -67,7 +69,7 @@ impl Groups {
     /// The maximum number of groups.
     pub const COUNT: u8 = 4;
     /// The number of nodes that can be assigned a group. Any further nodes are in group 0.
-    const NODES: usize = 16;
+    pub(super) const NODES: usize = 16;
 
     /// The group of the node at this position.
     pub fn of(self, position: usize) -> u8 {
@@ -155,6 +157,9 @@ impl Intervention {
 
 impl fmt::Display for Intervention {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(directive) = self.directive() {
+            return directive.fmt(formatter);
+        }
         let (letter, numbers) = self.code();
         write!(formatter, "{letter}")?;
         for (place, number) in numbers.into_iter().flatten().enumerate() {
@@ -175,6 +180,9 @@ impl FromStr for Intervention {
     type Err = NotAnIntervention;
 
     fn from_str(text: &str) -> Result<Self, NotAnIntervention> {
+        if let Some(directive) = Directive::parse(text) {
+            return Ok(directive.into());
+        }
         // Avoid slicing: its panic message links in character-formatting code, which adds 3 KB to the WASM module.
         let mut characters = text.chars();
         let letter = characters.next().ok_or(NotAnIntervention)?;

@@ -9,15 +9,19 @@
 //!
 //! Drawing, narrating, and evaluating a cluster are the job of [`ClusterView`](crate::run::ClusterView), not of this module.
 
+mod choice;
 pub mod clock;
 pub mod cluster;
 pub mod command;
+mod directive;
 mod fact;
+mod fault;
 pub mod fingerprint;
 pub mod history;
 pub mod intervention;
 pub mod look;
 pub mod network;
+mod partition;
 pub mod process;
 pub mod rng;
 pub mod scheduler;
@@ -26,15 +30,20 @@ pub mod world;
 #[cfg(test)]
 mod tests;
 
+pub use choice::StepInputs;
 pub use clock::Clock;
 pub use cluster::{Cluster, Progress, Report, Sent};
 pub use command::CommandId;
+pub use directive::Directive;
 pub use fact::Fact;
+pub use fault::Fault;
 pub use fingerprint::Fingerprint;
 pub use history::{EventKind, History, MessageRecord, Record, TimedIntervention, Violation};
 pub use intervention::{Groups, Intervention};
 pub use look::{Lane, MessageMark};
 pub use network::{Link, Links, Trouble};
+pub use partition::Partition;
+pub(crate) use partition::uses_cuts;
 pub use process::{Effect, Effects, Event, NodeId, Process, Roster, Surroundings, TimerId, Weight};
 pub use rng::Generator;
 pub use scheduler::{Scheduler, Step, Tick};

@@ -4,6 +4,7 @@ use std::fmt::{self, Debug};
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
+use super::choice::{InputTracker, StepInputs};
 use super::rng::Generator;
 
 /// Client IDs start here, so that a node's name doesn't depend on the number of servers.
@@ -122,8 +123,8 @@ pub trait Process: Clone + Debug + Eq + Hash {
     type Disk: Clone + Debug + Eq + Hash;
 
     /// All of the protocol's timers. If several are armed, an [`Intervention::Hurry`](super::Intervention) that names no timer fires
-    /// the one listed first.
-    const TIMERS: &'static [Self::Timer];
+    /// the one listed first. The default is for a protocol without timers.
+    const TIMERS: &'static [Self::Timer] = &[];
 
     /// Timers that model a clock check, such as the expiration of a lease. Other timers can fire late, but a node takes no other step
     /// while a deadline is overdue.
@@ -225,6 +226,7 @@ pub struct Effects<P: Process> {
     surroundings: Surroundings,
     explanations: Vec<String>,
     weight: Weight,
+    tracker: InputTracker,
 }
 
 impl<P: Process> Default for Effects<P> {
@@ -260,7 +262,8 @@ macro_rules! explain {
 impl<P: Process> Effects<P> {
     /// Creates an empty list of effects for a step in this context.
     pub fn new(surroundings: Surroundings) -> Self {
-        Self { list: Vec::new(), surroundings, explanations: Vec::new(), weight: Weight::Routine }
+        let tracker = InputTracker::new(surroundings.random.state());
+        Self { list: Vec::new(), surroundings, explanations: Vec::new(), weight: Weight::Routine, tracker }
     }
 
     /// The node's ID.
@@ -273,14 +276,51 @@ impl<P: Process> Effects<P> {
         self.surroundings.roster
     }
 
-    /// The node's local time, in milliseconds.
+    /// The node's local time, in milliseconds. It is always 0 in an exhaustive search, which then reports that it was incomplete.
     pub fn clock(&self) -> u64 {
+        self.tracker.record_clock();
         self.surroundings.clock
     }
 
-    /// Returns a random number in the inclusive range. An exhaustive search always gets the same number.
+    /// Returns a random number in the inclusive range.
+    ///
+    /// An exhaustive search follows only one result, and reports that it was incomplete. For a decision that it should explore, use
+    /// [`Effects::choose`].
     pub fn random(&mut self, range: RangeInclusive<u64>) -> u64 {
+        if range.start() < range.end() {
+            self.tracker.record_random();
+        }
         self.surroundings.random.within(&range)
+    }
+
+    /// Chooses one of the items, or returns `None` if there are none.
+    ///
+    /// A run chooses uniformly at random, an exhaustive search tries every item, and a counterexample replays the choice.
+    pub fn choose<T: Clone>(&mut self, items: &[T]) -> Option<T> {
+        items.get(self.tracker.index(items.len(), &mut self.surroundings.random)).cloned()
+    }
+
+    /// Chooses `count` of the items without replacement, or all of them if there are fewer. They keep their order.
+    ///
+    /// As with [`Effects::choose`], an exhaustive search tries every such subset.
+    pub fn sample<T: Clone>(&mut self, items: &[T], count: usize) -> Vec<T> {
+        let chosen = self.tracker.subset(items.len(), count, &mut self.surroundings.random);
+        items.iter().zip(chosen).filter(|(_, is_chosen)| *is_chosen).map(|(item, _)| item.clone()).collect()
+    }
+
+    /// [Chooses](Effects::choose) one of the other servers.
+    pub fn choose_peer(&mut self) -> Option<NodeId> {
+        self.choose(&self.peers().collect::<Vec<_>>())
+    }
+
+    /// [Samples](Effects::sample) `count` of the other servers.
+    pub fn sample_peers(&mut self, count: usize) -> Vec<NodeId> {
+        self.sample(&self.peers().collect::<Vec<_>>(), count)
+    }
+
+    /// The inputs that the step has read so far.
+    pub(super) fn inputs(&self) -> StepInputs {
+        self.tracker.inputs()
     }
 
     /// All servers except this node.

@@ -14,6 +14,11 @@ impl Generator {
         Self(seed)
     }
 
+    /// The current state, which is the seed until a number is drawn.
+    pub(super) fn state(&self) -> u64 {
+        self.0
+    }
+
     /// Derives a seed for another generator, distinguished by `number`, without advancing this one.
     pub fn apart(&self, number: u64) -> u64 {
         Self(self.0 ^ number.rotate_left(32)).bits()

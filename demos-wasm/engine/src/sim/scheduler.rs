@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::clock::Clock;
 use super::cluster::{Cluster, Report};
+use super::directive::Directive;
 use super::intervention::Intervention;
 use super::network::Links;
 use super::process::{NodeId, Roster, TimerId};
@@ -84,6 +85,10 @@ pub struct Scheduler {
     steps: u64,
     /// Whether delivery is manual, so that messages arrive only through interventions.
     by_hand: bool,
+    /// The seeds that [`Directive::Seed`] has set for nodes' next steps.
+    fixed_seeds: Vec<(NodeId, u64)>,
+    /// A seed that reproduces the last action.
+    last_seed: u64,
 }
 
 impl Scheduler {
@@ -100,6 +105,8 @@ impl Scheduler {
             next_order: 0,
             steps: 0,
             by_hand: false,
+            fixed_seeds: Vec::new(),
+            last_seed: 0,
         };
         for id in roster.ids() {
             scheduler.plan(Tick(0), ScheduledEvent::Start(id));
@@ -164,6 +171,11 @@ impl Scheduler {
         self.by_hand
     }
 
+    /// A seed that reproduces the choices and random numbers of the last action.
+    pub(super) fn last_seed(&self) -> u64 {
+        self.last_seed
+    }
+
     fn arrival_of(&self, message: MessageId) -> Option<usize> {
         self.due
             .iter()
@@ -207,12 +219,36 @@ impl Scheduler {
     ) -> Option<Step> {
         let latest = self.next_at().unwrap_or(at).max(Tick(self.now.0 + HELD_MAX));
         self.now = at.clamp(self.now, latest);
-        if self.overtakes_a_deadline(cluster, what) {
-            return None;
-        }
-        let mut step = self.meddle(cluster, what, speak)?;
+        let mut step = match what.directive() {
+            Some(directive) => self.apply_directive(cluster, directive)?,
+            None if self.overtakes_a_deadline(cluster, what) => return None,
+            None => self.meddle(cluster, what, speak)?,
+        };
         step.by = Some(what);
         Some(step)
+    }
+
+    fn apply_directive(
+        &mut self,
+        cluster: &mut (impl Cluster + ?Sized),
+        directive: Directive,
+    ) -> Option<Step> {
+        let sentence = match directive {
+            Directive::Seed(node, _) if !self.roster.has(node) => return None,
+            Directive::Seed(node, seed) => {
+                self.take_fixed_seed(node);
+                self.fixed_seeds.push((node, seed));
+                cluster.in_words(format!("The search decides the next random choice of {node}."))
+            }
+            Directive::Recovered => cluster.start_liveness_bound(self.now)?,
+            Directive::Deadline => cluster.check_liveness(self.now)?,
+        };
+        Some(Step { report: Report { sentence, ..Report::default() }, ..Step::default() })
+    }
+
+    fn take_fixed_seed(&mut self, node: NodeId) -> Option<u64> {
+        let index = self.fixed_seeds.iter().position(|(id, _)| *id == node)?;
+        Some(self.fixed_seeds.swap_remove(index).1)
     }
 
     /// Whether the intervention would make a node take a step before it handles an overdue deadline.
@@ -354,7 +390,10 @@ impl Scheduler {
     /// Applies a network intervention.
     fn rewire(&mut self, cluster: &mut (impl Cluster + ?Sized), what: Intervention) -> Step {
         match what {
-            Intervention::Cut(from, to) => return self.cut(cluster, &|a, b| (a, b) == (from, to)),
+            Intervention::Cut(from, to) => {
+                self.links.get_mut(from, to).up = false;
+                return self.lose_in_flight(cluster, &|a, b| (a, b) == (from, to));
+            }
             Intervention::Partition(groups) => {
                 let roster = self.roster;
                 let group_of = |id: NodeId| groups.of(roster.position(id));
@@ -394,6 +433,14 @@ impl Scheduler {
                 }
             }
         }
+        self.lose_in_flight(cluster, affected)
+    }
+
+    fn lose_in_flight(
+        &mut self,
+        cluster: &mut (impl Cluster + ?Sized),
+        affected: &dyn Fn(NodeId, NodeId) -> bool,
+    ) -> Step {
         let mut step = Step::default();
         for (message, from, to) in cluster.flights() {
             if affected(from, to) {
@@ -435,12 +482,14 @@ impl Scheduler {
             _ => None,
         };
         self.steps += 1;
+        let fixed_seed = node.and_then(|node| self.take_fixed_seed(node));
         let context = StepContext {
             clock: node.filter(|id| self.roster.has(*id)).map_or(0, |id| self.clock(id).read(self.now)),
-            seed: self.generator.apart(self.steps),
+            seed: fixed_seed.unwrap_or(self.generator.apart(self.steps)),
             is_heard: speak,
         };
         let report = cluster.apply(action, context)?;
+        self.last_seed = cluster.last_inputs().seed.unwrap_or(0);
         if let Action::Fire(node, timer) = action {
             self.forget(ScheduledEvent::Ring(node, timer));
         }

@@ -6,6 +6,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use super::choice::StepInputs;
 use super::command::CommandId;
 use super::fingerprint::Fingerprint;
 use super::process::{Effect, Effects, Event, NodeId, Process, Roster, Surroundings, TimerId, Weight};
@@ -94,15 +95,27 @@ pub enum Action {
     Request(NodeId, CommandId),
 }
 
-/// The inputs to a step other than the cluster's state. A search uses the default, so that an action always has the same result.
+/// The inputs to a step other than the cluster's state. An action always has the same result in the same context.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct StepContext {
     /// The local time of the node that takes the step, in milliseconds.
     pub clock: u64,
-    /// The seed for the node's random numbers in this step.
+    /// The seed for the node's choices and random numbers in this step.
     pub seed: u64,
     /// Whether narration is enabled, so that explanations are recorded.
     pub is_heard: bool,
+}
+
+/// The context of a step, and the parts of it that the step read.
+pub(crate) struct TrackedContext {
+    context: StepContext,
+    pub(crate) inputs: StepInputs,
+}
+
+impl TrackedContext {
+    pub(crate) fn new(context: StepContext) -> Self {
+        Self { context, inputs: StepInputs::default() }
+    }
 }
 
 /// The effect of a step on the node's disk.
@@ -275,6 +288,15 @@ impl<P: Process> World<P> {
 
     /// Like [`World::apply`], with a context for nodes that read their clock, use random numbers, or explain their steps.
     pub fn apply_in(&mut self, context: StepContext, action: Action) -> Option<Change<P>> {
+        self.apply_tracked(&mut TrackedContext::new(context), action)
+    }
+
+    /// Like [`World::apply_in`], and records the inputs that the step reads.
+    pub(crate) fn apply_tracked(
+        &mut self,
+        context: &mut TrackedContext,
+        action: Action,
+    ) -> Option<Change<P>> {
         match action {
             Action::Start(id) => self.is_up(id).then(|| self.step(context, id, Event::Start)),
             Action::Deliver(message) => self.deliver(context, message),
@@ -334,6 +356,16 @@ impl<P: Process> World<P> {
 
     /// Like [`World::command`], with a context for nodes that read their clock, use random numbers, or explain their steps.
     pub fn command_in(&mut self, context: StepContext, id: NodeId, command: P::Command) -> Option<Change<P>> {
+        self.command_tracked(&mut TrackedContext::new(context), id, command)
+    }
+
+    /// Like [`World::command_in`], and records the inputs that the step reads.
+    pub(crate) fn command_tracked(
+        &mut self,
+        context: &mut TrackedContext,
+        id: NodeId,
+        command: P::Command,
+    ) -> Option<Change<P>> {
         if !self.is_up(id) {
             return None;
         }
@@ -359,7 +391,7 @@ impl<P: Process> World<P> {
         flights.hash(hasher);
     }
 
-    fn deliver(&mut self, context: StepContext, message: MessageId) -> Option<Change<P>> {
+    fn deliver(&mut self, context: &mut TrackedContext, message: MessageId) -> Option<Change<P>> {
         let to = self.flight(message)?.to;
         if !self.is_up(to) {
             return None;
@@ -383,7 +415,7 @@ impl<P: Process> World<P> {
         Some(change)
     }
 
-    fn restart(&mut self, context: StepContext, id: NodeId) -> Option<Change<P>> {
+    fn restart(&mut self, context: &mut TrackedContext, id: NodeId) -> Option<Change<P>> {
         if !self.has(id) || self.is_up(id) {
             return None;
         }
@@ -409,7 +441,8 @@ impl<P: Process> World<P> {
         envelope
     }
 
-    fn step(&mut self, context: StepContext, id: NodeId, event: Event<P>) -> Change<P> {
+    fn step(&mut self, tracked: &mut TrackedContext, id: NodeId, event: Event<P>) -> Change<P> {
+        let context = tracked.context;
         let mut change = Change { node: Some(id), clock: context.clock, ..Change::default() };
         change.before = Some(self.node(id).process.clone());
         let mut out = Effects::new(Surroundings {
@@ -425,6 +458,7 @@ impl<P: Process> World<P> {
             self.node_mut(id).process.step(Event::Receive { from: id, message }, &mut out);
             to_itself.extend(self.carry_out(id, &mut out, &mut change));
         }
+        tracked.inputs = out.inputs();
         (change.explanations, change.weight) = out.into_explanations();
         change
     }
@@ -479,6 +513,6 @@ impl<P: Process> World<P> {
 /// If the timer isn't in that list.
 pub fn place_of<P: Process>(timer: P::Timer) -> TimerId {
     let place = P::TIMERS.iter().position(|known| *known == timer);
-    assert!(place.is_some(), "a timer that is not in `TIMERS`");
+    assert!(place.is_some(), "a timer that is not in `TIMERS`; list every timer in `Process::TIMERS`");
     TimerId(place.and_then(|place| u8::try_from(place).ok()).unwrap_or(u8::MAX))
 }

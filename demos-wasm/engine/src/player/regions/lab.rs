@@ -195,6 +195,30 @@ pub(super) fn events(player: &Player, html: &mut Html) {
 }
 
 pub(super) fn rules(player: &Player, html: &mut Html) {
+    rule_switches(player, html);
+    liveness(player, html);
+}
+
+/// The liveness property, its assumptions, and the button that searches for a violation.
+fn liveness(player: &Player, html: &mut Html) {
+    let Some(property) = player.run.cluster().liveness(0) else { return };
+    put!(
+        html,
+        "<details class=\"rules\" data-key=\"liveness\"><summary>Liveness</summary><ul><li>\
+             <span>Within {} ms of the last fault, {}.</span>",
+        property.within,
+        property.claim
+    );
+    button(html, player.page.is_live, &"find:", &"Find a stall");
+    put!(html, "</li>");
+    for (condition, holds) in property.assumptions.conditions {
+        let status = if holds { "The current settings meet" } else { "The current settings don’t meet" };
+        put!(html, "<li>This assumes that {}. {} this assumption.</li>", condition, status);
+    }
+    put!(html, "</ul></details>");
+}
+
+fn rule_switches(player: &Player, html: &mut Html) {
     if !player.figure.options().iter().any(|spec| matches!(spec.kind, OptionKind::Flag { .. })) {
         return;
     }

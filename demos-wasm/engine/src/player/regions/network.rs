@@ -67,8 +67,7 @@ fn splitter(player: &Player, html: &mut Html) {
     }
     put!(
         html,
-        "<button type=\"button\" class=\"primary\" data-do=\"partition:{}\"{}>Partition the groups</button></div></div>",
-        player.input.groups.0,
+        "<button type=\"button\" class=\"primary\" data-do=\"partition:groups\"{}>Partition the groups</button></div></div>",
         Flag("disabled", !player.page.is_live || player.input.groups == Groups::default())
     );
 }

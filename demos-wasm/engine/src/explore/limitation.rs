@@ -1,0 +1,52 @@
+//! The reasons why an exhaustive search can be incomplete.
+
+use std::fmt;
+
+use super::exhaustive::OUTCOMES_MAX;
+
+/// A reason why an exhaustive search missed runs that its limits on requests, timeouts, and faults allow.
+///
+/// Those limits always apply, as does the small chance that two states have the same fingerprint, so neither is listed here.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limitation {
+    /// A node drew a random number.
+    RandomNumbers,
+    /// A node read its clock.
+    Clock,
+    /// The choices of one step had too many outcomes.
+    Outcomes,
+    /// States with more than this many messages in flight were skipped.
+    InFlight(u8),
+    /// An invariant could not be decided in some states.
+    Undecided,
+    /// The scenario or the network interfered while the nodes were starting.
+    Startup,
+    /// The search ended before it had expanded every state.
+    Stopped,
+}
+
+/// The reason, and what to do about it.
+impl fmt::Display for Limitation {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::RandomNumbers => formatter.write_str(
+                "a node called `random`, and only one of its results was followed; use `choose` or `sample` to explore all of them",
+            ),
+            Self::Clock => formatter.write_str("a node read its clock, which was always 0; use `hunt` to test timing"),
+            Self::Outcomes => write!(
+                formatter,
+                "a step's choices have more than {OUTCOMES_MAX} outcomes, and the rest were skipped; use fewer nodes or a smaller sample"
+            ),
+            Self::InFlight(limit) => write!(
+                formatter,
+                "states with more than {limit} messages in flight were skipped; raise `in_flight` in `Demo::MODEL`"
+            ),
+            Self::Undecided => formatter.write_str("an invariant could not be decided in some states"),
+            Self::Startup => formatter.write_str(
+                "the scenario or a faulty link interfered while the nodes were starting; choose another scenario or a reliable network",
+            ),
+            Self::Stopped => formatter.write_str("the search stopped at its state limit; raise `--states`, or lower the bounds"),
+        }
+    }
+}

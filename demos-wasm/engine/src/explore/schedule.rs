@@ -1,0 +1,190 @@
+//! Plays one schedule, an event at a time: first its faults, then the repairs, and then the wait for the liveness deadline.
+
+use std::collections::VecDeque;
+
+use super::random::Chase;
+use super::shrink::MessageMatcher;
+use crate::run::DemoRun;
+use crate::sim::history::STEPS_MAX;
+use crate::sim::{Directive, Intervention, Tick, TimedIntervention};
+
+/// Where the faults of a schedule come from.
+pub(super) enum FaultSource {
+    /// They are drawn at random.
+    Random(Box<Chase>),
+    /// They are applied at their recorded steps.
+    Steps(VecDeque<TimedIntervention>),
+    /// They are applied at their recorded times, unless they have become impossible. The repairs begin at `until`.
+    Times { faults: VecDeque<TimedIntervention>, until: Tick, messages: MessageMatcher },
+}
+
+impl FaultSource {
+    /// Plays one event or fault. Returns the time of the repairs once there are no more faults.
+    fn step(&mut self, run: &mut DemoRun) -> Option<Tick> {
+        match self {
+            Self::Random(chase) => (!chase.step(run)).then(|| run.now()),
+            Self::Steps(faults) => {
+                let Some(next) = faults.front().copied() else { return Some(run.now()) };
+                if next.step <= run.position() || !run.forward() {
+                    faults.pop_front();
+                    run.intervene(next.at, next.what);
+                }
+                None
+            }
+            Self::Times { faults, until, messages } => {
+                if forward_until(run, faults.front().map_or(*until, |fault| fault.at)) {
+                    return None;
+                }
+                let Some(fault) = faults.pop_front() else { return Some(*until) };
+                if let Some(what) = messages.renumber(run, fault.what) {
+                    run.intervene(fault.at, what);
+                }
+                None
+            }
+        }
+    }
+}
+
+enum Stage {
+    Faults(FaultSource),
+    /// The remaining repairs, and their time.
+    Repairs(VecDeque<Intervention>, Tick),
+    /// `requests_at` is `None` once the property's requests have been sent.
+    Waiting {
+        requests_at: Option<Tick>,
+        deadline: Tick,
+    },
+    /// The demo has no liveness property, so the run continues until it is idle.
+    Draining,
+}
+
+/// How a schedule ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Outcome {
+    Passed,
+    /// The last step violated a property.
+    Violated,
+    /// The schedule reached its event limit before the deadline.
+    Inconclusive,
+}
+
+/// The end of a schedule's faults.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Recovery {
+    pub(super) at: Tick,
+    /// The number of interventions before the repairs.
+    pub(super) faults: usize,
+}
+
+/// The rules by which a schedule ends early.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct StopRules {
+    /// The maximum number of events after the opening.
+    pub(super) events: usize,
+    /// Whether a violated invariant ends the schedule. Otherwise only the liveness property counts.
+    pub(super) on_invariant: bool,
+}
+
+/// A schedule in progress.
+pub(super) struct Schedule {
+    pub(super) run: DemoRun,
+    stage: Stage,
+    rules: StopRules,
+    recovery: Option<Recovery>,
+    /// The progress measured at the recovery; see [`Liveness::since`](crate::liveness::Liveness::since).
+    pub(super) baseline: u64,
+}
+
+impl Schedule {
+    pub(super) fn new(mut run: DemoRun, source: FaultSource, rules: StopRules) -> Self {
+        run.hush();
+        Self { run, stage: Stage::Faults(source), rules, recovery: None, baseline: 0 }
+    }
+
+    /// The end of the faults, or the present if they haven't ended.
+    pub(super) fn recovery(&self) -> Recovery {
+        self.recovery.unwrap_or(Recovery { at: self.run.now(), faults: self.run.deeds().len() })
+    }
+
+    /// Plays about one event. Returns the outcome once the schedule has ended.
+    pub(super) fn step(&mut self) -> Option<Outcome> {
+        let run = &mut self.run;
+        if run.position() >= run.opening().saturating_add(self.rules.events).min(STEPS_MAX) {
+            return Some(Outcome::Inconclusive);
+        }
+        match &mut self.stage {
+            Stage::Faults(source) => {
+                if let Some(at) = source.step(run) {
+                    self.recovery = Some(Recovery { at, faults: run.deeds().len() });
+                    self.stage = Stage::Repairs(repairs(run), at);
+                }
+            }
+            Stage::Repairs(repairs, at) => {
+                let at = *at;
+                match repairs.pop_front() {
+                    Some(repair) => _ = run.intervene(at, repair),
+                    None => self.start_waiting(at),
+                }
+            }
+            Stage::Waiting { requests_at, deadline } => {
+                if !forward_until(run, requests_at.unwrap_or(*deadline)) {
+                    let Some(at) = requests_at.take() else {
+                        run.intervene(*deadline, Directive::Deadline.into());
+                        return Some(if has_violated(run) { Outcome::Violated } else { Outcome::Passed });
+                    };
+                    for request in
+                        run.cluster().liveness(self.baseline).into_iter().flat_map(|it| it.requests)
+                    {
+                        run.intervene(at, request);
+                        if self.rules.on_invariant && has_violated(run) {
+                            break;
+                        }
+                    }
+                }
+            }
+            Stage::Draining if run.forward() => {}
+            Stage::Draining => return Some(Outcome::Passed),
+        }
+        (self.rules.on_invariant && has_violated(&self.run)).then_some(Outcome::Violated)
+    }
+
+    fn start_waiting(&mut self, at: Tick) {
+        let Some(property) = self.run.cluster().liveness(0) else { return self.stage = Stage::Draining };
+        self.run.intervene(at, Directive::Recovered.into());
+        self.baseline = property.baseline;
+        let after = |milliseconds: u64| Tick(self.run.now().0.saturating_add(milliseconds));
+        self.stage = Stage::Waiting {
+            requests_at: Some(after(property.within / 2)),
+            deadline: after(property.within),
+        };
+    }
+}
+
+/// Cancels the scenario's remaining cues, so that a search alone decides what happens.
+pub(super) fn take_over(run: &mut DemoRun) {
+    if run.cluster().cues() > 0 {
+        run.intervene(run.now(), Intervention::TakeOver);
+    }
+}
+
+/// The interventions that end every fault.
+fn repairs(run: &DemoRun) -> VecDeque<Intervention> {
+    let mut repairs = VecDeque::new();
+    repairs.extend(run.links().any_broken().then_some(Intervention::Heal));
+    repairs.push_back(Intervention::Release(None));
+    for id in run.roster().ids() {
+        repairs.extend(run.is_paused(id).then_some(Intervention::Resume(id)));
+        repairs.extend((!run.is_up(id)).then_some(Intervention::Restart(id)));
+    }
+    repairs
+}
+
+/// Plays the next event if it is due by `time`.
+fn forward_until(run: &mut DemoRun, time: Tick) -> bool {
+    run.next_at().is_some_and(|next| next <= time) && run.forward()
+}
+
+/// Whether the last step violated a property.
+fn has_violated(run: &DemoRun) -> bool {
+    run.records()[..run.position()].last().is_some_and(|record| record.violation.is_some())
+}
