@@ -1,0 +1,56 @@
+//! Undoing interventions, and returning to the futures that they replaced.
+
+use super::{History, TimedIntervention};
+use crate::sim::Cluster;
+
+/// The maximum number of branches. The oldest is discarded first.
+const BRANCHES_MAX: usize = 8;
+
+/// An alternative history that the reader abandoned by intervening at an earlier step.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Branch {
+    /// The branch's interventions, in order.
+    pub deeds: Vec<TimedIntervention>,
+    /// The number of steps that had been recorded.
+    pub length: usize,
+}
+
+impl<C: Cluster + ?Sized> History<C>
+where
+    Box<C>: Clone,
+{
+    pub(super) fn keep_branch(&mut self) {
+        let branch = Branch { deeds: self.deeds.clone(), length: self.records.len() };
+        // A new recording of the same branch replaces the earlier one.
+        self.branches.retain(|kept| kept.deeds != branch.deeds);
+        self.branches.push(branch);
+        if self.branches.len() > BRANCHES_MAX {
+            self.branches.remove(0);
+        }
+    }
+
+    /// The abandoned branches, oldest first.
+    pub fn branches(&self) -> &[Branch] {
+        &self.branches
+    }
+
+    /// Switches to a branch, at the point where it was left, and saves the current history as a branch. Does nothing if the index is
+    /// out of range.
+    pub fn switch(&mut self, branch: usize) {
+        if branch >= self.branches.len() {
+            return;
+        }
+        let wanted = self.branches.remove(branch);
+        self.keep_branch();
+        self.replay(wanted.deeds);
+        self.seek(wanted.length);
+    }
+
+    /// Keeps the first `left` interventions and undoes everything from the next one on. Does nothing if there are no more than `left`.
+    pub fn undo(&mut self, left: usize) {
+        let Some(first) = self.deeds.get(left).map(|deed| deed.step) else { return };
+        self.keep_branch();
+        self.seek(first);
+        self.cut_off_future();
+    }
+}

@@ -1,0 +1,72 @@
+//! Triggers a scenario's cues, and holds their faults back until readers have seen normal operation.
+
+use super::History;
+use crate::sim::{Cluster, Intervention, Tick};
+
+/// The fault-free period after the opening of a guided run, in milliseconds. It lets the reader see normal operation first.
+const CALM: u64 = 60;
+
+impl<C: Cluster + ?Sized> History<C>
+where
+    Box<C>: Clone,
+{
+    pub(super) fn look_whether_open(&mut self) {
+        let progress = self.moment.progress();
+        if self.opened_at.is_none() && self.moment.cluster.has_opened(progress) {
+            self.opened_at = Some(progress.now);
+        }
+    }
+
+    /// The end of the fault-free period, as of `position`; `None` outside that period. A run that already has an intervention has no
+    /// such period.
+    fn calm_until(&self, position: usize) -> Option<Tick> {
+        let is_untouched = self.deeds.first().is_none_or(|deed| deed.step > self.position);
+        let until = Tick(self.opened_at?.0 + CALM);
+        (is_untouched && position >= self.opening && self.now() < until).then_some(until)
+    }
+
+    /// The time at which a cue's intervention is due.
+    pub(super) fn due_at(&self, what: &Intervention) -> Tick {
+        self.calm_until(self.position).filter(|_| disturbs(what)).unwrap_or(self.now())
+    }
+
+    /// Takes the cue's note if none of its remaining interventions is possible.
+    pub(super) fn words_left(&mut self, at: Tick) -> Option<usize> {
+        let can_go_on = self.moment.pending.iter().any(|(what, _)| self.can(at, *what));
+        // Only the note comes early. The interventions stay pending, so the timing of the next cue doesn't change.
+        if can_go_on { None } else { self.moment.pending.last_mut()?.1.take() }
+    }
+
+    /// Triggers the next cue if it is due. Returns true if the cue has no interventions, so that its note belongs to the current step.
+    pub(super) fn give_cue(&mut self) -> bool {
+        let given = self.moment.cues_given;
+        let progress = self.moment.progress();
+        if given == self.moment.cluster.cues()
+            || self.moment.is_own
+            || !self.moment.pending.is_empty()
+            || !self.moment.cluster.cue_is_due(given, progress)
+        {
+            return false;
+        }
+        let acts = self.moment.cluster.cue_acts(given, progress);
+        // If no event occurs before the fault-free period ends, trigger the cue now and delay its interventions instead.
+        let next = self.scheduler().next_at();
+        let is_calm =
+            self.calm_until(self.position + 1).is_some_and(|until| next.is_some_and(|next| next < until));
+        if is_calm && acts.iter().any(disturbs) {
+            return false;
+        }
+        self.moment.cues_given += 1;
+        self.moment.cue_at = progress.now;
+        let last = acts.len();
+        for (place, what) in acts.into_iter().enumerate() {
+            self.moment.pending.push((what, (place + 1 == last).then_some(given)));
+        }
+        last == 0
+    }
+}
+
+/// Whether an intervention must wait for the end of the fault-free period. Client requests don't, because they are normal operation.
+fn disturbs(what: &Intervention) -> bool {
+    !matches!(what, Intervention::Request(id, _) if id.is_client())
+}

@@ -1,0 +1,98 @@
+//! The entries of a run's history.
+
+use crate::sim::{Action, Intervention, Lane, MessageId, MessageMark, NodeId, Tick, Weight};
+
+/// The kind of a step, independent of the protocol.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EventKind {
+    /// A node started.
+    Start,
+    /// A message arrived.
+    Arrival(MessageId),
+    /// A message was lost in transit or at a crashed node.
+    Loss(MessageId),
+    /// A timer fired.
+    Timeout,
+    /// A node received a request.
+    Request,
+    /// A node crashed.
+    Crash,
+    /// A node restarted from its disk.
+    Restart,
+    /// A node's disk became durable, or was replaced.
+    Disk,
+    /// A link or a clock changed.
+    Network,
+}
+
+/// A protocol-independent record of one step.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Record {
+    /// The time of the step.
+    pub at: Tick,
+    /// The node that took the step; `None` for network events.
+    pub node: Option<NodeId>,
+    /// The kind of step.
+    pub happening: EventKind,
+    /// The action applied to the cluster; `None` if only the network or a clock changed.
+    pub action: Option<Action>,
+    /// What happened, in one sentence.
+    pub sentence: String,
+    /// Whether it is worth a reader's attention.
+    pub weight: Weight,
+    /// When the node's next timer will fire, unless it is reset.
+    pub due: Option<Tick>,
+    /// The appearance of the node's line from this step on.
+    pub lane: Option<Lane>,
+    /// The last step before this one at the same node.
+    pub previous: Option<usize>,
+    /// The scenario's note for this step. Playback pauses at a record that has a note.
+    pub note: Option<String>,
+    /// The violation that this step caused, if it is the first step to violate that invariant.
+    pub violation: Option<Violation>,
+    /// Whether the goal of the run's mission is met after this step.
+    pub solves: bool,
+}
+
+/// An invariant violation.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Violation {
+    /// The index in the list of invariants.
+    pub invariant: usize,
+    /// A description of the violation, with names and indexes.
+    pub evidence: String,
+}
+
+/// The record of one message, from sending to delivery or loss.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MessageRecord {
+    /// The sender.
+    pub from: NodeId,
+    /// The intended recipient.
+    pub to: NodeId,
+    /// When the message was sent.
+    pub sent_at: Tick,
+    /// The step that sent it.
+    pub sent_by: usize,
+    /// When the message arrived or was lost. For a message in flight, its scheduled arrival time.
+    pub ends_at: Tick,
+    /// The step in which the message arrived or was lost; `None` while it is in flight.
+    pub ended_by: Option<usize>,
+    /// Whether the message was lost.
+    pub lost: bool,
+    /// The original message, if this one is a duplicate.
+    pub copy_of: Option<MessageId>,
+    /// The message's appearance.
+    pub mark: MessageMark,
+}
+
+/// An intervention and its position in the run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct TimedIntervention {
+    /// The zero-based index of the intervention's step.
+    pub step: usize,
+    /// The time of the intervention.
+    pub at: Tick,
+    /// The intervention.
+    pub what: Intervention,
+}

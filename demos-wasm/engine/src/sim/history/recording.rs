@@ -1,0 +1,151 @@
+//! Records each new step, its messages, and its facts.
+
+use super::sentence::network_sentence;
+use super::{EventKind, History, MessageRecord, Record, TimedIntervention};
+use crate::sim::{
+    Action, Cluster, Directive, Fact, Intervention, Lane, MessageId, Step, Tick, Weight, uses_cuts,
+};
+
+impl<C: Cluster + ?Sized> History<C>
+where
+    Box<C>: Clone,
+{
+    /// Adds the facts and the intervention of the current step to the event log.
+    pub(super) fn log(&mut self, taken: &Step) {
+        let (step, at) = (self.position, self.now());
+        let by = taken.by.filter(|what| what.directive().is_none());
+        self.interventions.extend(by.map(|what| TimedIntervention { step, at, what }));
+        // A step that only changes the network or a clock doesn't reach the cluster.
+        if taken.action.is_some() && !self.is_hushed {
+            self.facts.extend(self.moment.cluster.facts().iter().map(|fact| Fact {
+                step,
+                at,
+                ..fact.clone()
+            }));
+        }
+    }
+
+    pub(super) fn record(&mut self, step: Step, note: Option<usize>, broken_before: usize) {
+        let index = self.position;
+        let now = self.moment.scheduler.now();
+        let happening = happening(&step);
+        if let EventKind::Arrival(message) | EventKind::Loss(message) = happening {
+            self.end_flight(message, now, index, matches!(happening, EventKind::Loss(_)));
+        }
+        let node = step.report.node;
+        let sentence = match step.by {
+            Some(what) if step.report.sentence.is_empty() && !self.is_hushed => {
+                let cuts = self.join_cuts();
+                self.moment.cluster.in_words(network_sentence(what, cuts, step.lost.len()))
+            }
+            Some(_) | None => step.report.sentence,
+        };
+        for sent in step.report.sent {
+            let arrival = step.arrivals.iter().find(|(id, _)| *id == sent.id);
+            self.contents.push(self.moment.cluster.sent_content(sent.id));
+            self.flights.push(MessageRecord {
+                from: sent.from,
+                to: sent.to,
+                sent_at: now,
+                sent_by: index,
+                ends_at: arrival.map_or(now, |(_, at)| *at),
+                ended_by: None,
+                lost: false,
+                copy_of: sent.copy_of,
+                mark: sent.mark.unwrap_or_default(),
+            });
+        }
+        for message in step.lost {
+            self.end_flight(message, now, index, true);
+        }
+        if let Some(Intervention::Swap(..) | Intervention::Release(_)) = step.by {
+            self.look_ahead();
+        }
+        let cluster = &self.moment.cluster;
+        let progress = self.moment.progress();
+        let note = note.filter(|_| !self.is_hushed).map(|cue| cluster.cue_says(cue, progress));
+        let note = note.filter(|said| !said.is_empty());
+        let violation = cluster.violations().get(broken_before).cloned();
+        let lane = node.filter(|_| !self.is_hushed).map(|node| cluster.lane(node));
+        let previous =
+            node.and_then(|node| self.records.iter().rposition(|record| record.node == Some(node)));
+        let is_new =
+            |lane: &Lane| previous.is_some_and(|step| self.records[step].lane.as_ref() != Some(lane));
+        let is_done = step.by.is_some_and(|what| {
+            what != Intervention::TakeOver && !matches!(what.directive(), Some(Directive::Seed(..)))
+        });
+        let is_important = step.report.weight == Weight::Important
+            || is_done
+            || note.is_some()
+            || violation.is_some()
+            || lane.as_ref().is_some_and(is_new);
+        let scheduler = &self.moment.scheduler;
+        let timers = node.map(|node| (node, cluster.timers(node)));
+        let due = timers.and_then(|(node, timers)| {
+            let rings = timers.into_iter().filter_map(|timer| scheduler.countdown(node, timer));
+            rings.map(|(_, at)| at).min()
+        });
+        let solves = cluster.is_solved(progress, scheduler.links(), &self.records);
+        let action = step.action;
+        self.records.push(Record {
+            at: now,
+            node,
+            happening,
+            action,
+            sentence,
+            weight: if is_important { Weight::Important } else { Weight::Routine },
+            due,
+            lane,
+            previous,
+            note,
+            violation,
+            solves,
+        });
+    }
+
+    /// Counts the consecutive cuts that end with the current step, in a cluster that records partitions as cuts. Only the last one
+    /// remains important, so that playback treats the partition as a single event.
+    fn join_cuts(&mut self) -> usize {
+        let (now, is_large) = (self.now(), uses_cuts(self.roster()));
+        let latest = self.interventions.iter().rev().zip((0..=self.position).rev());
+        let cuts = latest.take_while(|(event, step)| {
+            is_large && (event.step, event.at) == (*step, now) && matches!(event.what, Intervention::Cut(..))
+        });
+        let count = cuts.count();
+        if let Some(previous) = self.records.last_mut().filter(|record| count > 1 && record.note.is_none()) {
+            previous.weight = Weight::Routine;
+        }
+        count
+    }
+
+    fn end_flight(&mut self, message: MessageId, at: Tick, index: usize, lost: bool) {
+        if let Some(flight) = self.flights.get_mut(message.index()) {
+            flight.ends_at = at;
+            flight.ended_by = Some(index);
+            flight.lost = lost;
+        }
+    }
+
+    /// Updates the arrival times of messages in flight, which may have changed since they were sent.
+    pub(super) fn look_ahead(&mut self) {
+        for (message, at) in self.moment.scheduler.journeys() {
+            if let Some(flight) = self.flights.get_mut(message.index()) {
+                flight.ends_at = at;
+            }
+        }
+    }
+}
+
+fn happening(step: &Step) -> EventKind {
+    match step.action {
+        None | Some(Action::Duplicate(_)) => EventKind::Network,
+        Some(Action::Start(_)) => EventKind::Start,
+        Some(Action::Deliver(message)) => EventKind::Arrival(message),
+        Some(Action::Lose(message)) => EventKind::Loss(message),
+        Some(Action::Fire(..)) => EventKind::Timeout,
+        Some(Action::Crash(_) | Action::PowerFailure(_)) => EventKind::Crash,
+        Some(Action::Restart(_)) => EventKind::Restart,
+        Some(Action::Flush(_) | Action::Wipe(_)) => EventKind::Disk,
+        Some(Action::Request(..)) => EventKind::Request,
+    }
+}
