@@ -430,11 +430,9 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
         let check = self.liveness_check?;
         let violation = self.violations.iter().find(|violation| violation.invariant == D::invariants().len());
         Some(Verdict {
-            name: self.demo.liveness()?.claim,
-            meaning: "This must happen within a time bound after the last fault.",
-            source: "liveness property",
             broken: violation.map(|violation| violation.evidence.clone()),
             undecided: (!check.is_decided).then(|| format!("the deadline is at {} ms", check.deadline.0)),
+            ..Verdict::of_liveness(self.demo.liveness()?.claim)
         })
     }
 }

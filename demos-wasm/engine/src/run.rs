@@ -12,7 +12,7 @@ use crate::scene::{Arrangement, EventLog, Layout, Scene, Stage};
 use crate::settings::Values;
 use crate::sim::cluster::{Cluster, Progress};
 use crate::sim::history::{Record, Violation};
-use crate::sim::{CommandId, Fingerprint, History, Links, MessageId, NodeId};
+use crate::sim::{CommandId, Directive, Fingerprint, History, Links, MessageId, NodeId};
 use crate::view::geometry::Point;
 use crate::view::ring::{self, Cut, Overlay};
 use crate::view::{Html, RenderContext};
@@ -97,7 +97,7 @@ pub trait ClusterView: Cluster {
     fn liveness(&self, _baseline: u64) -> Option<LivenessStatus> {
         None
     }
-    /// The status of the liveness property, once a [`Directive::Recovered`](crate::sim::Directive::Recovered) has started its time bound.
+    /// The status of the liveness property, once a [`Directive::Recovered`] has started its time bound.
     fn liveness_verdict(&self) -> Option<Verdict> {
         None
     }
@@ -122,6 +122,14 @@ pub struct Verdict {
     pub broken: Option<String>,
     /// The reason why the invariant could not be decided; `None` if it was decided.
     pub undecided: Option<String>,
+}
+
+impl Verdict {
+    /// The status of a liveness property that holds.
+    pub(crate) fn of_liveness(claim: &'static str) -> Self {
+        let meaning = "This must happen within a time bound after the last fault.";
+        Self { name: claim, meaning, source: "liveness property", broken: None, undecided: None }
+    }
 }
 
 /// Identifies the behavior of a run. Wording, display names and pictures don't affect it.
@@ -366,6 +374,15 @@ impl DemoRun {
             undecided: undecided.clone().filter(|found| found.invariant == place).map(|found| found.evidence),
         };
         let invariants = self.cluster().text().invariants.iter().enumerate().map(verdict);
-        invariants.chain(self.cluster().liveness_verdict()).collect()
+        invariants.chain(self.liveness_verdict()).collect()
+    }
+
+    /// The status of the liveness property. A run that checks it has one at every position, so that any recorded violation has a name.
+    fn liveness_verdict(&self) -> Option<Verdict> {
+        self.cluster().liveness_verdict().or_else(|| {
+            self.deeds().iter().rfind(|action| action.what.directive() == Some(Directive::Recovered))?;
+            let undecided = Some("the faults haven’t stopped yet".to_owned());
+            Some(Verdict { undecided, ..Verdict::of_liveness(self.cluster().liveness(0)?.claim) })
+        })
     }
 }
