@@ -129,23 +129,7 @@ impl CounterexampleSearch {
         config: StallConfig,
     ) -> Result<Self, SettingsError> {
         figure.validate(&settings)?;
-        let search = StallSearch::random(figure, settings.clone(), config);
-        Ok(Self::new(figure, settings, Search::Stalls(Box::new(search))))
-    }
-
-    /// Plays one given schedule, repairs its faults, and waits for the liveness deadline. If an invariant or the liveness property is
-    /// violated, the schedule is shrunk. Only the event limit and the shrink limit of `config` apply.
-    ///
-    /// # Errors
-    /// The same as [`Figure::validate`].
-    pub fn for_schedule(
-        figure: &'static dyn Figure,
-        settings: Settings,
-        interventions: Vec<TimedIntervention>,
-        config: StallConfig,
-    ) -> Result<Self, SettingsError> {
-        figure.validate(&settings)?;
-        let search = StallSearch::given(figure, settings.clone(), interventions, config);
+        let search = StallSearch::new(figure, settings.clone(), config);
         Ok(Self::new(figure, settings, Search::Stalls(Box::new(search))))
     }
 
@@ -210,8 +194,7 @@ impl CounterexampleSearch {
                 (self.progress.states, self.progress.schedules) = (search.events, search.completed);
                 self.inconclusive = search.inconclusive;
                 if let Some(failure) = failure {
-                    let minimizer =
-                        Minimizer::new(self.figure, failure, search.rules, search.config.shrink_limit);
+                    let minimizer = Minimizer::new(self.figure, failure, search.config);
                     self.found = Some(minimizer.found().clone());
                     self.search = Search::Minimizing(Box::new(minimizer));
                     self.progress.phase = Phase::Shrinking;

@@ -4,12 +4,13 @@
 //! delivered. Each candidate is therefore played in full, with its repairs and a fair network up to the deadline.
 
 use super::counterexample::Counterexample;
-use super::schedule::{FaultSource, Outcome, Schedule, StopRules, take_over};
+use super::schedule::{FaultSource, Outcome, Schedule, take_over};
 use super::shrink::MessageMatcher;
+use super::stall::StallConfig;
 use crate::figure::{Figure, Settings};
 use crate::sim::{Intervention, Tick, TimedIntervention};
 
-/// A schedule that violates a property.
+/// A schedule that stalls.
 pub(super) struct Failure {
     found: Counterexample,
     /// The faults. The cuts that make up a partition form one entry.
@@ -19,7 +20,7 @@ pub(super) struct Failure {
 }
 
 impl Failure {
-    /// The failure of a schedule whose last step violated a property.
+    /// The failure of a schedule whose last step violated the liveness property.
     pub(super) fn of(schedule: &Schedule, settings: &Settings) -> Option<Self> {
         let (run, recovery) = (&schedule.run, schedule.recovery());
         let violation = run.records()[..run.position()].last()?.violation.clone()?;
@@ -50,7 +51,7 @@ enum Candidate {
 /// Incrementally simplifies a [`Failure`] until a whole round of candidates passes, or the budget is spent.
 pub(super) struct Minimizer {
     figure: &'static dyn Figure,
-    rules: StopRules,
+    event_limit: usize,
     best: Failure,
     /// The time of the scenario's opening, before which there are no faults.
     start: Tick,
@@ -63,10 +64,19 @@ pub(super) struct Minimizer {
 }
 
 impl Minimizer {
-    pub(super) fn new(figure: &'static dyn Figure, best: Failure, rules: StopRules, budget: u64) -> Self {
+    pub(super) fn new(figure: &'static dyn Figure, best: Failure, config: StallConfig) -> Self {
+        let (event_limit, budget) = (config.event_limit, config.shrink_limit);
         let start = figure.open(&best.found.settings).map_or(Tick(0), |run| run.now());
-        let mut minimizer =
-            Self { figure, rules, best, start, candidate: None, schedule: None, has_improved: false, budget };
+        let mut minimizer = Self {
+            figure,
+            event_limit,
+            best,
+            start,
+            candidate: None,
+            schedule: None,
+            has_improved: false,
+            budget,
+        };
         minimizer.candidate = minimizer.normalize(Candidate::Earlier(u64::MAX));
         minimizer
     }
@@ -91,11 +101,7 @@ impl Minimizer {
             match schedule.step() {
                 None => self.schedule = Some(schedule),
                 Some(Outcome::Violated) => {
-                    let failure = Failure::of(&schedule, &self.best.found.settings);
-                    self.conclude(
-                        candidate,
-                        failure.filter(|it| it.found.invariant == self.best.found.invariant),
-                    );
+                    self.conclude(candidate, Failure::of(&schedule, &self.best.found.settings))
                 }
                 Some(Outcome::Passed | Outcome::Inconclusive) => self.conclude(candidate, None),
             }
@@ -112,7 +118,7 @@ impl Minimizer {
         let mut run = self.figure.open(&self.best.found.settings).ok()?;
         take_over(&mut run);
         let source = FaultSource::Times { faults, until, messages: self.best.messages.clone() };
-        Some(Schedule::new(run, source, self.rules))
+        Some(Schedule::new(run, source, self.event_limit))
     }
 
     /// Keeps the candidate if it still fails, and moves on to the next one.

@@ -12,8 +12,6 @@ use crate::sim::{Directive, Intervention, Tick, TimedIntervention};
 pub(super) enum FaultSource {
     /// They are drawn at random.
     Random(Box<Chase>),
-    /// They are applied at their recorded steps.
-    Steps(VecDeque<TimedIntervention>),
     /// They are applied at their recorded times, unless they have become impossible. The repairs begin at `until`.
     Times { faults: VecDeque<TimedIntervention>, until: Tick, messages: MessageMatcher },
 }
@@ -23,14 +21,6 @@ impl FaultSource {
     fn step(&mut self, run: &mut DemoRun) -> Option<Tick> {
         match self {
             Self::Random(chase) => (!chase.step(run)).then(|| run.now()),
-            Self::Steps(faults) => {
-                let Some(next) = faults.front().copied() else { return Some(run.now()) };
-                if next.step <= run.position() || !run.forward() {
-                    faults.pop_front();
-                    run.intervene(next.at, next.what);
-                }
-                None
-            }
             Self::Times { faults, until, messages } => {
                 if forward_until(run, faults.front().map_or(*until, |fault| fault.at)) {
                     return None;
@@ -54,15 +44,13 @@ enum Stage {
         requests_at: Option<Tick>,
         deadline: Tick,
     },
-    /// The demo has no liveness property, so the run continues until it is idle.
-    Draining,
 }
 
 /// How a schedule ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Outcome {
     Passed,
-    /// The last step violated a property.
+    /// The liveness property doesn't hold at the deadline.
     Violated,
     /// The schedule reached its event limit before the deadline.
     Inconclusive,
@@ -76,29 +64,21 @@ pub(super) struct Recovery {
     pub(super) faults: usize,
 }
 
-/// The rules by which a schedule ends early.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct StopRules {
-    /// The maximum number of events after the opening.
-    pub(super) events: usize,
-    /// Whether a violated invariant ends the schedule. Otherwise only the liveness property counts.
-    pub(super) on_invariant: bool,
-}
-
 /// A schedule in progress.
 pub(super) struct Schedule {
     pub(super) run: DemoRun,
     stage: Stage,
-    rules: StopRules,
+    /// The maximum number of events after the opening.
+    event_limit: usize,
     recovery: Option<Recovery>,
     /// The progress measured at the recovery; see [`Liveness::since`](crate::liveness::Liveness::since).
     pub(super) baseline: u64,
 }
 
 impl Schedule {
-    pub(super) fn new(mut run: DemoRun, source: FaultSource, rules: StopRules) -> Self {
+    pub(super) fn new(mut run: DemoRun, source: FaultSource, event_limit: usize) -> Self {
         run.hush();
-        Self { run, stage: Stage::Faults(source), rules, recovery: None, baseline: 0 }
+        Self { run, stage: Stage::Faults(source), event_limit, recovery: None, baseline: 0 }
     }
 
     /// The end of the faults, or the present if they haven't ended.
@@ -109,7 +89,7 @@ impl Schedule {
     /// Plays about one event. Returns the outcome once the schedule has ended.
     pub(super) fn step(&mut self) -> Option<Outcome> {
         let run = &mut self.run;
-        if run.position() >= run.opening().saturating_add(self.rules.events).min(STEPS_MAX) {
+        if run.position() >= run.opening().saturating_add(self.event_limit).min(STEPS_MAX) {
             return Some(Outcome::Inconclusive);
         }
         match &mut self.stage {
@@ -130,33 +110,26 @@ impl Schedule {
                 if !forward_until(run, requests_at.unwrap_or(*deadline)) {
                     let Some(at) = requests_at.take() else {
                         run.intervene(*deadline, Directive::Deadline.into());
-                        return Some(if has_violated(run) { Outcome::Violated } else { Outcome::Passed });
+                        return Some(if has_stalled(run) { Outcome::Violated } else { Outcome::Passed });
                     };
                     for request in
                         run.cluster().liveness(self.baseline).into_iter().flat_map(|it| it.requests)
                     {
                         run.intervene(at, request);
-                        if self.rules.on_invariant && has_violated(run) {
-                            break;
-                        }
                     }
                 }
             }
-            Stage::Draining if run.forward() => {}
-            Stage::Draining => return Some(Outcome::Passed),
         }
-        (self.rules.on_invariant && has_violated(&self.run)).then_some(Outcome::Violated)
+        None
     }
 
     fn start_waiting(&mut self, at: Tick) {
-        let Some(property) = self.run.cluster().liveness(0) else { return self.stage = Stage::Draining };
         self.run.intervene(at, Directive::Recovered.into());
-        self.baseline = property.baseline;
+        let property = self.run.cluster().liveness(0);
+        let (within, baseline) = property.map_or((0, 0), |property| (property.within, property.baseline));
         let after = |milliseconds: u64| Tick(self.run.now().0.saturating_add(milliseconds));
-        self.stage = Stage::Waiting {
-            requests_at: Some(after(property.within / 2)),
-            deadline: after(property.within),
-        };
+        self.stage = Stage::Waiting { requests_at: Some(after(within / 2)), deadline: after(within) };
+        self.baseline = baseline;
     }
 }
 
@@ -184,7 +157,6 @@ fn forward_until(run: &mut DemoRun, time: Tick) -> bool {
     run.next_at().is_some_and(|next| next <= time) && run.forward()
 }
 
-/// Whether the last step violated a property.
-fn has_violated(run: &DemoRun) -> bool {
-    run.records()[..run.position()].last().is_some_and(|record| record.violation.is_some())
+fn has_stalled(run: &DemoRun) -> bool {
+    run.cluster().liveness_verdict().is_some_and(|verdict| verdict.broken.is_some())
 }

@@ -2,7 +2,7 @@
 
 use super::minimize::Failure;
 use super::random::Chase;
-use super::schedule::{FaultSource, Outcome, Schedule, StopRules, take_over};
+use super::schedule::{FaultSource, Outcome, Schedule, take_over};
 use crate::figure::{Figure, Settings};
 use crate::hint::{Fault, Hint};
 use crate::sim::history::STEPS_MAX;
@@ -110,17 +110,15 @@ impl StallConfig {
         take_over(&mut run);
         let hint = Hint { harms, stretch_max, late: self.delay_percent, ..Hint::NONE };
         let chase = Chase::of_random_length(&mut run, hint, settings.seed, events);
-        let rules = StopRules { events: self.event_limit, on_invariant: false };
-        Some(Schedule::new(run, FaultSource::Random(Box::new(chase)), rules))
+        Some(Schedule::new(run, FaultSource::Random(Box::new(chase)), self.event_limit))
     }
 }
 
-/// Incrementally plays schedules until one violates a property.
+/// Incrementally plays schedules until one stalls.
 pub(super) struct StallSearch {
     figure: &'static dyn Figure,
     settings: Settings,
     pub(super) config: StallConfig,
-    pub(super) rules: StopRules,
     /// The schedule in progress, and its settings.
     current: Option<(Schedule, Settings)>,
     /// The number of schedules in all, and the number completed.
@@ -131,36 +129,9 @@ pub(super) struct StallSearch {
 }
 
 impl StallSearch {
-    /// A search of random schedules for a violation of the liveness property.
-    pub(super) fn random(figure: &'static dyn Figure, settings: Settings, config: StallConfig) -> Self {
-        let rules = StopRules { events: config.event_limit, on_invariant: false };
+    pub(super) fn new(figure: &'static dyn Figure, settings: Settings, config: StallConfig) -> Self {
         let total = config.short_schedules.saturating_add(config.long_schedules);
-        Self {
-            figure,
-            settings,
-            config,
-            rules,
-            current: None,
-            total,
-            completed: 0,
-            inconclusive: 0,
-            events: 0,
-        }
-    }
-
-    /// A search of one given schedule for a violation of any property.
-    pub(super) fn given(
-        figure: &'static dyn Figure,
-        settings: Settings,
-        faults: Vec<TimedIntervention>,
-        config: StallConfig,
-    ) -> Self {
-        let rules = StopRules { events: config.event_limit, on_invariant: true };
-        let current = figure.open(&settings).ok().map(|mut run| {
-            run.seek(faults.first().map_or(usize::MAX, |fault| fault.step).min(run.position()));
-            (Schedule::new(run, FaultSource::Steps(faults.into()), rules), settings.clone())
-        });
-        Self { rules, current, total: 1, ..Self::random(figure, settings, config) }
+        Self { figure, settings, config, current: None, total, completed: 0, inconclusive: 0, events: 0 }
     }
 
     pub(super) fn is_over(&self) -> bool {
