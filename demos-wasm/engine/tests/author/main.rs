@@ -2,11 +2,15 @@
 
 #![allow(clippy::unwrap_used, reason = "a failed setup fails its test")]
 
+mod choices;
 mod command_line;
 mod flaws;
+mod gossip;
 mod page_protocol;
+mod partitions;
 mod payment;
 mod stall;
+mod tools;
 
 demos_engine::export!(payment::Payment<{ payment::NO_FLAW }>);
 
