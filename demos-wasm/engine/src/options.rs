@@ -19,6 +19,8 @@
 //!     pub struct Options {
 //!         /// Whether storage rejects stale tokens.
 //!         pub fencing: bool = OptionSpec::rule("fencing", "reject stale tokens"),
+//!         /// Whether clients send a second request early.
+//!         pub hedging: bool = OptionSpec::flag("hedging", "send a second request early"),
 //!         /// The number of servers.
 //!         pub nodes: u8 = OptionSpec::integer("nodes", (3, 7, 5), "number of servers"),
 //!         /// The retry policy.
@@ -31,7 +33,7 @@
 //!     &[Options::fencing.off(), Options::nodes.is(3), Options::backoff.named("jitter")];
 //!
 //! let options = Options::read(&Values::resolve(Options::SPECS, OVERRIDES, &[]).unwrap());
-//! assert_eq!(options, Options { fencing: false, nodes: 3, backoff: Backoff::Jitter });
+//! assert_eq!(options, Options { fencing: false, hedging: false, nodes: 3, backoff: Backoff::Jitter });
 //! ```
 //!
 //! A value that the option doesn't have fails at compile time:

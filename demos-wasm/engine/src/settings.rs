@@ -47,6 +47,13 @@ impl OptionSpec {
         Self { name, kind: OptionKind::Flag { default: true }, unit: "", summary }
     }
 
+    /// A Boolean option that is off by default. Unlike a [rule](OptionSpec::rule), it need not affect any invariant.
+    ///
+    /// To start with it on, list it in a scenario's `options`.
+    pub const fn flag(name: &'static str, summary: &'static str) -> Self {
+        Self { name, kind: OptionKind::Flag { default: false }, unit: "", summary }
+    }
+
     /// An integer option without a unit, given its minimum, maximum, and default.
     pub const fn integer(
         name: &'static str,
