@@ -1,5 +1,7 @@
 //! What a demo is: one entry of the registry, its settings, and what it must say so that the shell can play it.
 
+mod default_scene;
+
 use std::hash::Hash;
 
 use crate::demo_cluster::DemoCluster;
@@ -19,7 +21,7 @@ use crate::view::{Html, RenderContext};
 
 pub use crate::invariant::{Invariant, InvariantInfo, Judge};
 pub use crate::lesson::{Cue, Now, Scenario, ScenarioInfo, ScenarioText};
-use crate::lesson::{Mission, MissionInfo, Question};
+use crate::lesson::{Mission, MissionInfo, Pace, Question};
 pub use crate::liveness::Liveness;
 pub use crate::run::Typing;
 pub(crate) use crate::settings::names;
@@ -79,7 +81,7 @@ impl<D: Demo> Frame<'_, D> {
         couriers
     }
 
-    /// Draws the cluster as a ring: the picture of a demo that has none of its own.
+    /// Draws the cluster as a ring, for a custom [`Demo::picture`] to build on.
     pub fn ring(&self, html: &mut Html) {
         let marks: Vec<NodeMark> = self.world.ids().map(|id| self.node_mark(id)).collect();
         ring::draw(html, &marks, &self.couriers(), &self.looking, &self.demo.describe(self.world));
@@ -188,7 +190,7 @@ pub trait Demo: Sized + Clone + 'static {
     /// interventions produce a different run.
     const VERSION: u32;
     /// The options that pages and readers can set.
-    const OPTIONS: &'static [OptionSpec];
+    const OPTIONS: &'static [OptionSpec] = &[];
     /// What readers see in place of the options' names. An option without an entry shows its name, capitalized.
     const LABELS: &'static [OptionLabel] = &[];
     /// Option values that the invariants depend on, as names and values in link syntax. Rules need not be listed.
@@ -205,6 +207,8 @@ pub trait Demo: Sized + Clone + 'static {
     const MAIN_REQUESTS: &'static [&'static str] = &[];
     /// The ids of guided runs that better ones have replaced. They are not listed, but links and pages can still open them.
     const SUPERSEDED_RUNS: &'static [&'static str] = &[];
+    /// How fast messages and routine steps are played.
+    const PACE: Pace = Pace::NORMAL;
     /// Whether messages in flight are shown as cards that the reader can reorder, hold, deliver, duplicate, and drop.
     const CARDS: bool = false;
     /// The heading of the cards that show what the nodes store, if there are any.
@@ -226,15 +230,23 @@ pub trait Demo: Sized + Clone + 'static {
     fn links(&self) -> Links {
         Links::mesh(self.world().roster(), &Link::new(10..=30))
     }
-    /// The requests that a node accepts now, each with a button label. List the most common one first.
-    fn asks(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)>;
+    /// The requests that a node accepts now, each with a button label. List the most common one first. By default, there are none.
+    fn asks(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
+        let _ = (world, node);
+        Vec::new()
+    }
     /// Converts a request to a command, or returns `None` if it is invalid. `number` counts the run's requests from 1.
+    ///
+    /// Implement it together with [`Demo::asks`]. The default rejects every request.
     fn command(
         &self,
         node: NodeId,
         ask: CommandId,
         number: u32,
-    ) -> Option<<Self::Process as Process>::Command>;
+    ) -> Option<<Self::Process as Process>::Command> {
+        let _ = (node, ask, number);
+        None
+    }
 
     /// Converts an edit in a node's text box to requests, which are recorded in order, and a notice, which may be empty.
     ///
@@ -251,7 +263,9 @@ pub trait Demo: Sized + Clone + 'static {
     }
 
     /// The safety properties, which are checked after every step.
-    fn invariants() -> &'static [Invariant<Self::Process, Self::GhostState>];
+    fn invariants() -> &'static [Invariant<Self::Process, Self::GhostState>] {
+        &[]
+    }
     /// The index of an invariant that is too expensive to decide, and the reason. It counts as neither violated nor satisfied.
     fn undecided(_: &Self::GhostState) -> Option<(usize, String)> {
         None
@@ -262,14 +276,24 @@ pub trait Demo: Sized + Clone + 'static {
         None
     }
     /// Updates the ghost state. `world` is the state after the step.
+    ///
+    /// The default does nothing. It compiles only if the ghost state is empty, because invariants would otherwise check a past that is
+    /// never recorded.
     fn observe(
         ghost: &mut Self::GhostState,
         world: &World<Self::Process>,
         action: Action,
         change: &Change<Self::Process>,
-    );
-    /// The guided runs. The first is the default.
-    fn scenarios() -> &'static [Scenario<Self::Process, Self::GhostState>];
+    ) {
+        const {
+            assert!(size_of::<Self::GhostState>() == 0, "a demo with a `GhostState` must implement `observe`")
+        };
+        let _ = (ghost, world, action, change);
+    }
+    /// The guided runs. The first is the default. Unless a demo has its own, there is one without cues.
+    fn scenarios() -> &'static [Scenario<Self::Process, Self::GhostState>] {
+        const { &[Scenario::new("free", "Free play")] }
+    }
     /// Goals for the reader.
     fn missions() -> &'static [Mission<Self::Process, Self::GhostState>] {
         &[]
@@ -303,9 +327,10 @@ pub trait Demo: Sized + Clone + 'static {
     }
     /// Describes what readers see at an instant. It is also the static preview and the text for screen readers.
     ///
-    /// If the scene is empty, the engine uses [`Demo::picture`] and [`Demo::describe`] instead.
-    fn scene(&self, _moment: &Moment<'_, Self>) -> Scene {
-        Scene::new()
+    /// By default, the nodes are drawn as [peers](Drawing::peers), according to [`Demo::view`] and [`Demo::message`]. If the scene is
+    /// empty, or the demo implements only [`Demo::picture`], the engine uses that and [`Demo::describe`] instead.
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        default_scene::scene(self, moment)
     }
     /// Adds entries to the event log, for a scene that shows the past. `world` and `ghost` are as they are after the step.
     fn facts(
@@ -319,7 +344,9 @@ pub trait Demo: Sized + Clone + 'static {
     }
     /// Draws the picture of a demo that has no [scene](Demo::scene), as an `svg` element.
     fn picture(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        frame.ring(html);
+        if !frame.is_probe() {
+            frame.ring(html);
+        }
     }
     /// A short text alternative for the picture.
     fn describe(&self, world: &World<Self::Process>) -> String {
@@ -386,6 +413,10 @@ pub trait Figure: Sync {
     /// The guided runs that are not listed; see [`Demo::SUPERSEDED_RUNS`].
     fn superseded_runs(&self) -> &'static [&'static str] {
         &[]
+    }
+    /// The playback settings; see [`Demo::PACE`].
+    fn pace(&self) -> Pace {
+        Pace::NORMAL
     }
     /// Whether messages under way are laid out as cards.
     fn cards(&self) -> bool;
@@ -483,6 +514,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn superseded_runs(&self) -> &'static [&'static str] {
         D::SUPERSEDED_RUNS
+    }
+
+    fn pace(&self) -> Pace {
+        D::PACE
     }
 
     fn cards(&self) -> bool {

@@ -3,6 +3,10 @@
 //! All of it is data of a demo. What decides them looks at the run itself: a [`Question`] is judged by what
 //! came of this seed, and a [`Mission`] by the state of the cluster and what its invariants remember.
 
+mod pace;
+
+pub use pace::Pace;
+
 use crate::sim::cluster::Progress;
 use crate::sim::history::Record;
 use crate::sim::{Intervention, Links, NodeId, Process, World};
@@ -192,6 +196,42 @@ pub struct Cue<P: Process, W> {
     pub act: fn(&Now<'_, P, W>) -> Vec<Intervention>,
     /// The text to show. If it is empty, the run continues without a pause.
     pub say: fn(&Now<'_, P, W>) -> String,
+}
+
+/// Builds a cue from only the parts that it needs. The closures can't infer the demo's types through a chain of calls, so start from an
+/// alias such as `type Cue = CueOf<MyDemo>;`.
+///
+/// ```
+/// use demos_engine::prelude::*;
+///
+/// fn crash_the_first_node<D: Demo>() -> CueOf<D> {
+///     CueOf::<D>::when(|now| now.since_cue() > 100)
+///         .act(|_| vec![Intervention::Crash(NodeId(0))])
+///         .say(|_| "S1 has crashed.".to_owned())
+/// }
+/// ```
+impl<P: Process, W> Cue<P, W> {
+    /// A cue that is due once `condition` holds. It does and says nothing yet.
+    pub const fn when(condition: fn(&Now<'_, P, W>) -> bool) -> Self {
+        Self { when: condition, act: |_| Vec::new(), say: |_| String::new() }
+    }
+
+    /// A cue that is due after the next step.
+    pub const fn immediately() -> Self {
+        Self::when(|_| true)
+    }
+
+    /// Sets the faults and requests to apply.
+    #[must_use]
+    pub const fn act(self, interventions: fn(&Now<'_, P, W>) -> Vec<Intervention>) -> Self {
+        Self { act: interventions, ..self }
+    }
+
+    /// Sets the text, which makes the run pause.
+    #[must_use]
+    pub const fn say(self, text: fn(&Now<'_, P, W>) -> String) -> Self {
+        Self { say: text, ..self }
+    }
 }
 
 /// What a scenario looks at: the cluster after the last step, and how far the scenario has come.

@@ -8,12 +8,12 @@ pub use crate::figure::{
 };
 pub use crate::hint::{Fault, Hint};
 pub use crate::lesson::{
-    Choice, Choices, Cue, Judgement, Mission, Now, Question, Scenario, Solution, Standing,
+    Choice, Choices, Cue, Judgement, Mission, Now, Pace, Question, Scenario, Solution, Standing,
 };
 pub use crate::model::{Bounds, Model};
 pub use crate::scene::{
-    Align, Card, Device, Diagram, Fact, Grid, GridRow, Item, Network, Scene, Sequence, Text, Timeline, Tone,
-    Track, duration,
+    Align, Card, Chart, Color, Device, Diagram, Fact, Grid, GridRow, Item, Network, Scene, Sequence, Text,
+    Timeline, Tone, Track, duration,
 };
 pub use crate::sim::{
     Action, Change, CommandId, Effects, Event, Groups, Intervention, Link, Links, NodeId, Process, Record,

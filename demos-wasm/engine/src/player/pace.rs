@@ -5,6 +5,7 @@
 //! changes: virtual time, seeds and links know nothing of it.
 
 use crate::figure::{Figure, Settings};
+use crate::lesson::Pace;
 use crate::run::DemoRun;
 use crate::sim::history::{MessageRecord, Record};
 use crate::sim::{EventKind, MessageId, Weight};
@@ -12,13 +13,11 @@ use crate::sim::{EventKind, MessageId, Weight};
 /// Real microseconds, at 1×, that a message takes at least.
 pub const FLIGHT: u64 = 1_200_000;
 /// Real microseconds for which an important event is held.
-pub const HOLD: u64 = 2_000_000;
+pub const HOLD: u64 = Pace::NORMAL.hold;
 /// Real microseconds that a stretch takes in which nothing happens that matters.
 pub const GAP: u64 = 500_000;
 /// Real microseconds, from the first moment on, in which nothing is held or left out.
 pub const CALM: u64 = 2_000_000;
-/// Routine that takes longer than this is left out.
-const ROUTINE_MAX: u64 = 2_400_000;
 /// Real microseconds of a virtual one where nothing is under way, up to [`GAP`].
 const SLOW_DOWN: u64 = 100;
 /// A guided run that has no answer after so many steps never comes to one.
@@ -74,12 +73,17 @@ pub fn guided(figure: &dyn Figure, settings: &Settings) -> Option<DemoRun> {
 
 /// How a run that is known to its end is shown: a stretch from the opening, or a stop, to the next stop.
 pub fn stretches(run: &DemoRun) -> Vec<Vec<Beat>> {
+    stretches_at(Pace::NORMAL, run)
+}
+
+/// Like [`stretches`], at a demo's own pace.
+pub(crate) fn stretches_at(pace: Pace, run: &DemoRun) -> Vec<Vec<Beat>> {
     let (mut position, mut stretches) = (run.opening(), Vec::new());
     while position < run.records().len() {
         let is_opening = position == run.opening();
         let score = Score { records: run.records(), flights: run.flights(), is_told: true, is_opening };
         let cursor = position.checked_sub(1).map_or(0, |step| run.records()[step].at.0 * 1_000);
-        let beats = score.plan(position, cursor);
+        let beats = score.plan_at(pace, position, cursor);
         let Some(last) = beats.last() else { break };
         position = last.position;
         stretches.push(beats);
@@ -103,6 +107,11 @@ pub struct Score<'a> {
 impl Score<'_> {
     /// How the steps after `position` are shown, from virtual time `cursor` on, up to the next stop.
     pub fn plan(&self, position: usize, cursor: u64) -> Vec<Beat> {
+        self.plan_at(Pace::NORMAL, position, cursor)
+    }
+
+    /// Like [`Score::plan`], at a demo's own pace.
+    pub(crate) fn plan_at(&self, pace: Pace, position: usize, cursor: u64) -> Vec<Beat> {
         // Whoever has bet waits for what the bet is about: what leads up to it is normal operation, whatever it is.
         let is_prologue = self.is_opening
             && self.is_told
@@ -113,7 +122,7 @@ impl Score<'_> {
         for (step, record) in self.records.iter().enumerate().skip(position) {
             let to = (record.at.0 * 1_000).max(from);
             if to > from {
-                let lasts = traffic.real_time(from, to);
+                let lasts = (traffic.real_time(from, to) * 100).div_ceil(pace.speed);
                 shown += lasts;
                 beats.push(Beat { show: Show::Flow, position: step, from, to, lasts });
                 from = to;
@@ -125,7 +134,7 @@ impl Score<'_> {
             let is_latest = || !rest.into_iter().any(|(next, _)| self.is_held(next));
             let is_calm = self.is_opening && shown < CALM;
             if is_last || !is_prologue && !is_calm && self.is_held(step) && is_latest() {
-                let lasts = if is_last { 0 } else { HOLD };
+                let lasts = if is_last { 0 } else { pace.hold };
                 beats.push(Beat { show: Show::Hold(step), position: step + 1, from, to: from, lasts });
             }
             if is_last {
@@ -139,7 +148,7 @@ impl Score<'_> {
         if self.is_opening {
             stretch(&mut beats);
         }
-        self.leave_out(beats, is_prologue)
+        self.leave_out(beats, is_prologue, pace.routine_max)
     }
 
     fn is_end(&self, beat: &Beat) -> bool {
@@ -171,7 +180,7 @@ impl Score<'_> {
     }
 
     /// Makes one short stretch of routine that goes on for long, where something that matters follows.
-    fn leave_out(&self, beats: Vec<Beat>, is_prologue: bool) -> Vec<Beat> {
+    fn leave_out(&self, beats: Vec<Beat>, is_prologue: bool, routine_max: u64) -> Vec<Beat> {
         let mut kept: Vec<Beat> = Vec::with_capacity(beats.len());
         // Where the routine begins, and how long it is.
         let (mut first, mut routine) = (0, 0);
@@ -187,7 +196,7 @@ impl Score<'_> {
                 kept.push(beat);
                 continue;
             }
-            if routine > ROUTINE_MAX {
+            if routine > routine_max {
                 join(&mut kept, first);
             }
             kept.push(beat);

@@ -352,7 +352,7 @@ impl Player {
             }
         }
         let score = Score { records: scout.records(), flights: scout.flights(), is_told, is_opening };
-        self.playback.director.beats = score.plan(position, self.playback.cursor);
+        self.playback.director.beats = score.plan_at(self.figure.pace(), position, self.playback.cursor);
         self.playback.director.beat = 0;
         self.playback.director.spent = 0;
         self.playback.director.scout = Some(scout);

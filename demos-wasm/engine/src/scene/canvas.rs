@@ -49,6 +49,13 @@ impl Stage<'_> {
         }
     }
 
+    /// Writes the attribute by which the page matches an element between frames. A static picture has none.
+    pub(super) fn key(&self, html: &mut Html, key: &dyn std::fmt::Display) {
+        if self.view.live {
+            put!(html, " data-key=\"{}\"", key);
+        }
+    }
+
     /// Starts the group of a node that readers can select. `class` is appended to `node`. The caller closes the group with `</g>`.
     pub(super) fn open_node(&self, html: &mut Html, node: NodeId, class: &str, words: &str) {
         let view = &self.view;
@@ -61,7 +68,8 @@ impl Stage<'_> {
         ];
         let states: String = states.iter().filter(|(is_set, _)| *is_set).map(|(_, class)| *class).collect();
         let class = join([format!("node{class}{states}"), self.outage(node).to_owned()], " ");
-        put!(html, "<g class=\"{}\" data-key=\"{}\"", class, node);
+        put!(html, "<g class=\"{}\"", class);
+        self.key(html, &node);
         if view.live {
             put!(
                 html,
@@ -325,7 +333,8 @@ impl<'a> Canvas<'a> {
     /// Draws a message without a label.
     pub(super) fn dot(&mut self, tone: Tone, at: Point, message: MessageId) {
         self.messages.push(message);
-        put!(self.back, "<g class=\"message{}\" data-key=\"{}\"", tone.class(), message.0);
+        put!(self.back, "<g class=\"message{}\"", tone.class());
+        self.stage.key(&mut self.back, &message.0);
         if self.stage.view.live {
             put!(self.back, " data-do=\"message:{}\"", message.0);
         }

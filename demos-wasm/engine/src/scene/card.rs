@@ -292,7 +292,8 @@ impl Card {
         for ((request, label), rect) in self.buttons.iter().zip(&rects) {
             let is_enabled = offered.iter().any(|(offer, _)| offer == request);
             let class = if is_enabled { "button info" } else { "button muted dashed" };
-            put!(canvas.main, "<g class=\"{}\" data-key=\"{} {}\"", class, node, request);
+            put!(canvas.main, "<g class=\"{}\"", class);
+            canvas.stage.key(&mut canvas.main, &format_args!("{node} {request}"));
             if stage.view.live && is_enabled {
                 put!(
                     canvas.main,

@@ -83,7 +83,9 @@ impl Item {
         let (dashed, filled) =
             (if self.is_dashed { " dashed" } else { "" }, if self.is_filled { " filled" } else { "" });
         let class = format!("item{}{dashed}{filled}", self.tone.class());
-        put!(canvas.main, "<g class=\"{}\" data-key=\"{} {}\">", class, class, self.text.words);
+        put!(canvas.main, "<g class=\"{}\"", class);
+        canvas.stage.key(&mut canvas.main, &format_args!("{class} {}", self.text.words));
+        put!(canvas.main, ">");
         canvas.rect(Layer::Main, "box", rect, 4);
         let (x, inner) = (rect.x + PADDING, rect.width - 2 * PADDING);
         let mut y = rect.y + 2 + (rect.height - self.height(canvas, rect.width)) / 2;

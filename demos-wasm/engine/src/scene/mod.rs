@@ -9,6 +9,7 @@
 //! | [`Grid`] | logs or other sequences, aligned across nodes | a window on the latest columns |
 //! | [`Sequence`] | a message sequence chart, one message per row | messages and their fate, faults |
 //! | [`Timeline`] | intervals and events against a time axis | messages, crashes and pauses |
+//! | [`Chart`] | values over time | axes and the current values |
 //! | [`Diagram`] | boxes and arrows at given coordinates, such as a tree | |
 //! | [`Text`] | a legend or a summary line | line wrapping |
 //!
@@ -28,6 +29,7 @@
 mod arrangement;
 mod canvas;
 mod card;
+mod chart;
 mod color;
 mod diagram;
 pub mod drawing;
@@ -47,6 +49,7 @@ pub use crate::sim::Fact;
 pub use arrangement::Arrangement;
 pub(crate) use canvas::Stage;
 pub use card::{Card, Device};
+pub use chart::Chart;
 pub use color::Color;
 pub use diagram::Diagram;
 pub use grid::{Grid, GridRow};

@@ -1,12 +1,13 @@
 //! Actors: the nodes of a drawing.
 
 use super::painter::{Painter, TextStyle};
+use super::peers::Placement;
 use super::silhouette::Paint;
 use super::token::thousandths;
 use super::token_layout::Inherited;
 use super::{Align, Color, Icon, Point, Rect, Silhouette, Token};
 use crate::put;
-use crate::scene::join;
+use crate::scene::{Stage, join};
 use crate::sim::NodeId;
 
 /// Where an actor's caption goes.
@@ -36,7 +37,8 @@ pub struct Actor {
     pub(super) color: Option<Color>,
     pub(super) has_name_inside: bool,
     pub(super) status: Vec<Token>,
-    name: Option<String>,
+    pub(super) placement: Placement,
+    pub(super) name: Option<String>,
     side: Side,
     icon: Option<Icon>,
     /// The remaining share of its timer, in thousandths.
@@ -57,6 +59,7 @@ impl Actor {
             color: None,
             has_name_inside: silhouette.has_room_for_name(),
             status: Vec::new(),
+            placement: Placement::Manual,
             name: None,
             side: Side::Below,
             icon: None,
@@ -141,7 +144,11 @@ impl Actor {
 
     /// The point just outside the silhouette in the direction of `target`.
     pub(super) fn port(&self, target: Point) -> Point {
-        let body = self.body().grown(if self.silhouette == Silhouette::Disc { 9 } else { 5 });
+        let body = self.body().grown(match (self.placement, self.silhouette) {
+            (Placement::Grid, _) => 3,
+            (_, Silhouette::Disc) => 9,
+            _ => 5,
+        });
         if self.silhouette.is_round() {
             return self.center.step(target, body.height / 2);
         }
@@ -150,14 +157,28 @@ impl Actor {
         self.center.towards(target, across.min(reach(body.height / 2, target.y - self.center.y)).min(1_000))
     }
 
+    pub(super) fn paint(&self, stage: &Stage<'_>) -> Paint {
+        let (is_down, is_hidden) = (stage.outage(self.node) == "crashed", stage.hidden == Some(self.node));
+        Paint {
+            color: if is_down || is_hidden { Color::Gray } else { self.color.unwrap_or_default() },
+            is_filled: self.is_filled && !is_down && !is_hidden,
+            is_dashed: (self.is_dashed && !is_hidden) || is_down,
+            has_name: self.has_name_inside,
+        }
+    }
+
+    fn shown_name(&self, stage: &Stage<'_>) -> String {
+        self.name.clone().unwrap_or_else(|| stage.title(self.node))
+    }
+
     /// The actor's name and status in words.
-    pub(super) fn spoken(&self, stage: &crate::scene::Stage<'_>) -> String {
+    pub(super) fn spoken(&self, stage: &Stage<'_>) -> String {
         let is_known = stage.hidden != Some(self.node) && stage.outage(self.node) != "crashed";
         let status = self.status.iter().filter(|_| is_known).map(|line| stage.name(&line.spoken()));
         // The visible text comes first, so that voice control finds the node by it. A fault hides the status.
         let title = stage.title(self.node);
         let name = self.name.as_ref().map_or(title.clone(), |name| stage.name(name));
-        let full_name = (!name.contains(&title)).then_some(title);
+        let full_name = (!name.contains(&title) && !name.eq_ignore_ascii_case(&title)).then_some(title);
         join([name, stage.status(self.node)].into_iter().chain(status).chain(full_name), ", ")
     }
 }
@@ -167,28 +188,24 @@ impl Painter<'_> {
         let (stage, body) = (self.stage, actor.body());
         let (outage, is_hidden) = (stage.outage(actor.node), stage.hidden == Some(actor.node));
         let is_down = outage == "crashed";
-        let paint = Paint {
-            color: if is_down || is_hidden { Color::Gray } else { actor.color.unwrap_or_default() },
-            is_filled: actor.is_filled && !is_down && !is_hidden,
-            is_dashed: (actor.is_dashed && !is_hidden) || is_down,
-            has_name: actor.has_name_inside,
-        };
+        let (paint, is_small) = (actor.paint(stage), actor.placement == Placement::Grid);
         let has_ring = actor.silhouette == Silhouette::Disc;
-        let extent = body.grown(if has_ring { 8 } else { 0 });
+        let extent = body.grown(if has_ring && !is_small { 8 } else { 0 });
         stage.open_node(&mut self.html, actor.node, "", &actor.spoken(stage));
         let halo = extent.grown(if has_ring { 3 } else { 6 });
         self.rect("halo", Color::Ink, halo, if has_ring { halo.height / 2 } else { 14 });
         put!(self.html, "<g class=\"{}\">", if actor.is_faded || is_down { "faded" } else { "" });
         self.silhouette(actor.silhouette, body, paint);
         put!(self.html, "</g>");
-        if let Some(share) = actor.timer.filter(|_| !is_down && !is_hidden) {
+        if let Some(share) = actor.timer.filter(|_| !is_down && !is_hidden && !is_small) {
             self.gauge(paint.color, actor.center, body.width / 2 + 6, share);
         }
-        let name = actor.name.clone().unwrap_or_else(|| stage.title(actor.node));
-        self.markings(actor, &name, paint, actor.icon.filter(|_| !is_down && !is_hidden));
+        self.markings(actor, &actor.shown_name(stage), paint, actor.icon.filter(|_| !is_down && !is_hidden));
         self.fault(actor, outage, is_hidden);
         self.obstacles.push(if actor.silhouette.is_round() { body.grown(-2) } else { body });
-        self.caption(actor, name, paint.color, extent);
+        if actor.placement == Placement::Manual {
+            self.caption(actor, paint.color, extent);
+        }
         put!(self.html, "</g>");
     }
 
@@ -196,7 +213,8 @@ impl Painter<'_> {
     fn markings(&mut self, actor: &Actor, name: &str, paint: Paint, icon: Option<Icon>) {
         let body = actor.body();
         let mut at = actor.silhouette.name_position(body, self.metrics);
-        let is_disc = actor.silhouette == Silhouette::Disc;
+        let is_small = actor.placement == Placement::Grid;
+        let is_disc = actor.silhouette == Silhouette::Disc && !is_small;
         let class = if paint.is_filled { "on" } else { "" };
         match icon {
             Some(icon) if is_disc => {
@@ -206,12 +224,26 @@ impl Painter<'_> {
             }
             Some(icon) => {
                 let corner = Point { x: body.x + 2, y: body.y + 2 };
-                self.badge(icon, paint.color, corner, self.metrics.pick(28, 22));
+                self.badge(
+                    icon,
+                    paint.color,
+                    corner,
+                    if is_small { body.width / 2 } else { self.metrics.pick(28, 22) },
+                );
             }
             None => {}
         }
-        if actor.has_name_inside {
-            let font = self.metrics.font(if is_disc { 120 } else { 100 });
+        // A peer whose name is too long shows its initial.
+        let has_initial = is_disc && !actor.has_name_inside && actor.placement != Placement::Manual;
+        let name = if has_initial { &name[..name.chars().next().map_or(0, char::len_utf8)] } else { name };
+        if actor.has_name_inside || has_initial {
+            let font = self.metrics.font(if is_small {
+                90
+            } else if is_disc {
+                120
+            } else {
+                100
+            });
             self.text(name, at, TextStyle { font, color: paint.color, is_bold: true, class });
         }
     }
@@ -219,9 +251,10 @@ impl Painter<'_> {
     /// Marks a crash, a pause, or the curtain.
     fn fault(&mut self, actor: &Actor, outage: &str, is_hidden: bool) {
         let body = actor.body();
-        let inset = if actor.silhouette.is_round() { body.width / 8 } else { 2 };
+        let is_small = actor.placement == Placement::Grid;
+        let inset = if actor.silhouette.is_round() && !is_small { body.width / 8 } else { 2 };
         let corner = Point { x: body.right() - inset, y: body.y + inset };
-        let size = self.metrics.pick(26, 20);
+        let size = if is_small { body.width * 45 / 100 } else { self.metrics.pick(26, 20) };
         match outage {
             "crashed" => self.badge(Icon::CROSS, Color::Ink, corner, size),
             "paused" => self.badge(Icon::PAUSE, Color::Ink, corner, size),
@@ -237,11 +270,11 @@ impl Painter<'_> {
         }
     }
 
-    fn caption(&mut self, actor: &Actor, name: String, color: Color, extent: Rect) {
+    pub(super) fn caption_lines(&self, actor: &Actor) -> Vec<Token> {
         let stage = self.stage;
         let mut lines = Vec::new();
         if !actor.has_name_inside {
-            lines.push(Token::text(name).bold());
+            lines.push(Token::text(actor.shown_name(stage)).bold());
         }
         // A fault takes the place of the status, so that the caption needs no more room than usual.
         match stage.status(actor.node) {
@@ -251,6 +284,11 @@ impl Painter<'_> {
             }
             fault => lines.push(Token::text(fault).bold().scaled(94).color(Color::Ink)),
         }
+        lines
+    }
+
+    fn caption(&mut self, actor: &Actor, color: Color, extent: Rect) {
+        let lines = self.caption_lines(actor);
         if lines.is_empty() {
             return;
         }

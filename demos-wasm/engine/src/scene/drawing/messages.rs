@@ -42,6 +42,7 @@ impl<'a> Traffic<'a> {
         let stage = painter.stage;
         // While time is fast-forwarded, messages would only flicker.
         let messages = drawing.messages.iter().filter(|_| stage.view.overlay.passing.is_none());
+        let messages = messages.filter(|message| !drawing.is_dot(message));
         for message in
             messages.filter(|message| message.fate != Fate::Lost || !stage.hides(message.from, message.to))
         {

@@ -8,6 +8,8 @@
 //! | [`Token`]s for its data, such as entries, vectors, and pods | Motion from the wire to their place, and fading after a crash |
 //! | A [`Wire`] for each link | Link faults, and a wall for a partition |
 //! | A token for each message's payload | Its position, its trail, and marks for losses, delays, and duplicates |
+//! | Or all nodes at once, as [peers](Drawing::peers) | Their positions and links, for up to 64 nodes |
+//! | A [chart](Drawing::chart) | Its axes and current values |
 //! | Outlines around quorums, [`Line`]s, and regions | |
 //!
 //! ```
@@ -27,11 +29,15 @@
 //! ```
 
 mod actor;
+mod chart;
+mod dots;
+mod grid;
 mod icon;
 mod line;
 mod messages;
 mod outline;
 mod painter;
+mod peers;
 mod render;
 mod silhouette;
 #[cfg(test)]
@@ -84,6 +90,8 @@ enum Backdrop {
     Region(Rect, Color, Style),
     /// The path data of an outline.
     Outline(String, Color),
+    /// The path data of the area under a chart's line.
+    Area(String, Color),
     Line(Line),
 }
 
@@ -105,6 +113,9 @@ pub struct Drawing {
     tokens: Vec<Placed>,
     backdrops: Vec<Backdrop>,
     sentences: Vec<String>,
+    /// Sentences that are read aloud in addition to the actors or to `sentences`.
+    summaries: Vec<String>,
+    grid: Option<std::sync::Arc<dyn grid::GridLayer>>,
 }
 
 impl Drawing {
@@ -122,6 +133,8 @@ impl Drawing {
             tokens: Vec::new(),
             backdrops: Vec::new(),
             sentences: Vec::new(),
+            summaries: Vec::new(),
+            grid: None,
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::messages::Traffic;
 use super::painter::{ORIGIN, Painter};
+use super::peers::Placement;
 use super::token_layout::Inherited;
 use super::wall::{self, Link, Segment};
 use super::{Backdrop, Color, Drawing, Fate, Placed, Point, Rect, Role, Style, Token};
@@ -31,15 +32,24 @@ impl Drawing {
         let backdrops = painter.layer(|painter| shapes(painter, false));
         let inner_lines = painter.layer(|painter| shapes(painter, true));
         let actors = painter.layer(|painter| self.actors.iter().for_each(|actor| painter.actor(actor)));
-        let tokens =
-            painter.layer(|painter| self.tokens.iter().for_each(|placed| self.paint_token(painter, placed)));
+        let tokens = painter.layer(|painter| {
+            self.tokens.iter().for_each(|placed| self.paint_token(painter, placed));
+            self.actors.iter().for_each(|actor| painter.ring_caption(actor));
+        });
         let links = self.links(stage);
         let walls = wall::place(self, &painter, &links);
         let wires = painter.layer(|painter| paint_links(painter, &links, &walls));
-        let barriers = painter.layer(|painter| walls.iter().for_each(|wall| painter.wall(*wall)));
+        let mut all_walls = self.grid.as_ref().map(|grid| grid.walls(stage)).unwrap_or_default();
+        all_walls.extend(&walls);
+        let dots =
+            self.grid.as_ref().map(|grid| grid.paint(self, &mut painter, &all_walls)).unwrap_or_default();
+        let half = if self.grid.is_some() { self.pick(5, 4) } else { self.pick(6, 5) };
+        let barriers = painter.layer(|painter| all_walls.iter().for_each(|wall| painter.wall(*wall, half)));
         self.paint_predictions(&mut painter);
-        let traffic = Traffic::paint(self, &walls, &mut painter);
-        label_faults(&mut painter, &links, &walls);
+        let mut traffic = Traffic::paint(self, &walls, &mut painter);
+        traffic.trails.add(&dots.trails);
+        // The legend of a grid names its partition.
+        label_faults(&mut painter, &links, if self.grid.is_some() { &[] } else { &walls });
 
         let mut svg = Html::new();
         put!(
@@ -69,7 +79,7 @@ impl Drawing {
             svg,
             bounds: painter.bounds,
             anchors,
-            messages: traffic.drawn,
+            messages: [traffic.drawn, dots.drawn].concat(),
             labels: painter.labels,
             faults,
         }
@@ -77,11 +87,12 @@ impl Drawing {
 
     fn links(&self, stage: &Stage<'_>) -> Vec<Link> {
         let link = |wire: &super::Wire| {
-            let route = self.route(wire.a, wire.b)?;
+            let route = self.route_of(wire)?;
             let is_cut = !stage.hides(wire.a, wire.b) && !stage.log.is_connected(wire.a, wire.b);
             Some(Link { wire: *wire, route, is_cut })
         };
-        self.wires.iter().filter_map(link).collect()
+        let in_grid = self.grid.as_ref().map(|grid| grid.wires(stage)).unwrap_or_default();
+        self.wires.iter().chain(&in_grid).filter_map(link).collect()
     }
 
     fn paint_token(&self, painter: &mut Painter<'_>, Placed { token, at, role }: &Placed) {
@@ -189,8 +200,9 @@ impl Drawing {
                 ", ",
             )
         };
+        sentences.extend(self.grid.as_ref().map(|grid| grid.summary(self, stage)));
         for actor in &self.actors {
-            if self.sentences.is_empty() {
+            if self.sentences.is_empty() && actor.placement != Placement::Grid {
                 let held = if stage.hidden == Some(actor.node) {
                     String::new()
                 } else {
@@ -201,7 +213,7 @@ impl Drawing {
                 sentences.push(format!("{}: {}", actor.node, stage.status(actor.node)));
             }
         }
-        sentences.extend(self.sentences.iter().cloned());
+        sentences.extend(self.sentences.iter().chain(&self.summaries).cloned());
         let links = self.links(stage);
         let cut = links
             .iter()
@@ -276,6 +288,7 @@ impl Painter<'_> {
             Backdrop::Region(rect, color, Style::Soft) => self.rect("wash", *color, *rect, 12),
             Backdrop::Region(rect, color, style) => self.styled_rect(*style, *color, *rect, 3),
             Backdrop::Outline(data, color) => self.path("group", *color, data),
+            Backdrop::Area(data, color) => self.path("wash", *color, data),
             Backdrop::Line(line) => self.line(line),
         }
     }

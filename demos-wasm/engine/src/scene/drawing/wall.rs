@@ -37,7 +37,9 @@ pub(super) fn place(drawing: &Drawing, painter: &Painter<'_>, links: &[Link]) ->
         let node = if degree(first.wire.a) >= degree(first.wire.b) { first.wire.a } else { first.wire.b };
         let fan: Vec<Link> =
             cut.iter().copied().filter(|link| link.wire.a == node || link.wire.b == node).collect();
-        let wall = search.suggested(&cut).or_else(|| search.across(&cut)).or_else(|| search.across(&fan));
+        let long = || search.suggested(&cut).or_else(|| search.across(&cut)).or_else(|| search.across(&fan));
+        // In a grid, a long wall would separate peers that are connected.
+        let wall = drawing.grid.is_none().then(long).flatten();
         let wall = wall.unwrap_or_else(|| search.short(&first));
         cut.remove(0);
         cut.retain(|link| !link.crosses(wall));
@@ -152,8 +154,8 @@ pub(super) fn stop(walls: &[Segment], route: Route, margin: i64) -> Option<i64> 
 }
 
 impl Painter<'_> {
-    pub(super) fn wall(&mut self, [a, b]: Segment) {
-        let half = self.metrics.pick(6, 5);
+    /// Paints a wall that is twice `half` thick.
+    pub(super) fn wall(&mut self, [a, b]: Segment, half: i64) {
         let corner = |point: Point, side: i64| {
             let corner = point.beside(b, a, side * half);
             format!("{} {}", corner.x, corner.y)

@@ -57,8 +57,13 @@ impl Drawing {
     pub(super) fn route(&self, from: NodeId, to: NodeId) -> Option<Route> {
         let wire =
             self.wires.iter().copied().find(|wire| wire.joins(from, to)).unwrap_or(Wire::new(from, to));
-        let (a, b) = (self.find(wire.a)?, self.find(wire.b).filter(|_| from != to)?);
-        let route = match wire.ends {
+        self.route_of(&wire).map(|route| if wire.a == from { route } else { route.reversed() })
+    }
+
+    /// The path of a wire from `a` to `b`.
+    pub(super) fn route_of(&self, wire: &Wire) -> Option<Route> {
+        let (a, b) = (self.find(wire.a)?, self.find(wire.b).filter(|_| wire.a != wire.b)?);
+        Some(match wire.ends {
             Some([at_a, at_b]) => Route::bent(at_a, at_b, wire.bend),
             None => {
                 let control = Route::bent(a.center, b.center, wire.bend).control;
@@ -66,8 +71,7 @@ impl Drawing {
                 let (from, to) = (a.port(toward(b.center)), b.port(toward(a.center)));
                 if wire.bend == 0 { Route::straight(from, to) } else { Route { from, control, to } }
             }
-        };
-        Some(if wire.a == from { route } else { route.reversed() })
+        })
     }
 }
 

@@ -105,7 +105,8 @@ impl Traffic<'_> {
         };
         let troubles =
             join(Trouble::ALL.into_iter().filter(has).map(|trouble| trouble.name().to_owned()), ", ");
-        put!(canvas.back, "<g class=\"link\" data-key=\"{}{}\"", a, b);
+        put!(canvas.back, "<g class=\"link\"");
+        canvas.stage.key(&mut canvas.back, &format_args!("{a}{b}"));
         if stage.view.live {
             put!(
                 canvas.back,

@@ -1,0 +1,108 @@
+//! The scene of a demo that draws none of its own.
+
+use super::{Demo, Frame, Moment};
+use crate::names::Names;
+use crate::scene::drawing::{Actor, Icon, Style, Token};
+use crate::scene::{Color, Scene};
+use crate::sim::{NodeId, TimerId};
+use crate::view::node_view::{Block, BlockState, Look};
+use crate::view::ring::Overlay;
+use crate::view::{Html, RenderContext};
+
+/// The maximum length of a caption, in characters, if the node offers a shorter one.
+const CAPTION_MAX: i64 = 18;
+/// How many of the latest log entries a node shows.
+const ENTRIES_MAX: usize = 6;
+
+/// Marks the frame with which [`has_picture`] calls [`Demo::picture`]. It is recognized by its address.
+static PROBE: Overlay = Overlay::NONE;
+
+impl<D: Demo> Frame<'_, D> {
+    pub(super) fn is_probe(&self) -> bool {
+        std::ptr::eq(self.looking.overlay, &raw const PROBE)
+    }
+}
+
+/// Whether the demo overrides [`Demo::picture`]. Rust can't tell, so the provided method draws nothing for a probe.
+fn has_picture<D: Demo>(demo: &D, moment: &Moment<'_, D>) -> bool {
+    let looking = RenderContext {
+        scheduler: moment.log.scheduler,
+        cursor: moment.log.cursor,
+        selected: None,
+        acted: None,
+        live: false,
+        names: Names(D::NAMES),
+        overlay: &PROBE,
+    };
+    let mut html = Html::new();
+    demo.picture(&Frame { demo, world: moment.world, ghost: moment.ghost, looking }, &mut html);
+    !html.as_str().is_empty()
+}
+
+/// Draws the nodes as peers, according to [`Demo::view`] and [`Demo::mark`].
+pub(super) fn scene<D: Demo>(demo: &D, moment: &Moment<'_, D>) -> Scene {
+    if has_picture(demo, moment) {
+        return Scene::new();
+    }
+    let mut drawing = moment.drawing();
+    drawing.peers(drawing.bounds(), moment.world.ids().map(|id| peer(moment, id)));
+    drawing.traffic(moment.messages(), 0, |transit| {
+        let mark = D::mark(transit.message);
+        let color = match mark.class {
+            "beat" | "ack" => return None,
+            "yes" => Color::Green,
+            "no" => Color::Red,
+            "maybe" => Color::Gold,
+            "entries" | "sync" => Color::Teal,
+            _ => Color::Blue,
+        };
+        let token =
+            if mark.label.is_empty() { Token::icon(Icon::DOT).scaled(60) } else { Token::chip(mark.label) };
+        Some(token.color(color))
+    });
+    drawing.describe(demo.describe(moment.world));
+    drawing.into()
+}
+
+fn peer<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Actor {
+    let node = moment.world.node(id);
+    let has_acted = moment.log.records.last().is_some_and(|record| record.node == Some(id));
+    let view = if has_acted { D::view_after_step(moment.ghost, node) } else { D::view(node) };
+    let own_color = D::COLORS.iter().find(|(other, _)| *other == id).map(|(_, color)| *color);
+    let color = own_color.unwrap_or(match view.look {
+        Look::Leading => Color::Teal,
+        Look::Busy => Color::Gold,
+        Look::Asking => Color::Purple,
+        Look::Client => Color::Blue,
+        Look::Plain | Look::Outside | Look::Hidden => Color::Gray,
+    });
+    let timer = node.timers().next().filter(|timer: &TimerId| timer.0 < D::TIMERS_SHOWN && !id.is_client());
+    let mut actor = Actor::peer(id)
+        .color(color)
+        .filled(view.look == Look::Leading)
+        .dashed(view.look == Look::Outside)
+        .timer(timer.and_then(|timer| moment.log.countdown(id, timer)));
+    if let Some((_, name)) = D::NAMES.iter().find(|(other, _)| *other == id) {
+        // Like the ring of released demos, show the name as it was declared, without capitalizing it.
+        actor = actor.short_name(*name);
+    }
+    for line in [view.caption(CAPTION_MAX), &view.inside].into_iter().filter(|line| !line.is_empty()) {
+        actor = actor.status(line);
+    }
+    if view.log.is_empty() { actor } else { actor.status(log(&view.log)) }
+}
+
+/// The latest entries of a log, as blocks that are solid once they are committed.
+fn log(entries: &[Block]) -> Token {
+    let (earlier, latest) = entries.split_at(entries.len().saturating_sub(ENTRIES_MAX));
+    let block = |entry: &Block| {
+        let block = Token::block(11, 11).color(Color::nth(entry.group as usize));
+        match entry.state {
+            BlockState::Committed | BlockState::Snapshot => block,
+            BlockState::Stored => block.style(Style::Outline),
+            BlockState::Erased => block.style(Style::Dashed).struck(),
+        }
+    };
+    let count = (!earlier.is_empty()).then(|| Token::note(format!("{} +", earlier.len())));
+    Token::row(count.into_iter().chain(latest.iter().map(block))).gap(3).min_size(0, 17)
+}

@@ -1,0 +1,52 @@
+//! A demo's playback settings.
+
+/// How fast a demo plays at 1×. It changes only the presentation, so seeds and links are not affected.
+///
+/// ```
+/// use demos_engine::lesson::Pace;
+///
+/// // For gossip, where the routine traffic is what readers came to see.
+/// const PACE: Pace = Pace::NORMAL.with_speed(300).with_hold(400).without_fast_forward();
+/// ```
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Pace {
+    /// In percent.
+    pub(crate) speed: u64,
+    /// In real microseconds.
+    pub(crate) hold: u64,
+    /// The longest stretch of routine steps that is played in full, in real microseconds.
+    pub(crate) routine_max: u64,
+}
+
+impl Pace {
+    /// A message takes at least 1.2 s, an important step is held for 2 s, and more than 2.4 s of routine steps are fast-forwarded.
+    pub const NORMAL: Self = Self { speed: 100, hold: 2_000_000, routine_max: 2_400_000 };
+
+    /// Sets the speed of messages and routine steps, in percent of the normal one.
+    ///
+    /// # Panics
+    /// Unless it is between 10 and 2,000. In a constant, that is a compile error.
+    #[must_use]
+    pub const fn with_speed(self, percent: u16) -> Self {
+        assert!(10 <= percent && percent <= 2_000, "the speed must be between 10 and 2000 percent");
+        Self { speed: percent as u64, ..self }
+    }
+
+    /// Sets how long playback waits after a step that `explain!` describes, in milliseconds. Cues always pause.
+    #[must_use]
+    pub const fn with_hold(self, milliseconds: u16) -> Self {
+        Self { hold: milliseconds as u64 * 1_000, ..self }
+    }
+
+    /// Fast-forwards routine steps only if they would take longer than this to watch, in milliseconds.
+    #[must_use]
+    pub const fn with_fast_forward_after(self, milliseconds: u16) -> Self {
+        Self { routine_max: milliseconds as u64 * 1_000, ..self }
+    }
+
+    /// Plays every routine step.
+    #[must_use]
+    pub const fn without_fast_forward(self) -> Self {
+        Self { routine_max: u64::MAX, ..self }
+    }
+}

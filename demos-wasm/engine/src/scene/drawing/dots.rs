@@ -1,0 +1,122 @@
+//! Messages in the grid of a large cluster, where there is no room for payloads.
+
+use super::grid::Grid;
+use super::messages::Message;
+use super::painter::{ORIGIN, Painter};
+use super::wall::{self, Segment};
+use super::{Color, Drawing, Fate, Icon, Point};
+use crate::put;
+use crate::scene::route::Route;
+use crate::sim::MessageId;
+use crate::view::Html;
+
+/// The most messages in flight that are drawn. The legend counts the rest.
+const DOTS_MAX: usize = 150;
+/// With more messages in flight than this, only their tails are drawn, not their whole paths.
+const PATHS_MAX: usize = 20;
+
+/// The painted messages between the peers of a grid.
+#[derive(Default)]
+pub(super) struct Dots {
+    /// Paths and tails, which go behind the actors. The dots are painted into the painter's current layer.
+    pub(super) trails: Html,
+    pub(super) drawn: Vec<MessageId>,
+    /// The number of messages in flight that were not drawn.
+    pub(super) omitted: usize,
+}
+
+impl Drawing {
+    /// Whether a message travels within the grid.
+    pub(super) fn is_dot(&self, message: &Message) -> bool {
+        let grid = self.grid.as_ref().filter(|_| message.ends.is_none());
+        grid.is_some_and(|grid| grid.contains(message.from) && grid.contains(message.to))
+    }
+
+    pub(super) fn paint_dots(&self, grid: &Grid, painter: &mut Painter<'_>, walls: &[Segment]) -> Dots {
+        let (mut dots, stage) = (Dots::default(), painter.stage);
+        // While time is fast-forwarded, messages would only flicker.
+        if stage.view.overlay.passing.is_some() {
+            return dots;
+        }
+        let messages = || self.messages.iter().filter(|message| self.is_dot(message));
+        let in_flight = messages().filter(|message| matches!(message.fate, Fate::InFlight(_))).count();
+        dots.omitted = in_flight.saturating_sub(DOTS_MAX);
+        let mut front = Html::new();
+        dots.trails = painter.layer(|painter| {
+            for message in messages() {
+                let (Some(from), Some(to)) = (self.find(message.from), self.find(message.to)) else {
+                    continue;
+                };
+                // The curve separates the two directions, and passes beside the peers in between.
+                let bend = (from.center.distance(to.center) / 5).min(grid.spacing() / 2 - 4);
+                let control = Route::bent(from.center, to.center, bend).control;
+                let route = Route { from: from.port(control), control, to: to.port(control) };
+                let color = message
+                    .payload
+                    .as_ref()
+                    .map_or(Color::Gray, |token| token.color.or(from.color).unwrap_or_default());
+                match message.fate {
+                    Fate::InFlight(_) if dots.drawn.len() == DOTS_MAX => {}
+                    Fate::InFlight(progress) => {
+                        if message.payload.is_some() && in_flight <= PATHS_MAX || message.is_delayed {
+                            painter.path(
+                                if message.is_delayed { "wire faulty" } else { "wire" },
+                                color,
+                                &route.data(),
+                            );
+                        }
+                        let traveled = route.until(if message.is_delayed { 500 } else { progress });
+                        painter.tail(message, color, traveled);
+                        front.add(&painter.layer(|painter| painter.dot(message, color, traveled.to)));
+                        dots.drawn.push(message.id);
+                    }
+                    Fate::Delivered => {
+                        painter.path("line", color, &route.data());
+                        painter.arrowhead(color, route.control, route.to);
+                    }
+                    Fate::Lost if stage.hides(message.from, message.to) => {}
+                    Fate::Lost => {
+                        let end = if stage.outage(message.to) == "crashed" { 1_000 } else { 500 };
+                        let trail = route.until(wall::stop(walls, route, 5).unwrap_or(end));
+                        painter.path("trail dashed", color, &trail.data());
+                        front.add(
+                            &painter.layer(|painter| painter.badge(Icon::CROSS, Color::Red, trail.to, 12)),
+                        );
+                    }
+                }
+            }
+        });
+        painter.html.add(&front);
+        dots
+    }
+}
+
+impl Painter<'_> {
+    /// Paints the tail of a message in flight, which shows its direction.
+    fn tail(&mut self, message: &Message, color: Color, traveled: Route) {
+        let has_payload = message.payload.is_some();
+        let length = self.metrics.pick(44, 28) / if has_payload { 1 } else { 2 };
+        let share = (length * 1_000 / traveled.from.distance(traveled.to).max(1)).min(1_000);
+        self.path(
+            if has_payload { "trail" } else { "wire" },
+            color,
+            &traveled.reversed().until(share).data(),
+        );
+    }
+
+    fn dot(&mut self, message: &Message, color: Color, at: Point) {
+        let radius =
+            if message.payload.is_some() { self.metrics.pick(7, 5) } else { self.metrics.pick(4, 3) };
+        let is_live = self.stage.view.live;
+        put!(self.html, "<g class=\"message\"");
+        if is_live {
+            put!(self.html, " data-do=\"message:{}\"", message.id.0);
+        }
+        self.movable(&message.id.0.to_string(), at, None, &|painter| {
+            if is_live {
+                painter.circle("touch", Color::Ink, ORIGIN, radius + 5);
+            }
+            painter.circle("solid rim", color, ORIGIN, radius);
+        });
+    }
+}

@@ -1,0 +1,130 @@
+//! Lays out a cluster of up to 64 peers without coordinates: a few on a ring, and more in a grid.
+
+use super::grid::Grid;
+use super::painter::Painter;
+use super::token_layout::Inherited;
+use super::{Actor, Drawing, Point, Rect, Silhouette, Token, Wire};
+use crate::scene::text::text_width;
+use crate::scene::units;
+use crate::sim::NodeId;
+use crate::view::geometry::sine;
+
+/// The most peers that are placed on a ring.
+const RING_MAX: usize = 9;
+/// On a larger ring, a wire is drawn only while it is in use.
+const WIRED_MAX: usize = 5;
+
+/// How an actor is positioned, which determines how much of it is drawn.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Placement {
+    /// By the demo, which also leaves room for the caption.
+    Manual,
+    /// On a ring with this center. The caption goes wherever there is room.
+    Ring(Point),
+    /// In a grid. The legend replaces the caption.
+    Grid,
+}
+
+impl Actor {
+    /// An actor for [`Drawing::peers`], which chooses its position and size. A server is a disc, and a client is a person.
+    pub fn peer(node: NodeId) -> Self {
+        Self::new(node, if node.is_client() { Silhouette::Person } else { Silhouette::Disc }, (0, 0))
+    }
+}
+
+impl Drawing {
+    /// Arranges [peers](Actor::peer) in `area`, with the links between them. Call it once, and add messages with [`Drawing::traffic`].
+    ///
+    /// Up to nine peers form a ring. More form a grid of numbered discs, where a message is a dot in its payload's color, a partition is
+    /// a wall between the cells, and a legend counts the peers that have each [status](Actor::status).
+    pub fn peers(&mut self, area: Rect, peers: impl IntoIterator<Item = Actor>) {
+        let peers: Vec<Actor> = peers.into_iter().collect();
+        if peers.len() <= RING_MAX { self.ring(area, peers) } else { self.grid(area, peers) }
+    }
+
+    fn ring(&mut self, area: Rect, peers: Vec<Actor>) {
+        let count = units(peers.len());
+        let diameter = self.pick(68, 48).min(area.width.min(area.height) / if count > 6 { 7 } else { 5 });
+        let margin = self.pick((130, 30), (26, 44));
+        let radius = (
+            (area.width / 2 - diameter / 2 - margin.0).min(area.height * 3 / 4),
+            area.height / 2 - diameter / 2 - margin.1,
+        );
+        // Two peers face each other along the longer side.
+        let first = if count == 2 && area.width > area.height { 2_700 } else { 0 };
+        // An odd number leaves the bottom of the ring empty.
+        let lowest = -sine(first + count / 2 * 3_600 / count.max(1) + 900);
+        let center =
+            area.center().offset(0, if first == 0 { radius.1 * (10_000 - lowest) / 20_000 } else { 0 });
+        let ids: Vec<NodeId> = peers.iter().map(|peer| peer.node).collect();
+        for (index, mut peer) in (0..).zip(peers) {
+            let angle = first + index * 3_600 / count;
+            peer.center =
+                center.offset(radius.0 * sine(angle) / 10_000, -radius.1 * sine(angle + 900) / 10_000);
+            peer.placement = Placement::Ring(center);
+            let name = self.metrics.named(&peer.name.clone().unwrap_or_else(|| peer.node.to_string()));
+            peer.has_name_inside &= text_width(&name, true, self.metrics.font(120)) + 6 <= diameter;
+            let side = if peer.silhouette == Silhouette::Disc { diameter } else { diameter * 5 / 6 };
+            self.actor(peer.size((side, side)));
+        }
+        let servers = ids.iter().filter(|id| !id.is_client()).count();
+        for (index, &a) in ids.iter().enumerate() {
+            for &b in ids[..index].iter().filter(|b| !a.is_client() || !b.is_client()) {
+                self.wire(Wire::new(b, a).quiet(servers > WIRED_MAX || a.is_client() && servers > 1));
+            }
+        }
+    }
+
+    fn grid(&mut self, area: Rect, peers: Vec<Actor>) {
+        let grid = Grid::new(area, peers.iter().map(|peer| peer.node).collect(), self.metrics);
+        let diameter = grid.diameter(self.metrics);
+        let font = self.metrics.font(90);
+        let has_prefix = text_width("S64", true, font) + 8 <= diameter;
+        for (index, mut peer) in peers.into_iter().enumerate() {
+            (peer.center, peer.placement) = (grid.cell(index).center(), Placement::Grid);
+            // Display names don't fit, so they are only read aloud.
+            let id = peer.node.to_string();
+            let is_plain = self.metrics.named(&id) == id;
+            let label = if has_prefix && is_plain { id } else { peer.node.number().to_string() };
+            peer.has_name_inside = peer.silhouette == Silhouette::Disc;
+            let fits = |name: &String| text_width(&self.metrics.named(name), true, font) + 4 <= diameter;
+            peer.name = peer.name.take().filter(fits).or(Some(label));
+            self.actor(peer.size((diameter, diameter)));
+        }
+        self.grid = Some(std::sync::Arc::new(grid));
+    }
+}
+
+impl Painter<'_> {
+    /// Paints as many lines of a caption as fit beside a peer on a ring, preferably on the outside.
+    pub(super) fn ring_caption(&mut self, actor: &Actor) {
+        let Placement::Ring(center) = actor.placement else { return };
+        let (extent, mut lines) = (actor.body().grown(8), self.caption_lines(actor));
+        let (across, down) = (actor.center.x - center.x, actor.center.y - center.y);
+        let (x, y) = (if across < 0 { -1 } else { 1 }, if down < 0 { -1 } else { 1 });
+        let sides = if across.abs() > 20 {
+            [(x, 0), (0, y), (0, -y), (-x, 0)]
+        } else {
+            [(0, y), (x, 0), (-x, 0), (0, -y)]
+        };
+        while !lines.is_empty() {
+            let caption = Token::column(lines.iter().cloned()).gap(0);
+            let (width, height) = self.metrics.size(&caption, 100);
+            let (dx, dy) = ((extent.width + width) / 2 + 4, (extent.height + height) / 2 + 1);
+            let mut rects = sides.into_iter().map(|(x, y)| {
+                let at = actor.center.offset(x * dx, y * dy);
+                let x = at.x.min(self.bounds.width - width / 2 - 3).max(width / 2 + 3);
+                Rect::around(Point { x, ..at }, width, height)
+            });
+            if let Some(rect) = rects.find(|rect| self.is_free(*rect) && !rect.overlaps(extent)) {
+                self.token(
+                    &caption,
+                    rect.center(),
+                    Inherited::new(actor.paint(self.stage).color).with_halo(),
+                );
+                return self.obstacles.push(rect);
+            }
+            lines.pop();
+        }
+    }
+}
