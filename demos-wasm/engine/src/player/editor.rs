@@ -348,11 +348,13 @@ impl EditorPlayer {
                 Some(_) => ("wrong", "✗ "),
                 None => ("", ""),
             };
+            put!(html, "<button type=\"button\" class=\"{}\"", class);
+            if self.live {
+                put!(html, " data-do=\"choose:{}\"", place);
+            }
             put!(
                 html,
-                "<button type=\"button\" class=\"{}\" data-do=\"choose:{}\" aria-pressed=\"{}\"{}>{}{}</button>",
-                class,
-                place,
+                " aria-pressed=\"{}\"{}>{}{}</button>",
                 chosen.is_some(),
                 Flag("disabled", !self.live),
                 sign,

@@ -48,7 +48,7 @@ pub fn preview(
     }
     player.ask(ask.unwrap_or_default());
     player.page.is_live = false;
-    let (stage, summary) = (stage(&player), player.run.describe());
+    let (stage, summary) = (player_stage(&player), player.run.describe());
     Ok(Preview { stage, story: story(player).named(figure.names()).into_string(), summary })
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn thumbnail(entry: DemoEntry, settings: &Settings) -> Result<Preview
     let last = pauses(&player.run).last().copied().unwrap_or(player.run.opening());
     let violation = player.run.records()[..last].iter().position(|record| record.violation.is_some());
     player.seek(violation.map_or(last, |step| step + 1));
-    Ok(Preview { stage: stage(&player), story: String::new(), summary: player.run.describe() })
+    Ok(Preview { stage: player_stage(&player), story: String::new(), summary: player.run.describe() })
 }
 
 fn static_editor(
@@ -92,14 +92,22 @@ fn of_editor(editor: &EditorPlayer) -> Preview {
         put!(story, "<li>{}</li>", sentence);
     }
     put!(story, "</ol><p class=\"answer\">{}</p>", opening.answer);
-    Preview { stage: stage(editor), story: story.into_string(), summary: editor.paper().describe() }
+    let stage = stage(editor, &|region| !EDITOR_REGIONS.contains(&region));
+    Preview { stage, story: story.into_string(), summary: editor.paper().describe() }
 }
 
-/// The regions in which a simulated demo writes its own HTML. The player writes the others without commands in a preview.
-const DRAWN_BY_DEMO: [&str; 3] = ["picture", "compare", "bench"];
+/// The regions of an editor that contain only the engine's markup.
+const EDITOR_REGIONS: [&str; 3] = ["ask", "story", "said"];
+
+fn player_stage(player: &Player) -> String {
+    let has_scene = player.run.drawn_messages(player.playback.cursor).is_some();
+    stage(player, &|region| region == "bench" || !has_scene && matches!(region, "picture" | "compare"))
+}
 
 /// The element that contains all regions, in reading order. The page finds them by `data-region`.
-fn stage(widget: &dyn Widget) -> String {
+///
+/// The engine writes no commands into a preview. Only the regions for which `is_custom` holds can contain a demo's own HTML, which may.
+fn stage(widget: &dyn Widget, is_custom: &dyn Fn(&str) -> bool) -> String {
     let mut stage = match widget.phase() {
         Some(phase) => format!("<div class=\"demo-shell player\" data-phase=\"{phase}\">"),
         None => "<div class=\"demo-shell sheet\">".to_owned(),
@@ -120,8 +128,7 @@ fn stage(widget: &dyn Widget) -> String {
         }
         let mut html = Html::new();
         widget.write(part.name, &mut html);
-        let is_demos = widget.phase().is_none() || DRAWN_BY_DEMO.contains(&part.name);
-        let html = if is_demos { inert(html.as_str()) } else { html.into_string() };
+        let html = if is_custom(part.name) { inert(html.as_str()) } else { html.into_string() };
         stage.push_str(&format!("<div class=\"{0}\" data-region=\"{0}\">{html}</div>", part.name));
     }
     stage
