@@ -96,7 +96,9 @@ impl<H: Host> LiveDemo<H> {
             self.widget.advance(elapsed);
         }
         let is_busy = self.widget.is_busy();
-        self.show(self.widget.position() != before || !is_busy);
+        // A search takes no steps, so its progress is redrawn a few times per second.
+        let shows_search = !self.widget.is_playing() && self.frames.is_multiple_of(15);
+        self.show(self.widget.position() != before || !is_busy || shows_search);
         if is_busy {
             self.request_frame();
         } else {

@@ -19,6 +19,10 @@ pub(super) fn prompt(player: &Player, html: &mut Html) {
         heading("Free play", player.figure.info().title, html);
     } else if let Some(rule) = player.disabled_rule() {
         heading("Counterexample", &format!("Without the rule “{}”", player.label(rule)), html);
+    } else if player.is_recorded()
+        && player.search.as_ref().is_some_and(|(rule, search)| rule.is_empty() && search.found().is_some())
+    {
+        heading("Counterexample", "A run that stops making progress", html);
     } else {
         question(player, html);
     }

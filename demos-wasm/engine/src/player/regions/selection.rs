@@ -21,7 +21,7 @@ const SKEWS: [(&str, &str); 4] =
 pub(super) fn actions(player: &Player, html: &mut Html) {
     if player.input.tool.is_some_and(Tool::targets_messages) {
         // In the scene, messages are small, they move, and a keyboard can't reach them.
-        put!(html, "<div class=\"actions\" role=\"group\" aria-label=\"Messages in flight\">");
+        put!(html, "<div class=\"actions in-flight\" role=\"group\" aria-label=\"Messages in flight\">");
         message_buttons(player, html);
         return put!(html, "</div>");
     }

@@ -166,10 +166,8 @@ fn conclusion(player: &Player, html: &mut Html) {
         return put!(html, "<p class=\"changed\">This run was played with {}.</p>", listed(changes, "and"));
     }
     let (answer, now_try) = player.run.lesson();
-    if player.run.mission().is_some() {
-        return;
-    }
-    if !answer.is_empty() {
+    // A mission states its own result.
+    if !answer.is_empty() && player.run.mission().is_none() {
         paragraph(player, "answer", &answer, html);
     }
     if !now_try.is_empty() {
@@ -228,7 +226,11 @@ pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
         return;
     }
     put!(html, "<p class=\"violation\" role=\"alert\">");
-    if let [only] = violations {
+    if let [stall] = violations
+        && stall.invariant == run.cluster().text().invariants.len()
+    {
+        put!(html, "The liveness property “{}” is violated: {}.", name(stall), stall.evidence);
+    } else if let [only] = violations {
         put!(html, "{}", broken_promise(name(only), with_evidence.then_some(&*only.evidence)));
     } else if with_evidence {
         put!(html, "Invariants violated:");
@@ -246,14 +248,22 @@ pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
 fn search_report(player: &Player, html: &mut Html) {
     let Some((rule, search)) = &player.search else { return };
     let progress = search.progress();
-    put!(html, "<p class=\"quest\" role=\"status\">Without the rule “{}”: ", player.label(rule));
+    put!(html, "<p class=\"quest\" role=\"status\">");
+    if rule.is_empty() {
+        put!(html, "Liveness: ");
+    } else {
+        put!(html, "Without the rule “{}”: ", player.label(rule));
+    }
     let states = counted(progress.states, "state");
     let schedules = counted(progress.schedules, "schedule");
     match progress.phase {
         SearchPhase::Searching => {
             put!(html, "checked {} in {} so far…", states, schedules)
         }
-        SearchPhase::Shrinking => put!(html, "found a counterexample; minimizing it…"),
+        SearchPhase::Shrinking => {
+            let actions = search.found().map_or(0, |found| found.deeds.len() as u64);
+            put!(html, "found a counterexample; minimizing it… {} left.", counted(actions, "action"));
+        }
         SearchPhase::Found => put!(html, "found a counterexample after checking {}.", states),
         SearchPhase::Nothing => put!(html, "found no violation in {}.", schedules),
         SearchPhase::Stopped => put!(html, "stopped after checking {}, with no violation found.", states),
