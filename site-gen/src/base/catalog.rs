@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::{Arc, LazyLock};
 
 use demos::editor::DemoEntry;
-use demos::pack::provider::{self, Manifest, Migration, Request, Validation};
+use demos::pack::provider::{self, Inspection, Manifest, Migration, Request, Validation};
 use demos::shell::Still;
 
 use super::guard::tried;
@@ -20,6 +20,8 @@ pub(crate) trait Provider: Send + Sync {
     fn preview(&self, request: &Request) -> Result<Still, Failure>;
     /// The playing time in seconds, or `None` if the reader decides when the demo is over.
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure>;
+    /// Looks for nondeterminism and layout mistakes in the run. It finds none where the provider doesn't look.
+    fn inspect(&self, request: &Request) -> Result<Inspection, Failure>;
     /// Updates the link to a saved run.
     fn migrate(&self, request: &Request) -> Result<Migration, Failure>;
     /// The name of the module that runs a demo in the browser.
@@ -155,6 +157,11 @@ impl Provider for BuiltIn {
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure> {
         let entry = Self::entry(request)?;
         Ok(tried(|| provider::duration(entry, request)).flatten())
+    }
+
+    /// The conformance suite covers these demos, and a site's author could not fix them.
+    fn inspect(&self, _: &Request) -> Result<Inspection, Failure> {
+        Ok(Inspection::default())
     }
 
     fn migrate(&self, request: &Request) -> Result<Migration, Failure> {

@@ -12,6 +12,7 @@ pub(crate) mod large_file;
 mod long_line;
 pub(crate) mod malformed_entry;
 mod orphan_page;
+mod pack_run;
 pub(crate) mod policy;
 mod portable_name;
 mod promised_time;
@@ -41,6 +42,7 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         image_alternative::check,
         long_line::check,
         orphan_page::check,
+        pack_run::check,
         portable_name::check,
         refused_address::check,
         unlisted_module::check,

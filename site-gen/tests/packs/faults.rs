@@ -106,3 +106,10 @@ fn a_failure_during_renewal_leaves_the_page_unchanged() {
     );
     assert_eq!(site.read("content/README.md"), before);
 }
+
+#[test]
+fn reading_the_system_clock_gets_advice_that_names_the_simulated_one() {
+    let panic = "library/std/src/sys/time/unsupported.rs:35:9: time not implemented on this platform";
+    let stderr = Site::new(&ring().on("preview", Behavior::Panic(panic)).bytes()).run(&["check"]).stderr;
+    assert!(stderr.contains("read `out.clock()`"), "{stderr}");
+}

@@ -7,5 +7,6 @@ mod built_in;
 mod compiled;
 mod crates;
 mod faults;
+mod inspection;
 mod module;
 mod site;

@@ -5,6 +5,7 @@
 pub use super::provider_wire::Message;
 use crate::editor::DemoEntry;
 use crate::figure::{OptionKind, OptionSpec, Settings, SettingsError};
+pub use crate::player::Inspection;
 use crate::player::share::{SavedRun, saved_run};
 use crate::player::{self, COMPARISON_KEY, LinkError, Preview, pace};
 
@@ -24,6 +25,8 @@ pub struct Manifest {
     pub is_editor: bool,
     /// Whether its player has free play. Editors and packs built with an earlier engine don't.
     pub has_free_play: bool,
+    /// Whether its pack has the operation [`inspect`]. Editors and packs built with an earlier engine don't.
+    pub has_inspection: bool,
     /// Its options.
     pub options: Vec<OptionManifest>,
     /// Its guided runs. The first is the default.
@@ -166,6 +169,7 @@ pub fn manifest(entry: DemoEntry) -> Manifest {
         source: info.source.to_owned(),
         is_editor: entry.sheet().is_some(),
         has_free_play: entry.run().is_some(),
+        has_inspection: entry.run().is_some(),
         options: entry.options().iter().map(option_manifest).collect(),
         scenarios: scenarios.collect(),
         missions: entry.missions().iter().map(|mission| titled(mission.id, mission.title)).collect(),
@@ -238,7 +242,19 @@ pub fn duration(entry: DemoEntry, request: &Request) -> Option<u64> {
     let mut settings = request.settings.clone();
     settings.options.retain(|(name, _)| name != COMPARISON_KEY);
     let run = pace::guided(figure, &settings)?;
-    Some(pace::stretches(&run).iter().flatten().map(|beat| beat.lasts).sum::<u64>() / 1_000_000)
+    Some(
+        pace::stretches_at(figure.pace(), &run).iter().flatten().map(|beat| beat.lasts).sum::<u64>()
+            / 1_000_000,
+    )
+}
+
+/// Plays the run twice, and reports differences and labels that don't fit. An editor has nothing to report.
+///
+/// # Errors
+/// If the settings are invalid.
+pub fn inspect(entry: DemoEntry, request: &Request) -> Result<Inspection, String> {
+    let Some(figure) = entry.run() else { return Ok(Inspection::default()) };
+    player::inspect(figure, &request.settings, request.run.as_deref()).map_err(|error| error.message)
 }
 
 /// Updates the link to a saved run that was recorded with another version of the demo.
@@ -269,6 +285,7 @@ pub fn answer(demos: &[DemoEntry], request: &[&str]) -> Result<Vec<String>, Stri
         "validate" => target().map(|(entry, request)| validate(entry, &request).to_fields()),
         "preview" => target().and_then(|(entry, request)| Ok(preview(entry, &request)?.to_fields())),
         "duration" => target().map(|(entry, request)| duration(entry, &request).to_fields()),
+        "inspect" => target().and_then(|(entry, request)| Ok(inspect(entry, &request)?.to_fields())),
         "migrate" => target().map(|(entry, request)| migrate(entry, &request).to_fields()),
         _ => Err(format!("unknown operation `{operation}`")),
     }

@@ -5,7 +5,8 @@
 use std::str::FromStr;
 
 use super::provider::{
-    Manifest, Migration, OptionManifest, OptionValues, Request, ScenarioManifest, Titled, Validation,
+    Inspection, Manifest, Migration, OptionManifest, OptionValues, Request, ScenarioManifest, Titled,
+    Validation,
 };
 use crate::figure::{SettingsError, Value};
 use crate::player::Preview;
@@ -121,6 +122,7 @@ impl Message for Vec<Manifest> {
             writer.put("demo", &demo.id).put("title", &demo.title).put("summary", &demo.summary);
             writer.put("source", &demo.source).put("editor", &demo.is_editor.to_string());
             writer.put("free-play", &demo.has_free_play.to_string());
+            writer.put("inspection", &demo.has_inspection.to_string());
             for option in &demo.options {
                 write_option(&mut writer, option);
             }
@@ -179,6 +181,7 @@ fn read_manifest_field(demo: &mut Manifest, name: &str, value: &str) -> Result<(
         "source" => demo.source = text,
         "editor" => demo.is_editor = parsed(name, value)?,
         "free-play" => demo.has_free_play = parsed(name, value)?,
+        "inspection" => demo.has_inspection = parsed(name, value)?,
         "option" => demo.options.push(OptionManifest { name: text, ..OptionManifest::default() }),
         "option.unit" => last(&mut demo.options, name)?.unit = text,
         "option.summary" => last(&mut demo.options, name)?.summary = text,
@@ -264,6 +267,21 @@ impl Message for Preview {
     fn from_fields(fields: &[&str]) -> Result<Self, String> {
         let field = |name| required(fields, name);
         Ok(Self { stage: field("stage")?, story: field("story")?, summary: field("summary")? })
+    }
+}
+
+impl Message for Inspection {
+    fn to_fields(&self) -> Vec<String> {
+        let mut writer = Writer::default();
+        writer
+            .put_some("nondeterminism", self.nondeterminism.as_deref())
+            .put_some("layout", self.layout.as_deref());
+        writer.0
+    }
+
+    fn from_fields(fields: &[&str]) -> Result<Self, String> {
+        let field = |name| find(fields, name).map(|value| value.map(str::to_owned));
+        Ok(Self { nondeterminism: field("nondeterminism")?, layout: field("layout")? })
     }
 }
 

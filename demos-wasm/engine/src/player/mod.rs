@@ -9,6 +9,7 @@ mod command;
 mod compare;
 mod dispatch;
 mod editor;
+mod inspection;
 mod mode;
 mod outline;
 pub mod pace;
@@ -23,6 +24,8 @@ mod tools;
 mod widget;
 
 pub use compare::{COMPARISON_KEY, comparison};
+pub use inspection::Inspection;
+pub(crate) use inspection::inspect;
 pub(crate) use preview::thumbnail;
 pub use preview::{Preview, preview};
 pub use regions::{Place, REGIONS, Region};

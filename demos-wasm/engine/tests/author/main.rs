@@ -4,6 +4,9 @@
 
 mod command_line;
 mod flaws;
+mod gossip;
+mod inspection;
+mod large_cluster;
 mod page_protocol;
 mod payment;
 mod stall;
@@ -12,4 +15,11 @@ demos_engine::export!(payment::Payment<{ payment::NO_FLAW }>);
 
 mod conformance {
     demos_engine::conformance!(crate::DEMOS);
+}
+
+mod gossip_checks {
+    use crate::gossip::{DRAWING, Gossip, Minimal};
+
+    demos_engine::export!(Gossip<DRAWING>, Minimal);
+    demos_engine::conformance!(DEMOS);
 }

@@ -101,10 +101,8 @@ pub(super) fn compile(
         Ok(inside) => options.beside(&inside.to_string_lossy()),
         Err(_) => file.to_path_buf(),
     };
-    let mut errors: Vec<_> = messages
-        .iter()
-        .filter_map(|message| compiler_error(&message["message"], pack, folder, shown))
-        .collect();
+    let mut errors: Vec<_> =
+        messages.iter().filter_map(|message| compiler_error(message, pack, folder, shown)).collect();
     if errors.is_empty() {
         let stderr = String::from_utf8_lossy(&output.stderr);
         let reason = if stderr.trim().is_empty() { output.status.to_string().into() } else { stderr };
@@ -124,13 +122,14 @@ fn items(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().into_iter().flatten()
 }
 
-/// Converts one of rustc's JSON messages, if it is an error.
+/// Converts one of Cargo's JSON messages, if it is a compiler error.
 fn compiler_error(
-    error: &Value,
+    record: &Value,
     pack: &PackConfig,
     folder: &Path,
     shown: impl Fn(&Path) -> PathBuf,
 ) -> Option<Diagnostic> {
+    let error = &record["message"];
     let mut message = error["message"].as_str().filter(|_| error["level"] == "error")?.to_owned();
     let span = items(&error["spans"]).find(|span| span["is_primary"] == true);
     if let Some(label) = span.and_then(|span| span["label"].as_str()) {
@@ -140,7 +139,9 @@ fn compiler_error(
         message = format!("{message} ({code})");
     }
     let advice: Vec<_> = items(&error["children"]).filter_map(advice).collect();
-    let hint = (!advice.is_empty()).then(|| advice.join("; "));
+    let ours = super::advice::for_compiler_error(&message, record["package_id"].as_str().unwrap_or_default());
+    // The compiler would suggest adding the crate, which can't work here.
+    let hint = ours.map(str::to_owned).or_else(|| (!advice.is_empty()).then(|| advice.join("; ")));
     Some(match span.and_then(|span| locate(outermost(span), folder)) {
         Some((file, place)) => {
             let error = Diagnostic::error("pack", shown(&file).display().to_string(), message);

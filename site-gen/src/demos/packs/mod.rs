@@ -1,5 +1,6 @@
 //! Loads the demo packs that `site.toml` enables, and compiles those that are crates.
 
+mod advice;
 mod cargo;
 mod crate_sources;
 mod pack;
@@ -115,7 +116,7 @@ impl Loader {
         if let Some(pack) = self.loaded.get(name).filter(|pack| pack.wasm == wasm) {
             return Ok(Arc::clone(pack));
         }
-        let pack = Arc::new(Pack::load(name, wasm)?);
+        let pack = Arc::new(Pack::load(name, wasm, self.purpose)?);
         self.loaded.insert(name.to_owned(), Arc::clone(&pack));
         Ok(pack)
     }

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use demos::pack::provider::{Manifest, Message, Migration, Request, Validation};
+use demos::pack::provider::{Inspection, Manifest, Message, Migration, Request, Validation};
 use demos::pack::wire;
 use demos::shell::Still;
 
+use super::Purpose;
 use super::sandbox::{Fault, Sandbox};
 use crate::base::catalog::{Failure, Provider};
 use crate::base::hash::{Key, Parts};
@@ -15,6 +16,8 @@ use crate::demos::pack_assets;
 
 /// The fuel for one operation.
 const FUEL: u64 = 2_000_000_000;
+/// An inspection plays a run twice, and lays out a dozen or so frames.
+const INSPECTION_FUEL: u64 = 10 * FUEL;
 /// Migration may search thousands of schedules for a new counterexample.
 const MIGRATION_FUEL: u64 = 100 * FUEL;
 
@@ -28,12 +31,14 @@ pub(crate) struct Pack {
     fingerprint: Key,
     manifests: Vec<Manifest>,
     sandbox: Sandbox,
+    /// The development server doesn't inspect, because that would delay every reload.
+    inspects: bool,
     /// Parsing, rendering and indexing ask for the same preview, and the module computes it once.
     responses: Mutex<BTreeMap<Vec<u8>, Arc<OnceLock<Response>>>>,
 }
 
 impl Pack {
-    pub(super) fn load(name: &str, wasm: Vec<u8>) -> Result<Self, Failure> {
+    pub(super) fn load(name: &str, wasm: Vec<u8>, purpose: Purpose) -> Result<Self, Failure> {
         let failed = |fault| failure(name, &fault);
         let sandbox = Sandbox::new(&wasm).map_err(failed)?;
         let response = sandbox.call(&wire::encode(&["manifest"]), FUEL);
@@ -44,6 +49,7 @@ impl Pack {
             manifests: decode(&response).map_err(failed)?,
             responses: Mutex::default(),
             sandbox,
+            inspects: purpose != Purpose::Serve,
             wasm,
         })
     }
@@ -86,6 +92,17 @@ impl Provider for Pack {
 
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure> {
         self.ask("duration", request, FUEL)
+    }
+
+    fn inspect(&self, request: &Request) -> Result<Inspection, Failure> {
+        let is_supported = self.manifests.iter().any(|demo| demo.id == request.demo && demo.has_inspection);
+        if !self.inspects || !is_supported {
+            return Ok(Inspection::default());
+        }
+        // The question doesn't affect the run, so blocks that differ only in it share one inspection.
+        let mut request = request.clone();
+        (request.ask, request.predict) = (None, None);
+        self.ask("inspect", &request, INSPECTION_FUEL)
     }
 
     fn migrate(&self, request: &Request) -> Result<Migration, Failure> {

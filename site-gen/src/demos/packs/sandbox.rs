@@ -10,6 +10,8 @@ use wasmi::{
     TrapCode, WasmParams,
 };
 
+use super::advice;
+
 const MIB: usize = 1 << 20;
 /// The largest linear memory of one call.
 const MEMORY_MAX: usize = 256 * MIB;
@@ -39,18 +41,20 @@ pub(super) enum Fault {
 impl Fault {
     /// What the author can do.
     pub(super) fn hint(&self) -> &'static str {
+        const DEBUG: &str = "run `cargo test` in the pack's crate to debug it";
         match self {
             Self::NotWasm(_) => {
                 "compile the pack again, and check that Git LFS or a text filter has not replaced the file"
             }
-            Self::Import(_) => {
-                "remove the dependencies that call JavaScript or the system; for a wasm-bindgen crate, use a widget"
-            }
+            Self::Import(name) => advice::for_import(name).unwrap_or(
+                "remove the dependencies that call JavaScript or the system; for a wasm-bindgen crate, use a widget",
+            ),
             Self::MissingExport(_) => "list the demos with `demos_engine::export!` in the crate's `lib.rs`",
             Self::UnsupportedAbi(_) | Self::InvalidResponse(_) | Self::Rejected(_) => {
                 "compile the pack again with this version of site-gen, or update site-gen"
             }
-            Self::Panic(_) | Self::Trap(_) => "run `cargo test` in the pack's crate to debug it",
+            Self::Panic(message) => advice::for_panic(message).unwrap_or(DEBUG),
+            Self::Trap(_) => DEBUG,
             Self::OutOfFuel(_) => "look for an infinite loop in the demo",
             Self::OutOfMemory => "look for a collection that grows without bound in the demo",
             Self::StackOverflow => "look for unbounded recursion in the demo",
@@ -97,8 +101,10 @@ impl Sandbox {
         config.consume_fuel(true).compilation_mode(CompilationMode::Eager).ignore_custom_sections(true);
         let module =
             Module::new(&Engine::new(&config), wasm).map_err(|error| Fault::NotWasm(error.to_string()))?;
-        if let Some(import) = module.imports().next() {
-            return Err(Fault::Import(format!("{}.{}", import.module(), import.name())));
+        // Report the import that explains the others, if there is one.
+        let imports = module.imports().map(|import| format!("{}.{}", import.module(), import.name()));
+        if let Some(import) = imports.min_by_key(|name| advice::for_import(name).is_none()) {
+            return Err(Fault::Import(import));
         }
         Ok(Self { module })
     }

@@ -1,0 +1,122 @@
+//! Plays a demo with a page's settings, and looks for the mistakes that readers would see.
+
+use super::outline::{pauses, play_to_end};
+use super::{COMPARISON_KEY, Player};
+use crate::figure::{Figure, Settings, SettingsError};
+use crate::run::DemoRun;
+use crate::scene::Arrangement;
+use crate::sim::{TimedIntervention, Weight};
+use crate::view::Html;
+
+/// A run without cues is played at least this far past its opening.
+const STEPS_MIN: usize = 100;
+/// How many important steps are laid out, in addition to the opening, the pauses and the end.
+const SAMPLES: usize = 6;
+
+/// The mistakes that were found in a demo's run.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Inspection {
+    /// How two runs with the same settings differ, if they do.
+    pub nondeterminism: Option<String>,
+    /// What is clipped or overlaps, at the first step where anything does.
+    pub layout: Option<String>,
+}
+
+/// Inspects the run that a page shows, and the second run of its comparison. `saved` is the state of a saved run.
+pub(crate) fn inspect(
+    figure: &'static dyn Figure,
+    settings: &Settings,
+    saved: Option<&str>,
+) -> Result<Inspection, SettingsError> {
+    let mut player = Player::new(figure, "", settings.clone(), None)?;
+    if let Some(saved) = saved {
+        player.restore(&format!("run::{saved}"));
+    }
+    let mut settings = player.settings.clone();
+    settings.options.retain(|(name, _)| name != COMPARISON_KEY);
+    let first = inspect_run(figure, &settings, player.run.deeds())?;
+    let Some(comparison) = player.comparison.as_ref().filter(|_| first == Inspection::default()) else {
+        return Ok(first);
+    };
+    let option = comparison.option;
+    let value = option.kind.value(comparison.second_run().values().get(option.name));
+    let context = format!("with `{} = {value}`", option.name);
+    settings.options.retain(|(name, _)| name != option.name);
+    settings.options.push((option.name.to_owned(), value));
+    let Inspection { nondeterminism, layout } = inspect_run(figure, &settings, &[])?;
+    let in_context = |problem: String| format!("{context}, {problem}");
+    Ok(Inspection { nondeterminism: nondeterminism.map(in_context), layout: layout.map(in_context) })
+}
+
+fn inspect_run(
+    figure: &dyn Figure,
+    settings: &Settings,
+    actions: &[TimedIntervention],
+) -> Result<Inspection, SettingsError> {
+    let play = || -> Result<DemoRun, SettingsError> {
+        let mut run = figure.open(settings)?;
+        if !actions.is_empty() {
+            run.replay(actions.to_vec());
+        }
+        play_to_end(&mut run);
+        let last_action = actions.last().map_or(0, |action| action.step);
+        run.seek(run.position().max(run.opening().max(last_action) + STEPS_MIN));
+        Ok(run)
+    };
+    let (mut run, again) = (play()?, play()?);
+    Ok(match difference(&run, &again) {
+        Some(difference) => Inspection { nondeterminism: Some(difference), layout: None },
+        None => Inspection { nondeterminism: None, layout: layout_problem(&mut run) },
+    })
+}
+
+/// The first difference between two runs that were played equally far.
+fn difference(one: &DemoRun, other: &DemoRun) -> Option<String> {
+    let step = |run: &'_ DemoRun, index: usize| {
+        let record = run.records().get(index)?;
+        Some((
+            record.at,
+            record.action,
+            record.sentence.clone(),
+            record.note.clone(),
+            *run.digests().get(index)?,
+        ))
+    };
+    let length = one.records().len().max(other.records().len());
+    if let Some(index) = (0..length).find(|index| step(one, *index) != step(other, *index)) {
+        let words =
+            |run: &DemoRun| run.records().get(index).map_or(String::new(), |record| record.sentence.clone());
+        let (first, second) = (words(one), words(other));
+        let detail = if first == second {
+            format!("“{first}”")
+        } else {
+            format!("“{first}” or “{second}”")
+        };
+        return Some(format!("two runs with the same seed differ at step {}: {detail}", index + 1));
+    }
+    let picture = |run: &DemoRun| {
+        let mut html = Html::new();
+        run.static_picture(Arrangement::Wide, run.now().0 * 1_000, &mut html);
+        html
+    };
+    (picture(one) != picture(other))
+        .then(|| "two runs with the same seed end with different pictures".to_owned())
+}
+
+fn layout_problem(run: &mut DemoRun) -> Option<String> {
+    let records = run.records().iter().enumerate().skip(run.opening());
+    let important: Vec<usize> =
+        records.filter(|(_, record)| record.weight == Weight::Important).map(|(step, _)| step + 1).collect();
+    let samples = important.iter().copied().step_by(important.len() / SAMPLES + 1);
+    let positions = [run.opening(), run.position()].into_iter().chain(pauses(run)).chain(samples);
+    let mut positions = crate::order::in_order(positions, |position| *position);
+    positions.dedup();
+    positions.into_iter().find_map(|position| {
+        run.seek(position);
+        let problems = run.scene_problems(run.now().0 * 1_000);
+        let more =
+            if problems.len() > 1 { format!(", and {} more", problems.len() - 1) } else { String::new() };
+        problems.first().map(|problem| format!("at step {position}, {problem}{more}"))
+    })
+}

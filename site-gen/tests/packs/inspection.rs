@@ -1,0 +1,36 @@
+//! `site-gen check` reports what a pack finds in the runs that pages show.
+
+use crate::module::{Behavior, Module, ok};
+use crate::site::Site;
+
+fn site(inspection: Behavior) -> Site {
+    let module = Module::new("ring", "picture").on("manifest", ok(&["demo", "ring", "inspection", "true"]));
+    Site::new(&module.on("inspect", inspection).bytes())
+}
+
+#[test]
+fn nondeterminism_is_a_warning_at_the_block() {
+    let outcome = site(ok(&["nondeterminism", "two runs differ"])).run(&["check", "--strict"]);
+    assert_eq!(outcome.code, 1, "{}", outcome.stderr);
+    for part in ["README.md:3:", "the demo `ring` is not deterministic: two runs differ", "BTreeMap"] {
+        assert!(outcome.stderr.contains(part), "{part}\n{}", outcome.stderr);
+    }
+}
+
+#[test]
+fn a_clipped_label_or_a_failed_inspection_is_reported_without_failing_the_site() {
+    for (inspection, expected) in [
+        (ok(&["layout", "“total” is clipped"]), "on line 3 does not fit its scene: “total” is clipped"),
+        (Behavior::Panic("src/scene.rs:7:5: no token"), "could not be checked: the pack `my-pack` panicked"),
+    ] {
+        let stderr = site(inspection).succeed(&["check", "--strict"]).stderr;
+        assert!(stderr.contains(expected), "{stderr}");
+    }
+}
+
+#[test]
+fn a_pack_from_an_earlier_engine_is_not_inspected() {
+    let module = Module::new("ring", "picture").on("inspect", ok(&["nondeterminism", "two runs differ"]));
+    let stderr = Site::new(&module.bytes()).succeed(&["check"]).stderr;
+    assert!(!stderr.contains("the demo `ring`"), "{stderr}");
+}
