@@ -20,11 +20,11 @@ pub fn sentence<P: Process>(action: Action, change: &Change<P>, tell: fn(&P::Mes
         Action::Flush(id) => format!("{id} syncs its writes to disk."),
         Action::Wipe(id) => format!("The disk of {id} is wiped."),
         Action::Lose(_) => change.envelope.as_ref().map_or_else(String::new, |lost| {
-            format!("A message from {} to {} is lost: {}", lost.from, lost.to, gist(&tell(&lost.message)))
+            format!("A message from {} to {} is lost{}", lost.from, lost.to, ending(&tell(&lost.message)))
         }),
         Action::Deliver(_) => {
             change.envelope.as_ref().map_or_else(String::new, |Envelope { from, to, message, .. }| {
-                explained(*to, format!("{to} receives a message from {from}: {}", gist(&tell(message))))
+                explained(*to, format!("{to} receives a message from {from}{}", ending(&tell(message))))
             })
         }
     }
@@ -58,6 +58,11 @@ pub fn fill(text: String, field: &dyn Fn(NodeId, &str) -> Option<String>) -> Str
     told + rest
 }
 
+/// The end of a sentence about a message, which may have no description.
+fn ending(words: &str) -> String {
+    if words.is_empty() { ".".to_owned() } else { format!(": {}", gist(words)) }
+}
+
 /// Drops the details after the first semicolon of a message's description, and adds a period unless it is a question.
 fn gist(words: &str) -> String {
     let gist = words.split("; ").next().unwrap_or_default();
@@ -86,6 +91,7 @@ mod tests {
     fn details_and_repetitions_are_left_out() {
         assert_eq!(gist("a vote in term 3; last entry at index 2"), "a vote in term 3.");
         assert_eq!(gist("who leads?"), "who leads?");
+        assert_eq!([ending(""), ending("a vote")], [".", ": a vote."]);
         let said = ["commits 2", "answers C1", "answers C1", "waits"].map(str::to_owned);
         assert_eq!(join(NodeId(0), &said), "S1 commits 2. It answers C1. It waits.");
     }
