@@ -4,7 +4,7 @@ use demos_engine::explore::{CounterexampleSearch, Hint, Phase};
 use demos_engine::player::parse_settings;
 use demos_engine::sim::Intervention;
 
-use crate::gossip::{GOSSIP, command, open_link};
+use crate::sampled_gossip::{GOSSIP, command, open_link};
 
 fn assert_link_shows(output: &str, evidence: &str) {
     let story = open_link(output).region("story").into_string();

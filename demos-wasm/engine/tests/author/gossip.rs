@@ -1,189 +1,207 @@
-//! A randomized gossip protocol for up to 64 servers, with a bug that can be planted on any of them.
+//! Push gossip among up to 64 peers, written with as little as the SDK allows. `VIEW` selects how it is presented.
 
-use demos_engine::figure::{Entry, Figure};
 use demos_engine::prelude::*;
+use demos_engine::scene::drawing::{Actor, Icon, Token};
+use demos_engine::sim;
 
-pub(crate) const GOSSIP: &dyn Figure = &Entry::<Gossip>::NEW;
+/// Peers and a chart.
+pub(crate) const DRAWING: u8 = 0;
+/// A chart in a stack of panels, at the normal pace.
+pub(crate) const CHART_PANEL: u8 = 1;
 
-choices! {
-    /// How a server selects its peers.
-    pub enum Selection {
-        /// With `Effects::sample_peers`.
-        Sample = "sample",
-        /// With `Effects::random`.
-        Random = "random",
-    }
-}
+const START: CommandId = CommandId::new("start");
 
-choices! {
-    /// What starts the rumor.
-    pub enum Trigger {
-        /// The start of S1.
-        Startup = "startup",
-        /// A request to S1.
-        Request = "request",
-    }
-}
-
-options! {
-    /// The options of the demo.
-    pub struct Options {
-        /// Whether informed servers keep gossiping.
-        pub repeat: bool = OptionSpec::rule("repeat", "informed servers gossip periodically"),
-        /// The number of servers.
-        pub nodes: u8 = OptionSpec::integer("nodes", (2, 64, 25), "number of servers"),
-        /// The number of peers per round.
-        pub fanout: u8 = OptionSpec::integer("fanout", (0, 8, 1), "peers per round"),
-        /// The server that delivers duplicates.
-        pub buggy: u8 = OptionSpec::integer("buggy", (0, 64, 0), "the server with the bug; 0 for none"),
-        /// How peers are selected.
-        pub selection: Selection = OptionSpec::choice("selection", Selection::NAMES, "peer selection"),
-        /// What starts the rumor.
-        pub trigger: Trigger = OptionSpec::choice("trigger", Trigger::NAMES, "what starts the rumor"),
-    }
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub(crate) enum Message {
+    Rumor,
+    Pull,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Server {
-    options: Options,
-    deliveries: u8,
+pub(crate) struct Peer {
+    pulls: bool,
+    is_informed: bool,
 }
 
-impl Server {
-    fn gossip(&self, out: &mut Effects<Self>) {
-        let peers = match self.options.selection {
-            Selection::Sample => out.sample_peers(self.options.fanout.into()),
-            Selection::Random => {
-                let index = out.random(0..=u64::from(self.options.nodes) - 2);
-                out.peers().skip(usize::try_from(index).unwrap()).take(1).collect()
-            }
-        };
-        for peer in peers {
-            out.send(peer, ());
-        }
-        if self.options.repeat {
-            out.set_timer((), 100..=120);
-        }
-    }
-
-    fn hear(&mut self, out: &mut Effects<Self>) {
-        if self.deliveries == 0 || out.id().number() == self.options.buggy {
-            self.deliveries = self.deliveries.saturating_add(1);
-            out.persist(self.deliveries);
-            self.gossip(out);
-        }
-    }
-}
-
-impl Process for Server {
-    type Message = ();
+impl Process for Peer {
+    type Message = Message;
     type Timer = ();
     type Command = ();
     type Reply = ();
-    type Disk = u8;
+    type Disk = ();
     const TIMERS: &'static [()] = &[()];
 
-    fn disk(&self) -> u8 {
-        0
-    }
+    fn disk(&self) {}
 
-    fn recover(&self, disk: &u8) -> Self {
-        Self { deliveries: *disk, ..self.clone() }
+    fn recover(&self, (): &()) -> Self {
+        Self { is_informed: false, ..*self }
     }
 
     fn step(&mut self, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Start | Event::Timeout(()) if self.deliveries > 0 => self.gossip(out),
-            Event::Start if out.id() == NodeId(0) && self.options.trigger == Trigger::Startup => {
-                self.hear(out)
+            Event::Start => out.set_timer((), 30..=60),
+            Event::Timeout(()) => {
+                let peers: Vec<NodeId> = out.peers().collect();
+                let peer = peers[usize::try_from(out.random(0..=peers.len() as u64 - 1)).unwrap()];
+                if self.is_informed || self.pulls {
+                    out.send(peer, if self.is_informed { Message::Rumor } else { Message::Pull });
+                }
+                out.set_timer((), 30..=60);
             }
-            Event::Start | Event::Timeout(()) => {}
-            Event::Receive { .. } | Event::Command(()) => self.hear(out),
+            Event::Receive { from, message: Message::Pull } if self.is_informed => {
+                out.send(from, Message::Rumor)
+            }
+            Event::Receive { message: Message::Rumor, .. } | Event::Command(()) if !self.is_informed => {
+                explain!(out, "learns the rumor");
+                self.is_informed = true;
+            }
+            _ => {}
         }
     }
 }
 
-#[derive(Clone)]
-pub(crate) struct Gossip(Options);
+options! {
+    struct Options {
+        nodes: u8 = OptionSpec::integer("nodes", (2, 64, 25), "number of peers"),
+        pull: bool = OptionSpec::flag("pull", "uninformed peers ask for news"),
+    }
+}
 
-impl Demo for Gossip {
-    type Process = Server;
+#[derive(Clone)]
+pub(crate) struct Gossip<const VIEW: u8>(Options);
+
+pub(crate) fn informed(world: &World<Peer>) -> u64 {
+    world.ids().filter(|&id| world.is_up(id) && world.node(id).process.is_informed).count() as u64
+}
+
+type Cue = demos_engine::lesson::Cue<Peer, ()>;
+
+const SCENARIOS: &[Scenario<Peer, ()>] = &[Scenario {
+    answer: "The rumor spreads quickly.",
+    now_try: "Partition the cluster.",
+    cues: &[
+        Cue::immediately().act(|_| vec![Intervention::Request(NodeId(0), START)]),
+        Cue::when(|now| informed(now.world) > 1).say(|_| "A second peer knows.".to_owned()),
+        Cue::when(|now| informed(now.world) == now.world.ids().count() as u64)
+            .say(|_| "All peers know.".to_owned()),
+    ],
+    ..Scenario::new("spread", "A rumor spreads")
+}];
+
+const MISSIONS: &[Mission<Peer, ()>] = &[Mission {
+    start: Scenario { now_try: "Crash another one.", ..Scenario::new("crash", "Crash a peer") },
+    task: "Crash S1.",
+    standing: |now, _, _| {
+        if now.world.is_up(NodeId(0)) {
+            Standing::Open("S1 is up.".to_owned())
+        } else {
+            Standing::Done { because: "S1 is down.".to_owned(), evidence: vec![NodeId(0)] }
+        }
+    },
+    solution: Solution::Run("seed=0;do=25.0.c1"),
+}];
+
+impl<const VIEW: u8> Demo for Gossip<VIEW> {
+    type Process = Peer;
     type GhostState = ();
-    const INFO: Info = Info { id: "gossip", title: "Gossip", summary: "", source: "" };
+
+    const INFO: Info = Info { id: "gossip", title: "Gossip", summary: "Watch a rumor spread.", source: "" };
     const VERSION: u32 = 1;
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
-    const MODEL: Model = Model {
-        options: &[Options::nodes.is(4)],
-        bounds: Bounds { timeouts: [0; 4], crashes: 0, power_failures: 0, losses: 0, ..Bounds::FEW },
+    const PACE: Pace = match VIEW {
+        CHART_PANEL => Pace::NORMAL,
+        _ => Pace::NORMAL.with_speed(300).with_hold(0).without_fast_forward(),
     };
 
     fn new(values: &Values) -> Self {
         Self(Options::read(values))
     }
 
-    fn world(&self) -> World<Server> {
-        World::new(NodeId::all(self.0.nodes).map(|_| Server { options: self.0, deliveries: 0 }))
+    fn world(&self) -> World<Peer> {
+        World::new(vec![Peer { pulls: self.0.pull, is_informed: false }; self.0.nodes.into()])
     }
 
-    fn asks(&self, _: &World<Server>, node: NodeId) -> Vec<(CommandId, String)> {
-        let is_offered = node == NodeId(0) && self.0.trigger == Trigger::Request;
-        is_offered.then(|| (CommandId::new("spread"), "Spread".to_owned())).into_iter().collect()
+    fn asks(&self, _: &World<Peer>, _: NodeId) -> Vec<(CommandId, String)> {
+        vec![(START, "Start a rumor".to_owned())]
     }
 
-    fn command(&self, node: NodeId, _: CommandId, _: u32) -> Option<()> {
-        (node == NodeId(0) && self.0.trigger == Trigger::Request).then_some(())
+    fn command(&self, _: NodeId, request: CommandId, _: u32) -> Option<()> {
+        (request == START).then_some(())
     }
-
-    fn invariants() -> &'static [Invariant<Server, ()>] {
-        const ALL: &[Invariant<Server, ()>] =
-            &[Invariant::new("No duplicates", "A rumor is delivered at most once.", "", |world, (), _| {
-                let twice = world.ids().find(|id| world.node(*id).process.deliveries > 1)?;
-                Some(format!("{twice} delivered the rumor twice"))
-            })];
-        ALL
-    }
-
-    fn liveness(&self) -> Option<Liveness<Server, ()>> {
-        let property =
-            Liveness::new("every server hears the rumor", 3_000, |world: &World<Server>, (), _| {
-                let uninformed = world.ids().find(|id| world.node(*id).process.deliveries == 0)?;
-                Some(format!("{uninformed} has not heard it"))
-            });
-        let spread = |_: &World<Server>| vec![Intervention::Request(NodeId(0), CommandId::USUAL)];
-        Some(
-            property
-                .after(spread)
-                .assuming("the fanout is positive", self.0.fanout > 0)
-                .depends_on(Options::repeat.name),
-        )
-    }
-
-    fn observe((): &mut (), _: &World<Server>, _: Action, _: &Change<Server>) {}
 
     fn scenarios() -> &'static [ScenarioOf<Self>] {
-        const ALL: &[ScenarioOf<Gossip>] = &[Scenario::new("start", "Start")];
-        ALL
+        SCENARIOS
+    }
+
+    fn missions() -> &'static [MissionOf<Self>] {
+        MISSIONS
+    }
+
+    fn facts(&self, world: &World<Peer>, (): &(), _: Action, change: &Change<Peer>) -> Vec<Fact> {
+        change.node.map(|id| Fact::new("informed", id).with_number(informed(world))).into_iter().collect()
+    }
+
+    fn scene(&self, moment: &Moment<'_, Self>) -> Scene {
+        let chart = Chart::new("Informed peers", moment.log.now())
+            .series("", Color::Blue, moment.log.samples("informed"))
+            .with_max(self.0.nodes.into())
+            .with_min_duration(500);
+        if VIEW == CHART_PANEL {
+            return Scene::new().with(chart);
+        }
+        let peer = |id| {
+            if moment.world.node(id).process.is_informed {
+                Actor::peer(id).color(Color::Blue).filled(true).status("informed")
+            } else {
+                Actor::peer(id).color(Color::Gray).status("waiting")
+            }
+        };
+        let mut drawing = moment.drawing();
+        let [main, side] = drawing.split();
+        drawing.peers(main, moment.world.ids().map(peer));
+        drawing.traffic(moment.messages(), 0, |transit| {
+            (*transit.message == Message::Rumor).then(|| Token::icon(Icon::DOT).color(Color::Blue))
+        });
+        drawing.chart(side, &chart);
+        drawing.into()
     }
 }
 
-/// Runs a command line of the demo.
-pub(crate) fn command(line: &str) -> demos_engine::cli::commands::Answer {
-    let demos = [demos_engine::editor::DemoEntry::Run(GOSSIP)];
-    demos_engine::cli::execute(&demos, &line.split_whitespace().collect::<Vec<_>>()).unwrap()
-}
+/// The same protocol with only the required items, and the views that the default scene is drawn from.
+#[derive(Clone)]
+pub(crate) struct Minimal(Gossip<DRAWING>);
 
-/// A player with these settings, in link syntax, and with the Lab open.
-pub(crate) fn player(settings: &str) -> demos_engine::player::Player {
-    let settings = demos_engine::player::parse_settings(settings);
-    let mut player = demos_engine::player::Player::new(GOSSIP, "gossip", settings, None).unwrap();
-    player.handle("lab", "");
-    player
-}
+impl Demo for Minimal {
+    type Process = Peer;
+    type GhostState = ();
 
-/// Opens the link in a command's output, which must replay without a notice.
-pub(crate) fn open_link(output: &str) -> demos_engine::player::Player {
-    let mut player = player("");
-    assert!(player.restore(output.lines().find_map(|line| line.strip_prefix('#')).unwrap()), "{output}");
-    assert!(!player.region("story").as_str().contains("class=\"notice\""), "{output}");
-    player
+    const INFO: Info = Info { id: "minimal", ..Gossip::<DRAWING>::INFO };
+    const VERSION: u32 = 1;
+    const OPTIONS: &'static [OptionSpec] = Options::SPECS;
+    const NAMES: &'static [(NodeId, &'static str)] = &[(NodeId(1), "regional warehouse")];
+
+    fn new(values: &Values) -> Self {
+        Self(Gossip::new(values))
+    }
+
+    fn world(&self) -> World<Peer> {
+        let peer = |index| Peer { pulls: self.0.0.pull, is_informed: index == 0 };
+        World::new((0..self.0.0.nodes).map(peer))
+    }
+
+    fn view(node: &sim::Node<Peer>) -> NodeView {
+        if node.process.is_informed {
+            NodeView::new(Look::Leading, "informed").inside("version 1")
+        } else {
+            NodeView::new(Look::Plain, "waiting")
+        }
+    }
+
+    fn message(message: &Message) -> MessageView {
+        if *message == Message::Rumor {
+            MessageView::carries("rumor")
+        } else {
+            MessageView::new("beat", "pull")
+        }
+    }
 }

@@ -6,9 +6,12 @@ mod choices;
 mod command_line;
 mod flaws;
 mod gossip;
+mod inspection;
+mod large_cluster;
 mod page_protocol;
 mod partitions;
 mod payment;
+mod sampled_gossip;
 mod stall;
 mod tools;
 
@@ -16,4 +19,11 @@ demos_engine::export!(payment::Payment<{ payment::NO_FLAW }>);
 
 mod conformance {
     demos_engine::conformance!(crate::DEMOS);
+}
+
+mod gossip_checks {
+    use crate::gossip::{DRAWING, Gossip, Minimal};
+
+    demos_engine::export!(Gossip<DRAWING>, Minimal);
+    demos_engine::conformance!(DEMOS);
 }

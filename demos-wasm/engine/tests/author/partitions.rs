@@ -4,7 +4,7 @@ use demos_engine::explore::{CounterexampleSearch, Fault, Phase, StallConfig};
 use demos_engine::player::{Player, parse_settings};
 use demos_engine::sim::{Intervention, NodeId};
 
-use crate::gossip::{GOSSIP, open_link, player};
+use crate::sampled_gossip::{GOSSIP, open_link, player};
 
 /// Asserts that exactly the links between different groups are down, here and after opening the run's link.
 fn assert_partitioned(player: &Player, group: impl Fn(NodeId) -> u8) {

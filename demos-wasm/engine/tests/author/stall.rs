@@ -10,7 +10,7 @@ use demos_engine::prelude::*;
 use demos_engine::shell::Shell;
 use demos_engine::sim::{Directive, Node, Tick};
 
-use crate::gossip::{GOSSIP, command, open_link, player};
+use crate::sampled_gossip::{GOSSIP, command, open_link, player};
 
 const GREETER: &Entry<Greeter> = &Entry::NEW;
 

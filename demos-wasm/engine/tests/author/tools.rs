@@ -2,7 +2,7 @@
 
 use demos_engine::player::Player;
 
-use crate::gossip::player;
+use crate::sampled_gossip::player;
 
 #[test]
 fn escape_puts_down_the_tool() {
