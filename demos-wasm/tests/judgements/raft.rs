@@ -51,6 +51,12 @@ pub(super) const TRUTHS: &[Truth] = &[
         most if most == run.nodes() => Choice::Answer(2),
         _ => Choice::Answer(1),
     }),
+    ("raft", "enough-copies", |run| match holders(run) {
+        0 => UNKNOWN,
+        1 => Choice::Answer(0),
+        3 => Choice::Answer(1),
+        _ => Choice::Answer(2),
+    }),
     ("raft", "other-logs", |run| {
         // Not all know the same of what is committed.
         let logs =

@@ -345,7 +345,9 @@ pub(super) const WRITE: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| answers(now) >= 1 && applied_everywhere(now, 1),
+            when: |now| {
+                answers(now) >= 1 && applied_everywhere(now, server(now, leader_or_first(now)).commit_index.0)
+            },
             act: nothing,
             say: |_| {
                 "The client has its response. The followers learned of the commit from a later \

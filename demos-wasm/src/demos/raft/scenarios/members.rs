@@ -92,7 +92,9 @@ pub(super) const LEARNER: ScenarioOf<Raft> = Scenario {
             when: |now| server(now, S4).configuration.voters.has(S4) && has_committed_configuration(now, S4),
             act: nothing,
             say: |_| {
-                "The cluster now has four voters, so a majority is three servers instead of two.".to_owned()
+                "The cluster now has four voters, so a majority is three servers instead of two. Any old majority \
+                 and any new one have a server in common, so they can never decide separately."
+                    .to_owned()
             },
         },
     ],

@@ -5,6 +5,7 @@ mod hints;
 mod logs;
 mod members;
 mod missions;
+mod quorum;
 mod rules;
 
 use super::figures::Raft;
@@ -32,7 +33,7 @@ pub(super) const ELECTION: &[ScenarioOf<Raft>] = &[
 ];
 /// Those of `raft-log`.
 pub(super) const LOG: &[ScenarioOf<Raft>] =
-    &[logs::WRITE, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
+    &[logs::WRITE, quorum::MAJORITY, logs::FIGURE_7, logs::FIGURE_8, logs::STALE_READ, logs::RETRY];
 /// Those of `raft-membership`.
 pub(super) const MEMBERSHIP: &[ScenarioOf<Raft>] =
     &[members::LEARNER, members::TWO_CHANGES, members::JOINT, members::SNAPSHOT];

@@ -3,14 +3,17 @@
 use super::panel::Panel;
 use super::phrase::Phrase;
 use super::tally::{Kind, Tally};
-use super::{Cluster, tokens, units};
+use super::{Cluster, ring, timers, tokens, units};
 use crate::demos::raft::log::Payload;
 use crate::demos::raft::view::label;
-use crate::scene::drawing::{Color, Drawing, Point, Style, Token};
+use crate::scene::drawing::{Color, Drawing, Point, Rect, Style, Token};
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     let tallies = contenders(cluster);
     let phrase = Phrase::of(cluster).unwrap_or_else(|| calm(cluster));
+    if ring::is_waiting(cluster) && cluster.running().next().is_some() {
+        return timers::draw(drawing, cluster, panel, &phrase);
+    }
     let (area, count) = (panel.area, units(tallies.len()));
     let center = drawing.pick(Point { x: area.center().x, y: 210 }, area.center());
     if count > 1 {
@@ -30,18 +33,18 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
         }
         return;
     }
-    phrase.stack(drawing, center.offset(0, drawing.pick(-56, -52)), drawing.pick(280, 200), area.width - 24);
-    let below = center.offset(0, drawing.pick(62, 28));
+    phrase.stack(drawing, center.offset(0, drawing.pick(-110, -58)), drawing.pick(280, 200), area.width - 24);
+    let below = center.offset(0, drawing.pick(36, 22));
     let is_settled = tallies.iter().all(|it| it.has_succeeded() && !it.is_fresh(cluster));
     let write = committed_write(cluster).filter(|_| is_settled);
     // A phone has room for either the votes or the write.
     let tally = tallies.first().filter(|_| drawing.pick(true, write.is_none()));
     if let Some(tally) = tally {
-        let pitch = ((area.width - 16) / i64::from(tally.voters().count())).min(drawing.pick(56, 46));
+        let pitch = ((area.width - 16) / i64::from(tally.voters().count())).min(drawing.pick(60, 46));
         slots(drawing, tally, below, pitch, true);
     }
     if let Some(write) = write {
-        drawing.put(write, below.offset(0, if tally.is_some() { 88 } else { 0 }));
+        drawing.put(write, below.offset(0, if tally.is_some() { 128 } else { 0 }));
     }
 }
 
@@ -81,6 +84,9 @@ fn committed_write(cluster: Cluster<'_>) -> Option<Token> {
 fn slots(drawing: &mut Drawing, tally: &Tally<'_>, center: Point, pitch: i64, has_names: bool) -> i64 {
     let (id, count) = (tally.server.id, i64::from(tally.voters().count()));
     let (left, size) = (center.x - count * pitch / 2, pitch * 84 / 100);
+    if has_names {
+        majority(drawing, tally, Rect::new(left, center.y - pitch * 3 / 5, pitch, pitch * 11 / 10 + 26));
+    }
     let mut voters = tally.members.iter().filter(|it| *it == id).chain(tally.members.without(id).iter());
     for slot in 0..count {
         let at = Point { x: left + slot * pitch + pitch / 2, ..center };
@@ -94,4 +100,15 @@ fn slots(drawing: &mut Drawing, tally: &Tally<'_>, center: Point, pitch: i64, ha
         }
     }
     left
+}
+
+/// Outlines the slots that a majority fills. `slot` is the area of the first one.
+fn majority(drawing: &mut Drawing, tally: &Tally<'_>, slot: Rect) {
+    let needed = i64::from(tally.voters().count() / 2 + 1);
+    let area = Rect::new(slot.x, slot.y, needed * slot.width, slot.height);
+    let (color, style) =
+        if tally.has_succeeded() { (Color::Green, Style::Outline) } else { (Color::Gray, Style::Dashed) };
+    drawing.region(area, color, style);
+    let label = Token::text("majority").bold().color(color).scaled(drawing.pick(120, 100));
+    drawing.put(label, (area.center().x, area.bottom() + drawing.pick(16, 9)));
 }

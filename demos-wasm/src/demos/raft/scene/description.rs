@@ -30,12 +30,7 @@ pub(super) fn describe(drawing: &mut Drawing, cluster: Cluster<'_>, groups: &[Gr
     }
     for group in groups {
         let verb = if group.is_in_force { "is" } else { "was" };
-        drawing.describe(format!(
-            "{}: {}, where a majority {verb} {}",
-            capital(group.name.clone()),
-            group.voters,
-            group.majority()
-        ));
+        drawing.describe(format!("The {} {verb} any {} among {}", group.title(), group.size(), group.voters));
     }
     for kind in [facts::DELETED, facts::REJECTED] {
         if let Some(fact) = cluster.since_last_append(kind).next() {

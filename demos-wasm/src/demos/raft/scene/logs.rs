@@ -1,8 +1,8 @@
 //! The logs, aligned by index, and the columns beside them.
 
-use super::panel::Panel;
+use super::panel::{Formation, Panel};
 use super::phrase::Phrase;
-use super::{Cluster, Focus, facts, tokens, units};
+use super::{Cluster, Focus, facts, marks, tokens, units};
 use crate::check::linearizability::Kind;
 use crate::demos::raft::asks::X;
 use crate::demos::raft::log::{Entry, LogIndex, Payload, Term};
@@ -12,7 +12,7 @@ use crate::scene::drawing::{Align, Color, Drawing, Icon, Line, Point, Rect, Styl
 use crate::sim::NodeId;
 
 /// The most entries that are drawn as slivers.
-const THIN_MAX: u32 = 3;
+const THIN_MAX: u32 = 4;
 
 /// The column of one index.
 struct Column {
@@ -41,17 +41,26 @@ struct Table<'a> {
 }
 
 pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
-    panel.draw_names(drawing, cluster);
-    let asides = [state(cluster), deleted(cluster)].into_iter().flatten();
+    let asides =
+        [state(cluster), deleted(cluster).filter(|_| !is_cramped(drawing, cluster))].into_iter().flatten();
     let right = asides.fold(panel.rows.right(), |right, aside| aside.draw(drawing, panel, right));
     let table = Table::new(drawing, cluster, panel, right);
     table.headings(drawing);
-    table.outline_committed(drawing);
+    let column_of =
+        |index: LogIndex| table.columns.iter().find(|it| it.index == index).map(|it| (it.x, it.width));
+    match cluster.focus {
+        Focus::Elections | Focus::Terms => table.outline_committed(drawing),
+        Focus::Clients => marks::quorum(drawing, cluster, panel, column_of),
+        Focus::Membership => {}
+    }
     for server in cluster.servers() {
         table.row(drawing, server);
     }
     table.label_terms(drawing);
-    let footer = Point { x: panel.area.center().x, y: panel.rows.bottom() + drawing.pick(36, 18) };
+    let mut footer = panel.footer(drawing);
+    if cluster.focus == Focus::Clients {
+        footer.x += marks::commit_indexes(drawing, cluster, panel, column_of) / 2;
+    }
     let Some(phrase) = Phrase::of(cluster) else {
         if cluster.focus == Focus::Terms {
             drawing.put(Token::note("each entry’s term"), footer);
@@ -60,18 +69,27 @@ pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, panel: &Panel) {
     };
     let edge = table.columns.last().map_or(panel.rows.x, |column| column.x + column.width)
         + term_room(drawing, cluster);
-    if right - edge >= 170 {
+    if right - edge >= 170 && panel.formation == Formation::Ring {
         let at = Point { x: i64::midpoint(edge, right), y: panel.rows.center().y + drawing.pick(20, -6) };
         phrase.stack(drawing, at, drawing.pick(230, 190), right - edge - 24);
     } else {
-        phrase.line(drawing, footer, drawing.pick(150, 120));
+        phrase.line(
+            drawing,
+            footer,
+            drawing.pick(if cluster.focus == Focus::Membership { 110 } else { 150 }, 110),
+        );
     }
+}
+
+/// Whether the logs share a phone's width with their servers, which leaves no room beside them.
+fn is_cramped(drawing: &Drawing, cluster: Cluster<'_>) -> bool {
+    drawing.pick(false, cluster.focus == Focus::Membership)
 }
 
 /// The room for the labels of terms, which are needed once entries come from a later term than the first.
 fn term_room(drawing: &Drawing, cluster: Cluster<'_>) -> i64 {
     let is_needed = cluster.focus != Focus::Terms && cluster.servers().any(|it| it.log().last_term().0 > 1);
-    if is_needed { drawing.pick(58, 50) } else { 0 }
+    if is_needed && !is_cramped(drawing, cluster) { drawing.pick(60, 50) } else { 0 }
 }
 
 /// Whether the same client request is also earlier in the log.
@@ -133,10 +151,12 @@ impl<'a> Table<'a> {
         let mut table = Self { cluster, panel, columns: Vec::new(), scale: 90, right };
         let last = cluster.last_index().max(LogIndex(1));
         let room = right - panel.rows.x - term_room(drawing, cluster);
-        for scale in [200, 150, 125, 105, 90] {
+        // Configurations have long labels, and entries should not shrink when one is appended.
+        let largest = if cluster.focus == Focus::Membership { 105 } else { 200 };
+        for scale in [200, 150, 125, 105, 90].into_iter().filter(|scale| *scale <= largest) {
             table.scale = scale;
             let is_low =
-                drawing.size_of(&Token::chip("").scaled(scale)).1 <= panel.row_height - drawing.pick(16, 8);
+                drawing.size_of(&Token::chip("").scaled(scale)).1 <= panel.row_height - drawing.pick(24, 8);
             let width =
                 || (1..=last.0.max(2)).map(|index| table.width(drawing, LogIndex(index))).sum::<i64>();
             if is_low && last.0 <= 5 && !is_compact && width() <= room {
@@ -195,8 +215,8 @@ impl<'a> Table<'a> {
             drawing.put(Token::note("log"), (x + width / 2, y));
             return;
         }
-        let word =
-            drawing.put(Token::note("index").align(Align::End), (self.panel.rows.x + drawing.pick(0, 5), y));
+        let word = Token::note(if self.panel.formation == Formation::Ring { "index" } else { "log index" });
+        let word = drawing.put(word.align(Align::End), (self.panel.rows.x + drawing.pick(0, 5), y));
         for column in &self.columns {
             let (label, x) = (Token::note(column.index.to_string()), column.x + column.width / 2);
             let width = drawing.size_of(&label).0;
@@ -270,6 +290,11 @@ impl<'a> Table<'a> {
             drawing.put(Token::note(format!("+{hidden}")).align(Align::End), at);
         }
         self.snapshot(drawing, server);
+        if self.cluster.focus == Focus::Membership {
+            let cells = self.columns.iter().map(|column| (column.index, self.cell(drawing, id, column)));
+            let cells = cells.collect();
+            marks::catch_up(drawing, self.cluster, server, cells);
+        }
         for column in self.columns.iter().filter(|column| column.index > log.base_index()) {
             let (index, cell) = (column.index, self.cell(drawing, id, column));
             if self.is_violation(id, index) {
@@ -277,8 +302,8 @@ impl<'a> Table<'a> {
             }
             let block = Token::block(cell.width, cell.height);
             let Some(entry) = log.get(index) else {
-                if index.0 == 1 {
-                    drawing.put(block.color(Color::Gray).style(Style::Soft).faded(true), cell.center());
+                if index.0 == 1 && self.cluster.focus != Focus::Membership || self.is_missing(id, index) {
+                    drawing.put(block.color(Color::Gray).style(Style::Outline).faded(true), cell.center());
                 }
                 continue;
             };
@@ -290,13 +315,21 @@ impl<'a> Table<'a> {
             };
             let is_pending =
                 server.is_leader() && index == log.last_index() && !self.cluster.is_committed(index, entry);
-            let token = token.highlighted(is_pending);
-            let is_known = self.cluster.focus == Focus::Clients
-                && index == server.commit_index
-                && self.cluster.world.is_up(id);
-            let token = if is_known { token.with_badge(Icon::EYE, Color::Green) } else { token };
-            drawing.hold(id, token, cell.center());
+            // The quorum's outline already marks a client's write.
+            let token = token.highlighted(is_pending && self.cluster.focus != Focus::Clients);
+            let is_background = self.cluster.focus == Focus::Membership
+                && self.cluster.is_committed(index, entry)
+                && !matches!(entry.payload, Payload::Configuration(_));
+            drawing.hold(id, if is_background { token.color(Color::Gray) } else { token }, cell.center());
         }
+    }
+
+    /// Whether the leader has an entry at this index to send to the server.
+    fn is_missing(&self, id: NodeId, index: LogIndex) -> bool {
+        self.panel.formation != Formation::Ring
+            && self.cluster.leader().is_some_and(|leader| {
+                index <= leader.log().last_index() && leader.configuration.members().has(id)
+            })
     }
 
     /// Names each term once, after the first log that ends with it.
@@ -310,7 +343,11 @@ impl<'a> Table<'a> {
             let Some(column) = self.columns.iter().find(|column| column.index == index) else { continue };
             let label =
                 Token::note(format!("term {term}")).color(tokens::term_color(term)).align(Align::Start);
-            let x = column.x + column.width + 7;
+            // The slot of a missing entry is in the way.
+            if self.is_missing(server.id, index.next()) {
+                continue;
+            }
+            let x = column.x + column.width + drawing.pick(9, 7);
             if !named.contains(&term) && x + drawing.size_of(&label).0 <= self.right {
                 drawing.put(label, (x, self.panel.row(server.id).center().y));
                 named.push(term);

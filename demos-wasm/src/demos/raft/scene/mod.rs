@@ -1,24 +1,27 @@
-//! The drawing that the three Raft demos share: the servers on a ring, and one subject beside it. The subject is an
-//! election, the logs, or a membership change.
+//! The drawing that the three Raft demos share: the servers, and either an election or a log for each of them.
 //!
 //! | Mark | Meaning |
 //! |---|---|
 //! | Blue, gold, purple, pink | The term of a vote, an entry, or a server |
 //! | Dashed entry | Not committed |
-//! | Solid entry in a green outline | Committed, whether or not this server knows it |
-//! | Eye on an entry | The server's commit index: it knows that the entries up to here are committed |
-//! | Check mark on a server | It stores the entry of the membership change |
+//! | Solid entry | Committed, whether or not this server knows it |
+//! | Gray entry | In a membership change, a committed entry other than a configuration |
+//! | Green bar after an entry | The server's commit index: it knows that the entries up to here are committed |
+//! | Outline around rows | One majority of a configuration |
 
 mod ballots;
 mod description;
 mod facts;
 mod logs;
+mod majorities;
+mod marks;
 mod members;
 mod panel;
 mod phrase;
 mod ring;
 mod seats;
 mod tally;
+mod timers;
 mod tokens;
 mod traffic;
 
@@ -82,11 +85,6 @@ impl<'a> Cluster<'a> {
         self.ghost.leaders().iter().any(|elected| elected.term > server.term())
     }
 
-    /// Whether the engine writes a fault, such as “paused”, next to the node.
-    fn has_fault(self, id: NodeId) -> bool {
-        self.events.clock(id) != self.events.now() || self.events.outages(id).iter().any(|it| it.to.is_none())
-    }
-
     /// The length of the longest log.
     fn last_index(self) -> LogIndex {
         self.servers().map(|server| server.log().last_index()).max().unwrap_or_default()
@@ -139,13 +137,14 @@ pub(super) fn draw<'a>(
     let panel = Panel::new(&drawing, cluster);
     let seats = Seats::new(&drawing, cluster, &panel);
     let groups = if cluster.focus == Focus::Membership { members::groups(cluster) } else { Vec::new() };
-    ring::draw(&mut drawing, cluster, &seats, &groups);
-    members::outline(&mut drawing, cluster, &seats, &groups);
+    ring::draw(&mut drawing, cluster, &seats);
     if cluster.is_about_votes() {
         ballots::draw(&mut drawing, cluster, &panel);
-    } else if let Some(change) = members::Change::of(cluster) {
-        change.draw(&mut drawing, cluster, &panel, &seats, &groups);
     } else {
+        for id in cluster.world.servers() {
+            panel.label_row(&mut drawing, cluster, id, seats.of(id).at);
+        }
+        majorities::draw(&mut drawing, &panel, &seats, &groups);
         logs::draw(&mut drawing, cluster, &panel);
     }
     traffic::draw(&mut drawing, cluster, messages);

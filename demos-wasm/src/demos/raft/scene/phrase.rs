@@ -1,7 +1,7 @@
 //! The few large words that state what is happening.
 
 use super::tally::{Kind, Tally};
-use super::{Cluster, Focus, tokens};
+use super::{Cluster, members, tokens};
 use crate::demos::raft::safety::Breach;
 use crate::demos::raft::server::Role;
 use crate::scene::drawing::{Align, Color, Drawing, Point, Token};
@@ -18,14 +18,15 @@ impl Phrase {
         Self { words: words.into(), detail: detail.into(), color }
     }
 
-    /// A violation, a split vote, or the count that matters most.
+    /// A violation, a split vote, a membership change, or the count that matters most.
     pub(super) fn of(cluster: Cluster<'_>) -> Option<Self> {
         Self::violation(cluster)
             .or_else(|| Self::split_vote(cluster))
+            .or_else(|| members::outcome(cluster))
             .or_else(|| Some(Self::count(cluster, &Tally::focal(cluster)?)))
     }
 
-    pub(super) fn violation(cluster: Cluster<'_>) -> Option<Self> {
+    fn violation(cluster: Cluster<'_>) -> Option<Self> {
         let words = match cluster.ghost.breaches().first()? {
             Breach::TwoLeaders { term, .. } => {
                 return Some(Self::new("two winners", format!("in term {term}"), Color::Red));
@@ -63,16 +64,7 @@ impl Phrase {
             Role::Candidate { .. } => tokens::term_color(server.term()),
             _ => Color::Ink,
         };
-        // A commit counts the copies in the logs, except while a client's write traces its acknowledgments.
-        let counts_logs = tally.kind == Kind::Copies
-            && tally.has_succeeded()
-            && !(cluster.focus == Focus::Clients && tally.is_fresh(cluster));
-        let members = if counts_logs {
-            cluster.holders(server, server.log().last_index()).and(tally.voters())
-        } else {
-            tally.members
-        };
-        Self::new(format!("{} of {}", members.count(), tally.voters().count()), detail, color)
+        Self::new(format!("{} of {}", tally.counted(cluster).count(), tally.voters().count()), detail, color)
     }
 
     /// The words at `scale` percent of a headline, or smaller if they would exceed `width`.

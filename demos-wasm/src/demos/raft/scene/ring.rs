@@ -1,6 +1,6 @@
-//! The servers and the clients on their ring.
+//! The servers, the clients, and the wires between them.
 
-use super::members::Group;
+use super::panel::Formation;
 use super::seats::Seats;
 use super::tally::{Kind as TallyKind, Tally};
 use super::{Cluster, Focus, facts, members, tokens};
@@ -13,23 +13,22 @@ use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::store::Operation;
 use crate::demos::raft::view::{operation_label, outcome_label, role};
 use crate::scene::drawing::{Actor, Align, Color, Drawing, Icon, Line, Side, Silhouette, Style, Token, Wire};
-use crate::scene::duration;
 use crate::sim::NodeId;
 use crate::sim::world::place_of;
 
-pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats, groups: &[Group]) {
+pub(super) fn draw(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     for id in cluster.world.ids() {
         let actor = match cluster.server(id) {
-            Some(it) => server(drawing, cluster, seats, groups, it),
+            Some(it) => server(drawing, cluster, seats, it),
             None => client(cluster, seats, id).caption(seats.of(id).caption),
         };
         drawing.actor(actor);
     }
-    wires(drawing, cluster);
+    wires(drawing, cluster, seats);
     for server in cluster.servers() {
         if cluster.world.is_up(server.id) {
             trace(drawing, cluster, seats, server);
-        } else if server.is_leader() {
+        } else if server.is_leader() && seats.disc > 34 {
             let crown = Token::badge(Icon::CROWN).color(Color::Gray).scaled(110);
             drawing.put(crown, seats.corner(server.id));
         }
@@ -61,30 +60,30 @@ pub(super) fn role_color(cluster: Cluster<'_>, server: &Server) -> Color {
 }
 
 /// The election timer, on one scale for all servers, so that the shortest arc is the first to expire.
-fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)> {
+pub(super) fn timer(cluster: Cluster<'_>, server: &Server) -> Option<(u64, u64)> {
     let (left, _) = cluster.events.countdown(server.id, ELECTION)?;
     Some((left, *server.config.election_timeout.end()))
 }
 
-fn server(
-    drawing: &mut Drawing,
-    cluster: Cluster<'_>,
-    seats: &Seats,
-    groups: &[Group],
-    server: &Server,
-) -> Actor {
+fn server(drawing: &Drawing, cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Actor {
     let (seat, is_up) = (seats.of(server.id), cluster.world.is_up(server.id));
     let is_outside = !server.configuration.electors().has(server.id) || members::is_removed(cluster, server);
-    let is_membership = cluster.focus == Focus::Membership;
-    let timer = timer(cluster, server).filter(|_| !is_membership || cluster.leader().is_none());
+    // Timers are the subject only in the election demo, and while there is no leader.
+    let is_timed = cluster.focus == Focus::Elections || cluster.leader().is_none();
+    let timer = timer(cluster, server).filter(|_| is_timed);
+    let is_on_ring = seats.formation == Formation::Ring;
     let is_follower = matches!(server.role, Role::Follower { .. });
     let color = match role_color(cluster, server) {
-        Color::Ink if !is_waiting(cluster) => Color::Gray,
+        Color::Ink if timer.is_some() && !is_waiting(cluster) => Color::Gray,
         color => color,
     };
     // A leader has no timer around it, so it can be larger.
-    let size =
-        seats.disc + if server.is_leader() && is_up && !is_membership { drawing.pick(12, 8) } else { 0 };
+    let size = seats.disc
+        + if server.is_leader() && is_up && seats.formation != Formation::Column {
+            drawing.pick(12, 8)
+        } else {
+            0
+        };
     let is_idle = is_outside && matches!(role_name(cluster, server), "removed" | "standby");
     let actor = Actor::new(server.id, Silhouette::Disc, seat.at)
         .size((size, size))
@@ -98,39 +97,24 @@ fn server(
     let mut words = caption(cluster, seats, server);
     let is_narrow = drawing.pick(false, true);
     // On a phone, the top of the ring leaves no room for a long role above a term.
-    if is_narrow
-        && seat.caption == Side::Above
-        && words.len() > 1
-        && (is_membership || role_name(cluster, server) != "leader")
-    {
-        words.remove(usize::from(is_membership));
+    if is_narrow && seat.caption == Side::Above && words.len() > 1 && role_name(cluster, server) != "leader" {
+        words.remove(0);
     }
-    let is_row = match seat.caption {
-        Side::Below => true,
-        Side::Above => !is_membership && !is_narrow,
-        _ => is_membership,
-    };
-    if words.len() > 1 && is_row && !seats.is_crowded {
+    let is_row = seat.caption == Side::Below || seat.caption == Side::Above && !is_narrow;
+    if words.len() > 1 && is_row && is_on_ring && !seats.is_crowded {
         words = vec![Token::row(words).gap(6)];
-    }
-    if let Some(side) = members::fault_side(seats, groups, server.id).filter(|_| !seats.is_crowded) {
-        if !cluster.has_fault(server.id) && !words.is_empty() {
-            members::label(
-                drawing,
-                seats,
-                groups,
-                server.id,
-                Token::column(words).gap(0).color(color).scaled(94),
-            );
-        }
-        return actor.caption(side);
     }
     words.into_iter().fold(actor.caption(seat.caption), Actor::status)
 }
 
 /// Whether nothing happens until an election timer expires.
-fn is_waiting(cluster: Cluster<'_>) -> bool {
+pub(super) fn is_waiting(cluster: Cluster<'_>) -> bool {
     cluster.is_about_votes() && cluster.running().all(|it| matches!(it.role, Role::Follower { .. }))
+}
+
+/// Whether the leader counts the server as a member, which the server may not know yet.
+fn is_invited(cluster: Cluster<'_>, server: &Server) -> bool {
+    cluster.leader().is_some_and(|leader| leader.configuration.members().has(server.id))
 }
 
 /// What sets a server apart from the others. An ordinary follower needs no words.
@@ -139,20 +123,24 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
     let name = role_name(cluster, server);
     let role = Token::text(name).bold();
     match server.role {
-        Role::Follower { .. } if name != "follower" => vec![role],
+        Role::Follower { .. } if name == "standby" && is_invited(cluster, server) => {
+            vec![Token::text("joining").bold()]
+        }
+        Role::Follower { .. } if name == "learner" => vec![role],
+        Role::Follower { .. } if name != "follower" => vec![role.color(Color::Gray)],
         Role::Follower { .. } if !server.config.first_configuration.voters.has(server.id) => {
             vec![Token::text("new voter").bold().color(Color::Purple)]
         }
-        Role::Follower { .. } if is_waiting(cluster) => {
-            timer(cluster, server).map(|(left, _)| Token::text(duration(left))).into_iter().collect()
-        }
+        Role::Follower { .. } if cluster.focus == Focus::Membership => vec![Token::text("voter")],
+        Role::Follower { .. } if is_waiting(cluster) => Vec::new(),
         Role::Follower { .. } => {
             let mut latest = cluster.events.facts().iter().rev().take_while(|it| it.kind != facts::ELECTED);
             if !seats.is_crowded && latest.any(|it| it.kind == facts::STEPPED_DOWN && it.node == server.id) {
                 return vec![Token::text("stepped down").bold()];
             }
             let is_alone = cluster.servers().all(|it| it.id == server.id || it.term() != server.term());
-            is_alone.then_some(term).into_iter().collect()
+            let is_named = seats.formation == Formation::Arc || cluster.is_about_votes() && seats.disc > 60;
+            if is_alone { vec![term] } else { is_named.then(|| Token::note(name)).into_iter().collect() }
         }
         _ if cluster.is_split() => Vec::new(),
         _ if server.holds_lease() && seats.is_crowded => vec![lease(cluster, server)],
@@ -164,7 +152,7 @@ fn caption(cluster: Cluster<'_>, seats: &Seats, server: &Server) -> Vec<Token> {
 }
 
 /// Shows the links of leaders and candidates, or all links between servers while there are none.
-fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
+fn wires(drawing: &mut Drawing, cluster: Cluster<'_>, seats: &Seats) {
     let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
     let is_idle = cluster.servers().count() <= 5 && !cluster.servers().any(is_active);
     let is_leaderless = !cluster.running().any(is_active);
@@ -177,7 +165,20 @@ fn wires(drawing: &mut Drawing, cluster: Cluster<'_>) {
     };
     for a in cluster.world.servers() {
         for b in cluster.world.ids().filter(|b| *b > a) {
-            drawing.wire(Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a)));
+            let wire = Wire::new(a, b).quiet(!uses(a, b) && !uses(b, a));
+            if seats.formation != Formation::Column {
+                drawing.wire(wire);
+                continue;
+            }
+            // The wires of a column are nested arches on its left.
+            let [from, to] = [a, b].map(|id| seats.of(id).at.offset(-seats.disc / 2 - 4, 0));
+            let (step, reach) = drawing.pick((26, 88), (9, 28));
+            drawing.wire(wire.ends(from, to).bend((step * i64::from(b.0 - a.0)).min(reach)));
+        }
+        if seats.formation == Formation::Column && a.0 > 0 {
+            let (above, at) = (seats.of(NodeId(a.0 - 1)).at, seats.of(a).at);
+            let y = i64::midpoint(above.y, at.y);
+            drawing.suggest_wall((6, y), (at.x + seats.disc / 2, y));
         }
     }
 }

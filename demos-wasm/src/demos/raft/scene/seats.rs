@@ -1,8 +1,8 @@
-//! The positions on the ring. Clients sit on it too, so that no wire passes through a third node.
+//! The positions of the servers and the clients. No wire passes through a third node.
 
-use super::panel::Panel;
-use super::{Cluster, Focus};
-use crate::scene::drawing::{Drawing, Point, Rect, Side};
+use super::panel::{Formation, Panel};
+use super::{Cluster, Focus, units};
+use crate::scene::drawing::{Drawing, Point, Side};
 use crate::sim::NodeId;
 use crate::view::geometry::on_ring;
 
@@ -17,6 +17,7 @@ pub(super) struct Seat {
 }
 
 pub(super) struct Seats {
+    pub(super) formation: Formation,
     pub(super) center: Point,
     /// The diameter of a server.
     pub(super) disc: i64,
@@ -26,6 +27,50 @@ pub(super) struct Seats {
 
 impl Seats {
     pub(super) fn new(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
+        match panel.formation {
+            Formation::Ring => Self::ring(drawing, cluster, panel),
+            Formation::Arc | Formation::Column => Self::by_rows(drawing, cluster, panel),
+        }
+    }
+
+    /// Each server is at the start of its row, and the clients are to the left of the servers.
+    fn by_rows(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
+        let servers = cluster.servers().count();
+        let clients = units(cluster.world.nodes().len() - servers);
+        let arc: &[i64] = match servers {
+            5 => &[170, 342, 392, 342, 170],
+            4 => &[200, 380, 380, 200],
+            _ => &[240, 380, 240],
+        };
+        let center = Point { x: 250, y: panel.rows.center().y };
+        let seat = |id: NodeId| {
+            if id.is_client() {
+                // The clients continue the clockwise order, so that one straight wall can separate neighbors from the rest.
+                let y = center.y
+                    - (2 * i64::from(id.number()) - 1 - clients) * if clients == 2 { 85 } else { 60 };
+                return Seat { at: Point { x: 40, y }, caption: Side::Below };
+            }
+            let x = match panel.formation {
+                Formation::Arc => arc[id.index() % arc.len()],
+                Formation::Ring | Formation::Column => drawing.pick(138, 68),
+            };
+            // At the ends of the arc, the wires leave on the right.
+            let is_end = panel.formation == Formation::Arc && clients == 1 && x < center.x;
+            Seat {
+                at: Point { x, y: panel.row(id).center().y },
+                caption: if is_end { Side::Left } else { Side::Right },
+            }
+        };
+        let disc = match panel.formation {
+            Formation::Arc => (panel.row_height - 12).min(76),
+            Formation::Ring | Formation::Column => drawing.pick((panel.row_height - 8).min(52), 34),
+        };
+        let seats = cluster.world.ids().map(|id| (id, seat(id))).collect();
+        Self { formation: panel.formation, center, disc, is_crowded: servers > ROOMY_MAX, seats }
+    }
+
+    /// Clients sit on the ring too.
+    fn ring(drawing: &Drawing, cluster: Cluster<'_>, panel: &Panel) -> Self {
         let count = cluster.world.nodes().len();
         let is_crowded = count > ROOMY_MAX;
         let (width, height) = drawing.pick((panel.area.x - 16, 420), (360, panel.area.y));
@@ -34,9 +79,7 @@ impl Seats {
         } else {
             match cluster.focus {
                 Focus::Elections => drawing.pick((84, 66, 58, 80), (50, 42, 38, 58)),
-                // The outlines need room around the servers.
-                Focus::Membership => drawing.pick((68, 84, 70, 92), (42, 48, 42, 62)),
-                Focus::Clients | Focus::Terms => drawing.pick((72, 68, 54, 96), (46, 46, 36, 68)),
+                _ => drawing.pick((72, 68, 54, 96), (46, 46, 36, 68)),
             }
         };
         // With an odd count, the lowest nodes are above the bottom of the ellipse.
@@ -53,16 +96,11 @@ impl Seats {
             }
         };
         let seats = cluster.world.ids().enumerate().map(|(index, id)| (id, seat(index))).collect();
-        Self { center, disc, is_crowded, seats }
+        Self { formation: Formation::Ring, center, disc, is_crowded, seats }
     }
 
     pub(super) fn count(&self) -> usize {
         self.seats.len()
-    }
-
-    /// Whether an area keeps clear of every node.
-    pub(super) fn is_free(&self, area: Rect) -> bool {
-        !self.seats.iter().any(|(_, seat)| Rect::around(seat.at, self.disc, self.disc).overlaps(area))
     }
 
     /// The place of a mark on a server's upper left edge.

@@ -84,6 +84,16 @@ impl<'a> Tally<'a> {
         self.has_succeeded() && fact.is_some_and(|it| cluster.events.now().saturating_sub(it.at.0) <= limit)
     }
 
+    /// The servers to count. A commit counts the copies in the logs, except while a client's write traces its acknowledgments.
+    pub(super) fn counted(&self, cluster: Cluster<'_>) -> Servers {
+        let is_traced = cluster.focus == Focus::Clients && self.is_fresh(cluster);
+        if self.kind == Kind::Copies && self.has_succeeded() && !is_traced {
+            cluster.holders(self.server, self.server.log().last_index()).and(self.voters())
+        } else {
+            self.members
+        }
+    }
+
     /// Every server that counts.
     pub(super) fn voters(&self) -> Servers {
         self.server.configuration.electors().or(self.members)

@@ -3,11 +3,12 @@
 use super::tally::Tally;
 use super::{Cluster, Focus, facts, ring, tokens};
 use crate::check::linearizability::Outcome;
-use crate::demos::raft::log::{Payload, count};
+use crate::demos::raft::log::count;
 use crate::demos::raft::message::{Agreement, Entries, Message};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::{operation_label, outcome_label};
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
+use crate::sim::Trouble;
 
 pub(super) fn draw<'a>(
     drawing: &mut Drawing,
@@ -24,11 +25,21 @@ pub(super) fn draw<'a>(
         let client = if transit.from.is_client() { transit.from } else { transit.to };
         let requests = cluster.world.node(client).process.client().map(|it| &it.requests);
         match (transit.fate, transit.message) {
+            (Fate::InFlight(_), Message::AppendEntries(_))
+                if cluster.focus == Focus::Clients
+                    && !cluster.world.is_up(transit.to)
+                    && !transit.is_delayed =>
+            {
+                false
+            }
             (Fate::InFlight(_), _) if transit.is_delayed || payload(cluster, transit).is_some() => true,
             (Fate::InFlight(progress), message) => {
                 let is_reply =
                     matches!(message, Message::Appended { .. } | Message::Vote { granted: false, .. });
-                !is_busy && !is_reply && progress > 0
+                // On a slow link, heartbeats would pile up behind the label.
+                let is_slow =
+                    cluster.events.scheduler().links().get(transit.from, transit.to).has(Trouble::Slow);
+                !is_busy && !is_reply && !is_slow && progress > 0
             }
             (Fate::Delivered, Message::InstallSnapshot { .. }) => true,
             (Fate::Delivered, Message::Request { serial, .. } | Message::Response { serial, .. }) => {
@@ -156,17 +167,16 @@ fn entries(cluster: Cluster<'_>, transit: &Transit<'_, Message>, sent: &Entries)
     {
         return None;
     }
-    // A configuration has a long label, so only one of its copies shows it.
-    let is_labeled = sender.configuration.members().without(sender.id).iter().last() == Some(transit.to);
-    let token = if is_labeled || !matches!(last.payload, Payload::Configuration(_)) {
-        tokens::entry(cluster, sender, index, last)
-    } else {
-        Token::block(24, 18)
+    // The arches of a membership change have no room for a label.
+    let token = if cluster.focus == Focus::Membership {
+        Token::block(16, 16)
             .color(tokens::term_color(last.term))
             .style(tokens::entry_style(cluster, index, last))
+    } else {
+        tokens::entry(cluster, sender, index, last)
     };
     let earlier =
-        Token::block(9, 20).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
+        Token::block(8, 16).style(tokens::entry_style(cluster, sent.prev_log_index.next(), &sent.entries[0]));
     Some(match new - 1 {
         0 => token,
         more => Token::row(std::iter::repeat_n(earlier, more.min(3)).chain([token]))

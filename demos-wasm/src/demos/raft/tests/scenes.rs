@@ -33,9 +33,11 @@ fn labels(run: &DemoRun) -> String {
     format!("|{}|", texts.collect::<Vec<_>>().join("|"))
 }
 
-/// The number of eyes.
-fn eyes(run: &DemoRun) -> usize {
-    svg(run, 0).matches("d=\"M.5 12Q12-2.5").count()
+/// The number of servers that know of a commit. The key has a bar too.
+fn commit_bars(run: &DemoRun) -> usize {
+    let svg = svg(run, 0);
+    let tags = svg.split("<rect class=\"solid c-green\"").skip(1).filter_map(|rest| rest.split('>').next());
+    tags.filter(|tag| tag.contains("width=\"5\"")).count().saturating_sub(1)
 }
 
 fn assert_endings(demo: &str, cases: &[(&str, &str)]) {
@@ -81,7 +83,7 @@ fn membership_shows_the_old_and_the_new_majority() {
     assert_endings(
         "raft-membership",
         &[
-            ("learner", "promote S4, old majority|2 of 3, new majority|3 of 4"),
+            ("learner", "promote S4, old majority|2 of 3, new majority|3 of 4, overlap"),
             ("joint", "new|committed, removed"),
             ("two-changes", "rejected, remove S1"),
             ("two-changes;membership-rule=false", "no overlap, 3 of 5, 2 of 3"),
@@ -90,6 +92,26 @@ fn membership_shows_the_old_and_the_new_majority() {
     );
     let joint = labels(&pause("raft-membership", "joint", "appends the joint"));
     assert_eq!(joint.matches(" majority|2 of 3").count(), 2, "{joint}");
+    assert!(joint.contains("|needs both majorities|") && !joint.contains("|overlap|"), "{joint}");
+}
+
+#[test]
+fn a_learner_catches_up_before_its_promotion() {
+    let behind = labels(&pause("raft-membership", "learner", "everything that it has missed"));
+    assert!(behind.contains("|catching up|") && behind.matches("|x=2|").count() == 3, "{behind}");
+    let level = labels(&pause("raft-membership", "learner", "promotes it"));
+    assert!(level.contains("|caught up|") && level.matches("|x=2|").count() == 4, "{level}");
+}
+
+#[test]
+fn a_write_commits_without_the_slow_and_the_crashed_server() {
+    let run = pause("raft-log", "majority;seed=26", "only the leader knows");
+    let text = labels(&run);
+    assert!(
+        text.contains("|3 of 5|committed|") && text.contains("|slow|") && text.contains("|crashed|"),
+        "{text}"
+    );
+    assert!(!svg(&run, 0).contains("stroke-dasharray"), "no timers are drawn while there is a leader");
 }
 
 #[test]
@@ -106,14 +128,14 @@ fn only_the_leader_knows_of_a_commit_at_first() {
     assert!(labels(&stored).contains("|1 of 3|confirmed|") && !labels(&stored).contains("|committed|"));
     let committed = pause("raft-log", "write", "only the leader knows");
     assert!(labels(&committed).contains("|2 of 3|committed|"));
-    assert_eq!([eyes(&stored), eyes(&committed), eyes(&pause("raft-log", "write", ""))], [0, 1, 3]);
+    assert_eq!([stored, committed, pause("raft-log", "write", "")].each_ref().map(commit_bars), [0, 1, 3]);
 }
 
 #[test]
 fn a_restart_does_not_make_a_committed_entry_look_tentative() {
     let mut run = pause("raft-log", "figure-8", "Index 1 is committed");
     assert!(!svg(&run, 0).contains("<rect class=\"hollow dashed"));
-    assert_eq!(eyes(&run), 4, "S1 has forgotten its commit index");
+    assert_eq!(commit_bars(&run), 4, "S1 has forgotten its commit index");
     run = pause("raft-log", "figure-8", "(a)");
     assert!(svg(&run, 0).contains("<rect class=\"hollow dashed"), "x=2 is tentative");
 }
@@ -148,8 +170,6 @@ fn logs_appear_only_when_they_matter_and_terms_are_not_repeated() {
     assert!(!won.contains("|x=1|") && won.matches("|term ").count() == 1, "{won}");
     let kept = labels(&pause("raft-election", "figure-8", "does not commit it"));
     assert!(kept.contains("|index|") && kept.contains("|3 of 5|but not committed|"), "{kept}");
-    let promoted = labels(&pause("raft-membership", "learner", ""));
-    assert!(!promoted.contains("|index|") && promoted.matches("promote S4").count() == 1, "{promoted}");
 }
 
 fn problems(run: &DemoRun, context: &str) -> Vec<String> {
