@@ -253,16 +253,15 @@ fn editor(frame: &Frame<'_, CrdtText>, id: NodeId, html: &mut Html) {
     // A line break right after the tag is no part of the text.
     put!(html, "\">\n{}</textarea>", replica.text());
     let (other, name) = match replica.config().algorithm {
-        Algorithm::Fugue => (Algorithm::Rga, "RGA"),
-        Algorithm::Rga => (Algorithm::Fugue, "Fugue"),
+        Algorithm::Fugue => (Algorithm::Rga, "With RGA, an older algorithm"),
+        Algorithm::Rga => (Algorithm::Fugue, "With Fugue, a newer algorithm"),
     };
     let differs = replica.document().text(other) != replica.text();
     put!(
         html,
-        "<p class=\"rival{}\"><span class=\"hint\">{} {}</span> ",
+        "<p class=\"rival{}\"><span class=\"hint\">{}:</span> ",
         if differs { " apart" } else { "" },
-        name,
-        if differs { "would show:" } else { "would also show:" }
+        name
     );
     html.add(&runs(replica.document(), other));
     put!(html, "</p></section>");

@@ -40,7 +40,8 @@ pub mod rga;
 pub mod safety;
 pub mod scenarios;
 mod scene;
-pub mod tree;
+pub mod tie;
+mod tree;
 pub mod words;
 
 #[cfg(test)]

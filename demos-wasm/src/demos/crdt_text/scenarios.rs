@@ -36,7 +36,7 @@ const STORIES: [Story; 4] = [
         said: [
             "Ann and Bob go offline, and each types a name in front of the “!”. Each replica applies its own edits immediately.",
             "S1 sees “①” and S2 sees “②”. Neither has received the other’s edits, so the edits are concurrent.",
-            "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so the insertion still applies after the text has changed.",
+            "S1 sees “①” and S2 sees “②”. An insertion refers to a neighboring character by its ID, not by its index, so it still applies after the text has changed. Both names claim the same position, and the lower editor ID goes first.‖S1 sees “①” and S2 sees “②”. Both names were inserted after the same character and have the same timestamp, so RGA puts the higher editor ID first.",
         ],
     },
     Story {

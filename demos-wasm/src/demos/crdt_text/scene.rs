@@ -1,10 +1,12 @@
-//! The scene: a window for each editor, with its text above its tree, and the characters that travel between them.
+//! The scene: a window for each editor, with its text above its tree, the characters that travel between them, and
+//! the tie-break that orders concurrent insertions.
 //!
 //! The scene is low, so that the text areas fit on a phone's screen with it.
 
 use super::document::{Algorithm, Edit, Element};
 use super::figure::CrdtText;
 use super::replica::Message;
+use super::tie::Tie;
 use super::tree::{self, Palette};
 use super::words::{quote, undo};
 use crate::figure::Moment;
@@ -24,8 +26,11 @@ const LANES: u32 = 3;
 const RIVAL_MAX: usize = 11;
 
 pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
-    let mut drawing = moment.drawing().with_height(330, 372);
+    let mut drawing = moment.drawing().with_height(350, 372);
     let (palette, is_pair) = (Palette::new(initial_length(moment)), moment.world.nodes().len() == 2);
+    let documents: Vec<_> = moment.world.nodes().iter().map(|node| node.process.document()).collect();
+    let tie = Tie::latest(algorithm, &documents);
+    let heads = tie.as_ref().map(Tie::heads);
     for id in moment.world.ids() {
         let window = window(&drawing, is_pair, id);
         let actor = Actor::new(id, Silhouette::Server, window.center()).size((window.width, window.height));
@@ -34,10 +39,11 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
             (true, _) => Side::Above,
             (false, _) => Side::Right,
         };
+        let actor = actor.short_name(format!("{id} (ID {})", id.number()));
         let inside = drawing.actor(actor.filled(true).caption(drawing.pick(Side::Above, narrow_side)));
         let document = moment.world.node(id).process.document();
         let elements = document.elements(algorithm);
-        tree::draw(&mut drawing, id, inside, elements, (algorithm, palette));
+        tree::draw(&mut drawing, id, inside, elements, (algorithm, palette), heads);
         let tombstones = elements.iter().filter(|element| element.is_deleted).count();
         let noun = if tombstones == 1 { "tombstone" } else { "tombstones" };
         drawing.describe(format!(
@@ -47,7 +53,7 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
     }
     drawing.wire((ANN, BOB));
     if is_pair {
-        let [from, to] = drawing.pick([(440, 44), (440, 270)], [(70, 168), (290, 168)]);
+        let [from, to] = drawing.pick([(440, 28), (440, 212)], [(70, 168), (290, 168)]);
         drawing.suggest_wall(from, to);
         characters_between(&mut drawing, moment, palette);
     } else {
@@ -58,14 +64,24 @@ pub(super) fn draw(algorithm: Algorithm, moment: &View<'_>) -> Scene {
             payload(transit, palette)
         });
     }
-    rival(&mut drawing, algorithm, moment, palette);
+    let wide = if is_pair { Rect::new(8, 228, 864, 118) } else { Rect::new(8, 304, 864, 42) };
+    let mut footer = drawing.pick(wide, Rect::new(6, 338, 348, 32));
+    if let Some(rival) = rival(&mut drawing, algorithm, moment, palette) {
+        drawing.put(rival, (footer.center().x, footer.bottom() - 17));
+        footer = Rect::new(footer.x, footer.y, footer.width, footer.height - 44);
+    }
+    match tie {
+        _ if footer.height < 30 => {}
+        Some(tie) => tie.draw(&mut drawing, palette, footer),
+        None => key(&mut drawing, moment, footer),
+    }
     drawing.into()
 }
 
 fn window(drawing: &Drawing, is_pair: bool, id: NodeId) -> Rect {
     let index = i64::from(id.0);
     if is_pair {
-        drawing.pick(Rect::new(8 + 516 * index, 30, 348, 244), Rect::new(6, 2 + 206 * index, 348, 126))
+        drawing.pick(Rect::new(8 + 516 * index, 24, 348, 194), Rect::new(6, 2 + 206 * index, 348, 126))
     } else {
         drawing.pick(Rect::new(6 + 312 * index, 30, 244, 228), Rect::new(26, 2 + 120 * index, 270, 94))
     }
@@ -112,7 +128,7 @@ fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette
         if is_moving || is_trace && !occupied.contains(&lane) {
             occupied.push(lane);
             let offset = lane.1 + if transit.from == ANN { 0 } else { 4 };
-            let (y, x) = (50 + 34 * offset, 72 + 36 * offset);
+            let (y, x) = (24 + 30 * offset, 72 + 36 * offset);
             let ends: [Point; 2] = drawing.pick([(362, y), (518, y)], [(x, 131), (x, 205)]).map(Point::from);
             let [from, to] = if transit.from == ANN { ends } else { [ends[1], ends[0]] };
             drawing.message_between(&transit, payload(&transit, palette), from, to);
@@ -120,8 +136,20 @@ fn characters_between(drawing: &mut Drawing, moment: &View<'_>, palette: Palette
     }
 }
 
-/// Shows what the other algorithm would make of the same operations, if that differs.
-fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette: Palette) {
+/// Explains the tiles, while there is no tie to show.
+fn key(drawing: &mut Drawing, moment: &View<'_>, area: Rect) {
+    let entry = |tile: Token, words: String| Token::row([tile, Token::text(words)]).gap(8);
+    let author = |id: NodeId| entry(tree::tile('a').color(drawing.color_of(id)), format!("by {id}"));
+    let deleted =
+        entry(tree::tile('a').color(Color::Gray).style(Style::Dashed).struck(), "deleted".to_owned());
+    let original = drawing.pick(Some(entry(tree::tile('a').color(Color::Gray), "original".to_owned())), None);
+    let entries = original.into_iter().chain(moment.world.ids().map(author)).chain([deleted]);
+    let row = Token::row(entries).gap(drawing.pick(36, 8));
+    drawing.put(row, area.center());
+}
+
+/// What the other algorithm would make of the same operations, if that differs.
+fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette: Palette) -> Option<Token> {
     let (other, name) = match algorithm {
         Algorithm::Fugue => (Algorithm::Rga, "RGA"),
         Algorithm::Rga => (Algorithm::Fugue, "Fugue"),
@@ -129,16 +157,16 @@ fn rival(drawing: &mut Drawing, algorithm: Algorithm, moment: &View<'_>, palette
     let document = moment.world.node(ANN).process.document();
     let is_interleaved = moment.ghost.is_interleaved(document.elements(Algorithm::Rga));
     if !is_interleaved || document.text(other) == document.text(algorithm) {
-        return;
+        return None;
     }
     let visible: Vec<&Element> = document.visible(other).collect();
     let tile = |element: &&Element| tree::tile(element.inserted.letter).color(palette.color(element.id));
     let tiles = Token::row(visible[visible.len().saturating_sub(RIVAL_MAX)..].iter().map(tile)).gap(2);
     let color = if other == Algorithm::Rga { Color::Red } else { Color::Green };
     let label = Token::text(format!("With {name}:")).bold().color(color);
-    drawing.put(Token::row([label, tiles]).gap(8), drawing.pick((440, 310), (180, 356)));
     drawing.describe(format!(
         "With {name}, the text would be “{}”. RGA interleaves the words",
         quote(&document.text(other), 60)
     ));
+    Some(Token::row([label, tiles]).gap(8))
 }
