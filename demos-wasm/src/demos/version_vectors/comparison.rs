@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use super::ghost::Mark;
 use super::mechanism::{Cart, Siblings, Version};
 use super::notation;
 use super::tokens::{Counter, Form, Tokens, color};
@@ -15,6 +16,7 @@ struct Side {
     /// Its role or its server. Without one, the cart is named.
     heading: String,
     color: Color,
+    mark: Option<Mark>,
     cart: Cart,
     vector: VersionVector,
     dot: Option<Dot>,
@@ -34,6 +36,7 @@ impl Side {
         Self {
             heading: heading.into(),
             color: version.map_or(Color::Gray, |version| color(version.write.client)),
+            mark: version.map(|version| version.mark),
             cart: version.map(|version| version.cart.clone()).unwrap_or_default(),
             vector: own.unwrap_or(&siblings.shared).clone(),
             dot: version.and_then(|version| version.dot),
@@ -99,7 +102,7 @@ fn between(tokens: &Tokens<'_>, servers: [(NodeId, &Siblings); 2]) -> Comparison
         Order::Equal => "equal",
         Order::Before => "right is newer",
         Order::After => "left is newer",
-        Order::Concurrent => "concurrent",
+        Order::Concurrent => "concurrent: neither wins",
     };
     let sides = [(servers[0], left), (servers[1], right)];
     Comparison {
@@ -110,22 +113,16 @@ fn between(tokens: &Tokens<'_>, servers: [(NodeId, &Siblings); 2]) -> Comparison
 }
 
 impl Comparison {
-    /// Whether it shows every vector that a server stores.
-    pub(super) fn covers(&self, stored: &Siblings) -> bool {
-        let is_shown = |version| {
-            let own = Side::new("", version, stored);
-            self.sides
-                .iter()
-                .any(|side| (&side.cart, &side.vector, side.dot) == (&own.cart, &own.vector, own.dot))
-        };
-        is_shown(stored.versions.first()) && stored.versions.iter().map(Some).all(is_shown)
+    /// The identities of the two versions.
+    pub(super) fn writes(&self) -> [Option<Mark>; 2] {
+        self.sides.each_ref().map(|side| side.mark)
     }
 
-    /// Draws a card for each version at the ends of `area`, and the verdict below it.
-    pub(super) fn draw(&self, drawing: &mut Drawing, tokens: &Tokens<'_>, area: Rect) {
-        let width = drawing.pick(204, 164);
-        for (side, x, outward) in [(&self.sides[0], area.x, -1), (&self.sides[1], area.right() - width, 1)] {
-            let card = Rect::new(x, area.y, width, area.height);
+    /// Draws a card for each version at the ends of `area`, and the verdict below it. Returns the cards' areas.
+    pub(super) fn draw(&self, drawing: &mut Drawing, tokens: &Tokens<'_>, area: Rect) -> [Rect; 2] {
+        let width = drawing.pick(190, 164);
+        let cards = [area.x, area.right() - width].map(|x| Rect::new(x, area.y, width, area.height));
+        for ((side, card), outward) in self.sides.iter().zip(cards).zip([-1, 1]) {
             drawing.region(card, side.color, if side.is_discarded { Style::Dashed } else { Style::Outline });
             let (scale, name) = match side.cart.0.len() {
                 0 => (260, "empty".to_owned()),
@@ -139,13 +136,14 @@ impl Comparison {
             }
             let caption = if side.heading.is_empty() { &name } else { &side.heading };
             let picture = Token::column([cart, Token::text(caption).bold().color(Color::Ink)]);
-            drawing.put(picture, card.center().offset(outward * drawing.pick(50, 41), 0));
+            drawing.put(picture, card.center().offset(outward * drawing.pick(48, 41), 0));
         }
         entries(drawing, tokens, &self.sides, area);
         let [left, right] = self.sides.each_ref().map(|side| notation::cart(&side.cart));
         drawing.describe(format!("Comparing “{left}” on the left with “{right}” on the right"));
         let at = (area.center().x, area.bottom() + drawing.pick(24, 15));
         drawing.headline(Token::text(self.verdict).color(self.color).scaled(drawing.pick(115, 100)), at);
+        cards
     }
 }
 
@@ -170,14 +168,18 @@ fn entries(drawing: &mut Drawing, tokens: &Tokens<'_>, sides: &[Side; 2], area: 
         let scale = if is_large { drawing.pick(170, 140) } else { 95 };
         for (counter, other, direction) in [(left, right, -1), (right, left, 1)] {
             let token = counter.token(true).scaled(scale).highlighted(count == 2 && !other.includes(counter));
-            drawing.put(token, center.offset(direction * drawing.pick(90, 54), 0));
+            drawing.put(token, center.offset(direction * drawing.pick(108, 54), 0));
         }
         let sign = Token::icon(signs::horizontal(order));
         let is_equal = order == Some(Ordering::Equal);
         let sign = sign.color(if is_equal { Color::Gray } else { color(actor) });
-        if is_large && !is_equal && drawing.pick(true, false) {
-            let label =
-                Token::text(format!("{} ahead", notation::short_name(actor))).bold().color(color(actor));
+        if is_large && order.is_some() && !is_equal && drawing.pick(true, false) {
+            let ahead = &sides[usize::from(order == Some(Ordering::Less))].cart;
+            let name = match ahead.0.first() {
+                Some(item) if ahead.0.len() == 1 && sides[0].cart != sides[1].cart => item.to_string(),
+                _ => if order == Some(Ordering::Less) { "right" } else { "left" }.to_owned(),
+            };
+            let label = Token::text(format!("{name} ahead")).bold().color(color(actor));
             drawing.put(Token::column([sign.scaled(160), label]).gap(-2), center);
         } else {
             drawing.put(sign.scaled(if count == 2 { drawing.pick(160, 130) } else { 100 }), center);

@@ -1,14 +1,15 @@
 //! The drawing: devices with their carts, servers with their versions, and a comparison of two versions.
 
+use super::ghost::Mark;
 use super::mechanism::{Mechanism, Siblings, Version};
 use super::node::{Deed, Message};
-use super::tokens::{Form, Tokens};
+use super::tokens::{Form, Tokens, color};
 use super::vector::VersionVector;
 use super::{VersionVectors, comparison, notation};
 use crate::figure::Moment;
 use crate::scene::Scene;
 use crate::scene::drawing::{
-    Actor, Color, Drawing, Fate, Icon, Point, Rect, Side, Silhouette, Token, Transit, Wire,
+    Actor, Color, Drawing, Fate, Icon, Line, Point, Rect, Side, Silhouette, Token, Transit, Wire,
 };
 use crate::sim::{NodeId, Weight};
 
@@ -30,27 +31,49 @@ pub(super) fn draw(demo: &VersionVectors, moment: &View<'_>) -> Scene {
         if id.is_client() {
             device(&mut drawing, demo, &tokens, id, siblings(moment, id));
         } else {
-            let stored = siblings(moment, id);
-            let is_compared = comparison.as_ref().is_some_and(|comparison| comparison.covers(stored));
-            server(&mut drawing, demo, &tokens, id, stored, is_compared);
+            server(&mut drawing, demo, &tokens, id, siblings(moment, id));
         }
     }
     wires(&mut drawing, demo, moment);
     if let Some(comparison) = comparison {
         let top = if demo.servers == 2 { 296 } else { 322 };
-        let area = drawing.pick(Rect::new(200, 230, 480, 148), Rect::new(2, top, 356, 412 - top));
-        comparison.draw(&mut drawing, &tokens, area);
+        let area = drawing.pick(Rect::new(190, 232, 500, 146), Rect::new(2, top, 356, 412 - top));
+        let cards = comparison.draw(&mut drawing, &tokens, area);
+        if demo.servers == 2 {
+            origins(&mut drawing, &servers, comparison.writes(), cards);
+        }
     }
 
     let is_shown = |transit: &Transit<'_, Message>| {
         let step = transit.ended_step.and_then(|step| moment.log.records().get(step));
-        transit.fate != Fate::Delivered || step.is_some_and(|step| step.weight == Weight::Important)
+        // A sync that brings nothing new, or a routine message that has not left yet, would only be a stray dot.
+        let is_idle = (matches!(transit.message, Message::Sync(_)) || transit.fate == Fate::InFlight(0))
+            && !transit.is_delayed
+            && payload(&tokens, transit, siblings(moment, transit.to), true).is_none();
+        !is_idle && transit.fate != Fate::Delivered
+            || step.is_some_and(|step| step.weight == Weight::Important)
     };
     let is_wide = drawing.pick(true, false);
     drawing.traffic(moment.messages().filter(is_shown), TRACES, |transit| {
         payload(&tokens, transit, siblings(moment, transit.to), is_wide)
     });
     drawing.into()
+}
+
+/// Joins each compared card to the server above it, if that server stores its version.
+fn origins(
+    drawing: &mut Drawing,
+    servers: &[(NodeId, &Siblings)],
+    writes: [Option<Mark>; 2],
+    cards: [Rect; 2],
+) {
+    for ((&(id, stored), write), card) in servers.iter().zip(writes).zip(cards) {
+        if write.map_or(stored.versions.is_empty(), |write| stored.versions.iter().any(|it| it.mark == write))
+        {
+            let (x, top) = (card.center().x, server_area(drawing, 2, id).bottom());
+            drawing.line(Line::new((x, top), (x, card.y)).color(drawing.color_of(id)).thick());
+        }
+    }
 }
 
 /// What a message carries. Reads and syncs that bring the receiver nothing new are routine traffic.
@@ -64,15 +87,15 @@ fn payload(
     let is_news = |sent: &Siblings| is_trace || sent.versions.iter().any(|version| !known.has(version.write));
     let form = match (is_trace, is_wide && tokens.actors.len() == 2) {
         (true, _) => Form::Bare,
-        (false, true) => Form::Flat,
+        (false, true) => Form::Stacked,
         (false, false) => Form::Small,
     };
-    let bundle = |siblings, form| bundle(tokens, siblings, form).faded(is_trace);
+    let bundle = |siblings, form| bundle(tokens, siblings, form);
     match transit.message {
         Message::Put(put) => {
             let context = (!put.context.is_empty()).then(|| tokens.vector(&put.context, None, form));
             let card = tokens.card(&put.cart, context, if is_trace { form } else { Form::Stacked });
-            Some(card.faded(is_trace).key(put.write.to_string()).message_label("write"))
+            Some(card.key(put.write.to_string()).message_label("write"))
         }
         Message::Got(read) if is_news(read) => Some(bundle(read, Form::Bare).message_label("read")),
         Message::Sync(all) if is_news(all) => Some(bundle(all, form).message_label("sync")),
@@ -97,7 +120,7 @@ fn bundle(tokens: &Tokens<'_>, siblings: &Siblings, form: Form) -> Token {
 fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
     let (index, count) = (i64::from(id.0), i64::from(servers));
     let (wide, narrow) = if count == 2 {
-        (Rect::new(150 + 390 * index, 6, 190, 126), Rect::new(2 + 206 * index, 168, 150, 102))
+        (Rect::new(118 + 408 * index, 6, 236, 160), Rect::new(2 + 206 * index, 168, 150, 102))
     } else {
         let width = if count == 3 { 190 } else { 150 };
         let x = 10 + (860 - width) * index / (count - 1);
@@ -106,15 +129,8 @@ fn server_area(drawing: &Drawing, servers: u8, id: NodeId) -> Rect {
     drawing.pick(wide, narrow)
 }
 
-/// A server with its versions. They are only pictures if the comparison shows their vectors.
-fn server(
-    drawing: &mut Drawing,
-    demo: &VersionVectors,
-    tokens: &Tokens<'_>,
-    id: NodeId,
-    stored: &Siblings,
-    is_compared: bool,
-) {
+/// A server with its versions, in the largest form that fits.
+fn server(drawing: &mut Drawing, demo: &VersionVectors, tokens: &Tokens<'_>, id: NodeId, stored: &Siblings) {
     let area = server_area(drawing, demo.servers, id);
     let actor = Actor::new(id, Silhouette::Store, area.center()).size((area.width, area.height));
     let inside = drawing.actor(actor);
@@ -141,15 +157,25 @@ fn server(
             let zero = (!is_shared).then(|| tokens.vector(&VersionVector::default(), None, form));
             cards.push(tokens.card(&stored.union(), zero, form).color(Color::Gray));
         }
-        if is_shared && !is_compared {
+        if is_shared {
             let form = if form == Form::Bare && tokens.actors.len() > 2 { Form::Small } else { form };
             cards.push(tokens.vector(&stored.shared, None, form).key("shared"));
         }
         cards
     };
     let pictures = |scale| cards(Form::Bare).into_iter().map(|card| card.scaled(scale)).collect();
-    let mut alternatives: Vec<Vec<Token>> =
-        if is_compared { [165, 135, 100].map(pictures).into() } else { Form::ALL.map(cards).into() };
+    let enlarged = cards(Form::Large).into_iter().map(|card| card.scaled(125)).collect();
+    let mut alternatives: Vec<Vec<Token>> = [enlarged].into_iter().chain(Form::ALL.map(cards)).collect();
+    if stored.versions.len() == 2 && tokens.mechanism.compares_versions() && lost.is_none() {
+        // On a phone, two siblings keep their counts if the counts lose their names.
+        let compact = |version: &Version| {
+            let vector = tokens.vector(&version.past, version.dot, Form::Small);
+            let card = tokens.card(&version.cart, Some(vector), Form::Stacked);
+            let card = card.color(color(version.write.client)).key(version.write.to_string());
+            if is_outdated(version) { card.with_badge(Icon::CLOCK, Color::Red) } else { card }
+        };
+        alternatives.insert(alternatives.len() - 1, stored.versions.iter().map(compact).collect());
+    }
     alternatives.extend([75, 60].map(pictures));
     fill(drawing, id, inside, &alternatives);
 
@@ -207,8 +233,8 @@ fn fill(drawing: &mut Drawing, node: NodeId, area: Rect, alternatives: &[Vec<Tok
 /// A device's silhouette and area.
 fn device_shape(drawing: &Drawing, clients: u8, id: NodeId) -> (Silhouette, Rect) {
     let (silhouette, wide, narrow) = match (id.number(), clients) {
-        (1, 2) => (Silhouette::Phone, ((70, 306), (92, 136)), ((42, 44), (60, 84))),
-        (2, 2) => (Silhouette::Laptop, ((800, 318), (152, 112)), ((300, 42), (112, 76))),
+        (1, 2) => (Silhouette::Phone, ((58, 306), (92, 136)), ((42, 44), (60, 84))),
+        (2, 2) => (Silhouette::Laptop, ((802, 318), (148, 112)), ((300, 42), (112, 76))),
         (1, _) => (Silhouette::Phone, ((146, 340), (72, 98)), ((30, 44), (56, 84))),
         (2, _) => (Silhouette::Laptop, ((800, 330), (140, 88)), ((308, 42), (100, 72))),
         _ => (Silhouette::Tablet, ((44, 262), (80, 96)), ((162, 40), (72, 76))),
@@ -270,7 +296,7 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
                 let start = Point { y: device.y - 6, ..device.center() };
                 let inward = if start.x < 440 { 1 } else { -1 };
                 let is_far = (area.center().x - start.x).abs() > 300;
-                let end = (area.center().x - inward * 50, area.bottom() + 4);
+                let end = (area.center().x - inward * (area.width / 2 - 40), area.bottom());
                 let above = wire.ends(start, end).bend(if is_far { -inward * 40 } else { 0 });
                 drawing.wire(drawing.pick(above, wire));
             }
@@ -288,7 +314,7 @@ fn wires(drawing: &mut Drawing, demo: &VersionVectors, moment: &View<'_>) {
         }
     }
     if demo.servers == 2 {
-        let [from, to] = drawing.pick([(440, 28), (440, 132)], [(180, 100), (180, 276)]);
+        let [from, to] = drawing.pick([(440, 28), (440, 166)], [(180, 100), (180, 276)]);
         drawing.suggest_wall(from, to);
     }
 }
