@@ -197,7 +197,7 @@ const LIKES: ScenarioOf<Crdt> = Scenario {
             say: |now| {
                 match (is_counter(now), replication(now)) {
                 (true, Replication::State | Replication::Delta) => {
-                    "The laptop counts three likes and the phone two, without any coordination. Each device sees only its own.".to_owned()
+                    "Each device counts its own likes, without any coordination. The laptop has three, and the phone has two.".to_owned()
                 }
                 _ => "Each device accepts updates without any coordination.".to_owned(),
             }
@@ -213,11 +213,8 @@ const LIKES: ScenarioOf<Crdt> = Scenario {
                     Replication::Delta => "its changes",
                     Replication::Operation => "each update",
                 };
-                let copies = if now.ghost.traffic().copies > 0 {
-                    ", and the network duplicates each message"
-                } else {
-                    ""
-                };
+                let copies =
+                    if now.ghost.traffic().copies > 0 { ", and the network delivers duplicates" } else { "" };
                 format!("{} sends {what} to its peers{copies}.", capital(words::device(flight.from)))
             },
         },

@@ -173,10 +173,19 @@ impl Diagram<'_> {
         let is_faded = comparison.is_some() && !is_focus;
         let at = point(drawing, self.along(drawing, slot), across(drawing, event.process));
         let rect = drawing.hold(event.process, token.faded(is_faded), at);
-        let label = Token::text(name(index)).bold().scaled(120).faded(is_faded);
+        let verb = match event.kind {
+            Kind::Local => "tick",
+            Kind::Receive(_) => "merge",
+            Kind::Send(..) => "send",
+        };
+        let verb = drawing.pick(Some(Token::text(verb).color(drawing.color_of(event.process))), None);
+        let name = Token::text(name(index)).bold().scaled(120);
+        let label = Token::row([name].into_iter().chain(verb)).gap(6).faded(is_faded);
+        // An arriving arrow passes on the left.
+        let aside = if matches!(event.kind, Kind::Receive(_)) && event.process != CARA { 10 } else { 0 };
         let above = if event.process == CARA { rect.bottom() + 17 } else { rect.y - 17 };
         if index < 26 || drawing.pick(true, false) {
-            drawing.put(label, drawing.pick((at.x, above), (rect.x - 10, at.y)));
+            drawing.put(label, drawing.pick((at.x + aside, above), (rect.x - 10, at.y)));
         }
         if let Kind::Receive(send) = event.kind {
             self.arrow(drawing, send, index);
@@ -191,10 +200,17 @@ impl Diagram<'_> {
             return;
         }
         let [from, to] = self.ends(drawing, send, self.ghost.events[receive].process, self.slots[receive]);
-        let line = Line::new(from, to).color(drawing.color_of(self.ghost.events[send].process)).arrow();
+        let color = drawing.color_of(self.ghost.events[send].process);
         let is_emphasized =
             comparison.map_or(is_latest, |comparison| self.connects(comparison.events, send, receive));
+        let line = Line::new(from, to).color(color).arrow();
         drawing.line(if is_emphasized { line.thick() } else { line });
+        // The latest message keeps its vector, which the worksheet calls “message”.
+        let timestamp = self.ghost.events[send].timestamp;
+        if is_latest && comparison.is_none() && drawing.pick(true, false) {
+            let share = 34_000 / (to.y - from.y).abs().max(34);
+            drawing.put(vector(timestamp), from.towards(to, share));
+        }
     }
 
     /// Whether a message is on a causal path between two events.

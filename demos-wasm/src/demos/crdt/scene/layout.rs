@@ -11,9 +11,9 @@ const DEVICES: [Silhouette; 5] =
 type Place = ((i64, i64), (i64, i64), Side);
 
 const WIDE_TRIANGLE: [Place; 3] = [
-    ((110, 78), (208, 140), Side::Below),
+    ((108, 74), (208, 140), Side::Below),
     ((808, 96), (128, 176), Side::Below),
-    ((396, 318), (148, 152), Side::Left),
+    ((436, 322), (160, 152), Side::Left),
 ];
 const NARROW_TRIANGLE: [Place; 3] = [
     ((74, 52), (140, 96), Side::Below),
@@ -34,7 +34,7 @@ impl Layout {
     pub(super) fn new(drawing: &Drawing, replicas: u8) -> Self {
         let is_triangle = replicas <= 3;
         let (panel, headline) = if is_triangle {
-            (Rect::new(552, 236, 324, 160), drawing.pick((440, 160), (62, 254)))
+            (Rect::new(552, 236, 324, 160), drawing.pick((460, 160), (62, 254)))
         } else {
             (Rect::new(560, 150, 314, 150), drawing.pick((717, 110), (180, 164)))
         };

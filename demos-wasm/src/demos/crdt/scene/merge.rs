@@ -6,12 +6,13 @@ use crate::demos::crdt::replica::Config;
 use crate::demos::crdt::trace::{Input, Merge};
 use crate::demos::crdt::words;
 use crate::scene::drawing::{Color, Drawing, Icon, Rect, Style, Token};
+use crate::sim::NodeId;
 
 pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, panel: Rect) {
     let (color, kind) = (drawing.color_of(merge.replica), picture.config.rules.kind);
     let is_unchanged = merge.before == merge.after;
     let is_counter = matches!(kind, Kind::GCounter | Kind::PnCounter);
-    let picture = picture.scaled(if is_counter { drawing.pick(104, 88) } else { 100 });
+    let picture = picture.scaled(if is_counter { drawing.pick(108, 88) } else { 100 });
     let (input, label) = match &merge.input {
         Input::State(_, state) => (picture.state(state, None), "received"),
         Input::Operation(origin, effect) => (picture.operation(*origin, effect), "received"),
@@ -52,6 +53,27 @@ pub(super) fn draw(drawing: &mut Drawing, picture: Picture<'_>, merge: &Merge, p
         words::state(kind, &merge.before),
         words::state(kind, &merge.after)
     ));
+}
+
+/// Says whose likes each stack holds, until there is a merge to show.
+pub(super) fn key(drawing: &mut Drawing, config: &Config, panel: Rect) {
+    let has_stacks = matches!(config.rules.kind, Kind::GCounter | Kind::PnCounter)
+        && config.replication != Replication::Operation
+        && !config.rules.lacks(Breach::OneEntry);
+    if !has_stacks {
+        return;
+    }
+    let stack = |id: NodeId| {
+        let parts =
+            [Token::icon(Icon::HEART).scaled(170), Token::block(36, 4), Token::text(id.to_string()).bold()];
+        Token::column(parts).color(drawing.color_of(id))
+    };
+    let stacks =
+        Token::row(NodeId::all(config.replicas).map(stack)).gap(if config.replicas > 3 { 6 } else { 34 });
+    drawing.region(panel, Color::Gray, Style::Soft);
+    drawing
+        .put(Token::text("one stack per device").bold(), (panel.center().x, panel.y + drawing.pick(20, 14)));
+    drawing.put(stacks, panel.center().offset(0, 14));
 }
 
 /// The merge rule in force, and whether it is a broken one.

@@ -12,11 +12,11 @@ use super::message::Message;
 use super::payload::Payload;
 use super::replica::Config;
 use super::safety::value_is_meant;
-use super::trace::Merge;
+use super::trace::{Input, Merge};
 use super::words;
 use crate::figure::Moment;
 use crate::scene::Scene;
-use crate::scene::drawing::{Color, Drawing, Icon, Rect, Token, Transit};
+use crate::scene::drawing::{Color, Drawing, Fate, Icon, Rect, Token, Transit};
 use crate::sim::NodeId;
 use layout::Layout;
 use state::Picture;
@@ -39,14 +39,34 @@ pub(super) fn draw(config: &Config, moment: &View<'_>) -> Scene {
     }
     if let Some(merge) = latest_merge(moment) {
         merge::draw(&mut drawing, picture, merge, layout.merge_panel);
+    } else {
+        merge::key(&mut drawing, config, layout.merge_panel);
     }
     if let Some(outcome) = outcome::of(config, moment).filter(|_| has_several_writers(moment)) {
         drawing.headline(Token::text(outcome.label).color(outcome.color), layout.headline);
         drawing.describe(outcome.sentence);
     }
     let picture = picture.scaled(drawing.pick(78, 70));
-    drawing.traffic(moment.messages(), 0, |transit| {
-        Some(payload(picture, transit)?.faded(is_redundant(config, moment, transit)))
+    // The message behind the latest merge stays as an arrow.
+    let cause = latest_merge(moment).and_then(|merge| match &merge.input {
+        Input::State(from, state) => Some((*from, merge.replica, state)),
+        Input::Operation(..) | Input::LosingWrite(_) => None,
+    });
+    let is_cause = |transit: &Transit<'_, Message>| match transit.message {
+        Message::State(state) | Message::Delta { delta: state, .. } => {
+            cause == Some((transit.from, transit.to, state))
+        }
+        _ => false,
+    };
+    let messages = moment.messages().filter(|transit| transit.fate != Fate::Delivered || is_cause(transit));
+    drawing.traffic(messages, 1, |transit| {
+        let token = payload(picture, transit)?;
+        let is_idle = transit.fate != Fate::Delivered && is_redundant(config, moment, transit);
+        Some(if is_idle && config.rules.kind != Kind::GSet {
+            token.message_label("already merged")
+        } else {
+            token
+        })
     });
     drawing.into()
 }
