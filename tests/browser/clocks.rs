@@ -256,7 +256,7 @@ fn events_and_messages_are_drawn_moved_and_taken_back_by_mouse_and_by_finger() {
         }
         let clocks = Clocks::open(&browser, &page(&server)).await;
         browser.click(&format!("{FIGURE} .band[data-do=\"add:2\"]")).await;
-        clocks.until_says("said", "Added event f to P3 at ").await;
+        clocks.until_says("said", "Added event f to Cara at ").await;
     });
 }
 
@@ -266,15 +266,15 @@ fn two_events_are_chosen_compared_and_joined_by_keyboard_alone() {
         let server = serve();
         let clocks = Clocks::open(&browser, &page(&server)).await;
         browser.script(&format!("document.querySelector('{FIGURE} [data-focus]').focus()")).await;
-        assert!(clocks.focused().await.starts_with("event a on P1"), "{}", clocks.focused().await);
+        assert!(clocks.focused().await.starts_with("event a on Ann"), "{}", clocks.focused().await);
         browser.press(&Key::Enter.to_string()).await;
         clocks.until_says("why", "Select a second event to compare it with this one.").await;
         browser.press(&Key::Down.to_string()).await;
         browser.press(&Key::Right.to_string()).await;
-        assert!(clocks.focused().await.starts_with("event c on P2"), "{}", clocks.focused().await);
+        assert!(clocks.focused().await.starts_with("event c on Ben"), "{}", clocks.focused().await);
         browser.press(" ").await;
         clocks
-            .until_says("why", "a ∥ c: a has seen 1 event on P1, but c has seen none; c has seen 2 events on P2, but a has seen none.")
+            .until_says("why", "a ∥ c: a has seen 1 event on Ann, but c has seen none; c has seen 2 events on Ben, but a has seen none.")
             .await;
         browser.press("m").await;
         clocks.until_says("said", "Added a message from event a to event c.").await;
@@ -307,7 +307,7 @@ fn a_shared_link_restores_the_same_document_byte_for_byte() {
         clocks.until_says("said", "Added a message from event a to event c.").await;
         clocks.unfold("physical").await;
         clocks.paste("\"offset:1\"", "-150").await;
-        clocks.until_says("said", "The clock of P2 starts 150 ms behind.").await;
+        clocks.until_says("said", "Ben’s clock starts 150 ms behind.").await;
         clocks.click("cut").await;
         let (shared, drawn) = (browser.url().await, clocks.drawn().await);
         assert!(shared.contains("#demo:clocks:") && shared.contains(";c="), "{shared}");

@@ -169,9 +169,10 @@ impl Diagram {
 
     /// What a process is called: a log's hosts have names of their own.
     pub fn name(&self, process: ProcessId) -> String {
+        const NAMES: [&str; 6] = ["Ann", "Ben", "Cara", "Dev", "Eve", "Finn"];
         match self.line(process) {
             Some(line) if !line.name.is_empty() => line.name.clone(),
-            _ => process.to_string(),
+            _ => NAMES.get(process.index()).map_or_else(|| process.to_string(), |name| (*name).to_owned()),
         }
     }
 

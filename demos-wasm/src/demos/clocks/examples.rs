@@ -54,6 +54,12 @@ pub(super) enum Task {
     },
 }
 
+/// The example about a shared photo.
+pub(super) const PHOTO: &str = "order";
+/// What happens in each of its events.
+pub(super) const PHOTO_CAPTIONS: [&str; 8] =
+    ["snaps", "shares", "deletes", "logs in", "views", "forwards", "logs in", "likes"];
+
 /// The example in which two people talk outside the system.
 pub(super) const TELEPHONE: &str = "telephone";
 /// Their call, from c to d.
@@ -62,13 +68,13 @@ pub(super) const PHONE_CALL: Message = Message { send: EventId(2), receive: Even
 /// All of them; the first opens when a fence names none.
 pub(super) const EXAMPLES: &[Example] = &[
     Example {
-        id: "order",
+        id: PHOTO,
         title: "The happened-before relation",
         options: &[],
         diagram: "LLLA2sA5kA8cB2sB8cBb4C5kCdwM1-4M5-7",
         cut: &[],
         task: Task::Answer {
-            question: "Time runs from left to right, and arrows are messages. Which of these events cannot have influenced event h?",
+            question: "Ann shares a photo, and Ben forwards it to Cara. Which of these events cannot have influenced Cara’s like, event h?",
             about: "7",
             answers: &["a", "c", "g"],
             compared: &[(EventId(0), EventId(7)), (EventId(2), EventId(7)), (EventId(6), EventId(7))],
@@ -136,7 +142,7 @@ pub(super) const EXAMPLES: &[Example] = &[
         diagram: "LLA2sA5kA8cBb4",
         cut: &[],
         task: Task::Answer {
-            question: "After event c, a user at P1 phones a user at P2, who then triggers event d. What do the vector clocks say about c \
+            question: "After event c, Ann phones Ben, who then triggers event d. What do the vector clocks say about c \
                        and d?",
             about: "3",
             answers: &["c came first", "d came first", "They are concurrent"],
@@ -160,7 +166,7 @@ pub(super) const EXAMPLES: &[Example] = &[
             answers: &["Yes", "No"],
             compared: &[],
             judge: always_larger,
-            lesson: "No. If you add two events to P1 and then a later one to P2, the last event gets timestamp 1, because P2 has \
+            lesson: "No. If you add two events to Ann’s line and then a later one to Ben’s, the last event gets timestamp 1, because Ben has \
                      received no messages.",
             now_try: "Select a spot on a line to add an event. Drag from one line to another to send a message.",
         },

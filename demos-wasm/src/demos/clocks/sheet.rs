@@ -10,11 +10,11 @@ mod questions;
 mod selection;
 
 use super::capture::Reading;
-use super::causality::{Relation, bridges, cones};
+use super::causality::{Relation, bridges, cones, relation};
 use super::cut::Cut;
 use super::diagram::{Diagram, EventId, Message, Millis, ProcessId};
 use super::edit::Document;
-use super::examples::{EXAMPLES, Example, PHONE_CALL, TELEPHONE, Task};
+use super::examples::{EXAMPLES, Example, PHONE_CALL, PHOTO, PHOTO_CAPTIONS, TELEPHONE, Task};
 use super::import::EXPRESSION;
 use super::quiz::{Answer, Question};
 use super::stamps::Stamps;
@@ -187,10 +187,35 @@ impl Drawing {
         let pair = match (self.first, &self.example.task) {
             _ if self.is_asking() => None,
             (Some(first), _) => self.second.map(|second| (first, second)),
-            (None, Task::Answer { compared, .. }) if self.is_opening() => compared.get(self.answer?).copied(),
+            (None, Task::Answer { compared, .. }) if self.is_opening() => {
+                // A reader who skips the question sees the first pair.
+                compared.get(self.answer.or(self.is_revealed.then_some(0))?).copied()
+            }
             (None, _) => None,
         };
         pair.filter(|(a, b)| self.diagram().place(*a).is_some() && self.diagram().place(*b).is_some())
+    }
+
+    /// Another pair of the example that is concurrent if the compared pair is ordered, or the other way around.
+    pub(super) fn contrast(&self) -> Option<(EventId, EventId)> {
+        let Task::Answer { compared, .. } = self.example.task else { return None };
+        let shown = self.compared().filter(|_| self.first.is_none())?;
+        let is_concurrent = |(a, b)| relation(&self.stamps, a, b) == Relation::Concurrent;
+        let exists = |event| self.diagram().place(event).is_some();
+        compared
+            .iter()
+            .copied()
+            .find(|&(a, b)| exists(a) && exists(b) && is_concurrent((a, b)) != is_concurrent(shown))
+    }
+
+    /// Whether the example's events have captions.
+    pub(super) fn has_captions(&self) -> bool {
+        self.example.id == PHOTO && self.is_opening()
+    }
+
+    /// What happens in one of the example's own events.
+    pub(super) fn caption(&self, event: EventId) -> Option<&'static str> {
+        PHOTO_CAPTIONS.get(event.index()).copied().filter(|_| self.has_captions())
     }
 
     /// Whether the physical clocks on display make a message seem to travel back in time. False while that is the question.

@@ -80,14 +80,18 @@ pub fn edit(diagram: &Diagram, edit: Edit, gone: usize) -> String {
     let newest = EventId::at(diagram.ids().saturating_sub(1));
     match edit {
         Edit::AddProcess => {
-            format!("Added process {}.", ProcessId::at(diagram.lines().len().saturating_sub(1)))
+            format!("Added process {}.", diagram.name(ProcessId::at(diagram.lines().len().saturating_sub(1))))
         }
-        Edit::RemoveProcess => format!("Removed process {}.", ProcessId::at(diagram.lines().len())),
-        Edit::SetClock(process, clock) => format!("The clock of {process} {}.", self::clock(clock)),
+        Edit::RemoveProcess => "Removed the last process.".to_owned(),
+        Edit::SetClock(process, clock) => {
+            format!("{}’s clock {}.", diagram.name(process), self::clock(clock))
+        }
         Edit::AddEvent(process, _) if diagram.is_log() => {
             format!("Added event {newest} to {}.", diagram.name(process))
         }
-        Edit::AddEvent(process, at) => format!("Added event {newest} to {process} at {at} ms."),
+        Edit::AddEvent(process, at) => {
+            format!("Added event {newest} to {} at {at} ms.", diagram.name(process))
+        }
         Edit::Draw(from, to) => {
             let receive = if let End::Event(event) = to { event } else { newest };
             let send = match from {

@@ -199,7 +199,7 @@ fn a_diagram_too_large_for_a_link_has_no_text() {
 
 #[test]
 fn each_rule_refuses_what_it_is_for_and_says_what_to_do() {
-    // a, b on P1; c, d on P2; a → c.
+    // a, b on Ann; c, d on Ben; a → c.
     let mut drawn = diagram("LLA5A9B7BcM0-2");
     let (a, b, c, d) = (event('a'), event('b'), event('c'), event('d'));
     let message = |send, receive| Message { send, receive };

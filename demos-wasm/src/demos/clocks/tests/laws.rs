@@ -248,7 +248,7 @@ fn concurrent_events_each_know_more_of_their_own_process() {
     let stamps = Stamps::of(&diagram);
     assert_eq!(
         words::reason(&diagram, &stamps, event('c'), event('e')),
-        "c ∥ e: c has seen 3 events on P1, but e has seen only 2; e has seen 2 events on P2, but c has seen none. They are concurrent."
+        "c ∥ e: c has seen 3 events on Ann, but e has seen only 2; e has seen 2 events on Ben, but c has seen none. They are concurrent."
     );
     assert_eq!(
         words::reason(&diagram, &stamps, event('h'), event('a')),
@@ -259,7 +259,7 @@ fn concurrent_events_each_know_more_of_their_own_process() {
 
 #[test]
 fn a_hybrid_clock_takes_what_it_sees_or_what_it_hears_or_counts() {
-    // P2 is two seconds slow: b hears of 2,500 ms and sees 700 ms.
+    // Ben is two seconds slow: b hears of 2,500 ms and sees 700 ms.
     let diagram = diagram("LL-1jkA1xgB230B28kA2e4M0-1M2-3");
     let stamps = Stamps::of(&diagram);
     let hybrids: Vec<(u32, u32)> =

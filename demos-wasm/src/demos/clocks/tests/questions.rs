@@ -88,6 +88,6 @@ fn a_wrong_answer_is_told_why() {
     );
     assert_eq!(
         words::verdict(&diagram, &stamps, &asked, Answer::YesNo(true)),
-        "Not quite. a ∥ d: a has seen 1 event on P1, but d has seen none; d has seen 3 events on P2, but a has seen none. They are concurrent. A cause always has the smaller timestamp, but a smaller timestamp doesn’t imply causality."
+        "Not quite. a ∥ d: a has seen 1 event on Ann, but d has seen none; d has seen 3 events on Ben, but a has seen none. They are concurrent. A cause always has the smaller timestamp, but a smaller timestamp doesn’t imply causality."
     );
 }

@@ -65,12 +65,14 @@ fn the_past_and_the_future_of_an_event_are_told_by_shape_and_name() {
         let tag = text.split("<g class=\"event ").find(|tag| tag.contains(&key)).unwrap();
         tag.split(['"', ' ']).next().unwrap().to_owned()
     };
-    // d: b, then the message to e; c on P1 is after b; a before it.
+    // d: b, then the message to e; c on Ann is after b; a before it.
     let classes: Vec<String> = (0..8).map(class_of).collect();
     assert_eq!(classes, ["apart", "apart", "apart", "", "after", "after", "apart", "after"]);
     assert!(text.contains("<rect class=\"cone future\"") && text.contains("<rect class=\"cone past\""));
     assert!(
-        text.contains("aria-label=\"event h on P3 at 500 ms, receives a message from f, happened after d\"")
+        text.contains(
+            "aria-label=\"event h on Cara at 500 ms, receives a message from f, happened after d\""
+        )
     );
     says(&*sheet, "why", "0 events happened before d, 3 after it, and 4 are concurrent.");
     act(&mut *sheet, &["pick:7"]);
@@ -79,7 +81,7 @@ fn the_past_and_the_future_of_an_event_are_told_by_shape_and_name() {
     says(
         &*sheet,
         "why",
-        "d ∥ g: d has seen 1 event on P2, but g has seen none; g has seen 1 event on P3, but d has seen none.",
+        "d ∥ g: d has seen 1 event on Ben, but g has seen none; g has seen 1 event on Cara, but d has seen none.",
     );
     act(&mut *sheet, &["pick:3"]);
     assert!(!part(&*sheet, "why").contains("<p"), "let go");
@@ -137,7 +139,7 @@ fn a_message_back_in_time_is_refused_with_what_to_do() {
 fn everything_is_drawn_by_keyboard_too() {
     let mut sheet = sheet("blank");
     act(&mut *sheet, &["grow:0", "grow:1", "grow:0", "grow:2"]);
-    says(&*sheet, "said", "Added event d to P3 at 100 ms.");
+    says(&*sheet, "said", "Added event d to Cara at 100 ms.");
     let keys = |sheet: &mut dyn Widget, keys: &[&str]| {
         for key in keys {
             assert_eq!(sheet.key(key), Some(PageRequest::None), "{key}");
@@ -198,7 +200,7 @@ fn a_cut_is_dragged_and_moved_by_sliders_and_says_what_breaks_it() {
     sheet.handle("drop:c0", &format!("{} {by} 0 0", bx - 5));
     says(&*sheet, "why", "✗");
     sheet.handle("cut-to:0", "2");
-    says(&*sheet, "cut", "P1: up to b");
+    says(&*sheet, "cut", "Ann: up to b");
     assert!(sheet.fragment().ends_with(";c=2.2.1"), "{}", sheet.fragment());
     act(&mut *sheet, &["cut-to:0 0", "mend"]);
     says(&*sheet, "why", "✓");
@@ -274,7 +276,7 @@ fn a_message_can_be_drawn_between_events_that_already_have_one() {
 fn a_vector_is_a_row_of_cells_in_the_colors_of_the_processes() {
     let mut sheet = sheet("telephone");
     let drawing = part(&*sheet, "drawing");
-    // Three events on P1 and one on P2, without messages.
+    // Three events on Ann and one on Ben, without messages.
     let counts = ["entry c-gold", "entry zero c-blue", "entry zero c-gold", "entry c-blue"];
     assert_eq!(counts.map(|class| drawing.matches(class).count()), [3, 3, 1, 1]);
     act(&mut *sheet, &["clock 1"]);
@@ -302,9 +304,9 @@ fn a_clock_is_set_where_it_matters() {
     act(&mut *sheet, &["pick:4"]);
     assert!(!part(&*sheet, "tools").contains("skew"));
     act(&mut *sheet, &["clock 0"]);
-    says(&*sheet, "tools", "data-do=\"skew:1:-100\">P2’s clock −100 ms</button>");
+    says(&*sheet, "tools", "data-do=\"skew:1:-100\">Ben’s clock −100 ms</button>");
     act(&mut *sheet, &["skew:1:-100", "skew:1:-100", "skew:1:+100"]);
-    says(&*sheet, "said", "The clock of P2 starts 100 ms behind.");
+    says(&*sheet, "said", "Ben’s clock starts 100 ms behind.");
 }
 
 #[test]
@@ -318,7 +320,7 @@ fn four_clocks_are_shown_one_by_one_or_side_by_side() {
     says(&*sheet, "drawing", "Lamport 2, vector [1,1]");
     assert!(!part(&*sheet, "drawing").contains("(2500,1)"));
     act(&mut *sheet, &["show:0", "show:3", "offset:1 0"]);
-    says(&*sheet, "said", "The clock of P2 starts on time.");
+    says(&*sheet, "said", "Ben’s clock starts on time.");
     says(&*sheet, "legend", "local clock time, Lamport timestamp, vector timestamp, hybrid timestamp");
     act(&mut *sheet, &["rate:1 5"]);
     says(&*sheet, "said", "offset can be at most 46,655 ms");
@@ -476,7 +478,7 @@ fn a_log_is_edited_like_a_drawing_and_a_link_keeps_its_hosts() {
     act(&mut *sheet, &[&format!("add:2 {} {y}", x + 200)]);
     says(&*sheet, "said", "Added event g to web.");
     act(&mut *sheet, &["process"]);
-    says(&*sheet, "names", ">P4</text>");
+    says(&*sheet, "names", ">Dev</text>");
     act(&mut *sheet, &["let-go"]);
     let mut again = self::sheet("order");
     assert!(again.restore(&sheet.fragment()));
@@ -710,4 +712,16 @@ fn what_it_says_and_shows_was_reviewed() {
         }
     }
     said.compare("what_clocks_say");
+}
+
+#[test]
+fn the_first_example_contrasts_an_ordered_pair_with_a_concurrent_one() {
+    for command in ["choose:0", "choose:1", "play"] {
+        let mut sheet = sheet("order");
+        assert!(!part(&*sheet, "drawing").contains(">concurrent<"), "the picture gives the answer away");
+        act(&mut *sheet, &[command]);
+        for label in [">a before h<", ">concurrent<", ">deletes<"] {
+            says(&*sheet, "drawing", label);
+        }
+    }
 }

@@ -1,0 +1,127 @@
+//! The marks of events.
+
+use super::SIGN;
+use super::grid::{BELOW, Grid, ROW};
+use super::labels::cells;
+use crate::demos::clocks::causality::Relation;
+use crate::demos::clocks::diagram::EventId;
+use crate::demos::clocks::quiz::Question;
+use crate::demos::clocks::sheet::Drawing;
+use crate::put;
+use crate::view::Html;
+use crate::view::geometry::Point;
+
+/// Radius of an event's touch target.
+const TOUCH: i64 = 22;
+
+impl Drawing {
+    pub(super) fn event(
+        &self,
+        html: &mut Html,
+        grid: &Grid,
+        relations: &[Relation],
+        live: bool,
+        event: EventId,
+    ) {
+        let Some(Point { x, y }) = self.diagram().place(event).and_then(|place| grid.point(place)) else {
+            return;
+        };
+        // Where Tab leads to is always there.
+        let is_focus = self.focus() == Some(event);
+        if !is_focus && !grid.shows(x, x) {
+            return;
+        }
+        let is_chosen = self.first == Some(event) || self.second == Some(event);
+        let is_ringed = is_chosen
+            || self.compared().into_iter().chain(self.contrast()).any(|(a, b)| event == a || event == b);
+        let (class, sign) = match relations.get(event.index()) {
+            Some(Relation::Before) => ("before", Some("M5-7V7L-8 0Z")),
+            Some(Relation::After) => ("after", Some("M-5-7V7L8 0Z")),
+            Some(Relation::Concurrent) => ("apart", None),
+            Some(Relation::Same) | None => ("", None),
+        };
+        put!(
+            html,
+            "<g class=\"event {}{}{} process {}\" transform=\"translate({} {})\" data-key=\"{}\"",
+            class,
+            if is_chosen { " chosen" } else { "" },
+            if self.is_asked(event) { " asked" } else { "" },
+            self.color_of(event),
+            x,
+            y,
+            event.0
+        );
+        if live {
+            put!(
+                html,
+                " data-do=\"pick:{}\" data-pull=\"e{}\" role=\"button\" tabindex=\"{}\" aria-pressed=\"{}\" \
+                 aria-label=\"{}\"{}><circle class=\"touch\" r=\"{}\"/>",
+                event.0,
+                event.0,
+                if is_focus { 0 } else { -1 },
+                is_chosen,
+                self.told(event, relations),
+                crate::view::Flag("data-focus", is_focus),
+                self.touch_radius(grid, event).unwrap_or(TOUCH)
+            );
+        } else {
+            put!(html, ">");
+        }
+        match sign {
+            Some(path) => put!(html, "<path d=\"{}\"/>", path),
+            None => put!(html, "<circle r=\"{}\"/>", SIGN),
+        }
+        if is_ringed {
+            put!(html, "<circle class=\"ring\" r=\"12\"/>");
+        }
+        put!(html, "<text y=\"-15\">{}</text></g>", event);
+        if let Some(caption) = self.caption(event) {
+            put!(
+                html,
+                "<text class=\"deed process {}\" x=\"{}\" y=\"{}\">{}</text>",
+                self.color_of(event),
+                x,
+                y - 29,
+                caption
+            );
+        }
+        self.timestamps(html, grid, event, Point { x, y }, class);
+    }
+
+    /// An event's timestamps. They are outside its button, whose accessible name already includes them.
+    fn timestamps(&self, html: &mut Html, grid: &Grid, event: EventId, Point { x, y }: Point, class: &str) {
+        put!(html, "<g class=\"stamps {}\" transform=\"translate({} {})\"", class, x, y);
+        put!(html, " data-key=\"s{}\" data-do=\"pick:{}\" data-pull=\"e{}\">", event.0, event.0, event.0);
+        let first = BELOW + grid.tiers[event.index()].unwrap_or(0) * grid.tier_height;
+        if first > BELOW {
+            put!(html, "<path class=\"leader-line\" d=\"M0 {}V{}\"/>", SIGN, first - 11);
+        }
+        for (row, clock) in (0..).zip(self.labels()) {
+            let y = first + ROW * row;
+            if clock == 2 {
+                cells(html, self.stamps.vector(event), y);
+            } else {
+                put!(html, "<text class=\"stamp\" y=\"{}\">{}</text>", y, self.label(clock, event));
+            }
+        }
+        put!(html, "</g>");
+    }
+
+    /// The radius of an event's touch target, reduced so that it doesn't cover the previous event on the line.
+    fn touch_radius(&self, grid: &Grid, event: EventId) -> Option<i64> {
+        let place = self.diagram().place(event)?;
+        let previous =
+            self.diagram().line(place.process)?.events()[..self.diagram().position(event)?].last()?;
+        Some((grid.x(place.at) - grid.x(self.diagram().place(*previous)?.at) - SIGN).clamp(SIGN, TOUCH))
+    }
+
+    fn is_asked(&self, event: EventId) -> bool {
+        match self.quiz.as_ref().filter(|asked| asked.given.is_none()).map(|asked| &asked.question) {
+            Some(Question::Order(a, b) | Question::Lamport(a, b) | Question::Vectors(a, b)) => {
+                event == *a || event == *b
+            }
+            Some(Question::Concurrent(a, _)) => event == *a,
+            Some(Question::Cut(_)) | None => false,
+        }
+    }
+}

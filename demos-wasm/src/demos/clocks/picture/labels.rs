@@ -1,0 +1,103 @@
+//! The timestamps below events, and the words for an event.
+
+use super::{ENTRIES_MAX, color};
+use crate::demos::clocks::causality::Relation;
+use crate::demos::clocks::diagram::{EventId, ProcessId};
+use crate::demos::clocks::quiz::Question;
+use crate::demos::clocks::sheet::{Asked, Drawing};
+use crate::demos::clocks::words;
+use crate::put;
+use crate::view::Html;
+use crate::view::geometry::letters;
+
+/// How wide a character of 12 px is, at most, on the average of what is written here; in tenths.
+const LETTER: i64 = 66;
+
+impl Drawing {
+    /// The clocks that stand under events: places among the options. None while an answer is awaited that they would give
+    /// away.
+    pub(in crate::demos::clocks) fn labels(&self) -> Vec<usize> {
+        let gives_away = |asked: &Asked| {
+            asked.given.is_none() && matches!(asked.question, Question::Order(..) | Question::Concurrent(..))
+        };
+        if self.quiz.as_ref().is_some_and(gives_away) {
+            return Vec::new();
+        }
+        let fits = |&clock: &usize| clock != 2 || self.diagram().lines().len() <= ENTRIES_MAX;
+        (0..4).filter(|&clock| self.shows[clock] && self.has_clock(clock)).filter(fits).collect()
+    }
+
+    /// Whether a clock, by its place among the options, can be read here: of a log nobody knows what time it was.
+    pub(in crate::demos::clocks) fn has_clock(&self, clock: usize) -> bool {
+        matches!(clock, 1 | 2) || !self.diagram().is_log()
+    }
+
+    /// What a clock says of an event.
+    pub(in crate::demos::clocks) fn label(&self, clock: usize, event: EventId) -> String {
+        match clock {
+            0 => format!("{} ms", self.stamps.physical(event)),
+            1 => self.stamps.lamport(event).to_string(),
+            2 => words::vector(self.stamps.vector(event)),
+            _ => {
+                let hybrid = self.stamps.hybrid(event);
+                format!("({},{})", hybrid.l, hybrid.c)
+            }
+        }
+    }
+
+    pub(super) fn label_width(&self, event: EventId) -> i64 {
+        let mut widest = 0;
+        for clock in self.labels() {
+            widest = widest.max(match clock {
+                2 => self.stamps.vector(event).iter().map(|&count| cell_width(count) + 1).sum(),
+                _ => letters(&self.label(clock, event)) * LETTER / 10,
+            });
+        }
+        widest
+    }
+
+    /// An event for those who don't see it: its name, what it does, its clocks, how it stands to the one chosen.
+    pub(in crate::demos::clocks) fn told(&self, event: EventId, relations: &[Relation]) -> String {
+        let mut text = format!("event {}", words::event(self.diagram(), event));
+        if let Some(said) = self.log.as_ref().and_then(|log| log.texts.get(event.index())) {
+            text.push_str(": ");
+            text.push_str(said);
+        }
+        for clock in self.labels() {
+            text.push_str([", physical ", ", Lamport ", ", vector ", ", hybrid "][clock]);
+            text.push_str(&self.label(clock, event));
+        }
+        if let Some(first) = self.first {
+            match relations.get(event.index()) {
+                Some(Relation::Before) => text.push_str(&format!(", happened before {first}")),
+                Some(Relation::After) => text.push_str(&format!(", happened after {first}")),
+                Some(Relation::Concurrent) => text.push_str(&format!(", concurrent with {first}")),
+                Some(Relation::Same) | None => {}
+            }
+        }
+        text
+    }
+
+    /// Whether a clock that shows real time is displayed, so that the diagram needs a time axis.
+    pub(in crate::demos::clocks) fn is_timed(&self) -> bool {
+        self.labels().iter().any(|clock| matches!(clock, 0 | 3))
+    }
+}
+
+fn cell_width(count: u32) -> i64 {
+    8 + 7 * letters(&count.to_string())
+}
+
+/// A vector as a centered row of cells in the colors of their processes, with its baseline at `y`.
+pub(super) fn cells(html: &mut Html, vector: &[u32], y: i64) {
+    let mut x = -vector.iter().map(|&count| cell_width(count) + 1).sum::<i64>() / 2;
+    put!(html, "<g class=\"stamp\">");
+    for (index, &count) in vector.iter().enumerate() {
+        let (width, zero) = (cell_width(count), if count == 0 { " zero" } else { "" });
+        put!(html, "<g class=\"entry{} {}\">", zero, color(ProcessId::at(index)));
+        put!(html, "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"16\" rx=\"3\"/>", x, y - 12, width);
+        put!(html, "<text x=\"{}\" y=\"{}\">{}</text></g>", x + width / 2, y, count);
+        x += width + 1;
+    }
+    put!(html, "</g>");
+}
