@@ -66,12 +66,16 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
             act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE)],
             say: |now| {
                 let new = leader_or_first(now);
+                let old = server(now, first_leader(now));
+                let state = if old.is_leader() {
+                    format!("still acts as the leader of term {}", old.term())
+                } else {
+                    "has stepped down".to_owned()
+                };
                 format!(
-                    "The majority elects {new} for term {}, while {} still acts as the leader of term {}. \
-                     A client now writes to {new}.",
+                    "The majority elects {new} for term {}, while {} {state}. A client now writes to {new}.",
                     server(now, new).term(),
-                    first_leader(now),
-                    server(now, first_leader(now)).term()
+                    old.id
                 )
             },
         },
@@ -90,11 +94,14 @@ pub(super) const PARTITION: ScenarioOf<Raft> = Scenario {
             when: |now| settled(now) && applied_everywhere(now, 2),
             act: nothing,
             say: |now| {
-                format!(
-                    "{} saw the higher term and stepped down. Its write at index 2 was overwritten by the \
-                     committed one, and all logs match again.",
-                    first_leader(now)
-                )
+                let old = first_leader(now);
+                let log = |id| server(now, id).log().entries();
+                let outcome = if ids(now).all(|id| log(id) == log(old)) {
+                    "Its uncommitted write was overwritten, and all logs match again"
+                } else {
+                    "The logs still differ"
+                };
+                format!("{old} has seen the higher term and follows the new leader. {outcome}.")
             },
         },
     ],

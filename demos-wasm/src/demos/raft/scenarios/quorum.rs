@@ -16,6 +16,12 @@ fn holders(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
     ids(now).filter(|&id| writes(id) > EARLIER_WRITES).collect()
 }
 
+/// The servers that know that the client's write is committed.
+fn informed(now: &NowOf<'_, Raft>) -> Vec<NodeId> {
+    let knows = |id: &NodeId| server(now, *id).commit_index == server(now, *id).log().last_index();
+    holders(now).into_iter().filter(knows).collect()
+}
+
 fn is_committed(now: &NowOf<'_, Raft>) -> bool {
     now.ghost.committed().iter().filter(|it| is_request(&it.entry)).count() > EARLIER_WRITES
 }
@@ -116,12 +122,14 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
             },
         },
         Cue {
-            when: |now| answers(now) >= 1 && is_replicated(now),
+            when: |now| answers(now) >= 1 && informed(now).len() >= 3,
             act: nothing,
-            say: |_| {
-                "The client has its response, and S4 has caught up. The running followers learned of the commit \
-                 from a later AppendEntries message."
-                    .to_owned()
+            say: |now| {
+                format!(
+                    "The client has its response. A later AppendEntries message has carried the new commit index, \
+                     so {} now know that the entry is committed.",
+                    list(&informed(now))
+                )
             },
         },
     ],
