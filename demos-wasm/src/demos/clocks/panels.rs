@@ -335,7 +335,7 @@ impl Drawing {
                     html,
                     "<label class=\"setting\"><span class=\"name\">{} {}</span>\
                      <input type=\"number\" data-do=\"{}:{}\" min=\"{}\" max=\"{}\" value=\"{}\"{}></label>",
-                    process,
+                    self.name(process),
                     meaning,
                     name,
                     place,
