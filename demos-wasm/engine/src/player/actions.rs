@@ -24,7 +24,7 @@ impl Player {
             Action::CrashOrRestart(id) if id.index() < self.run.nodes() => self.crash_or_restart(id),
             Action::CrashOrRestart(_) => {}
             Action::Isolate(id) => self.isolate(id),
-            Action::PartitionGroups => self.partition(self.input.groups.into()),
+            Action::PartitionGroups => self.partition(self.input.groups),
             Action::CutLink(a, b) => self.both_ways(Intervention::Cut, a, b),
             Action::RestoreLink(a, b) => self.both_ways(Intervention::Mend, a, b),
             Action::Slash(ends) => self.slash(ends),
@@ -103,7 +103,7 @@ impl Player {
     pub(super) fn apply_preset(&mut self, preset: usize) {
         let Some((_, group_of)) = PRESETS.get(preset) else { return };
         let servers = self.run.nodes();
-        self.input.groups = (0..servers).fold(Groups::default(), |groups, position| {
+        self.input.groups = (0..servers).fold(Partition::default(), |groups, position| {
             groups.with(position, u8::try_from(group_of(position, servers)).unwrap_or(0))
         });
     }

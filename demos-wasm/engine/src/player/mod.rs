@@ -40,7 +40,7 @@ use crate::explore::CounterexampleSearch;
 use crate::figure::{Figure, OptionLabel, Settings, SettingsError};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
-use crate::sim::{Groups, MessageId, NodeId, Record};
+use crate::sim::{MessageId, NodeId, Partition, Record};
 use compare::Comparison;
 use mode::Mode;
 use outline::Outline;
@@ -106,7 +106,7 @@ struct Input {
     /// The node whose text box received the previous command.
     typist: Option<NodeId>,
     /// The partition that is being prepared in the Lab.
-    groups: Groups,
+    groups: Partition,
     /// The number of interventions before each of the reader's actions.
     undo_points: Vec<usize>,
 }

@@ -8,7 +8,7 @@ use super::playback::Director;
 use super::{PageRequest, Player, Selection};
 use crate::figure::{OptionKind, Settings, SettingsError, Value};
 use crate::run::DemoRun;
-use crate::sim::Groups;
+use crate::sim::Partition;
 
 /// How many earlier runs are kept.
 const EARLIER_RUNS_MAX: usize = 4;
@@ -122,7 +122,7 @@ impl Player {
             }
         }
         if self.run.roster() != next.run.roster() {
-            self.input.groups = Groups::default();
+            self.input.groups = Partition::default();
         }
         let previous = StoredRun {
             run: replace(&mut self.run, next.run),

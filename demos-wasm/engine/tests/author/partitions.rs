@@ -66,3 +66,12 @@ fn searches_isolate_nodes_after_the_sixteenth() {
     };
     assert!((0..10).any(isolates_late_node));
 }
+
+#[test]
+fn the_groups_of_the_lab_hold_nodes_after_the_sixteenth() {
+    let mut player = player("nodes=25");
+    player.handle("split:1", "");
+    player.handle("group:24", "2");
+    player.handle("partition:groups", "");
+    assert_partitioned(&player, |id| if id.number() == 25 { 2 } else { id.number() % 2 });
+}

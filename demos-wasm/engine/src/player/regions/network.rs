@@ -4,7 +4,7 @@ use super::controls::{button, disabled};
 use crate::player::Player;
 use crate::player::actions::PRESETS;
 use crate::put;
-use crate::sim::{Groups, NodeId};
+use crate::sim::{NodeId, Partition};
 use crate::view::{Flag, Html};
 
 /// The names of the groups in a partition.
@@ -68,7 +68,7 @@ fn splitter(player: &Player, html: &mut Html) {
     put!(
         html,
         "<button type=\"button\" class=\"primary\" data-do=\"partition:groups\"{}>Partition the groups</button></div></div>",
-        Flag("disabled", !player.page.is_live || player.input.groups == Groups::default())
+        Flag("disabled", !player.page.is_live || player.input.groups == Partition::default())
     );
 }
 
