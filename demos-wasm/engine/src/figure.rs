@@ -224,6 +224,11 @@ pub trait Demo: Sized + Clone + 'static {
 
     /// Creates the demo with these option values.
     fn new(values: &Values) -> Self;
+
+    /// The name of the option that free play's Compare button varies with these values. The default is the main option.
+    fn compared_option(_values: &Values) -> Option<&'static str> {
+        None
+    }
     /// The nodes before they start.
     fn world(&self) -> World<Self::Process>;
     /// The initial network. The default is a full mesh with delays of 10 to 30 ms.
@@ -406,6 +411,10 @@ pub trait Figure: Sync {
     fn main_option(&self) -> Option<&'static str> {
         None
     }
+    /// The option that free play's Compare button varies; see [`Demo::compared_option`].
+    fn compared_option(&self, _values: &Values) -> Option<&'static str> {
+        None
+    }
     /// The requests that free play offers; see [`Demo::MAIN_REQUESTS`].
     fn main_requests(&self) -> &'static [&'static str] {
         &[]
@@ -506,6 +515,10 @@ impl<D: Demo> Figure for Entry<D> {
 
     fn main_option(&self) -> Option<&'static str> {
         D::MAIN_OPTION
+    }
+
+    fn compared_option(&self, values: &Values) -> Option<&'static str> {
+        D::compared_option(values)
     }
 
     fn main_requests(&self) -> &'static [&'static str] {

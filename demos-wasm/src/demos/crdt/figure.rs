@@ -159,6 +159,11 @@ impl Demo for Crdt {
         }
     }
 
+    /// The rule that the selected type depends on, so that the second run breaks where the first one holds.
+    fn compared_option(values: &Values) -> Option<&'static str> {
+        Some(Options::read(values).decisive_option())
+    }
+
     fn world(&self) -> World<Replica> {
         World::new(NodeId::all(self.config.replicas).map(|id| Replica::new(id, self.config.clone())))
     }

@@ -61,6 +61,20 @@ options! {
 }
 
 impl Options {
+    /// The name of the option that makes the most visible difference to the selected type.
+    pub(super) fn decisive_option(self) -> &'static str {
+        let is_by_operations = self.replication == Replication::Operation;
+        match self.kind {
+            Kind::GCounter | Kind::PnCounter if is_by_operations => Self::once.name,
+            Kind::GCounter | Kind::PnCounter => Self::max.name,
+            Kind::GSet => Self::replication.name,
+            Kind::OrSet | Kind::MvRegister if is_by_operations => Self::causal_order.name,
+            Kind::OrSet | Kind::MvRegister => Self::context.name,
+            Kind::TwoPhaseSet | Kind::LwwSet => Self::tombstones.name,
+            Kind::LwwRegister => Self::causal_stamps.name,
+        }
+    }
+
     /// The selected type, without the rules that are turned off.
     pub(super) fn rules(self) -> Rules {
         let switches = [

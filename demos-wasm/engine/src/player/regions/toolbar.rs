@@ -59,7 +59,10 @@ fn options(player: &Player, html: &mut Html) {
     }
     let toggle = match main {
         _ if player.comparison.is_some() => Some(("beside".to_owned(), "Close", "comparison")),
-        Some(spec) => Some((format!("compare:{}", spec.name), "Compare", "")),
+        Some(spec) => {
+            let name = player.figure.compared_option(player.run.values()).unwrap_or(spec.name);
+            Some((format!("compare:{name}"), "Compare", ""))
+        }
         None => None,
     };
     if let Some((command, label, spoken)) = toggle {

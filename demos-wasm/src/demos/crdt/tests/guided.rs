@@ -421,3 +421,14 @@ fn four_replicas_fit_on_a_phone_in_every_guided_run() {
         }
     }
 }
+
+#[test]
+fn compare_in_free_play_turns_off_the_rule_that_the_type_depends_on() {
+    for (kind, rule) in [("g-counter", "max"), ("or-set", "context"), ("2p-set", "tombstones")] {
+        let options = vec![("type".to_owned(), Value::Text(kind.to_owned()))];
+        let mut shell = Shell::new(FIGURE, "f", settings("likes", options, 0), None).unwrap();
+        shell.handle("free-play", "");
+        let tools = shell.region("tools").into_string();
+        assert!(tools.contains(&format!("data-do=\"compare:{rule}\"")), "{kind}: {tools}");
+    }
+}
