@@ -72,7 +72,7 @@ fn place(diagnostic: &Diagnostic) -> (usize, usize) {
 fn a_diagram_that_is_not_drawn_is_told_at_its_line_and_shown_as_source() {
     let site = Sandbox::with(&[(
         "content/README.md",
-        "# Home\n\n- x\n  ```mermaid\n  graph TD\n    subgraph q\n    A-->q\n    end\n  ```\n\n```mermaid\ngraph TD\nA-->B\n```\n",
+        "# Home\n\n- x\n  ```mermaid\n  graph TD\n    A -> q\n    subgraph q\n    end\n  ```\n\n```mermaid\ngraph TD\nA-->B\n```\n",
     )]);
     let report = site.build();
     let diagnostic = only(&report, "diagram");

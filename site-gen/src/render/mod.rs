@@ -8,6 +8,7 @@ mod demo;
 pub mod diagram;
 pub mod highlight;
 pub(crate) mod markdown;
+#[cfg_attr(not(feature = "mermaid"), path = "mermaid/disabled.rs")]
 mod mermaid;
 mod modules;
 mod navigation;

@@ -1,4 +1,4 @@
-//! Mermaid charts, and styling that must not stop a diagram.
+//! Mermaid diagrams: what is drawn, how it is described, and what is reported instead.
 
 use super::{PLAIN, Page};
 
@@ -28,7 +28,7 @@ fn a_gantt_chart_skips_excluded_days() {
         "Gantt chart “Upgrade”: Staging; Snapshot, done, 2026-03-02 to 2026-03-04; Upgrade, active, 2026-03-04 to 2026-03-10; \
          Live; Drain, critical, 2026-03-10 to 2026-03-14; Open, milestone, 2026-03-10",
     )
-    .has(&[">Mar 4</text>", "hue-bad"]);
+    .has(&["hue-bad", ">2026-03-02</text>"]);
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn a_gantt_chart_follows_the_calendar_and_its_formats() {
         "Gantt chart: A, 2024-01-31 to 2024-02-29; B, 2024-02-29 to 2024-03-01 12:00; C, 2023-12-01 to 2023-12-31; \
          D, 2023-12-31 to 2024-01-07",
     )
-    .has(&[">08/01</text>"]);
+    .has(&[">07/01</text>"]);
     drawn("gantt\ndateFormat HH:mm\nA :17:49, 20m", "Gantt chart: A, 17:49 to 18:09").has(&[">18:00</text>"]);
     drawn("gantt\ndateFormat X\nA :0, 71", "Gantt chart: A, 0 to 71").has(&[">60</text>"]);
 }
@@ -49,8 +49,9 @@ fn a_pie_has_a_legend_with_percentages() {
         "pie showData title Reads\n\"Cache <b>hit</b>: L1\" : 75\n\"Диск & x\" : 25\n\"None\" : 0",
         "Pie chart “Reads”: Cache hit: L1: 75 (75%); Диск &amp; x: 25 (25%); None: 0 (0%)",
     )
-    .has(&["hue-1", ">75%</text>", "hue-2", ">25%</text>"]);
-    drawn("pie\n\"All\" : 3", "Pie chart: All: 100%").has(&["<ellipse"]);
+    .has(&["hue-1", "hue-2", ">75%</text>", ">25%</text>", ">None [0] (0%)</text>"]);
+    drawn("pie\n\"All\" : 3", "Pie chart: All: 100%").has(&["hue-1"]);
+    drawn("pie\n\"a\" : 3\n\"a\" : 1", "Pie chart: a: 75%; a: 25%");
 }
 
 #[test]
@@ -74,31 +75,37 @@ fn a_git_graph_has_both_parents_of_a_merge_that_starts_a_branch() {
     let page = drawn(
         "%%{init: {'gitGraph': {'mainBranchName': 'trunk'}}}%%\ngitGraph:\ncommit id: \"a\"\nbranch \"fix it\"\ncommit\n\
          checkout trunk\nbranch release\nmerge \"fix it\" tag: \"v1\"",
-        "Git graph: commit a on trunk; branch fix it from trunk; commit on fix it; branch release from trunk; \
-         merge of fix it on release, tagged v1",
+        "Git graph: commit a on trunk; commit on fix it; merged branch fix it into release, tagged v1",
     );
-    assert_eq!(page.html.matches("<path").count(), 3, "{page:?}");
+    assert_eq!(page.html.matches("stroke-width=\"4\"").count(), 3, "{page:?}");
 }
 
 #[test]
-fn a_chart_that_would_be_wrong_is_reported_at_its_line() {
+fn a_diagram_that_would_be_wrong_is_reported_at_its_line() {
     for (diagram, expected) in [
         ("gantt\nA :3d", "5: the first task needs a start date"),
-        ("gantt\nA :2023-02-29, 3d", "5: `2023-02-29` is not a date"),
+        ("gantt\nA :2023-02-29, 3d", "5: invalid Mermaid: Invalid date"),
         ("gantt\nA :2024-01-01, soon", "5: `soon` is neither a duration nor a date"),
-        ("gantt\nA :2024-01-02, 2024-01-01", "5: this task ends before it starts"),
+        ("gantt\nA :2024-01-02, 2024-01-01", "5: `2024-01-01` is neither a duration nor a date after"),
         ("gantt\nA :after b, 1d", "5: no task has the ID `b`"),
         ("gantt\nA :a, after b, 1d\nB :b, after a, 1d", "5: the dates of this task depend on each other"),
         (
             "gantt\nexcludes weekends monday tuesday wednesday thursday friday\nA :2024-01-01, 1d",
-            "6: this task is too long",
+            "excludes every weekday",
         ),
-        ("pie\n\"a\" : 1\n\"b\" : -1", "6: the value of a slice"),
+        ("pie\n\"a\" : 1\n\"b\" : -1", "6: invalid Mermaid: \"b\" has invalid value"),
         ("pie\n\"a\" : 0", "the diagram is empty"),
-        ("mindmap\n  a\n  b", "6: a mind map can have only one root"),
-        ("timeline\n: a", "5: this event has no time period"),
-        ("gitGraph\ncommit\nmerge dev", "6: the branch `dev` does not exist"),
-        ("gitGraph\nrebase main", "5: `rebase main` is not supported"),
+        ("mindmap\n  a\n  b", "6: invalid Mermaid: There can be only one root"),
+        ("timeline\n: a", "5: invalid Mermaid: event without a preceding task"),
+        ("gitGraph\ncommit\nmerge dev", "6: invalid Mermaid: Incorrect usage of \"merge\""),
+        ("gitGraph\nrebase main", "5: invalid Mermaid: Unknown statement: rebase"),
+        (
+            "%% A comment\ngraph TD\nA[\"<b>x</b> #quot;\"]\nA --> B C",
+            "7: invalid Mermaid: unexpected identifier",
+        ),
+        ("graph TX\nA", "4: `TX` is not a direction"),
+        ("graph TD", "the diagram is empty"),
+        ("grph TD\nA --> B", "4: unsupported diagram type `grph`"),
     ] {
         page(diagram).reports(&[expected]).lacks("<svg");
     }
@@ -106,22 +113,31 @@ fn a_chart_that_would_be_wrong_is_reported_at_its_line() {
 
 #[test]
 fn styling_neither_stops_a_diagram_nor_becomes_part_of_it() {
+    for (diagram, label) in [
+        (
+            "sequenceDiagram\nbox Aqua Front end\nparticipant A\nparticipant B\nend\nlink A: Logs @ https://example.org\n\
+             rect rgb(1, 2, 3)\nloop again\nA->>B: ping\nend\nend\nB->>A: pong",
+            "Sequence diagram: Front end; A; B; loop; [again]; ping; pong",
+        ),
+        (
+            "stateDiagram-v2\nclassDef bad fill:#f00\nUp:::bad --> Down:::bad : crash",
+            "State diagram: Up; crash; Down",
+        ),
+        (
+            "erDiagram\nA:::big ||--o{ B : has\nclassDef big stroke:#f00\nclass B big",
+            "Entities and relations: A; has; B",
+        ),
+        (
+            "classDiagram\nA <|-- B\nclick B href \"https://example.org\"\nstyle A fill:#f00",
+            "Class diagram: A; B",
+        ),
+    ] {
+        page(diagram).reports(&[]).has(&[&format!("aria-label=\"{label}\"")]).lacks("<a ");
+    }
+    drawn("flowchart TD\nA --> B\nlinkStyle 7 stroke:red\nclick A go to it", "Flowchart: A; B");
     drawn(
-        "sequenceDiagram\nbox Aqua Front end\nparticipant A\nparticipant B\nend\nlink A: Logs @ https://example.org\n\
-         rect rgb(1, 2, 3)\nloop again\nA->>B: ping\nend\nend\nB->>A: pong",
-        "Sequence diagram: A; B; Front end; loop; again; ping; pong",
-    );
-    drawn(
-        "stateDiagram-v2\nclassDef bad fill:#f00\nUp:::bad --> Down:::bad : crash",
-        "State diagram: Up; crash; Down",
-    );
-    drawn(
-        "erDiagram\nA:::big ||--o{ B : has\nclassDef big stroke:#f00\nclass B big",
-        "Entities and relations: A; has; B",
-    );
-    drawn(
-        "classDiagram\nA <|-- B\nclick B href \"https://example.org\"\nstyle A fill:#f00",
-        "Class diagram: A; B",
+        "%%{init: {'theme': 'dark', 'look': 'handDrawn', 'layout': 'elk'}}%%\ngraph TD\nA --> B",
+        "Flowchart: A; B",
     );
     drawn("flowchart TD\nA e1@--> B\ne1@{ animate: true }", "Flowchart: A; B");
 }
@@ -200,7 +216,7 @@ fn a_chart_statement_can_end_with_a_semicolon() {
         "Gantt chart: C#; A, 2024-01-01 to 2024-01-04; B, 2024-01-04 to 2024-01-06",
     );
     drawn("pie\n\"a\" : 3;", "Pie chart: a: 100%");
-    drawn("gitGraph\nbranch dev;\ncommit;", "Git graph: branch dev from main; commit on dev");
+    drawn("gitGraph\nbranch dev;\ncommit;", "Git graph: commit on dev");
 }
 
 #[test]
@@ -208,8 +224,223 @@ fn a_git_graph_ignores_the_legacy_options_block() {
     for options in ["options\n{\n \"nodeSpacing\": 150\n}\nend", "options { \"nodeSpacing\": 150 } end"] {
         drawn(
             &format!("gitGraph:\n{options}\ncommit\nbranch n\ncommit"),
-            "Git graph: commit on main; branch n from main; commit on n",
+            "Git graph: commit on main; commit on n",
         );
     }
-    page("gitGraph\noptions\n{}\ncommit").reports(&["5: this `options` block has no `end`"]).lacks("<svg");
+    page("gitGraph\noptions\n{}\ncommit").reports(&["5: invalid Mermaid"]).lacks("<svg");
+}
+
+/// The drawing on a page, without its source.
+fn svg(page: &Page) -> &str {
+    let (_, rest) = page.html.split_once("<svg").unwrap_or_else(|| panic!("not drawn: {page:?}"));
+    rest.split_once("</svg>").unwrap().0
+}
+
+/// The first value of an attribute.
+fn attribute<'a>(markup: &'a str, name: &str) -> &'a str {
+    markup.split_once(&format!(" {name}=\"")).unwrap().1.split('"').next().unwrap()
+}
+
+/// The position of the line of text that is exactly `text`.
+fn position(page: &Page, text: &str) -> (f64, f64) {
+    let (before, _) =
+        svg(page).split_once(&format!(">{text}</text>")).unwrap_or_else(|| panic!("no {text}: {page:?}"));
+    let element = before.rsplit_once("<text").unwrap().1;
+    (attribute(element, "x").parse().unwrap(), attribute(element, "y").parse().unwrap())
+}
+
+fn width(page: &Page) -> f64 {
+    attribute(svg(page), "width").parse().unwrap()
+}
+
+/// The width of the default theme's text column.
+const COLUMN: f64 = 656.0;
+
+const EVERY_TYPE: [&str; 13] = [
+    "flowchart TD\nsubgraph S[Cell]\nA([Leader]) -.->|copy| B[(Log)]\nend\nB ==> C{Done?}",
+    "sequenceDiagram\nautonumber\nactor A as Leader\nA->>+B: hi\nalt x\nB--x-A: no\nelse y\nB-)B: self\nend\nNote over A,B: both",
+    "stateDiagram-v2\n[*] --> Leader\nstate f <<fork>>\nLeader --> f\nf --> [*]",
+    "classDiagram\nNode <|-- \"1\" Leader : extends\nclass Node {\n<<interface>>\n+term: u64\n}",
+    "erDiagram\nLeader ||--o{ ENTRY : holds\nENTRY {\nint id PK\nint term\n}",
+    "gantt\nLeader :2024-01-01, 3d\nOpen :milestone, 0d",
+    "pie\n\"Leader\" : 3\n\"Follower\" : 2",
+    "mindmap\n  root\n    Leader\n    Follower",
+    "timeline\n2020 : Leader",
+    "gitGraph\ncommit\nbranch Leader\ncommit",
+    "journey\nsection Vote\nLeader: 5: Me",
+    "quadrantChart\nx-axis Slow --> Fast\nLeader: [0.3, 0.6]",
+    "xychart-beta\nx-axis [Leader, Follower]\nbar [1, 2]",
+];
+
+#[test]
+fn every_type_is_plain_reproducible_svg_in_the_themes_colors() {
+    for diagram in EVERY_TYPE {
+        let first = page(diagram);
+        first.reports(&[]).has(&["<figure class=\"diagram mermaid\">", ">Leader"]);
+        for forbidden in [" style=", "<style", " id=", "foreignObject", "url(", "=\"#", "NaN"] {
+            assert!(!svg(&first).contains(forbidden), "{forbidden} in {first:?}");
+        }
+        assert_eq!(first.html, page(diagram).html);
+    }
+}
+
+#[test]
+fn named_colors_become_tints() {
+    let page = page(
+        "flowchart LR\nA[Ripe]:::one --> B[Unripe]:::two --> C[Other]\nclassDef one fill:lightblue\nclassDef two fill:lightgreen",
+    );
+    page.reports(&[]).has(&[
+        "color=\"#5db0ce\" class=\"tint",
+        "color=\"#48e348\" class=\"tint",
+        "class=\"f-surface",
+    ]);
+}
+
+#[test]
+fn an_escaped_newline_breaks_a_label() {
+    for diagram in [
+        "flowchart LR\nA[Pick\\nfruit] -->|same\\nday| B",
+        "stateDiagram-v2\nA : Pick\\nfruit\nA --> B : same\\nday",
+    ] {
+        let page = page(diagram);
+        for (first, second) in [("Pick", "fruit"), ("same", "day")] {
+            assert!(position(&page, first).1 + 15.0 < position(&page, second).1, "{page:?}");
+        }
+    }
+}
+
+#[test]
+fn newer_syntax_is_drawn() {
+    drawn("flowchart LR\nA[Pick] ~~~ B[Sort]", "Flowchart: Pick; Sort").lacks("<path");
+    page("flowchart LR\nA@{ shape: cyl, label: \"Cellar\" } --> B[Shop]")
+        .reports(&[])
+        .has(&[">Cellar</text>"]);
+    let both_ways = drawn("sequenceDiagram\nShop<<->>Farm: Agree", "Sequence diagram: Shop; Farm; Agree");
+    assert_eq!(both_ways.html.matches("class=\"head").count(), 2);
+    let note = page("sequenceDiagram\nShop->>Farm: Order\nNote Right of Farm: Packs it");
+    assert!(position(&note, "Packs it").0 > position(&note, "Farm").0);
+}
+
+#[test]
+fn a_state_shows_its_label_instead_of_its_id() {
+    drawn(
+        "stateDiagram-v2\nstate \"Waiting for spring\" as W\nstate \"In full blossom\" as B\nW --> B",
+        "State diagram: Waiting for spring; In full blossom",
+    );
+}
+
+#[test]
+fn states_after_a_composite_state_are_side_by_side() {
+    let page = page(
+        "stateDiagram-v2\nSeed --> Tree: planted\nstate Tree {\nYoung --> Old\n}\nTree --> Timber: felled in winter\n\
+         Tree --> Compost: blown over",
+    );
+    let [old, timber, compost] = ["Old", "Timber", "Compost"].map(|state| position(&page, state));
+    assert!((timber.0 - compost.0).abs() > 80.0 && timber.1 > old.1 + 40.0, "{page:?}");
+}
+
+#[test]
+fn a_subgraph_without_edges_fills_its_canvas() {
+    let page = page(
+        "flowchart TD\nsubgraph S[Orchard rows]\ndirection TB\nA[First row of old apple trees by the gate]\n\
+         B[Second row of young pear trees by the wall]\nC[Third row of plum trees beside the pond]\n\
+         D[Fourth row of cherry trees near the shed]\nend",
+    );
+    let left: f64 = attribute(svg(&page), "viewBox").split(' ').next().unwrap().parse().unwrap();
+    let frame: f64 = attribute(svg(&page), "x").parse().unwrap();
+    assert!((0.0..20.0).contains(&(frame - left)) && width(&page) <= COLUMN, "{page:?}");
+}
+
+#[test]
+fn long_labels_wrap_to_fit_the_column() {
+    let long = "Pick it by hand and lay it in a padded crate for the cellar";
+    for diagram in [
+        format!("flowchart TD\nA{{Is the fruit ripe?}} -->|Yes| B[{long}]\nA -->|No| C[{long}]"),
+        format!("sequenceDiagram\nA->>B: {long}\nB->>C: {long}\nC->>D: {long}"),
+        format!("timeline\n2020 : {long}\n2021 : a\n2022 : b\n2023 : c\n2024 : d\n2025 : e"),
+    ] {
+        let page = page(&diagram);
+        assert!(width(&page) <= COLUMN && !svg(&page).contains(&format!(">{long}<")), "{page:?}");
+    }
+}
+
+#[test]
+fn labels_that_would_overlap_are_reported_at_the_fence() {
+    page("quadrantChart\nRaft: [0.5, 0.5]\nPaxos: [0.5, 0.5]")
+        .reports(&["3: the labels `Raft` and `Paxos` would overlap"])
+        .lacks("<svg");
+}
+
+#[test]
+fn text_that_mermaid_would_lose_or_reject_is_drawn() {
+    for (diagram, labels) in [
+        (
+            "graph TD\nA[f(x)] -->|g(y)| B{a[0]} -- k(w) --> C(h(z))",
+            &["f(x)", "g(y)", "a[0]", "k(w)", "h(z)"][..],
+        ),
+        ("graph td\nA[/api/x] --> B[@b|c]\nsubgraph s[One (two)]\nB\nend", &["/api/x", "@b|c", "One (two)"]),
+        (
+            "graph TD\nA[\"#35;1 #lt;b#gt; &amp; #hearts;\"] --> B[\"$$x$$\"]",
+            &["#1 &lt;b&gt; &amp; ♥", "$$x$$"],
+        ),
+        ("sequenceDiagram\nA->>B: PR #12; merged\nB-->>-A: <b>done</b>\nA->>B", &["PR #12; merged", "done"]),
+        ("stateDiagram-v2\nA --> B: stop; wait", &["stop; wait"]),
+        ("erDiagram\nA ||--o{ B : has many", &["has many"]),
+        ("mindmap\n  root\n    f(x) and g(y)z", &["f(x) and g(y)z"]),
+    ] {
+        let page = page(diagram);
+        for label in labels {
+            page.reports(&[]).has(&[&format!(">{label}</text>")]);
+        }
+    }
+}
+
+#[test]
+fn names_can_be_in_any_script() {
+    for name in ["Jörg", "用户", "Клиент", "उपयोगकर्ता", "مستخدم", "🦀", "ᐊᓂ"]
+    {
+        for diagram in [
+            format!("sequenceDiagram\n{name}->>Bob: <T>"),
+            format!("stateDiagram-v2\n[*] --> {name}"),
+            format!("classDiagram\n{name} <|-- B"),
+            format!("erDiagram\n{name} ||--o{{ B : hält"),
+            format!("flowchart LR\n{name} --> B"),
+        ] {
+            page(&diagram).reports(&[]).has(&[&format!(">{name}</text>")]);
+        }
+    }
+}
+
+#[test]
+fn a_title_becomes_the_caption() {
+    for diagram in
+        ["---\ntitle: Two tiers\n---\ngraph TD\nA --> B", "sequenceDiagram\ntitle Two tiers\nA->>B: x"]
+    {
+        page(diagram).has(&["<figcaption>Two tiers</figcaption>", "“Two tiers”: A"]).lacks("tiers</text>");
+    }
+}
+
+#[test]
+fn a_diagram_that_would_take_too_long_is_reported() {
+    let chain = |kind: &str, length| {
+        (0..length).fold(kind.to_owned(), |text, step| format!("{text}\na{step} --> a{}", step + 1))
+    };
+    let all = (0..900).map(|node| format!("n{node}")).collect::<Vec<_>>().join(" & ");
+    for diagram in [
+        chain("flowchart TD", 260),
+        chain("flowchart TD", 600),
+        chain("stateDiagram-v2", 260),
+        chain("classDiagram", 260),
+        format!("flowchart TD\n{all} --> {all}"),
+        format!("flowchart TD\n{}a-->b\n{}", "subgraph x\n".repeat(200), "end\n".repeat(200)),
+        format!(
+            "flowchart TD\n{}",
+            (0..50).fold(String::new(), |text, n| format!("subgraph s{n};{text}a{n};end;"))
+        ),
+        format!("sequenceDiagram\n{}", "A->>B: x\n".repeat(6_000)),
+        format!("mindmap\n  root\n{}", "    leaf\n".repeat(150)),
+        "gantt\nexcludes weekends\nA :2024-01-01, 7000y".to_owned(),
+    ] {
+        page(&diagram).reports(&[" at most "]).lacks("<svg");
+    }
 }

@@ -1,0 +1,19 @@
+//! Replaces this module's other files when the `mermaid` feature is off.
+
+use std::ops::Range;
+
+/// The label of a Mermaid fence.
+pub(super) const LABEL: &str = "mermaid";
+
+/// Why a diagram is not drawn.
+pub(super) struct Fault {
+    pub(super) at: Range<usize>,
+    pub(super) message: String,
+}
+
+/// Always fails, so that every diagram is reported and shown as source.
+pub(super) fn figure(_source: &str) -> Result<String, Fault> {
+    let message = "this site-gen was compiled without its `mermaid` feature; to draw diagrams, use `cargo run` \
+                   instead of `cargo book`, or compile without `--no-default-features`";
+    Err(Fault { at: 0..0, message: message.to_owned() })
+}

@@ -1,0 +1,211 @@
+//! Configures and calls `merman`.
+
+use merman::svg::{
+    DeterministicTextMeasurer, MeasurementProfileId, RenderResourcePolicy, TextMeasurementPolicy,
+    TextMeasurementProfile, TextMeasurementProfileIdentity, TextStyle,
+};
+use merman::{
+    Engine, MermaidConfig, OperationControl, ParseOptions, RenderError, RenderOutput, RenderRequest,
+    Renderer, SvgEnvironment, SvgRequest,
+};
+use serde_json::{Value, json};
+
+use super::model::{self, DAY_MS, PARTS_MAX};
+use super::source::{Prepared, Source};
+use super::svg::{is_bold, palette};
+use super::{COLUMN, Fault, Kind, font};
+
+/// How much room a layout gets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Spacing {
+    /// For a diagram that is too wide otherwise.
+    Compact,
+    Normal,
+    /// For a diagram whose labels collide otherwise.
+    Roomy,
+}
+
+impl Spacing {
+    pub(super) fn pick<T>(self, compact: T, normal: T, roomy: T) -> T {
+        match self {
+            Self::Compact => compact,
+            Self::Normal => normal,
+            Self::Roomy => roomy,
+        }
+    }
+}
+
+/// The author's settings that apply, because they decide what a diagram shows. The theme decides how it looks.
+const AUTHOR_SETTINGS: [(&str, &str); 12] = [
+    ("class", "hideEmptyMembersBox"),
+    ("gantt", "displayMode"),
+    ("gitGraph", "mainBranchName"),
+    ("gitGraph", "mainBranchOrder"),
+    ("gitGraph", "parallelCommits"),
+    ("gitGraph", "showBranches"),
+    ("gitGraph", "showCommitLabel"),
+    ("sequence", "hideUnusedParticipants"),
+    ("sequence", "mirrorActors"),
+    ("sequence", "showSequenceNumbers"),
+    ("xyChart", "chartOrientation"),
+    ("xyChart", "showDataLabel"),
+];
+
+/// The settings in a diagram's front matter and directives. Malformed ones are ignored.
+pub(super) fn author_settings(written: &str) -> Value {
+    let metadata = Engine::new().parse_metadata_sync(written);
+    metadata.map_or(Value::Null, |metadata| metadata.config.as_value().clone())
+}
+
+/// Parses a diagram into `merman`'s JSON model.
+pub(super) fn parse(source: &Source<'_>, prepared: &Prepared) -> Result<Value, Fault> {
+    let renderer = renderer(config(source, Spacing::Normal));
+    let parsed = renderer.prepare_semantic(&prepared.text, OperationControl::new());
+    let model = parsed.and_then(|parsed| parsed.ok_or(RenderError::NoDiagram)?.compatibility_json());
+    model.map(|model| model.as_value().clone()).map_err(|error| fault(source, prepared, &error))
+}
+
+/// Lays out a diagram as `merman`'s SVG.
+pub(super) fn render(
+    source: &Source<'_>,
+    prepared: &Prepared,
+    model: &Value,
+    spacing: Spacing,
+) -> Result<String, Fault> {
+    let mut config = config(source, spacing);
+    if source.kind == Kind::Gantt {
+        let sections = model["sections"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let widest = sections.map(|name| font::width(&prepared.plain(name), false)).fold(0.0, f64::max);
+        if let Some(format) = axis_format(model) {
+            config["gantt"]["axisFormat"] = json!(format);
+        }
+        config["gantt"]["leftPadding"] = json!(widest * 13.0 + 30.0);
+    }
+    let environment = SvgEnvironment::deterministic()
+        .with_resource_policy(RenderResourcePolicy::interactive())
+        .with_text_measurement_policy(measurement(prepared).ok_or_else(Fault::no_layout)?);
+    let request = SvgRequest { environment, ..SvgRequest::default() };
+    match renderer(config).render(RenderRequest::svg(&prepared.text, OperationControl::new(), request)) {
+        Ok(RenderOutput::Svg(Some(svg))) => Ok(svg.into_parts().0),
+        Ok(_) => Err(Fault::no_layout()),
+        Err(error) => Err(fault(source, prepared, &error)),
+    }
+}
+
+/// The format of a Gantt chart's ticks, if Mermaid's default, the date, would be the same for several of them.
+fn axis_format(model: &Value) -> Option<&'static str> {
+    let (first, last) = model::time_span(model);
+    match model::text(&model["dateFormat"]) {
+        "X" => Some("%s"),
+        "x" => Some("%Q"),
+        _ if last - first < 15 * 60_000 => Some("%H:%M:%S"),
+        _ if last - first <= DAY_MS => Some("%H:%M"),
+        _ if last - first < 6 * DAY_MS => Some("%b %d %H:%M"),
+        _ => None,
+    }
+}
+
+fn renderer(config: Value) -> Renderer {
+    let engine = Engine::new().with_site_config(MermaidConfig::from_value(config));
+    Renderer::new().with_engine(engine).with_parse_options(ParseOptions::strict())
+}
+
+fn measurement(prepared: &Prepared) -> Option<TextMeasurementPolicy> {
+    let stand_ins = prepared.stand_ins.clone();
+    let measurer =
+        DeterministicTextMeasurer::default().with_width_callback(move |text: &str, style: &TextStyle| {
+            font::width(&stand_ins.restore(text), style.font_weight.as_deref().is_some_and(is_bold))
+                * style.font_size
+        });
+    let identity =
+        TextMeasurementProfileIdentity::new(MeasurementProfileId::new("site-gen").ok()?, "1").ok()?;
+    Some(TextMeasurementPolicy::uniform(TextMeasurementProfile::new(identity, measurer)))
+}
+
+fn config(source: &Source<'_>, spacing: Spacing) -> Value {
+    let graph = json!({
+        "wrappingWidth": spacing.pick(120, 200, 200),
+        "minNodeWidth": 0,
+        "nodeSpacing": spacing.pick(20, 36, 90),
+        "rankSpacing": spacing.pick(36, 46, 100),
+        "padding": spacing.pick(8, 11, 11),
+    });
+    let mut config = json!({
+        "theme": "base",
+        "look": "classic",
+        "layout": if source.kind == Kind::Mindmap { "tidy-tree" } else { "dagre" },
+        "themeVariables": palette::theme_variables(),
+        "maxEdges": PARTS_MAX,
+        "maxTextSize": 1_000_000,
+        "flowchart": graph,
+        "state": graph,
+    });
+    config["class"] =
+        json!({ "nodeSpacing": spacing.pick(24, 50, 110), "rankSpacing": spacing.pick(50, 60, 110) });
+    config["er"] =
+        json!({ "nodeSpacing": spacing.pick(40, 80, 160), "rankSpacing": spacing.pick(80, 80, 130) });
+    config["sequence"] = json!({
+        "width": spacing.pick(80, 120, 150),
+        "height": 48,
+        "actorMargin": spacing.pick(20, 40, 70),
+        "boxMargin": spacing.pick(10, 10, 16),
+    });
+    config["gantt"] = json!({
+        "useWidth": spacing.pick(0.8, 1.0, 1.4) * COLUMN,
+        "fontSize": 13,
+        "sectionFontSize": 13,
+        "barHeight": 22,
+        "rightPadding": 30,
+    });
+    config["mindmap"] = json!({ "maxNodeWidth": spacing.pick(110, 200, 200) });
+    config["xyChart"] = json!({ "width": spacing.pick(700, 700, 1100), "height": 420 });
+    let side = spacing.pick(500, 520, 820);
+    config["quadrantChart"] = json!({ "chartWidth": side, "chartHeight": side });
+    config["flowchart"]["subGraphTitleMargin"] = json!({ "top": 4, "bottom": spacing.pick(4, 4, 30) });
+    for (section, key) in AUTHOR_SETTINGS {
+        if let Some(value) = source.settings[section].get(key) {
+            config[section][key] = value.clone();
+        }
+    }
+    config
+}
+
+fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault {
+    match error {
+        RenderError::Parse(diagnostic) => {
+            let message = prepared.stand_ins.restore(&diagnostic.terminal_safe_message());
+            if message.contains("Edge limit exceeded") {
+                return Fault::too_large(0..0, PARTS_MAX, "nodes and edges");
+            }
+            let span = diagnostic.terminal_diagnostic_details().span;
+            let before = span.and_then(|span| {
+                prepared.text.trim_end().get(..span.start).or(Some(prepared.text.trim_end()))
+            });
+            let at = before.map_or(0..0, |before| source.line(before.matches('\n').count()));
+            let message = match reason(&message) {
+                reason if reason.starts_with("task `task1` has unresolved") => {
+                    "the first task needs a start date".to_owned()
+                }
+                reason if reason.contains("has unresolved") => {
+                    "the dates of this task depend on each other".to_owned()
+                }
+                reason => format!("invalid Mermaid: {reason}"),
+            };
+            Fault { at, message }
+        }
+        RenderError::ResourceLimitExceeded(_) => {
+            Fault::whole("this diagram is too large to lay out; split it")
+        }
+        error => Fault::whole(format!("cannot lay out this diagram: {error}")),
+    }
+}
+
+/// A parse error without its prefix, an offset into the rewritten source, or a long list of the grammar's tokens.
+fn reason(message: &str) -> &str {
+    let message = message.split_once("): ").map_or(message, |(_, reason)| reason);
+    match message.split_once("; expected ") {
+        Some((reason, expected)) if expected.len() > 40 => reason,
+        _ if message.starts_with("Unexpected character at") => "unexpected character",
+        _ => message,
+    }
+}

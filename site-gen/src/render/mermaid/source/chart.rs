@@ -1,0 +1,96 @@
+//! Rewrites the diagrams that are neither graphs nor sequence diagrams.
+
+use foldhash::HashSet;
+
+use super::super::Kind;
+use super::StandIns;
+use super::styling::first_word;
+
+/// The delimiters of a mind map's nodes, longest first.
+const NODE_DELIMITERS: [(&str, &str); 6] =
+    [("((", "))"), ("))", "(("), ("{{", "}}"), ("[", "]"), ("(", ")"), (")", "(")];
+
+pub(super) fn rewrite(kind: Kind, body: &mut [String], is_repaired: bool, stand_ins: &mut StandIns) {
+    let mut slices = HashSet::default();
+    if kind == Kind::GitGraph {
+        remove_options(body);
+    }
+    for line in body {
+        let statement = line.split(" %%").next().unwrap_or_default().trim_end();
+        // In mind maps and timelines, a line ends with a label, which may end with a semicolon.
+        let bare = statement.trim_end_matches(';').trim_end();
+        *line = match kind {
+            Kind::Mindmap => mindmap_node(statement, is_repaired, stand_ins),
+            Kind::Timeline => timeline_period(statement, stand_ins),
+            Kind::Gantt => gantt_statement(bare, stand_ins),
+            Kind::Pie => pie_slice(bare, &mut slices),
+            _ => bare.to_owned(),
+        };
+    }
+}
+
+/// Removes the `options` block of early Mermaid versions.
+fn remove_options(body: &mut [String]) {
+    let Some(start) = body.iter().position(|line| first_word(line).0 == "options") else { return };
+    if let Some(length) =
+        body[start..].iter().position(|line| line.split_whitespace().next_back() == Some("end"))
+    {
+        body[start..=start + length].fill(String::new());
+    }
+}
+
+/// Removes icons and classes. The repair protects the brackets that do not delimit the node.
+fn mindmap_node(line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
+    let line =
+        line.split(":::").next().and_then(|line| line.split("::icon(").next()).unwrap_or_default().trim_end();
+    let is_bracket = |c: char| "()[]{}".contains(c);
+    let Some(start) = line.find(is_bracket).filter(|_| is_repaired) else { return line.to_owned() };
+    let (id, shape) = line.split_at(start);
+    let delimited = NODE_DELIMITERS.iter().find_map(|(open, close)| {
+        let label = shape.strip_prefix(open)?.strip_suffix(close)?;
+        Some(format!("{id}{open}{}{close}", stand_ins.hide(label, is_bracket)))
+    });
+    delimited.unwrap_or_else(|| stand_ins.hide(line, is_bracket))
+}
+
+/// Only a colon before a space separates events, so that a time such as `02:10` stays whole.
+fn timeline_period(line: &str, stand_ins: &mut StandIns) -> String {
+    let is_heading = matches!(first_word(line).0, "title" | "section");
+    let parts = if is_heading { vec![line] } else { line.split(": ").collect() };
+    let parts: Vec<_> =
+        parts.iter().map(|part| stand_ins.hide(part, |c| matches!(c, ':' | '#' | ';'))).collect();
+    parts.join(": ")
+}
+
+fn gantt_statement(line: &str, stand_ins: &mut StandIns) -> String {
+    match first_word(line).0 {
+        // The build does not depend on the date, and ticks are chosen to fit the column.
+        "todayMarker" | "tickInterval" => String::new(),
+        "title" | "section" => stand_ins.hide(line, |c| c == '#' || c == ';'),
+        _ => line.split(',').map(with_offset_minutes).collect::<Vec<_>>().join(","),
+    }
+}
+
+/// Completes a UTC offset that has only hours, as in `2024-02-01T00:30:00+01`.
+fn with_offset_minutes(field: &str) -> String {
+    let is_short = field.rsplit_once(['+', '-']).is_some_and(|(time, hours)| {
+        let is_time = time.rsplit_once('T').is_some_and(|(_, time)| {
+            time.contains(':') && time.chars().all(|c| c.is_ascii_digit() || c == ':')
+        });
+        is_time && hours.len() == 2
+    });
+    if is_short { format!("{field}:00") } else { field.to_owned() }
+}
+
+/// Makes a repeated label unique with zero-width spaces. Mermaid would drop its slice.
+fn pie_slice(line: &str, seen: &mut HashSet<String>) -> String {
+    let Some((label, value)) = line.trim_start().strip_prefix('"').and_then(|rest| rest.rsplit_once('"'))
+    else {
+        return line.to_owned();
+    };
+    let mut label = label.to_owned();
+    while !seen.insert(label.clone()) {
+        label.push('\u{200b}');
+    }
+    format!("\"{label}\"{value}")
+}

@@ -1,0 +1,220 @@
+//! Rewrites a diagram's source for `merman`. Every line keeps its number, so that errors can be located.
+//!
+//! The rewrites remove what the theme decides, protect text that Mermaid would lose, and accept some common mistakes.
+
+mod chart;
+mod flowchart;
+mod markup;
+mod sequence;
+mod stand_ins;
+mod styling;
+
+use std::ops::Range;
+
+use serde_json::Value;
+use unicode_width::UnicodeWidthChar as _;
+
+use super::library::{self, Spacing};
+use super::model::{GROUPS_MAX, PARTS_MAX};
+use super::{Fault, Kind};
+pub(super) use stand_ins::StandIns;
+
+/// The maximum number of lines in a diagram whose size is limited by its parts, or whose layout takes linear time.
+const LINES_MAX: usize = 5_000;
+/// The maximum length of a line, in bytes.
+const LINE_MAX: usize = 20_000;
+
+/// How much is rewritten. Each level is tried only if the one before does not parse.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Leniency {
+    Strict,
+    /// Also repairs mistakes such as parentheses in an unquoted label.
+    Repaired,
+    /// Also removes all styling statements.
+    Unstyled,
+}
+
+/// A diagram as it was written.
+pub(super) struct Source<'a> {
+    written: &'a str,
+    /// Comments, front matter and directives are empty lines here.
+    lines: Vec<&'a str>,
+    /// The index of the line that declares the type.
+    header: usize,
+    pub(super) kind: Kind,
+    /// From the front matter or `accTitle`.
+    pub(super) title: Option<String>,
+    /// The author's Mermaid configuration.
+    pub(super) settings: Value,
+}
+
+/// A diagram as `merman` gets it.
+pub(super) struct Prepared {
+    pub(super) text: String,
+    pub(super) stand_ins: StandIns,
+}
+
+impl Prepared {
+    /// A label of the parsed model as plain text on one line.
+    pub(super) fn plain(&self, label: &str) -> String {
+        self.stand_ins.restore(&markup::without_markup(label)).replace('\u{200b}', "")
+    }
+}
+
+impl<'a> Source<'a> {
+    /// Finds the diagram's type, and checks the limits that apply before it is parsed.
+    pub(super) fn new(written: &'a str) -> Result<Self, Fault> {
+        let (lines, title) = statements(written);
+        let header = lines.iter().position(|line| !line.trim().is_empty());
+        let header = header.ok_or_else(|| Fault::whole("the diagram is empty"))?;
+        let keyword = lines[header].trim().split([' ', '\t', ';', ':']).next().unwrap_or_default();
+        let kind = Kind::of(keyword).ok_or_else(|| Fault {
+            at: line_range(written, header),
+            message: format!("unsupported diagram type `{keyword}`"),
+        })?;
+        let mut source = Self { written, lines, header, kind, title, settings: Value::Null };
+        source.check_size()?;
+        if kind == Kind::Flowchart {
+            flowchart::check_direction(source.lines[header])
+                .map_err(|message| Fault { at: source.line(header), message })?;
+        }
+        if written.contains("%%{") || written.trim_start().starts_with("---") {
+            source.settings = library::author_settings(written);
+        }
+        Ok(source)
+    }
+
+    fn check_size(&self) -> Result<(), Fault> {
+        let limit = |limit, what, counts: &dyn Fn(&str) -> bool| {
+            let excess = self.lines.iter().enumerate().filter(|(_, line)| counts(line.trim())).nth(limit);
+            excess.map_or(Ok(()), |(index, _)| Err(Fault::too_large(self.line(index), limit, what)))
+        };
+        let is_long = self.kind.is_graph() || self.kind == Kind::Sequence;
+        limit(if is_long { LINES_MAX } else { PARTS_MAX }, "lines", &|line| !line.is_empty())?;
+        if let Some(index) = self.lines.iter().position(|line| line.len() > LINE_MAX) {
+            return Err(Fault::too_large(self.line(index), LINE_MAX, "bytes in a line"));
+        }
+        limit(GROUPS_MAX, "groups", &|line| match self.kind {
+            Kind::Flowchart => line.starts_with("subgraph"),
+            Kind::State => line.starts_with("state ") && line.ends_with('{'),
+            Kind::Class => line.starts_with("namespace "),
+            _ => false,
+        })
+    }
+
+    /// The range of a line in the source, without its indentation.
+    pub(super) fn line(&self, index: usize) -> Range<usize> {
+        line_range(self.written, index)
+    }
+
+    /// The range of the first line that contains `text`, or an empty range.
+    pub(super) fn line_with(&self, text: &str) -> Range<usize> {
+        self.lines.iter().position(|line| line.contains(text)).map_or(0..0, |index| self.line(index))
+    }
+
+    pub(super) fn prepare(&self, leniency: Leniency, spacing: Spacing) -> Prepared {
+        let mut stand_ins = StandIns::new(self.written);
+        let is_repaired = leniency != Leniency::Strict;
+        let mut lines: Vec<String> = Vec::new();
+        for (line, action) in self.lines.iter().zip(styling::actions(self.kind, &self.lines, leniency)) {
+            lines.push(match action {
+                styling::Action::Remove => String::new(),
+                styling::Action::Keep => (*line).to_owned(),
+                styling::Action::Rewrite => protect(self.kind, line, is_repaired, &mut stand_ins),
+            });
+        }
+        let (head, body) = lines.split_at_mut(self.header + 1);
+        let header = &mut head[self.header];
+        match self.kind {
+            Kind::Flowchart => flowchart::rewrite(header, body, is_repaired, &mut stand_ins),
+            Kind::Sequence => sequence::rewrite(body, is_repaired, spacing, &mut stand_ins),
+            Kind::State => body.iter_mut().for_each(|line| rewrite_state(line, &mut stand_ins)),
+            Kind::Er => body.iter_mut().for_each(quote_relationship),
+            Kind::Class => body.iter_mut().for_each(|line| *line = line.replace("\\n", "<br>")),
+            Kind::Timeline if spacing == Spacing::Compact => {
+                "timeline TD".clone_into(header);
+                chart::rewrite(self.kind, body, is_repaired, &mut stand_ins);
+            }
+            kind => chart::rewrite(kind, body, is_repaired, &mut stand_ins),
+        }
+        Prepared { text: lines.join("\n") + "\n", stand_ins }
+    }
+}
+
+/// Protects the text of a line from Mermaid's treatment of HTML and formulas.
+fn protect(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
+    let line = markup::decode_references(&markup::simplify_tags(kind, line, stand_ins), stand_ins);
+    let has_formula = line.contains("$$");
+    // These two grammars reject emoji and combining marks in names. Wide letters stay, because lines break between them.
+    let has_strict_names = is_repaired && matches!(kind, Kind::Flowchart | Kind::Class);
+    let is_unusual =
+        |c: char| !(c.is_ascii() || c.is_whitespace() || c.is_alphabetic() && c.width() == Some(2));
+    stand_ins.hide(&line, |c| has_formula && c == '$' || has_strict_names && is_unusual(c))
+}
+
+/// Makes `\n` a line break, and keeps a semicolon in a label from starting a new state.
+fn rewrite_state(line: &mut String, stand_ins: &mut StandIns) {
+    *line = line.replace("\\n", "<br>");
+    let label = line.rsplit(":::").next().and_then(|tail| tail.split_once(':')).map(|(_, label)| label);
+    if let Some(label) = label.filter(|label| !label.contains("-->")) {
+        let start = line.len() - label.len();
+        let label = stand_ins.hide(label.trim_end().trim_end_matches(';'), |c| c == ';');
+        line.replace_range(start.., &label);
+    }
+}
+
+/// Quotes the label of an entity relationship. Mermaid would take its second word for another entity.
+fn quote_relationship(line: &mut String) {
+    let (relationship, label) = match line.rsplit_once(':') {
+        Some((relationship, label)) if !relationship.ends_with("::") => (relationship, label.trim()),
+        _ => (line.as_str(), ""),
+    };
+    let unquoted: String = relationship.split('"').step_by(2).collect();
+    if (unquoted.contains("--") || unquoted.contains("..")) && !label.contains('"') {
+        *line = format!("{relationship} : \"{label}\"");
+    }
+}
+
+fn line_range(text: &str, index: usize) -> Range<usize> {
+    let mut lines = text.split('\n');
+    let start: usize = lines.by_ref().take(index).map(|line| line.len() + 1).sum();
+    let Some(line) = lines.next() else { return 0..0 };
+    let start = start + line.len() - line.trim_start().len();
+    start..start + line.trim().len()
+}
+
+/// The lines of a source, with those that are not drawn left empty, and its title.
+fn statements(source: &str) -> (Vec<&str>, Option<String>) {
+    let mut title = None;
+    // The delimiter that ends the current block.
+    let mut block_end: Option<&str> = None;
+    let mut has_begun = false;
+    let mut lines = Vec::new();
+    for line in source.lines() {
+        let words = line.trim();
+        let value = |key: &str| {
+            let value = words.strip_prefix(key)?.trim_start().strip_prefix(':')?.trim();
+            let unquoted =
+                ['"', '\''].iter().find_map(|quote| value.strip_prefix(*quote)?.strip_suffix(*quote));
+            Some(unquoted.unwrap_or(value).to_owned())
+        };
+        let mut is_hidden = true;
+        match block_end {
+            Some(end) => {
+                title = title.or_else(|| value("title").filter(|_| end == "---"));
+                block_end = block_end.filter(|end| !words.ends_with(end));
+            }
+            None if words == "---" && !has_begun => block_end = Some("---"),
+            None if words.starts_with("%%{") => block_end = (!words.contains("}%%")).then_some("}%%"),
+            None if words.starts_with("%%") || value("accDescr").is_some() => {}
+            None if words.starts_with("accDescr") && words.contains('{') => {
+                block_end = (!words.contains('}')).then_some("}");
+            }
+            None if value("accTitle").is_some() => title = title.or_else(|| value("accTitle")),
+            None => is_hidden = false,
+        }
+        has_begun |= !is_hidden && !words.is_empty();
+        lines.push(if is_hidden { "" } else { line });
+    }
+    (lines, title.filter(|title| !title.is_empty()))
+}

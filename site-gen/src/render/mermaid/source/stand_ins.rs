@@ -1,0 +1,46 @@
+//! Lets characters that `merman` would take for syntax pass through it as letters.
+
+/// Canadian syllabics: letters that Mermaid accepts in names, and that have no case or line break opportunities.
+const POOL: std::ops::RangeInclusive<char> = '\u{1401}'..='\u{166c}';
+
+/// The substitutions made in one diagram.
+#[derive(Clone)]
+pub(in super::super) struct StandIns {
+    /// Letters of the pool that the source uses itself.
+    taken: Vec<char>,
+    /// Each character with its stand-in.
+    pairs: Vec<(char, char)>,
+}
+
+impl StandIns {
+    pub(in super::super) fn new(source: &str) -> Self {
+        let mut taken: Vec<char> = source.chars().filter(|c| POOL.contains(c)).collect();
+        taken.sort_unstable();
+        taken.dedup();
+        Self { taken, pairs: Vec::new() }
+    }
+
+    /// The stand-in for a character, or the character itself if the pool is used up.
+    pub(super) fn get(&mut self, original: char) -> char {
+        if POOL.contains(&original) {
+            return original;
+        }
+        if let Some((_, stand_in)) = self.pairs.iter().find(|(known, _)| *known == original) {
+            return *stand_in;
+        }
+        let free = POOL.filter(|c| self.taken.binary_search(c).is_err()).nth(self.pairs.len());
+        self.pairs.extend(free.map(|stand_in| (original, stand_in)));
+        free.unwrap_or(original)
+    }
+
+    /// Replaces the characters of `text` for which `is_special` holds.
+    pub(super) fn hide(&mut self, text: &str, is_special: impl Fn(char) -> bool) -> String {
+        text.chars().map(|c| if is_special(c) { self.get(c) } else { c }).collect()
+    }
+
+    /// Replaces each stand-in with its original.
+    pub(in super::super) fn restore(&self, text: &str) -> String {
+        let original = |c| self.pairs.iter().find(|(_, stand_in)| *stand_in == c).map_or(c, |pair| pair.0);
+        text.chars().map(|c| if POOL.contains(&c) { original(c) } else { c }).collect()
+    }
+}

@@ -1,0 +1,289 @@
+//! Converts SVG text and embedded HTML into lines of text at known positions.
+
+use std::fmt::Write as _;
+
+use roxmltree::Node;
+use unicode_linebreak::linebreaks;
+
+use super::super::source::StandIns;
+use super::super::{Kind, font};
+use super::element::{Element as _, pixels};
+use super::geometry::{Matrix, Quad, Rect, number};
+use crate::render::text::escaped_text;
+
+/// The font size that labels inherit, in pixels.
+pub(super) const DEFAULT_SIZE: f64 = 16.0;
+/// The distance from the middle of a line to its baseline, in ems.
+const BASELINE: f64 = 0.35;
+/// The line height of Mermaid's HTML labels, in ems.
+const LINE_HEIGHT: f64 = 1.5;
+
+/// Whether a `font-weight` is bold.
+pub(in super::super) fn is_bold(weight: &str) -> bool {
+    weight.starts_with("bold") || weight.parse().is_ok_and(|weight: u16| weight >= 600)
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in super::super) enum Role {
+    Content,
+    /// A tick label or a slice's percentage, which can be left out.
+    Optional,
+    Legend,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Emphasis {
+    is_bold: bool,
+    is_italic: bool,
+}
+
+type Glyph = (char, Emphasis);
+
+struct Line {
+    /// The position of the anchor.
+    x: f64,
+    middle: f64,
+    glyphs: Vec<Glyph>,
+}
+
+pub(in super::super) struct Label {
+    lines: Vec<Line>,
+    matrix: Matrix,
+    size: f64,
+    /// The value of `text-anchor`.
+    anchor: &'static str,
+    class: &'static str,
+    pub(in super::super) role: Role,
+    /// The number of shapes that are drawn before this label.
+    pub(in super::super) position: usize,
+}
+
+impl Label {
+    /// Converts a `<text>` or `<foreignObject>`. `None` if it is blank.
+    pub(super) fn of(node: Node<'_, '_>, kind: Kind, matrix: Matrix, stand_ins: &StandIns) -> Option<Self> {
+        let size = font_size(kind, node);
+        let (mut lines, anchor) = if node.has_tag_name("text") {
+            (text_lines(node, size, stand_ins), anchor(node))
+        } else {
+            html_lines(node, size, stand_ins)
+        };
+        lines.retain(|line| !line.glyphs.is_empty());
+        let role = match kind {
+            Kind::Gantt if node.is_within("tick") => Role::Optional,
+            Kind::Pie if node.has("slice") => Role::Optional,
+            Kind::Pie => Role::Legend,
+            _ => Role::Content,
+        };
+        let class = match kind {
+            Kind::Sequence if node.has("sequenceNumber") => "inverse",
+            Kind::Gantt if role == Role::Optional => "soft",
+            _ => "ink",
+        };
+        (!lines.is_empty()).then_some(Self { lines, matrix, size, anchor, class, role, position: 0 })
+    }
+
+    pub(in super::super) fn text(&self) -> String {
+        self.lines.iter().map(|line| string(&line.glyphs)).collect::<Vec<_>>().join(" ")
+    }
+
+    pub(super) fn append(&mut self, text: &str) {
+        if let Some(line) = self.lines.last_mut() {
+            line.glyphs.extend(text.chars().map(|c| (c, Emphasis { is_bold: false, is_italic: false })));
+        }
+    }
+
+    /// The box around the letters of each line.
+    pub(in super::super) fn quads(&self) -> impl Iterator<Item = Quad> {
+        self.lines.iter().map(|line| {
+            let width = width(&line.glyphs) * self.size;
+            let left = match self.anchor {
+                "start" => line.x,
+                "end" => line.x - width,
+                _ => line.x - width / 2.0,
+            };
+            Rect::new((left, line.middle), width, 0.0).grown(0.0, 0.45 * self.size).transformed(self.matrix)
+        })
+    }
+
+    pub(in super::super) fn bounds(&self) -> Rect {
+        Rect::around(self.quads().flat_map(|quad| quad.0))
+    }
+
+    pub(super) fn write(&self, svg: &mut String) {
+        for line in &self.lines {
+            let ((x, y), transform) = self.matrix.place((line.x, line.middle + BASELINE * self.size));
+            let _ = write!(
+                svg,
+                "<text class=\"{}\" x=\"{}\" y=\"{}\"{transform}",
+                self.class,
+                number(x),
+                number(y)
+            );
+            if (self.size - DEFAULT_SIZE).abs() > 0.01 {
+                let _ = write!(svg, " font-size=\"{}\"", number(self.size));
+            }
+            if self.anchor != "middle" {
+                let _ = write!(svg, " text-anchor=\"{}\"", self.anchor);
+            }
+            let runs: Vec<_> = line.glyphs.chunk_by(|a, b| a.1 == b.1).collect();
+            let _ = match runs.as_slice() {
+                [run] => write!(svg, "{}>{}</text>", attributes(run), escaped_text(&string(run))),
+                runs => write!(svg, ">{}</text>", runs.iter().map(|run| span(run)).collect::<String>()),
+            };
+        }
+    }
+}
+
+fn attributes(run: &[Glyph]) -> String {
+    let has = |test: fn(Emphasis) -> bool| run.first().is_some_and(|(_, emphasis)| test(*emphasis));
+    let bold = if has(|emphasis| emphasis.is_bold) { " font-weight=\"700\"" } else { "" };
+    format!("{bold}{}", if has(|emphasis| emphasis.is_italic) { " font-style=\"italic\"" } else { "" })
+}
+
+fn span(run: &[Glyph]) -> String {
+    format!("<tspan{}>{}</tspan>", attributes(run), escaped_text(&string(run)))
+}
+
+fn string(glyphs: &[Glyph]) -> String {
+    glyphs.iter().map(|(c, _)| c).collect()
+}
+
+/// In ems.
+fn width(glyphs: &[Glyph]) -> f64 {
+    glyphs.iter().map(|(c, emphasis)| font::width(c.encode_utf8(&mut [0; 4]), emphasis.is_bold)).sum()
+}
+
+/// Some sizes are only in Mermaid's style sheet.
+fn font_size(kind: Kind, node: Node<'_, '_>) -> f64 {
+    let own =
+        node.descendants().find_map(|inner| inner.style("font-size")).or_else(|| node.inherited("font-size"));
+    let size = own.and_then(|size| pixels(size, DEFAULT_SIZE)).unwrap_or(match kind {
+        Kind::Class if node.is_within("edgeTerminals") => 12.0,
+        Kind::Er if node.is_within("edgeLabel") => 14.0,
+        Kind::GitGraph if node.has("commit-label") || node.has("tag-label") => 10.0,
+        Kind::Journey if !node.has("legend") => 14.0,
+        _ => DEFAULT_SIZE,
+    });
+    size.clamp(if kind == Kind::Gantt { 12.0 } else { 1.0 }, 200.0)
+}
+
+fn anchor(node: Node<'_, '_>) -> &'static str {
+    match node.inherited("text-anchor") {
+        Some("middle") => "middle",
+        Some("end") => "end",
+        _ if node.has("taskText") || node.has("vertText") => "middle",
+        _ if node.has("taskTextOutsideLeft") => "end",
+        _ => "start",
+    }
+}
+
+/// The characters in an element, with collapsed spaces, and `\n` for each line break.
+fn glyphs(root: Node<'_, '_>, stand_ins: &StandIns) -> Vec<Glyph> {
+    let mut glyphs: Vec<Glyph> = Vec::new();
+    for node in root.descendants() {
+        let is_in = |names: [&str; 2]| node.ancestors().any(|outer| names.contains(&outer.tag_name().name()));
+        let emphasis = Emphasis {
+            is_bold: is_in(["b", "strong"]) || node.inherited("font-weight").is_some_and(is_bold),
+            is_italic: is_in(["i", "em"]) || node.inherited("font-style") == Some("italic"),
+        };
+        let is_line_start = |glyphs: &[Glyph]| glyphs.last().is_none_or(|(c, _)| *c == '\n');
+        match node.tag_name().name() {
+            "br" => glyphs.push(('\n', emphasis)),
+            "p" | "li" if !is_line_start(&glyphs) => glyphs.push(('\n', emphasis)),
+            _ => {}
+        }
+        for c in stand_ins.restore(node.text().filter(|_| node.is_text()).unwrap_or_default()).chars() {
+            match c {
+                '\u{200b}' => {}
+                c if !c.is_ascii_whitespace() => glyphs.push((c, emphasis)),
+                _ if is_line_start(&glyphs) || glyphs.last().is_some_and(|(c, _)| *c == ' ') => {}
+                _ => glyphs.push((' ', emphasis)),
+            }
+        }
+    }
+    glyphs
+}
+
+fn trim_end(glyphs: &[Glyph]) -> &[Glyph] {
+    &glyphs[..glyphs.iter().rposition(|(c, _)| *c != ' ').map_or(0, |last| last + 1)]
+}
+
+/// The lines of a `<text>`: one for each `<tspan>`, or else just one.
+fn text_lines(text: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> Vec<Line> {
+    let mut rows: Vec<_> = text.children().filter(|child| child.has_tag_name("tspan")).collect();
+    if rows.is_empty() {
+        rows.push(text);
+    }
+    let length = |node: Node<'_, '_>, name| node.attribute(name).and_then(|length| pixels(length, size));
+    let mut y = text.length("y");
+    let mut lines = Vec::new();
+    for row in rows {
+        let shift = length(row, "dy").or_else(|| length(text, "dy").filter(|_| lines.is_empty()));
+        y = length(row, "y").unwrap_or(y) + shift.unwrap_or_default();
+        let middle = match row.inherited("dominant-baseline").or_else(|| row.attribute("alignment-baseline"))
+        {
+            Some("central") => y,
+            Some("middle") => y - 0.1 * size,
+            Some("hanging" | "text-before-edge") => y + 0.5 * size,
+            _ => y - BASELINE * size,
+        };
+        let x = length(row, "x").unwrap_or_else(|| text.length("x"));
+        lines.push(Line { x, middle, glyphs: trim_end(&glyphs(row, stand_ins)).to_vec() });
+    }
+    lines
+}
+
+/// The lines of a `<foreignObject>`, wrapped and centered in the box that `merman` measured for them, and their anchor.
+fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Line>, &'static str) {
+    let frame =
+        Rect::new((object.length("x"), object.length("y")), object.length("width"), object.length("height"));
+    let style = |name| object.descendants().find_map(|node| node.style(name));
+    let glyphs = glyphs(object, stand_ins);
+    let wrapped = |limit: f64| -> Vec<&[Glyph]> {
+        glyphs.split(|(c, _)| *c == '\n').flat_map(|paragraph| wrap(paragraph, limit)).collect()
+    };
+    let fits = |rows: &Vec<&[Glyph]>| count(rows) * LINE_HEIGHT * size < frame.height() + size;
+    // `merman` may have measured slightly different text, such as a name before it became bold.
+    let mut attempts =
+        [1.0, 1.04, 1.1].into_iter().map(|slack| wrapped((frame.width() * slack + 0.5) / size));
+    let rows = match style("white-space") {
+        Some("nowrap") => wrapped(f64::MAX),
+        _ => attempts.find(fits).unwrap_or_else(|| wrapped(frame.width() * 1.1 / size)),
+    };
+    let (x, anchor) = match style("text-align") {
+        Some("start" | "left") => (frame.left, "start"),
+        _ => (frame.left.midpoint(frame.right), "middle"),
+    };
+    let step = (frame.height() / count(&rows)).clamp(1.1 * size, 1.35 * size);
+    let mut middle = frame.top.midpoint(frame.bottom) - step * (count(&rows) + 1.0) / 2.0;
+    let lines = rows.into_iter().map(|row| {
+        middle += step;
+        Line { x, middle, glyphs: row.to_vec() }
+    });
+    (lines.collect(), anchor)
+}
+
+fn count(rows: &[&[Glyph]]) -> f64 {
+    u32::try_from(rows.len()).map_or(f64::MAX, f64::from)
+}
+
+/// Breaks a paragraph into lines of at most `limit` ems, where Unicode allows it.
+fn wrap(paragraph: &[Glyph], limit: f64) -> Vec<&[Glyph]> {
+    let text = string(paragraph);
+    let mut rows = Vec::new();
+    // Indexes of the line's first glyph and of the last break opportunity, and the latter's offset in `text`.
+    let (mut start, mut end, mut offset) = (0, 0, 0);
+    let mut line_width = 0.0;
+    for (next_offset, _) in linebreaks(&text) {
+        let next = end + text[offset..next_offset].chars().count();
+        let word = &paragraph[end..next];
+        if end > start && line_width + width(trim_end(word)) > limit {
+            rows.push(trim_end(&paragraph[start..end]));
+            (start, line_width) = (end, 0.0);
+        }
+        line_width += width(word);
+        (end, offset) = (next, next_offset);
+    }
+    rows.push(trim_end(&paragraph[start..]));
+    rows
+}

@@ -1,0 +1,190 @@
+//! Converts `merman`'s SVG into shapes and text that need no inline styles, embedded HTML or element IDs.
+//!
+//! Only numbers, colors and escaped text are carried over, so nothing that an author writes can become markup.
+
+mod element;
+mod geometry;
+mod label;
+mod paint;
+pub(super) mod palette;
+mod shape;
+
+use std::f64::consts::FRAC_1_SQRT_2;
+
+use roxmltree::{Document, Node};
+
+use super::source::StandIns;
+use super::{Kind, font};
+use crate::render::text::escaped;
+use element::{Element as _, numbers};
+pub(super) use geometry::Quad;
+use geometry::{Matrix, Point, Rect, number};
+pub(super) use label::{Label, Role, is_bold};
+use paint::Paint;
+use shape::Outline;
+
+/// The free space around a drawing, in pixels.
+const MARGIN: f64 = 8.0;
+
+pub(super) struct Drawing {
+    /// SVG elements, from back to front.
+    pub(super) shapes: Vec<String>,
+    pub(super) labels: Vec<Label>,
+    /// The opaque rectangular nodes, each with its index in `shapes`.
+    pub(super) covers: Vec<(usize, Quad)>,
+    /// The area that `merman` laid the diagram out in.
+    pub(super) view_box: Rect,
+    /// Opposite corners of each shape.
+    extent: Vec<Point>,
+}
+
+impl Drawing {
+    /// The area that is published: everything that is drawn, and a margin.
+    pub(super) fn canvas(&self) -> Rect {
+        let labels = self.labels.iter().flat_map(Label::quads).flat_map(|quad| quad.0);
+        Rect::around(self.extent.iter().copied().chain(labels)).grown(MARGIN, MARGIN)
+    }
+
+    /// Adds a value in parentheses to each entry of the legend.
+    pub(super) fn extend_legend(&mut self, values: &[String]) {
+        let entries = self.labels.iter_mut().filter(|label| label.role == Role::Legend);
+        entries.zip(values).for_each(|(entry, value)| entry.append(&format!(" ({value})")));
+    }
+
+    pub(super) fn to_svg(&self, description: &str, scale: f64) -> String {
+        let canvas = self.canvas();
+        let mut svg = format!(
+            "<svg role=\"img\" aria-label=\"{}\" width=\"{}\" height=\"{}\" viewBox=\"{}\">\
+             <g fill=\"none\" stroke-width=\"{}\" font-family=\"{}\" font-size=\"{}\" text-anchor=\"middle\">",
+            escaped(description),
+            (canvas.width() * scale + 1e-6).floor(),
+            (canvas.height() * scale + 1e-6).floor(),
+            [canvas.left, canvas.top, canvas.width(), canvas.height()].map(number).join(" "),
+            paint::DEFAULT_WIDTH,
+            font::FAMILY,
+            label::DEFAULT_SIZE,
+        );
+        svg.extend(self.shapes.iter().map(String::as_str));
+        self.labels.iter().for_each(|label| label.write(&mut svg));
+        svg + "</g></svg>"
+    }
+
+    fn push(&mut self, outline: &Outline, paint: &Paint) {
+        let bounds = Rect::around(outline.points.iter().copied());
+        self.extent.extend([(bounds.left, bounds.top), (bounds.right, bounds.bottom)]);
+        self.shapes.push(format!("<{}{}/>", outline.markup, paint.attributes()));
+    }
+}
+
+/// `None` if the SVG is malformed.
+pub(super) fn convert(svg: &str, kind: Kind, stand_ins: &StandIns) -> Option<Drawing> {
+    let document = Document::parse(svg).ok()?;
+    let root = document.root_element();
+    let [left, top, width, height] = numbers(root.attribute("viewBox")?)[..] else { return None };
+    let view_box = Rect::new((left, top), width, height);
+    let drawing =
+        Drawing { shapes: Vec::new(), labels: Vec::new(), covers: Vec::new(), view_box, extent: Vec::new() };
+    let markers = root.descendants().filter(|node| node.has_tag_name("marker")).collect();
+    let mut converter = Converter { kind, stand_ins, markers, drawing };
+    root.children().for_each(|child| converter.element(child, Matrix::IDENTITY));
+    Some(converter.drawing)
+}
+
+struct Converter<'a> {
+    kind: Kind,
+    stand_ins: &'a StandIns,
+    markers: Vec<Node<'a, 'a>>,
+    drawing: Drawing,
+}
+
+impl Converter<'_> {
+    fn element(&mut self, node: Node<'_, '_>, outer: Matrix) {
+        let matrix = outer.times(Matrix::parse(node.attribute("transform")));
+        match node.tag_name().name() {
+            "g" | "a" => node.children().for_each(|child| self.element(child, matrix)),
+            "switch" => node.first_element_child().into_iter().for_each(|child| self.element(child, matrix)),
+            "text" if self.is_title(node) => {}
+            "text" | "foreignObject" => self.label(node, matrix),
+            _ => self.shape(node, matrix),
+        }
+    }
+
+    /// The title is published as the figure's caption instead.
+    fn is_title(&self, text: Node<'_, '_>) -> bool {
+        let is_bare =
+            !text.has_attribute("class") && text.parent().is_some_and(|parent| parent.has_tag_name("svg"));
+        let is_in_chart_title =
+            !self.kind.is_graph() && (text.is_within("title") || text.is_within("chart-title"));
+        is_bare || is_in_chart_title || text.classes().any(|class| class.ends_with("itleText"))
+    }
+
+    fn label(&mut self, node: Node<'_, '_>, matrix: Matrix) {
+        let Some(mut label) = Label::of(node, self.kind, matrix, self.stand_ins) else { return };
+        // This hides the edge behind its label.
+        if node.is_within("edgeLabel")
+            && let Some(backdrop) = Outline::rect(label.bounds().grown(3.0, 3.0), 3.0, Matrix::IDENTITY)
+        {
+            self.drawing.push(&backdrop, &Paint::new("f-label", ""));
+        }
+        label.position = self.drawing.shapes.len();
+        self.drawing.labels.push(label);
+    }
+
+    fn shape(&mut self, node: Node<'_, '_>, mut matrix: Matrix) {
+        if self.kind == Kind::Gantt && node.has("milestone") {
+            let (x, y) = (
+                node.length("x") + node.length("width") / 2.0,
+                node.length("y") + node.length("height") / 2.0,
+            );
+            let diamond = Matrix::rotation((0.8 * FRAC_1_SQRT_2, 0.8 * FRAC_1_SQRT_2));
+            matrix =
+                matrix.times(Matrix::translation((x, y))).times(diamond).times(Matrix::translation((-x, -y)));
+        }
+        let radius = if self.kind == Kind::State { 5.0 } else { 0.0 };
+        let Some(outline) = Outline::of(node, matrix, radius) else { return };
+        let Some(paint) = paint::of_shape(self.kind, node) else { return };
+        let is_cover =
+            self.kind.is_graph() && node.has_tag_name("rect") && node.is_within("node") && paint.is_filled();
+        if let Some(corners) = outline.points.first_chunk().filter(|_| is_cover) {
+            self.drawing.covers.push((self.drawing.shapes.len(), Quad(*corners)));
+        }
+        self.drawing.push(&outline, &paint);
+        for (attribute, end) in [("marker-start", outline.start()), ("marker-end", outline.end())] {
+            if let Some((reference, end)) = node.attribute(attribute).zip(end) {
+                self.marker(reference, end, attribute == "marker-start", &paint);
+            }
+        }
+    }
+
+    /// Draws an arrowhead in place. A `<marker>` would need an ID that is unique on the page.
+    fn marker(&mut self, reference: &str, (tip, (x, y)): (Point, Point), is_start: bool, edge: &Paint) {
+        let id = reference.trim_start_matches("url(#").trim_end_matches(')');
+        // Vertical timelines refer to their marker without its prefix.
+        let find = |matches: &dyn Fn(&str) -> bool| {
+            self.markers.iter().copied().find(|marker| marker.attribute("id").is_some_and(matches))
+        };
+        let Some(marker) = find(&|known| known == id).or_else(|| find(&|known| known.ends_with(id))) else {
+            return;
+        };
+        let mut scale = match marker.attribute("markerUnits") {
+            Some("userSpaceOnUse") => 1.0,
+            _ if self.kind.is_graph() => 1.0,
+            _ if id.ends_with("sequencenumber") => 1.7,
+            _ => paint::DEFAULT_WIDTH,
+        };
+        if let [_, _, width, height] = numbers(marker.attribute("viewBox").unwrap_or_default())[..] {
+            scale *= (marker.length("markerWidth") / width).min(marker.length("markerHeight") / height);
+        }
+        if is_start && marker.attribute("orient") == Some("auto-start-reverse") {
+            scale = -scale;
+        }
+        let matrix = Matrix::translation(tip)
+            .times(Matrix::rotation((x * scale, y * scale)))
+            .times(Matrix::translation((-marker.length("refX"), -marker.length("refY"))));
+        for node in marker.descendants() {
+            if let Some(outline) = Outline::of(node, matrix, 0.0) {
+                self.drawing.push(&outline, &paint::of_marker(self.kind, id, node, edge));
+            }
+        }
+    }
+}
