@@ -39,7 +39,7 @@ fn a_gantt_chart_follows_the_calendar_and_its_formats() {
          D, 2023-12-31 to 2024-01-07",
     )
     .has(&[">07/01</text>"]);
-    drawn("gantt\ndateFormat HH:mm\nA :17:49, 20m", "Gantt chart: A, 17:49 to 18:09").has(&[">18:00</text>"]);
+    drawn("gantt\ndateFormat HH:mm\nA :17:49, 20m", "Gantt chart: A, 17:49 to 18:09").has(&[">18:01</text>"]);
     drawn("gantt\ndateFormat X\nA :0, 71", "Gantt chart: A, 0 to 71").has(&[">60</text>"]);
 }
 
@@ -84,7 +84,7 @@ fn a_git_graph_has_both_parents_of_a_merge_that_starts_a_branch() {
 fn a_diagram_that_would_be_wrong_is_reported_at_its_line() {
     for (diagram, expected) in [
         ("gantt\nA :3d", "5: the first task needs a start date"),
-        ("gantt\nA :2023-02-29, 3d", "5: invalid Mermaid: Invalid date"),
+        ("gantt\nA :2023-02-29, 3d", "5: `2023-02-29` is not a date"),
         ("gantt\nA :2024-01-01, soon", "5: `soon` is neither a duration nor a date"),
         ("gantt\nA :2024-01-02, 2024-01-01", "5: `2024-01-01` is neither a duration nor a date after"),
         ("gantt\nA :after b, 1d", "5: no task has the ID `b`"),
@@ -290,8 +290,8 @@ fn named_colors_become_tints() {
         "flowchart LR\nA[Ripe]:::one --> B[Unripe]:::two --> C[Other]\nclassDef one fill:lightblue\nclassDef two fill:lightgreen",
     );
     page.reports(&[]).has(&[
-        "color=\"#5db0ce\" class=\"tint",
-        "color=\"#48e348\" class=\"tint",
+        "color=\"#5eb2cd\" class=\"tint",
+        "color=\"#49e349\" class=\"tint",
         "class=\"f-surface",
     ]);
 }
@@ -367,7 +367,7 @@ fn long_labels_wrap_to_fit_the_column() {
 #[test]
 fn labels_that_would_overlap_are_reported_at_the_fence() {
     page("quadrantChart\nRaft: [0.5, 0.5]\nPaxos: [0.5, 0.5]")
-        .reports(&["3: the labels `Raft` and `Paxos` would overlap"])
+        .reports(&["3: the labels `Paxos` and `Raft` would overlap"])
         .lacks("<svg");
 }
 
@@ -385,6 +385,11 @@ fn text_that_mermaid_would_lose_or_reject_is_drawn() {
         ),
         ("sequenceDiagram\nA->>B: PR #12; merged\nB-->>-A: <b>done</b>\nA->>B", &["PR #12; merged", "done"]),
         ("stateDiagram-v2\nA --> B: stop; wait", &["stop; wait"]),
+        ("stateDiagram-v2\nstate Read-only {\nA\n}", &["Read-only"]),
+        ("graph TD\nleader* --> B[Logs<br>R & D]", &["leader*", "R &amp; D"]),
+        ("classDiagram\nclass A { +term }\nOld leader o-- A", &["+term", "Old leader"]),
+        ("classDiagram\nA : +__init__()", &["+__init__()"]),
+        ("stateDiagram-v2\nnote left of A\nSteps\n- vote\nend note", &["Steps", "- vote"]),
         ("erDiagram\nA ||--o{ B : has many", &["has many"]),
         ("mindmap\n  root\n    f(x) and g(y)z", &["f(x) and g(y)z"]),
     ] {
@@ -443,4 +448,29 @@ fn a_diagram_that_would_take_too_long_is_reported() {
     ] {
         page(&diagram).reports(&[" at most "]).lacks("<svg");
     }
+}
+
+#[test]
+fn a_subgraph_follows_the_diagrams_direction() {
+    let page = page("flowchart TD\nsubgraph Steps\nA --> B\nend");
+    assert!(position(&page, "B").1 > position(&page, "A").1 + 40.0, "{page:?}");
+}
+
+#[test]
+fn a_section_of_a_vertical_timeline_starts_below_the_events_before_it() {
+    let page = page("timeline TD\nsection Early\n2020 : a\n2021 : b : c : d\nsection Late\n2022 : e");
+    assert!(position(&page, "Late").1 > position(&page, "d").1 + 40.0, "{page:?}");
+}
+
+#[test]
+fn an_xy_chart_keeps_its_axis_titles_and_its_size() {
+    let page = page("xychart-beta\ntitle Load\nx-axis Nodes [a, b]\ny-axis Writes 0 --> 10\nline [1, 900]");
+    page.reports(&[]).has(&["<figcaption>Load<", ">Nodes</text>", ">Writes</text>"]);
+    assert!(attribute(svg(&page), "height").parse::<f64>().unwrap() < 500.0, "{page:?}");
+}
+
+#[test]
+fn a_repair_keeps_styles_with_their_nodes() {
+    let page = page("graph TD\nJörg[f(x)]\nstyle Jörg fill:red");
+    page.reports(&[]).has(&["aria-label=\"Flowchart: f(x)\"", "class=\"tint"]);
 }

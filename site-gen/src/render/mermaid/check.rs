@@ -23,6 +23,7 @@ pub(super) fn labels(drawing: &mut Drawing, expected: &[String]) -> Result<(), F
         )));
     }
     thin_out(&mut drawing.labels);
+    separate(drawing);
     // The canvas grows for a label that only sticks out.
     if let Some(label) = drawing.labels.iter().find(|label| !label.bounds().intersects(drawing.view_box)) {
         return Err(Fault::whole(format!(
@@ -77,6 +78,42 @@ fn thin_out(labels: &mut Vec<Label>) {
     });
 }
 
+/// Moves each edge label that collides with a label or a node to the nearest free place, if there is one close by.
+fn separate(drawing: &mut Drawing) {
+    let collides = |drawing: &Drawing, index: usize, depth: f64| {
+        let label = &drawing.labels[index];
+        let nearby = label.bounds().grown(8.0, 8.0);
+        let others = drawing
+            .labels
+            .iter()
+            .enumerate()
+            .filter(|(at, other)| *at != index && other.bounds().intersects(nearby));
+        let mut quads = others.flat_map(|(_, other)| other.quads());
+
+        is_covered(label, drawing)
+            || quads.any(|other| label.quads().any(|quad| quad.overlaps(&other, depth)))
+    };
+    if overlapping(&drawing.labels).is_none()
+        && !drawing.labels.iter().any(|label| is_covered(label, drawing))
+    {
+        return;
+    }
+    for index in 0..drawing.labels.len() {
+        if drawing.labels[index].role != Role::Edge || !collides(drawing, index, TOLERANCE) {
+            continue;
+        }
+        let distances = [8.0, 16.0, 24.0, 32.0];
+        for (x, y) in distances.into_iter().flat_map(|far| [(0.0, -far), (0.0, far), (-far, 0.0), (far, 0.0)])
+        {
+            drawing.labels[index].shift(x, y);
+            if !collides(drawing, index, -4.0) {
+                break;
+            }
+            drawing.labels[index].shift(-x, -y);
+        }
+    }
+}
+
 fn overlapping(labels: &[Label]) -> Option<[&Label; 2]> {
     let mut sorted: Vec<_> = labels.iter().map(|label| (label.bounds(), label)).collect();
     sorted.sort_by(|(a, _), (b, _)| a.top.total_cmp(&b.top));
@@ -107,6 +144,13 @@ mod tests {
         let mut drawing = svg::convert(&svg, Kind::Flowchart, &StandIns::new("")).unwrap();
         let expected: Vec<_> = expected.iter().map(|label| (*label).to_owned()).collect();
         labels(&mut drawing, &expected).map_err(|fault| fault.message)
+    }
+
+    #[test]
+    fn colliding_edge_labels_are_moved_apart() {
+        let labels = r#"<text x="10" y="30">vote</text><text x="20" y="34">append</text>"#;
+        assert!(check(&format!("<g>{labels}</g>"), &[]).is_err());
+        assert_eq!(check(&format!("<g class=\"edgeLabel\">{labels}</g>"), &[]), Ok(()));
     }
 
     #[test]

@@ -127,8 +127,10 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
         "wrappingWidth": spacing.pick(120, 200, 200),
         "minNodeWidth": 0,
         "nodeSpacing": spacing.pick(20, 36, 90),
-        "rankSpacing": spacing.pick(36, 46, 100),
+        "rankSpacing": spacing.pick(44, 54, 100),
         "padding": spacing.pick(8, 11, 11),
+        // Otherwise, a subgraph without outside edges runs across the diagram's direction.
+        "inheritDir": spacing != Spacing::Compact,
     });
     let mut config = json!({
         "theme": "base",
@@ -144,9 +146,10 @@ fn config(source: &Source<'_>, spacing: Spacing) -> Value {
         json!({ "nodeSpacing": spacing.pick(24, 50, 110), "rankSpacing": spacing.pick(50, 60, 110) });
     config["er"] =
         json!({ "nodeSpacing": spacing.pick(40, 80, 160), "rankSpacing": spacing.pick(80, 80, 130) });
+    let has_figures = !source.line_where(|line| line.contains("actor ") || line.contains("@{")).is_empty();
     config["sequence"] = json!({
         "width": spacing.pick(80, 120, 150),
-        "height": 48,
+        "height": if has_figures { 65 } else { 48 },
         "actorMargin": spacing.pick(20, 40, 70),
         "boxMargin": spacing.pick(10, 10, 16),
     });
@@ -182,22 +185,40 @@ fn fault(source: &Source<'_>, prepared: &Prepared, error: &RenderError) -> Fault
                 prepared.text.trim_end().get(..span.start).or(Some(prepared.text.trim_end()))
             });
             let at = before.map_or(0..0, |before| source.line(before.matches('\n').count()));
-            let message = match reason(&message) {
-                reason if reason.starts_with("task `task1` has unresolved") => {
-                    "the first task needs a start date".to_owned()
-                }
-                reason if reason.contains("has unresolved") => {
-                    "the dates of this task depend on each other".to_owned()
-                }
-                reason => format!("invalid Mermaid: {reason}"),
-            };
-            Fault { at, message }
+            let reason = reason(&message);
+            let is_orphan = reason == "event without a preceding task";
+            let at = if is_orphan { source.line_where(|line| line.starts_with(':')) } else { at };
+            gantt_fault(source, reason)
+                .unwrap_or_else(|| Fault { at, message: format!("invalid Mermaid: {reason}") })
         }
         RenderError::ResourceLimitExceeded(_) => {
             Fault::whole("this diagram is too large to lay out; split it")
         }
         error => Fault::whole(format!("cannot lay out this diagram: {error}")),
     }
+}
+
+/// Locates and explains the errors in a Gantt chart's dates, which `merman` reports without a position.
+fn gantt_fault(source: &Source<'_>, reason: &str) -> Option<Fault> {
+    if let Some(date) = reason.strip_prefix("Invalid date:") {
+        let message = format!("`{date}` is not a date in the chart's `dateFormat`");
+        return Some(Fault { at: source.line_where(|line| line.contains(date)), message });
+    }
+    let (id, _) = reason.strip_prefix("task `")?.split_once("` has unresolved")?;
+    let is_task = |line: &str| {
+        line.contains(':')
+            && !["title", "section", "dateFormat", "axisFormat", "style ", "classDef "]
+                .iter()
+                .any(|word| line.starts_with(word))
+    };
+    let own_line = source.line_where(|line| line.split([':', ',']).skip(1).any(|field| field.trim() == id));
+    let first_line = source.line_where(is_task);
+    let first_has_start = source.line_where(|line| is_task(line) && line.contains("after ")) == first_line;
+    Some(if (id == "task1" || own_line == first_line) && !first_has_start {
+        Fault { at: first_line, message: "the first task needs a start date".to_owned() }
+    } else {
+        Fault { at: own_line, message: "the dates of this task depend on each other".to_owned() }
+    })
 }
 
 /// A parse error without its prefix, an offset into the rewritten source, or a long list of the grammar's tokens.

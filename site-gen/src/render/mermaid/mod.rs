@@ -24,6 +24,7 @@ mod model;
 mod source;
 mod svg;
 
+use std::cmp::Ordering;
 use std::ops::Range;
 
 use serde_json::Value;
@@ -40,6 +41,9 @@ pub(super) const LABEL: &str = "mermaid";
 
 /// The width of the default theme's text column, in pixels.
 const COLUMN: f64 = 656.0;
+
+/// With more edges than this, other spacing rarely untangles a graph, and each attempt is slow.
+const TANGLED_EDGES: usize = 100;
 
 /// Parsing and layout recurse into nested groups. In bytes.
 const STACK: usize = 32 << 20;
@@ -112,7 +116,7 @@ fn parse(source: &Source<'_>) -> Result<(Leniency, Prepared, Value), Fault> {
         .or_else(|_| attempt(Leniency::Unstyled))
 }
 
-/// Returns the first layout that passes the checks and fits the column, or else the narrowest that passes.
+/// Of the layouts that pass the checks, prefers one with no edge across a node, and then one that fits the column.
 fn best_drawing(source: &Source<'_>, leniency: Leniency, model: &Value) -> Result<Drawing, Fault> {
     let attempt = |spacing| {
         let prepared = source.prepare(leniency, spacing);
@@ -126,17 +130,29 @@ fn best_drawing(source: &Source<'_>, leniency: Leniency, model: &Value) -> Resul
         check::labels(&mut drawing, &expected.collect::<Vec<_>>())?;
         Ok(drawing)
     };
-    match attempt(Spacing::Normal) {
-        Ok(normal) if fits(source.kind, &normal) => Ok(normal),
-        Ok(normal) => {
-            // Narrow labels are harder to read, so they must save more than a little.
-            let is_better = |compact: &Drawing| {
-                fits(source.kind, compact) || compact.canvas().width() < 0.9 * normal.canvas().width()
-            };
-            Ok(attempt(Spacing::Compact).ok().filter(is_better).unwrap_or(normal))
+    // Narrow labels are harder to read, so a later layout must save more than a little width.
+    let is_better =
+        |new: &Drawing, old: &Drawing| match new.crossing_edges().len().cmp(&old.crossing_edges().len()) {
+            Ordering::Equal => {
+                !fits(source.kind, old)
+                    && (fits(source.kind, new) || new.canvas().width() < 0.9 * old.canvas().width())
+            }
+            order => order.is_lt(),
+        };
+    let mut best: Result<Drawing, Fault> = attempt(Spacing::Normal);
+    for spacing in [Spacing::Compact, Spacing::Roomy] {
+        let is_settled = best.as_ref().is_ok_and(|drawing| {
+            (drawing.edges.len() > TANGLED_EDGES || drawing.crossing_edges().is_empty())
+                && (spacing == Spacing::Roomy || fits(source.kind, drawing))
+        });
+        if !is_settled
+            && let Ok(drawing) = attempt(spacing)
+            && best.as_ref().ok().is_none_or(|old| is_better(&drawing, old))
+        {
+            best = Ok(drawing);
         }
-        Err(fault) => attempt(Spacing::Roomy).or_else(|_: Fault| attempt(Spacing::Compact)).or(Err(fault)),
     }
+    best
 }
 
 fn fits(kind: Kind, drawing: &Drawing) -> bool {

@@ -82,7 +82,10 @@ pub(super) fn validate(source: &Source<'_>, model: &Value) -> Result<(), Fault> 
         Kind::Gantt => {
             let tasks = items(&model["tasks"]);
             tasks.iter().try_for_each(|task| match task_mistake(task, &tasks) {
-                Some(message) => Err(Fault { at: source.line_with(text(&task["raw"]["data"])), message }),
+                Some(message) => Err(Fault {
+                    at: source.line_where(|line| line.contains(text(&task["raw"]["data"]))),
+                    message,
+                }),
                 None => Ok(()),
             })
         }
@@ -125,7 +128,9 @@ pub(super) fn labels(kind: Kind, model: &Value) -> Vec<&str> {
         Kind::Quadrant => &["points.text"],
         Kind::XyChart => &[],
     };
-    let mut labels = Vec::new();
+    let axes = [&model["xAxis"]["title"], &model["yAxis"]["title"]].into_iter();
+    let chart_labels = axes.chain(items(&model["axes"])).chain(items(&model["quadrants"]));
+    let mut labels: Vec<&str> = chart_labels.filter_map(Value::as_str).collect();
     for path in paths {
         let (list, fields) = path.split_once('.').unwrap_or_default();
         let mut values = items(&model[list]);

@@ -12,6 +12,8 @@ const NODE_DELIMITERS: [(&str, &str); 6] =
 
 pub(super) fn rewrite(kind: Kind, body: &mut [String], is_repaired: bool, stand_ins: &mut StandIns) {
     let mut slices = HashSet::default();
+    let has_short_offsets = body.iter().any(|line| first_word(line).0 == "dateFormat" && line.contains("ZZ"));
+    let zero_offset = if has_short_offsets { "+0000" } else { "+00:00" };
     if kind == Kind::GitGraph {
         remove_options(body);
     }
@@ -22,7 +24,7 @@ pub(super) fn rewrite(kind: Kind, body: &mut [String], is_repaired: bool, stand_
         *line = match kind {
             Kind::Mindmap => mindmap_node(statement, is_repaired, stand_ins),
             Kind::Timeline => timeline_period(statement, stand_ins),
-            Kind::Gantt => gantt_statement(bare, stand_ins),
+            Kind::Gantt => gantt_statement(bare, zero_offset, stand_ins),
             Kind::Pie => pie_slice(bare, &mut slices),
             _ => bare.to_owned(),
         };
@@ -62,24 +64,25 @@ fn timeline_period(line: &str, stand_ins: &mut StandIns) -> String {
     parts.join(": ")
 }
 
-fn gantt_statement(line: &str, stand_ins: &mut StandIns) -> String {
+fn gantt_statement(line: &str, zero_offset: &str, stand_ins: &mut StandIns) -> String {
     match first_word(line).0 {
         // The build does not depend on the date, and ticks are chosen to fit the column.
         "todayMarker" | "tickInterval" => String::new(),
         "title" | "section" => stand_ins.hide(line, |c| c == '#' || c == ';'),
-        _ => line.split(',').map(with_offset_minutes).collect::<Vec<_>>().join(","),
+        _ => line.split(',').map(|field| in_utc(field, zero_offset)).collect::<Vec<_>>().join(","),
     }
 }
 
-/// Completes a UTC offset that has only hours, as in `2024-02-01T00:30:00+01`.
-fn with_offset_minutes(field: &str) -> String {
-    let is_short = field.rsplit_once(['+', '-']).is_some_and(|(time, hours)| {
-        let is_time = time.rsplit_once('T').is_some_and(|(_, time)| {
-            time.contains(':') && time.chars().all(|c| c.is_ascii_digit() || c == ':')
-        });
-        is_time && hours.len() == 2
+/// Converts a time with an offset at the end of a field to UTC. Mermaid accepts only the local offset in a task's end.
+fn in_utc(field: &str, zero_offset: &str) -> String {
+    let converted = field.rfind('T').and_then(|at| {
+        let (before, time) = field.split_at_checked(at.checked_sub("YYYY-MM-DD".len())?)?;
+        let offset = time.rfind(['+', 'Z']).or_else(|| time.rfind('-'))?;
+        let format = if time[..offset].matches(':').count() > 1 { "%FT%T" } else { "%FT%R" };
+        let utc = time.trim_end().parse::<jiff::Timestamp>().ok().filter(|_| !time.contains('.'))?;
+        Some(format!("{before}{}{zero_offset}", utc.strftime(format)))
     });
-    if is_short { format!("{field}:00") } else { field.to_owned() }
+    converted.unwrap_or_else(|| field.to_owned())
 }
 
 /// Makes a repeated label unique with zero-width spaces. Mermaid would drop its slice.

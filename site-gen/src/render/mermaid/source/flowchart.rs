@@ -48,6 +48,7 @@ pub(super) fn rewrite(header: &mut String, body: &mut [String], is_repaired: boo
     }
     let mut is_in_string = false;
     for line in std::iter::once(header).chain(body) {
+        line.truncate(line.trim_end().len());
         let has_open_quote = line.matches('"').count() % 2 == 1;
         let has_labels = match first_word(line) {
             ("style" | "classDef" | "linkStyle", _) => false,
@@ -82,10 +83,14 @@ fn quote_labels(line: &str, stand_ins: &mut StandIns) -> String {
             let label = if label.is_empty() { " ".to_owned() } else { stand_ins.hide(label, |c| c == '"') };
             quoted += &format!("{open}\"{label}\"{close}");
             rest = tail;
+        } else if can_open && "([{".contains(c) {
+            // The label has no end, so the line cannot be repaired.
+            return quoted + rest;
         } else {
             let string = rest.strip_prefix('"').and_then(|after| after.find('"')).map(|end| end + 2);
             let (copied, tail) = rest.split_at(string.or_else(|| edge_length(rest)).unwrap_or(c.len_utf8()));
-            quoted += copied;
+            // `merman` rejects these in names, although Mermaid accepts them.
+            quoted += &stand_ins.hide(copied, |c| copied.len() == 1 && "*!$'+?".contains(c));
             rest = tail;
         }
     }

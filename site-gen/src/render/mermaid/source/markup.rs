@@ -94,12 +94,16 @@ fn character(name: &str) -> Option<char> {
 
 /// A label of the parsed model without the markup that [`simplify_tags`] keeps, or Font Awesome icons.
 pub(super) fn without_markup(label: &str) -> String {
-    let mut text = label.replace("\\n", " ");
+    let mut text = label.to_owned();
     for tag in ["<br>", "<br/>", "<br />"] {
         text = text.replace(tag, " ");
     }
     for name in ["b", "strong", "i", "em"] {
         text = text.replace(&format!("<{name}>"), "").replace(&format!("</{name}>"), "");
     }
-    text.split_whitespace().filter(|word| !word.contains(":fa-")).collect::<Vec<_>>().join(" ")
+    htmlize::unescape(text)
+        .split_whitespace()
+        .filter(|word| !word.contains(":fa-"))
+        .collect::<Vec<_>>()
+        .join(" ")
 }

@@ -3,6 +3,7 @@
 //! The rewrites remove what the theme decides, protect text that Mermaid would lose, and accept some common mistakes.
 
 mod chart;
+mod class;
 mod flowchart;
 mod markup;
 mod sequence;
@@ -94,6 +95,11 @@ impl<'a> Source<'a> {
         if let Some(index) = self.lines.iter().position(|line| line.len() > LINE_MAX) {
             return Err(Fault::too_large(self.line(index), LINE_MAX, "bytes in a line"));
         }
+        // `a & b --> c & d` multiplies edges before any of them is counted.
+        let joins = |line: &&str| line.matches("& ").count();
+        if self.kind == Kind::Flowchart && self.lines.iter().map(joins).sum::<usize>() > PARTS_MAX {
+            return Err(Fault::too_large(0..0, PARTS_MAX, "nodes and edges"));
+        }
         limit(GROUPS_MAX, "groups", &|line| match self.kind {
             Kind::Flowchart => line.starts_with("subgraph"),
             Kind::State => line.starts_with("state ") && line.ends_with('{'),
@@ -107,9 +113,9 @@ impl<'a> Source<'a> {
         line_range(self.written, index)
     }
 
-    /// The range of the first line that contains `text`, or an empty range.
-    pub(super) fn line_with(&self, text: &str) -> Range<usize> {
-        self.lines.iter().position(|line| line.contains(text)).map_or(0..0, |index| self.line(index))
+    /// The range of the first line that matches, or an empty range.
+    pub(super) fn line_where(&self, matches: impl Fn(&str) -> bool) -> Range<usize> {
+        self.lines.iter().position(|line| matches(line.trim())).map_or(0..0, |index| self.line(index))
     }
 
     pub(super) fn prepare(&self, leniency: Leniency, spacing: Spacing) -> Prepared {
@@ -119,7 +125,7 @@ impl<'a> Source<'a> {
         for (line, action) in self.lines.iter().zip(styling::actions(self.kind, &self.lines, leniency)) {
             lines.push(match action {
                 styling::Action::Remove => String::new(),
-                styling::Action::Keep => (*line).to_owned(),
+                styling::Action::Keep => protect_names(self.kind, line, is_repaired, &mut stand_ins),
                 styling::Action::Rewrite => protect(self.kind, line, is_repaired, &mut stand_ins),
             });
         }
@@ -128,9 +134,9 @@ impl<'a> Source<'a> {
         match self.kind {
             Kind::Flowchart => flowchart::rewrite(header, body, is_repaired, &mut stand_ins),
             Kind::Sequence => sequence::rewrite(body, is_repaired, spacing, &mut stand_ins),
-            Kind::State => body.iter_mut().for_each(|line| rewrite_state(line, &mut stand_ins)),
+            Kind::State => body.iter_mut().for_each(|line| rewrite_state(line, is_repaired, &mut stand_ins)),
             Kind::Er => body.iter_mut().for_each(quote_relationship),
-            Kind::Class => body.iter_mut().for_each(|line| *line = line.replace("\\n", "<br>")),
+            Kind::Class => class::rewrite(body, is_repaired, &mut stand_ins),
             Kind::Timeline if spacing == Spacing::Compact => {
                 "timeline TD".clone_into(header);
                 chart::rewrite(self.kind, body, is_repaired, &mut stand_ins);
@@ -144,17 +150,25 @@ impl<'a> Source<'a> {
 /// Protects the text of a line from Mermaid's treatment of HTML and formulas.
 fn protect(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
     let line = markup::decode_references(&markup::simplify_tags(kind, line, stand_ins), stand_ins);
+    let line = if kind.is_graph() { line.replace("\\n", "<br>") } else { line };
     let has_formula = line.contains("$$");
-    // These two grammars reject emoji and combining marks in names. Wide letters stay, because lines break between them.
+    let line = stand_ins.hide(&line, |c| has_formula && c == '$');
+    protect_names(kind, &line, is_repaired, stand_ins)
+}
+
+/// Two grammars reject emoji and combining marks in names. Wide letters stay, because lines break between them.
+fn protect_names(kind: Kind, line: &str, is_repaired: bool, stand_ins: &mut StandIns) -> String {
     let has_strict_names = is_repaired && matches!(kind, Kind::Flowchart | Kind::Class);
     let is_unusual =
         |c: char| !(c.is_ascii() || c.is_whitespace() || c.is_alphabetic() && c.width() == Some(2));
-    stand_ins.hide(&line, |c| has_formula && c == '$' || has_strict_names && is_unusual(c))
+    stand_ins.hide(line, |c| has_strict_names && is_unusual(c))
 }
 
-/// Makes `\n` a line break, and keeps a semicolon in a label from starting a new state.
-fn rewrite_state(line: &mut String, stand_ins: &mut StandIns) {
-    *line = line.replace("\\n", "<br>");
+/// Keeps a semicolon in a label from starting a new state. The repair allows hyphens in names.
+fn rewrite_state(line: &mut String, is_repaired: bool, stand_ins: &mut StandIns) {
+    if is_repaired && !matches!(styling::first_word(line).0, "style" | "classDef") {
+        *line = stand_ins.hide_in_words(line, '-');
+    }
     let label = line.rsplit(":::").next().and_then(|tail| tail.split_once(':')).map(|(_, label)| label);
     if let Some(label) = label.filter(|label| !label.contains("-->")) {
         let start = line.len() - label.len();

@@ -38,6 +38,18 @@ impl StandIns {
         text.chars().map(|c| if is_special(c) { self.get(c) } else { c }).collect()
     }
 
+    /// Replaces `joint` wherever it is between two letters or digits.
+    pub(super) fn hide_in_words(&mut self, text: &str, joint: char) -> String {
+        let mut hidden = String::with_capacity(text.len());
+        for (at, c) in text.char_indices() {
+            let joins = c == joint
+                && text[..at].ends_with(char::is_alphanumeric)
+                && text[at + c.len_utf8()..].starts_with(char::is_alphanumeric);
+            hidden.push(if joins { self.get(c) } else { c });
+        }
+        hidden
+    }
+
     /// Replaces each stand-in with its original.
     pub(in super::super) fn restore(&self, text: &str) -> String {
         let original = |c| self.pairs.iter().find(|(_, stand_in)| *stand_in == c).map_or(c, |pair| pair.0);

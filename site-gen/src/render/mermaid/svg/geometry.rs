@@ -84,7 +84,7 @@ impl Rect {
         })
     }
 
-    pub(super) fn grown(self, x: f64, y: f64) -> Self {
+    pub(in super::super) fn grown(self, x: f64, y: f64) -> Self {
         Self { left: self.left - x, top: self.top - y, right: self.right + x, bottom: self.bottom + y }
     }
 
@@ -118,6 +118,17 @@ impl Rect {
 pub(in super::super) struct Quad(pub(super) [Point; 4]);
 
 impl Quad {
+    /// Whether the segment between two points passes more than `depth` inside the box around this rectangle.
+    pub(super) fn is_crossed(&self, from: Point, to: Point, depth: f64) -> bool {
+        let inner = Rect::around(self.0).grown(-depth, -depth);
+        let point = |step: u8| {
+            let part = f64::from(step) / 8.0;
+            (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part)
+        };
+        inner.intersects(Rect::around([from, to]))
+            && (0..8).any(|step| inner.intersects(Rect::around([point(step)])))
+    }
+
     /// Whether the rectangles intersect by more than `depth` along each of their sides (the separating axis test).
     pub(in super::super) fn overlaps(&self, other: &Self, depth: f64) -> bool {
         let sides = [self, other].into_iter().flat_map(|Self([a, b, c, _])| [(*a, *b), (*b, *c)]);

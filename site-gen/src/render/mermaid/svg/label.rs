@@ -29,6 +29,8 @@ pub(in super::super) enum Role {
     /// A tick label or a slice's percentage, which can be left out.
     Optional,
     Legend,
+    /// The label of an edge, which hides the edge behind it and can be moved a little.
+    Edge,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,6 +46,14 @@ struct Line {
     x: f64,
     middle: f64,
     glyphs: Vec<Glyph>,
+    /// In ems.
+    width: f64,
+}
+
+impl Line {
+    fn new(x: f64, middle: f64, glyphs: &[Glyph]) -> Self {
+        Self { x, middle, glyphs: glyphs.to_vec(), width: width(glyphs) }
+    }
 }
 
 pub(in super::super) struct Label {
@@ -72,6 +82,7 @@ impl Label {
             Kind::Gantt if node.is_within("tick") => Role::Optional,
             Kind::Pie if node.has("slice") => Role::Optional,
             Kind::Pie => Role::Legend,
+            _ if node.is_within("edgeLabel") => Role::Edge,
             _ => Role::Content,
         };
         let class = match kind {
@@ -86,16 +97,21 @@ impl Label {
         self.lines.iter().map(|line| string(&line.glyphs)).collect::<Vec<_>>().join(" ")
     }
 
+    pub(in super::super) fn shift(&mut self, x: f64, y: f64) {
+        self.matrix = Matrix::translation((x, y)).times(self.matrix);
+    }
+
     pub(super) fn append(&mut self, text: &str) {
         if let Some(line) = self.lines.last_mut() {
             line.glyphs.extend(text.chars().map(|c| (c, Emphasis { is_bold: false, is_italic: false })));
+            line.width = width(&line.glyphs);
         }
     }
 
     /// The box around the letters of each line.
     pub(in super::super) fn quads(&self) -> impl Iterator<Item = Quad> {
         self.lines.iter().map(|line| {
-            let width = width(&line.glyphs) * self.size;
+            let width = line.width * self.size;
             let left = match self.anchor {
                 "start" => line.x,
                 "end" => line.x - width,
@@ -187,9 +203,13 @@ fn glyphs(root: Node<'_, '_>, stand_ins: &StandIns) -> Vec<Glyph> {
             is_italic: is_in(["i", "em"]) || node.inherited("font-style") == Some("italic"),
         };
         let is_line_start = |glyphs: &[Glyph]| glyphs.last().is_none_or(|(c, _)| *c == '\n');
+        let follows_paragraph = node.prev_sibling().is_some_and(|before| before.has_tag_name("p"))
+            && node.text().is_some_and(|text| !text.trim().is_empty());
         match node.tag_name().name() {
             "br" => glyphs.push(('\n', emphasis)),
-            "p" | "li" if !is_line_start(&glyphs) => glyphs.push(('\n', emphasis)),
+            name if (name == "p" || name == "li" || follows_paragraph) && !is_line_start(&glyphs) => {
+                glyphs.push(('\n', emphasis))
+            }
             _ => {}
         }
         for c in stand_ins.restore(node.text().filter(|_| node.is_text()).unwrap_or_default()).chars() {
@@ -228,7 +248,7 @@ fn text_lines(text: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> Vec<Line> 
             _ => y - BASELINE * size,
         };
         let x = length(row, "x").unwrap_or_else(|| text.length("x"));
-        lines.push(Line { x, middle, glyphs: trim_end(&glyphs(row, stand_ins)).to_vec() });
+        lines.push(Line::new(x, middle, trim_end(&glyphs(row, stand_ins))));
     }
     lines
 }
@@ -258,7 +278,7 @@ fn html_lines(object: Node<'_, '_>, size: f64, stand_ins: &StandIns) -> (Vec<Lin
     let mut middle = frame.top.midpoint(frame.bottom) - step * (count(&rows) + 1.0) / 2.0;
     let lines = rows.into_iter().map(|row| {
         middle += step;
-        Line { x, middle, glyphs: row.to_vec() }
+        Line::new(x, middle, row)
     });
     (lines.collect(), anchor)
 }

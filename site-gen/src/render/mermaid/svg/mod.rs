@@ -32,6 +32,8 @@ pub(super) struct Drawing {
     pub(super) labels: Vec<Label>,
     /// The opaque rectangular nodes, each with its index in `shapes`.
     pub(super) covers: Vec<(usize, Quad)>,
+    /// The edges of a graph, each as its index in `shapes` and its control points, which the curve stays close to.
+    pub(super) edges: Vec<(usize, Vec<Point>)>,
     /// The area that `merman` laid the diagram out in.
     pub(super) view_box: Rect,
     /// Opposite corners of each shape.
@@ -43,6 +45,17 @@ impl Drawing {
     pub(super) fn canvas(&self) -> Rect {
         let labels = self.labels.iter().flat_map(Label::quads).flat_map(|quad| quad.0);
         Rect::around(self.extent.iter().copied().chain(labels)).grown(MARGIN, MARGIN)
+    }
+
+    /// The edges that run across a node, as indexes into `shapes`.
+    pub(super) fn crossing_edges(&self) -> Vec<usize> {
+        let crosses =
+            |ends: &[Point]| self.covers.iter().any(|(_, node)| node.is_crossed(ends[0], ends[1], 6.0));
+        self.edges
+            .iter()
+            .filter(|(_, points)| points.windows(2).any(crosses))
+            .map(|(index, _)| *index)
+            .collect()
     }
 
     /// Adds a value in parentheses to each entry of the legend.
@@ -64,7 +77,16 @@ impl Drawing {
             font::FAMILY,
             label::DEFAULT_SIZE,
         );
-        svg.extend(self.shapes.iter().map(String::as_str));
+        // Behind a node, an edge would seem to end there, and another to start.
+        let crossing = self.crossing_edges();
+        let others = (0..self.shapes.len()).filter(|index| !crossing.contains(index));
+        svg.extend(others.chain(crossing.iter().copied()).map(|index| self.shapes[index].as_str()));
+        let edge_labels = self.labels.iter().filter(|label| label.role == Role::Edge);
+        for backdrop in edge_labels
+            .filter_map(|label| Outline::rect(label.bounds().grown(3.0, 3.0), 3.0, Matrix::IDENTITY))
+        {
+            svg += &format!("<{} class=\"f-label\"/>", backdrop.markup);
+        }
         self.labels.iter().for_each(|label| label.write(&mut svg));
         svg + "</g></svg>"
     }
@@ -82,11 +104,24 @@ pub(super) fn convert(svg: &str, kind: Kind, stand_ins: &StandIns) -> Option<Dra
     let root = document.root_element();
     let [left, top, width, height] = numbers(root.attribute("viewBox")?)[..] else { return None };
     let view_box = Rect::new((left, top), width, height);
-    let drawing =
-        Drawing { shapes: Vec::new(), labels: Vec::new(), covers: Vec::new(), view_box, extent: Vec::new() };
+    let drawing = Drawing {
+        shapes: Vec::new(),
+        labels: Vec::new(),
+        covers: Vec::new(),
+        edges: Vec::new(),
+        view_box,
+        extent: Vec::new(),
+    };
     let markers = root.descendants().filter(|node| node.has_tag_name("marker")).collect();
     let mut converter = Converter { kind, stand_ins, markers, drawing };
-    root.children().for_each(|child| converter.element(child, Matrix::IDENTITY));
+    match root.first_element_child().filter(|first| kind == Kind::Timeline && first.has("lineWrapper")) {
+        Some(axis) => converter.vertical_timeline(axis),
+        None => root.children().for_each(|child| converter.element(child, Matrix::IDENTITY)),
+    }
+    if kind == Kind::XyChart {
+        // As in Mermaid, a value beyond the range of an axis is cut off.
+        converter.drawing.extent.retain(|point| view_box.intersects(Rect::around([*point])));
+    }
     Some(converter.drawing)
 }
 
@@ -109,23 +144,39 @@ impl Converter<'_> {
         }
     }
 
+    /// Moves each section below the events of the one before, which Mermaid lets it overlap. The axis comes first.
+    fn vertical_timeline(&mut self, axis: Node<'_, '_>) {
+        let bottom = |drawing: &Drawing| Rect::around(drawing.extent.iter().copied()).bottom;
+        let mut shift = 0.0;
+        for node in axis.next_siblings().skip(1) {
+            if !node.has_attribute("class") && node.has_attribute("transform") {
+                let (_, top) = Matrix::parse(node.attribute("transform")).apply((0.0, 0.0));
+                shift = f64::max(shift, bottom(&self.drawing) + 3.0 * MARGIN - top);
+            }
+            self.element(node, Matrix::translation((0.0, shift)));
+        }
+        self.drawing.view_box.bottom += shift;
+        let Some(line) = axis.first_element_child() else { return };
+        let (top, count) = (line.length("y1"), self.drawing.shapes.len());
+        let stretch = (bottom(&self.drawing) + 3.0 * MARGIN - top) / (line.length("y2") - top).max(1.0);
+        self.element(line, Matrix([1.0, 0.0, 0.0, stretch, 0.0, top - stretch * top]));
+        self.drawing.shapes.rotate_left(count);
+    }
+
     /// The title is published as the figure's caption instead.
     fn is_title(&self, text: Node<'_, '_>) -> bool {
         let is_bare =
             !text.has_attribute("class") && text.parent().is_some_and(|parent| parent.has_tag_name("svg"));
-        let is_in_chart_title =
-            !self.kind.is_graph() && (text.is_within("title") || text.is_within("chart-title"));
+        let is_in_chart_title = match self.kind {
+            Kind::Quadrant => text.is_within("title"),
+            Kind::XyChart => text.is_within("chart-title"),
+            _ => false,
+        };
         is_bare || is_in_chart_title || text.classes().any(|class| class.ends_with("itleText"))
     }
 
     fn label(&mut self, node: Node<'_, '_>, matrix: Matrix) {
         let Some(mut label) = Label::of(node, self.kind, matrix, self.stand_ins) else { return };
-        // This hides the edge behind its label.
-        if node.is_within("edgeLabel")
-            && let Some(backdrop) = Outline::rect(label.bounds().grown(3.0, 3.0), 3.0, Matrix::IDENTITY)
-        {
-            self.drawing.push(&backdrop, &Paint::new("f-label", ""));
-        }
         label.position = self.drawing.shapes.len();
         self.drawing.labels.push(label);
     }
@@ -147,6 +198,9 @@ impl Converter<'_> {
             self.kind.is_graph() && node.has_tag_name("rect") && node.is_within("node") && paint.is_filled();
         if let Some(corners) = outline.points.first_chunk().filter(|_| is_cover) {
             self.drawing.covers.push((self.drawing.shapes.len(), Quad(*corners)));
+        }
+        if self.kind.is_graph() && node.is_within("edgePaths") {
+            self.drawing.edges.push((self.drawing.shapes.len(), outline.points.clone()));
         }
         self.drawing.push(&outline, &paint);
         for (attribute, end) in [("marker-start", outline.start()), ("marker-end", outline.end())] {
@@ -186,5 +240,19 @@ impl Converter<'_> {
                 self.drawing.push(&outline, &paint::of_marker(self.kind, id, node, edge));
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_edge_across_a_node_is_drawn_in_front_of_it() {
+        let svg = r#"<svg viewBox="0 0 200 100"><g class="edgePaths"><path d="M0 20L200 20"/><path d="M0 20L80 20"/></g>
+            <g class="node"><rect x="80" width="40" height="40"/></g></svg>"#;
+        let svg = convert(svg, Kind::Flowchart, &StandIns::new("")).unwrap().to_svg("", 1.0);
+        let [ending, node, crossing] = ["L80,20", "<rect", "L200,20"].map(|part| svg.find(part).unwrap());
+        assert!(ending < node && node < crossing, "{svg}");
     }
 }
