@@ -474,3 +474,8 @@ fn a_repair_keeps_styles_with_their_nodes() {
     let page = page("graph TD\nJörg[f(x)]\nstyle Jörg fill:red");
     page.reports(&[]).has(&["aria-label=\"Flowchart: f(x)\"", "class=\"tint"]);
 }
+
+#[test]
+fn static_members_are_underlined_and_abstract_ones_italic() {
+    page("classDiagram\nclass A {\nnew()$\nvote()*\n}").has(&["\"underline\">new()<", "\"italic\">vote()<"]);
+}

@@ -33,10 +33,12 @@ pub(in super::super) enum Role {
     Edge,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Emphasis {
     is_bold: bool,
     is_italic: bool,
+    /// Marks a static member of a class.
+    is_underlined: bool,
 }
 
 type Glyph = (char, Emphasis);
@@ -103,7 +105,7 @@ impl Label {
 
     pub(super) fn append(&mut self, text: &str) {
         if let Some(line) = self.lines.last_mut() {
-            line.glyphs.extend(text.chars().map(|c| (c, Emphasis { is_bold: false, is_italic: false })));
+            line.glyphs.extend(text.chars().map(|c| (c, Emphasis::default())));
             line.width = width(&line.glyphs);
         }
     }
@@ -151,9 +153,13 @@ impl Label {
 }
 
 fn attributes(run: &[Glyph]) -> String {
-    let has = |test: fn(Emphasis) -> bool| run.first().is_some_and(|(_, emphasis)| test(*emphasis));
-    let bold = if has(|emphasis| emphasis.is_bold) { " font-weight=\"700\"" } else { "" };
-    format!("{bold}{}", if has(|emphasis| emphasis.is_italic) { " font-style=\"italic\"" } else { "" })
+    let Emphasis { is_bold, is_italic, is_underlined } = run.first().map(|glyph| glyph.1).unwrap_or_default();
+    let attributes = [
+        (is_bold, " font-weight=\"700\""),
+        (is_italic, " font-style=\"italic\""),
+        (is_underlined, " text-decoration=\"underline\""),
+    ];
+    attributes.into_iter().filter_map(|(applies, attribute)| applies.then_some(attribute)).collect()
 }
 
 fn span(run: &[Glyph]) -> String {
@@ -201,6 +207,7 @@ fn glyphs(root: Node<'_, '_>, stand_ins: &StandIns) -> Vec<Glyph> {
         let emphasis = Emphasis {
             is_bold: is_in(["b", "strong"]) || node.inherited("font-weight").is_some_and(is_bold),
             is_italic: is_in(["i", "em"]) || node.inherited("font-style") == Some("italic"),
+            is_underlined: node.inherited("text-decoration") == Some("underline"),
         };
         let is_line_start = |glyphs: &[Glyph]| glyphs.last().is_none_or(|(c, _)| *c == '\n');
         let follows_paragraph = node.prev_sibling().is_some_and(|before| before.has_tag_name("p"))
