@@ -31,7 +31,12 @@ pub(crate) fn parse(file: &str, text: &str, format: Format) -> Result<Map<String
         Format::Yaml => yaml(text),
     };
     let (reason, at) = match parsed {
-        Ok(Value::Object(table)) => return Ok(table),
+        Ok(Value::Object(mut table)) => {
+            // Tables keep their insertion order, which must not affect the output.
+            table.sort_keys();
+            table.values_mut().for_each(Value::sort_all_objects);
+            return Ok(table);
+        }
         Ok(Value::Null) => return Ok(Map::new()),
         Ok(_) => ("expected keys and values".to_owned(), 0),
         Err(failure) => failure,
