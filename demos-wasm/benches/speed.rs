@@ -2,11 +2,11 @@
 
 use demos::check::linearizability::{History as Seen, check};
 use demos::demos::{find, find_run};
-use demos::explore::{CounterexampleSearch, Hint, Hunt};
+use demos::explore::{CounterexampleSearch, Hint, RandomSearch};
 use demos::figure::{Figure, Settings, Value};
+use demos::player::{Player, REGIONS, Widget, open as open_piece};
 use demos::run::DemoRun;
-use demos::shell::{REGIONS, Shell, Widget, open as open_piece};
-use demos::sim::Generator;
+use demos::sim::Rng;
 use demos::view::Html;
 use divan::counter::ItemsCount;
 use divan::{AllocProfiler, Bencher, black_box};
@@ -57,7 +57,7 @@ fn events_of_five_nodes_with_words(bencher: Bencher<'_, '_>) {
 fn events_of_five_nodes_with_faults(bencher: Bencher<'_, '_>) {
     const EVENTS: usize = 20_000;
     bencher.counter(ItemsCount::new(EVENTS)).bench(|| {
-        let mut hunt = Hunt::new(raft(), settings(0, &[("nodes", 5)]), Hint::NONE, u64::MAX);
+        let mut hunt = RandomSearch::new(raft(), settings(0, &[("nodes", 5)]), Hint::NONE, u64::MAX);
         hunt.advance(EVENTS);
         hunt.events()
     });
@@ -84,7 +84,7 @@ fn seek_one_event_back_in_a_hundred_thousand(bencher: Bencher<'_, '_>) {
 #[divan::bench]
 fn seek_anywhere_in_a_hundred_thousand_events(bencher: Bencher<'_, '_>) {
     let mut run = long_run();
-    let mut generator = Generator::new(1);
+    let mut generator = Rng::new(1);
     bencher.bench_local(|| {
         run.seek(usize::try_from(generator.within(&(0..=100_000))).unwrap_or(0));
         run.position()
@@ -96,17 +96,17 @@ const CROWDED: &[(&str, i64)] =
     &[("nodes", 7), ("heartbeat", 20), ("latency", 150), ("jitter", 0), ("timeout", 1_000)];
 
 /// A shell at the first moment with 50 messages under way.
-fn crowded() -> Shell {
+fn crowded() -> Player {
     let mut run = open(CROWDED);
     while run.cluster().flights().len() < 50 && run.forward() {}
     assert!(run.cluster().flights().len() >= 50, "the run ends before so many are under way");
-    let mut shell = Shell::new(raft(), "figure", settings(7, CROWDED), None).expect("as above");
+    let mut shell = Player::new(raft(), "figure", settings(7, CROWDED), None).expect("as above");
     shell.handle(&format!("goto:{}", run.position()), "");
     shell
 }
 
 /// Draws the regions, or those that change with every frame, as a page does before it patches.
-fn draw(shell: &Shell, everything: bool) {
+fn draw(shell: &Player, everything: bool) {
     for region in REGIONS.iter().filter(|region| everything || region.moves) {
         let mut html = Html::new();
         region.write(shell, &mut html);
@@ -184,10 +184,7 @@ fn states_of_the_explorer(bencher: Bencher<'_, '_>) {
 
 /// What clients that are never idle saw of one register.
 fn seen(clients: u64, operations: u64, values: u64, unknown: u8) -> Seen {
-    random::history(
-        &mut Generator::new(0),
-        Shape { clients, operations, keys: 1, values, unknown, made_up: 0 },
-    )
+    random::history(&mut Rng::new(0), Shape { clients, operations, keys: 1, values, unknown, made_up: 0 })
 }
 
 #[divan::bench(args = [100, 1_000])]

@@ -8,10 +8,10 @@
 use demos::conformance::checks;
 use demos::figure::{Figure, find_run};
 use demos::lesson::Solution;
+use demos::player::{Player, parse_settings};
 use demos::put;
 use demos::run::DemoRun;
 use demos::scene::Arrangement;
-use demos::shell::{Shell, parse_settings};
 use demos::sim::Weight;
 use demos::view::Html;
 
@@ -54,7 +54,7 @@ fn mission(html: &mut Html, figure: &'static dyn Figure, run: &DemoRun, settings
     let Some(mission) = run.mission() else { return };
     frame(html, run, 0, mission.task);
     if let (Solution::Run(_), Ok(mut shell)) =
-        (mission.solution, Shell::new(figure, "", parse_settings(settings), None))
+        (mission.solution, Player::new(figure, "", parse_settings(settings), None))
     {
         shell.handle("show", "");
         shell.advance(3_600_000_000);

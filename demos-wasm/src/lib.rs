@@ -6,6 +6,7 @@
 pub mod demos;
 mod deprecated;
 pub mod jepsen;
+#[doc(hidden)]
 pub mod parts;
 
 pub use demos_engine::*;

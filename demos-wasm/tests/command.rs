@@ -6,7 +6,7 @@ use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
 use demos::figure::{REGISTRY, Settings, find_run};
-use demos::shell::{Shell, trace};
+use demos::player::{Player, trace};
 
 fn demo(arguments: &[&str]) -> Output {
     demo_reading(arguments, "")
@@ -151,7 +151,7 @@ fn hunt_without_the_commit_rule_finds_figure_8_and_a_link_that_plays_it() {
     assert!(said(&output).contains("Leader Completeness is broken"), "{}", said(&output));
     let link = said(&output).lines().find_map(|line| line.strip_prefix('#')).unwrap();
     let mut shell =
-        Shell::new(find_run("raft-election").unwrap(), "raft-election", Settings::default(), None).unwrap();
+        Player::new(find_run("raft-election").unwrap(), "raft-election", Settings::default(), None).unwrap();
     assert!(shell.restore(link), "{link}");
     shell.handle("lab", "");
     let lamps = shell.region("lamps").into_string();

@@ -13,7 +13,7 @@ use demos::conformance::depth;
 use demos::demos::find_run;
 use demos::explore::{Bounds, CounterexampleSearch, Phase};
 use demos::figure::{Figure, Settings, Value};
-use demos::shell::Shell;
+use demos::player::Player;
 use demos::sim::{Intervention, TimedIntervention};
 
 fn kept() -> PathBuf {
@@ -40,7 +40,7 @@ fn without_fingerprint(report: &str) -> String {
     report.split(';').filter(|field| !field.starts_with("fp=")).collect::<Vec<_>>().join(";")
 }
 
-fn is_broken(shell: &Shell) -> bool {
+fn is_broken(shell: &Player) -> bool {
     let lamps = shell.region("lamps").into_string();
     lamps.contains("broken")
 }
@@ -79,7 +79,7 @@ fn the_kept_run_plays_in_the_page_and_breaks_nothing_with_the_rule_on() {
         let id = figure.info().id;
         let text = std::fs::read_to_string(golden(figure, rule)).unwrap();
         let link = text.lines().find_map(|line| line.strip_prefix('#')).unwrap();
-        let mut shell = Shell::new(figure, id, Settings::default(), None).unwrap();
+        let mut shell = Player::new(figure, id, Settings::default(), None).unwrap();
         shell.handle("lab", "");
         assert!(shell.restore(link), "{link}");
         assert!(is_broken(&shell), "{id} without {rule}");
@@ -99,7 +99,7 @@ fn whoever_sees_what_a_rule_prevents_can_bring_it_about_without_the_rule() {
     for (figure, rule) in rules() {
         let text = std::fs::read_to_string(golden(figure, rule)).unwrap();
         let link = text.lines().find_map(|line| line.strip_prefix("#demo:")).unwrap();
-        let mut shell = Shell::new(figure, figure.info().id, Settings::default(), None).unwrap();
+        let mut shell = Player::new(figure, figure.info().id, Settings::default(), None).unwrap();
         assert!(shell.restore(&format!("run:{link}")), "{link}");
         let missions = figure.missions();
         let Some(mission) = missions.iter().find(|mission| mission.options.contains(&(rule, 0))) else {
@@ -208,7 +208,7 @@ fn without_durable_votes() -> (&'static dyn Figure, Settings) {
 #[test]
 fn a_search_finds_the_same_in_slices_of_any_size() {
     let (figure, settings) = without_durable_votes();
-    let bounds = Bounds { power_failures: 1, crashes: 0, asks: 0, ..figure.model().bounds };
+    let bounds = Bounds { power_failures: 1, crashes: 0, ..figure.model().bounds.with_requests(0) };
     let searches: [&dyn Fn() -> CounterexampleSearch; 2] =
         [&|| CounterexampleSearch::hunt(figure, settings.clone(), "vote-durable", 1_000).unwrap(), &|| {
             CounterexampleSearch::check(figure, settings.clone(), bounds, usize::MAX).unwrap()

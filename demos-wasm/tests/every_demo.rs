@@ -4,8 +4,8 @@ use demos::conformance::depth;
 use demos::conformance::playing::{action, difference, in_lab, notice, play_at_random, seen, state};
 use demos::editor::DemoEntry;
 use demos::figure::{Figure, REGISTRY, Settings, Value};
+use demos::player::{Player, preview, trace};
 use demos::run::DemoRun;
-use demos::shell::{Shell, still, trace};
 use demos::sim::{EventKind, Intervention, MessageId};
 
 use crate::selected;
@@ -49,7 +49,7 @@ fn another_seed_gives_another_trace() {
 #[test]
 fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     for (figure, settings) in runs() {
-        let still = still(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
+        let still = preview(DemoEntry::Run(figure), &settings, None, None, None).unwrap();
         assert!(still.story.matches("<li>").count() >= 3, "{:?}: {}", settings.scenario, still.story);
         assert!(still.summary.len() > 20);
         assert!(still.stage.contains("<button"));
@@ -67,7 +67,7 @@ fn assert_same(left: &str, right: &str, what: &str) {
 #[test]
 fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "here", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "here", settings, None).unwrap());
     let before = seen(&shell);
     for link in [
         "",
@@ -91,7 +91,7 @@ fn a_link_for_another_figure_or_a_broken_one_changes_nothing() {
 fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_one() {
     let deeds = |step: usize, count: usize| format!("do={step}.9.h{}", ",h".repeat(count - 1));
     for figure in selected().filter_map(|entry| entry.run()) {
-        let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
+        let mut shell = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
         let here = shell.fragment();
         for state in [
             "at=100000".to_owned(),
@@ -121,7 +121,7 @@ fn a_run_that_a_page_would_stand_still_over_has_no_link_and_is_not_taken_from_on
 #[test]
 fn the_frame_for_another_page_may_use_the_clipboard() {
     for (figure, settings) in runs() {
-        let shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+        let shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
         let share = shell.region("share").into_string();
         assert!(share.contains(" allow=&quot;clipboard-write&quot;&gt;&lt;/iframe&gt;"), "{share}");
     }
@@ -130,7 +130,7 @@ fn the_frame_for_another_page_may_use_the_clipboard() {
 #[test]
 fn a_link_that_cannot_be_used_says_why() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "here", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "here", settings, None).unwrap());
     for (state, why) in [
         ("seed=7;nodes=999", "nodes = 999 is out of range. Use an integer from 3 to 7"),
         ("scenario=none", "has no scenario none"),
@@ -151,7 +151,7 @@ fn a_link_that_cannot_be_used_says_why() {
 #[test]
 fn a_message_of_a_run_is_not_looked_for_in_another() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..20 {
         shell.handle("next", "");
     }
@@ -169,8 +169,8 @@ fn a_message_of_a_run_is_not_looked_for_in_another() {
 #[test]
 fn a_choice_is_for_the_question_that_it_answers() {
     let figure = runs().next().unwrap().0;
-    let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
-    let said = |shell: &Shell| shell.region("ask").as_str().contains("Your prediction: S4.");
+    let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
+    let said = |shell: &Player| shell.region("ask").as_str().contains("Your prediction: S4.");
     shell.handle("select:4", "");
     assert!(said(&shell) && shell.region("picture").as_str().contains("your choice"));
     shell.handle("new-seed", "");
@@ -186,7 +186,7 @@ fn a_choice_is_for_the_question_that_it_answers() {
 #[test]
 fn a_branch_does_not_speak_of_an_event_of_another() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
         shell.handle("next", "");
     }
@@ -204,7 +204,7 @@ fn a_branch_does_not_speak_of_an_event_of_another() {
 #[test]
 fn a_seed_that_is_none_is_refused_in_words_and_the_greatest_is_followed_by_the_least() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let before = shell.fragment();
     for seed in ["-5", "1e3", "1.5", "", "12345678901234567890123"] {
         shell.handle("seed", seed);
@@ -220,7 +220,7 @@ fn a_seed_that_is_none_is_refused_in_words_and_the_greatest_is_followed_by_the_l
 #[test]
 fn what_a_reader_has_done_can_be_come_back_to_from_any_other_run() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     shell.handle("new-seed", "");
     assert!(action(&shell, "return:").is_none(), "nothing was done in it");
     play_at_random(&mut shell, 4, 30);
@@ -255,12 +255,12 @@ fn what_a_reader_has_done_can_be_come_back_to_from_any_other_run() {
 fn a_place_in_the_run_of_the_author_is_still_in_the_run_of_the_author() {
     for (figure, settings) in runs().step_by(depth(8, 1)) {
         let state = format!("seed=7;scenario={}", settings.scenario.as_deref().unwrap());
-        let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+        let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
         for _ in 0..30 {
             shell.handle("next", "");
         }
         assert!(shell.restore(&shell.fragment().replace("demo:", "run:")));
-        let end = |shell: &mut Shell| {
+        let end = |shell: &mut Player| {
             shell.handle("goto:2000", "");
             shell.region("story").into_string()
         };
@@ -278,9 +278,9 @@ fn a_place_in_the_run_of_the_author_is_still_in_the_run_of_the_author() {
 #[test]
 fn what_can_be_done_to_a_node_keeps_its_place_however_the_node_stands() {
     for figure in selected().filter_map(|entry| entry.run()) {
-        let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
+        let mut shell = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
         shell.handle("select:1", "");
-        let places = |shell: &Shell| {
+        let places = |shell: &Player| {
             let tools = shell.region("tools").into_string();
             let html = tools.split_once("class=\"actions\"").unwrap().1;
             let buttons = html.split("<button").skip(1).map(|tag| tag.split('>').next().unwrap().to_owned());
@@ -317,7 +317,7 @@ fn what_can_be_done_to_a_node_keeps_its_place_however_the_node_stands() {
 #[test]
 fn acting_in_the_past_forgets_the_future_and_nothing_else() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
         shell.handle("next", "");
     }
@@ -335,7 +335,7 @@ fn acting_in_the_past_forgets_the_future_and_nothing_else() {
 #[test]
 fn time_passes_only_while_playing_and_pauses_where_something_is_explained() {
     for (figure, settings) in runs() {
-        let mut shell = in_lab(Shell::new(figure, "f", settings.clone(), None).unwrap());
+        let mut shell = in_lab(Player::new(figure, "f", settings.clone(), None).unwrap());
         let cursor = shell.cursor();
         shell.advance(1_000_000);
         assert_eq!(shell.cursor(), cursor);
@@ -353,7 +353,7 @@ fn time_passes_only_while_playing_and_pauses_where_something_is_explained() {
 #[test]
 fn keys_do_what_the_list_of_keys_says() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let position = shell.position();
     assert!(shell.key("ArrowRight").is_some());
     assert_eq!(shell.position(), position + 1);
@@ -390,7 +390,7 @@ fn bad_settings_are_refused_with_a_hint() {
 #[test]
 fn an_option_out_of_range_says_so_and_leaves_the_run_alone() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     let before = shell.fragment();
     shell.handle("option:nodes", "12");
     assert_eq!(shell.fragment(), before);
@@ -402,7 +402,7 @@ fn an_option_out_of_range_says_so_and_leaves_the_run_alone() {
 #[test]
 fn a_line_of_events_that_was_left_can_be_gone_back_to() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     for _ in 0..60 {
         shell.handle("next", "");
     }
@@ -422,8 +422,8 @@ fn a_line_of_events_that_was_left_can_be_gone_back_to() {
 #[test]
 fn nodes_go_from_group_to_group_by_drag_or_by_press_and_presets_fill_them() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
-    let network = |shell: &Shell| shell.region("network").into_string();
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
+    let network = |shell: &Player| shell.region("network").into_string();
     assert!(network(&shell).contains("S1, group A; move to the next group"));
     shell.handle("group:0", "");
     assert!(network(&shell).contains("S1, group B; move to the next group"));
@@ -444,7 +444,7 @@ fn nodes_go_from_group_to_group_by_drag_or_by_press_and_presets_fill_them() {
 #[test]
 fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     shell.handle("find:one-vote", "");
     let mut frames = 0;
     while shell.is_busy() {
@@ -455,7 +455,7 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
     assert!(shell.region("story").as_str().contains("” is violated"));
     assert!(shell.region("ask").as_str().contains("Without the rule “One vote per term”"));
     assert!(shell.fragment().contains("one-vote=false"), "{}", shell.fragment());
-    let mut other = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
+    let mut other = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
     assert!(other.restore(&shell.fragment()), "what was found can be shared");
     assert!(other.region("story").as_str().contains("” is violated"));
 
@@ -468,7 +468,7 @@ fn a_search_without_a_rule_finds_a_run_that_breaks_something_and_plays_it() {
 #[test]
 fn a_frozen_node_hears_its_overdue_timers_before_the_messages_that_have_waited() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "f", settings, None).unwrap());
+    let mut shell = in_lab(Player::new(figure, "f", settings, None).unwrap());
     // S1 freezes while it leads or follows; long after its timers are due, and messages have come, it goes on.
     for _ in 0..40 {
         shell.handle("next", "");
@@ -539,12 +539,12 @@ fn messages_change_places_and_wait_for_a_hand_while_they_are_held() {
 }
 
 /// What a link or a node is drawn with.
-fn picture(shell: &Shell) -> String {
+fn picture(shell: &Player) -> String {
     shell.region("picture").into_string()
 }
 
 /// The center of a node in the scene.
-fn center(shell: &Shell, node: &str) -> (i64, i64) {
+fn center(shell: &Player, node: &str) -> (i64, i64) {
     let picture = picture(shell);
     let halo =
         picture.split_once(&format!("data-key=\"{node}\"")).unwrap().1.split_once("class=\"halo").unwrap().1;
@@ -557,8 +557,8 @@ fn center(shell: &Shell, node: &str) -> (i64, i64) {
 #[test]
 fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
     let (figure, settings) = runs().next().unwrap();
-    let mut shell = in_lab(Shell::new(figure, "figure", settings, None).unwrap());
-    let cuts = |shell: &Shell| shell.region("network").as_str().matches("switch off").count();
+    let mut shell = in_lab(Player::new(figure, "figure", settings, None).unwrap());
+    let cuts = |shell: &Player| shell.region("network").as_str().matches("switch off").count();
     assert_eq!(cuts(&shell), 0);
     // S3 and S4 are at the bottom of a ring of five.
     let ((right, bottom), (left, _), (_, above)) =
@@ -580,7 +580,7 @@ fn a_line_drawn_across_the_picture_cuts_what_it_crosses() {
 #[test]
 fn what_is_wrong_with_a_clock_or_a_link_is_written_in_the_picture_and_beside_its_lane() {
     for figure in selected().filter_map(|entry| entry.run()) {
-        let mut shell = in_lab(Shell::new(figure, "figure", Settings::default(), None).unwrap());
+        let mut shell = in_lab(Player::new(figure, "figure", Settings::default(), None).unwrap());
         shell.handle("select:2", "");
         assert!(shell.region("tools").as_str().contains("data-do=\"skew:2:300\""));
         shell.handle("skew:2:300", "");
@@ -604,7 +604,7 @@ fn a_counterexample_is_one_of_what_the_reader_looks_at_where_the_rule_matters_to
         ("or-set", "once", "type=or-set"),
         ("g-set", "tags", "type=or-set"),
     ] {
-        let mut shell = in_lab(Shell::new(figure, "f", Settings::default(), None).unwrap());
+        let mut shell = in_lab(Player::new(figure, "f", Settings::default(), None).unwrap());
         shell.handle("option:type", kind);
         shell.handle(&format!("find:{rule}"), "");
         while shell.is_busy() {

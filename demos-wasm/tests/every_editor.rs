@@ -7,8 +7,8 @@ use demos::conformance::editing::{attributes, drawn, parts, scribble, settle, wr
 use demos::editor::{DemoEntry, Editor};
 use demos::figure::{REGISTRY, Settings};
 use demos::lesson::{Choices, Solution};
-use demos::shell::{Widget, open, still};
-use demos::sim::Generator;
+use demos::player::{Widget, open, preview};
+use demos::sim::Rng;
 
 fn sheets() -> impl Iterator<Item = (&'static dyn Editor, Settings)> {
     REGISTRY.iter().filter_map(|entry| entry.sheet()).flat_map(|sheet| {
@@ -29,7 +29,7 @@ fn opened(sheet: &'static dyn Editor, settings: &Settings) -> Box<dyn Widget> {
 #[test]
 fn a_still_says_something_to_those_who_see_it_and_to_those_who_do_not() {
     for (sheet, settings) in sheets() {
-        let still = still(DemoEntry::Editor(sheet), &settings, None, None, None).unwrap();
+        let still = preview(DemoEntry::Editor(sheet), &settings, None, None, None).unwrap();
         let what = &settings.scenario;
         assert!(still.summary.len() > 20, "{what:?}");
         assert!(still.story.contains("<li>") && still.stage.contains("class=\"question\""), "{what:?}");
@@ -145,7 +145,7 @@ fn everything_can_be_taken_back_and_made_again() {
                 fragment.split(';').find(|part| part.starts_with("d=")).map(str::to_owned)
             };
             let before = link(&*piece);
-            scribble(&mut *piece, &mut Generator::new(seed), 40);
+            scribble(&mut *piece, &mut Rng::new(seed), 40);
             let after = link(&*piece);
             let mut undone = 0;
             while attributes(&*piece, "data-do").iter().any(|command| command == "undo")

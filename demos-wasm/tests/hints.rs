@@ -8,22 +8,22 @@
 //! * `until TEXT`: selects “Next event” until the hint or the scene contains the text.
 
 use demos::figure::{Settings, find_run};
-use demos::shell::Shell;
+use demos::player::Player;
 
 const EVENTS_MAX: usize = 400;
 
-fn page(shell: &Shell, regions: &[&str]) -> String {
+fn page(shell: &Player, regions: &[&str]) -> String {
     regions.iter().map(|region| shell.region(region).into_string()).collect()
 }
 
 /// The HTML of the regions, without the marks that color the actors' names.
-fn text(shell: &Shell, regions: &[&str]) -> String {
+fn text(shell: &Player, regions: &[&str]) -> String {
     let html = page(shell, regions).replace("</span>", "");
     let mut parts = html.split("<span class=\"actor");
     parts.next().into_iter().chain(parts.map(|part| part.split_once('>').unwrap().1)).collect()
 }
 
-fn request(shell: &mut Shell, node: &str, request: &str) -> Result<(), String> {
+fn request(shell: &mut Player, node: &str, request: &str) -> Result<(), String> {
     let (select, picture) = (format!("select:{node}"), page(shell, &["picture"]));
     let is_selected =
         |tag: &str| tag.contains("aria-pressed=\"true\"") && tag.contains(&format!("\"{select}\""));
@@ -33,7 +33,7 @@ fn request(shell: &mut Shell, node: &str, request: &str) -> Result<(), String> {
     press(shell, &format!("tool:ask:{request}"))
 }
 
-fn press(shell: &mut Shell, step: &str) -> Result<(), String> {
+fn press(shell: &mut Player, step: &str) -> Result<(), String> {
     let (command, value) = step.split_once('=').unwrap_or((step, ""));
     // The page appends the caret's position to the command of a text area.
     let control = if command.starts_with("type:") { command.rsplit_once(':').unwrap().0 } else { command };
@@ -48,7 +48,7 @@ fn press(shell: &mut Shell, step: &str) -> Result<(), String> {
     Ok(())
 }
 
-fn take_step(shell: &mut Shell, step: &str) -> Result<(), String> {
+fn take_step(shell: &mut Player, step: &str) -> Result<(), String> {
     if let Some((node, word)) = step.strip_prefix("request:").and_then(|rest| rest.split_once(':')) {
         return request(shell, node, word);
     }
@@ -69,7 +69,7 @@ fn follow(line: &str) -> Result<(), String> {
     let (name, steps) = line.split_once(": ").unwrap();
     let (demo, mission) = name.split_once(' ').unwrap();
     let settings = Settings { scenario: Some(mission.to_owned()), ..Settings::default() };
-    let mut shell = Shell::new(find_run(demo).unwrap(), "f", settings, None).unwrap();
+    let mut shell = Player::new(find_run(demo).unwrap(), "f", settings, None).unwrap();
     for step in steps.split("; ").chain(["? Mission complete"]) {
         take_step(&mut shell, step)
             .map_err(|why| format!("{name}, at `{step}`: {why}\n{}", page(&shell, &["story"])))?;

@@ -7,11 +7,11 @@ use std::mem::{Discriminant, discriminant};
 use demos::demos::find_run;
 use demos::editor::DemoEntry;
 use demos::figure::{Settings, Typing, Value};
+use demos::player::preview;
 use demos::run::DemoRun;
-use demos::shell::still;
 use demos::sim::{
-    Action, CommandId, EventKind, Generator, Groups, Intervention, MessageId, NodeId, Roster, Tick,
-    TimedIntervention, TimerId, Trouble,
+    Action, CommandId, EventKind, Groups, Intervention, LinkFault, MessageId, NodeId, Rng, Roster, Tick,
+    TimedIntervention, TimerId,
 };
 use demos::view::Html;
 
@@ -24,7 +24,7 @@ fn open(seed: u64) -> DemoRun {
     find_run("raft-election").unwrap().open(&Settings { seed, scenario: None, options }).unwrap()
 }
 
-fn draw(generator: &mut Generator, until: usize) -> usize {
+fn draw(generator: &mut Rng, until: usize) -> usize {
     usize::try_from(generator.within(&(0..=until as u64))).unwrap()
 }
 
@@ -47,7 +47,7 @@ fn seeking_in_a_run_of_a_hundred_thousand_events_takes_few_of_them_again() {
     assert_eq!(run.position(), 100_000);
     assert!((CHECKPOINTS_MAX / 2..=CHECKPOINTS_MAX).contains(&run.checkpoints()), "{}", run.checkpoints());
     assert_eq!((run.forward(), run.next_action(), run.next_at()), (false, None, None), "the end");
-    let mut generator = Generator::new(1);
+    let mut generator = Rng::new(1);
     for _ in 0..500 {
         let to = opening + draw(&mut generator, run.records().len() - opening);
         let before = run.effort();
@@ -66,7 +66,7 @@ fn seeking_in_a_run_of_a_hundred_thousand_events_takes_few_of_them_again() {
 #[test]
 fn a_long_run_that_was_cut_short_and_grew_again_seeks_as_well() {
     let mut run = open(3);
-    let mut generator = Generator::new(2);
+    let mut generator = Rng::new(2);
     for _ in 0..12 {
         run.seek(run.records().len() + 6_000);
         run.seek(draw(&mut generator, run.records().len() - 1));
@@ -95,7 +95,7 @@ fn a_line_of_events_that_was_left_is_reachable_and_so_is_the_one_left_for_it() {
     assert_eq!(run.branches().len(), 1);
     run.switch(0);
     assert_eq!(state(&run), first);
-    assert!(run.deeds().is_empty());
+    assert!(run.interventions().is_empty());
     run.switch(0);
     assert_eq!(state(&run), second);
     assert_eq!(run.branches().len(), 1, "the line shown is none of the branches");
@@ -120,7 +120,7 @@ fn of_many_lines_left_the_oldest_is_forgotten_first() {
 }
 
 /// Something a reader could do, of any kind there is; often impossible.
-fn anything(generator: &mut Generator, run: &DemoRun) -> Intervention {
+fn anything(generator: &mut Rng, run: &DemoRun) -> Intervention {
     let roster: Roster = run.roster();
     let mut pick = |until: usize| draw(generator, until);
     let node = roster.at(u8::try_from(pick(roster.len() - 1)).unwrap());
@@ -134,13 +134,13 @@ fn anything(generator: &mut Generator, run: &DemoRun) -> Intervention {
         3 => Intervention::Wipe(node),
         4 => Intervention::Flush(node),
         5 => Intervention::Cut(node, other),
-        6 => Intervention::Mend(node, other),
-        7 => Intervention::Trouble(node, other, Trouble::ALL[pick(3)]),
+        6 => Intervention::restore_link(node, other),
+        7 => Intervention::toggle_link_fault(node, other, LinkFault::ALL[pick(3)]),
         8 => Intervention::Partition(Groups(u32::try_from(pick(1 << 10)).unwrap())),
         9 => Intervention::Heal,
         10 => Intervention::Request(node, CommandId::USUAL),
-        11 => Intervention::Hurry(node, None),
-        12 => Intervention::Hurry(node, Some(TimerId(0))),
+        11 => Intervention::fire_timer(node, None),
+        12 => Intervention::fire_timer(node, Some(TimerId(0))),
         13 => Intervention::Drop(message),
         14 => Intervention::Deliver(message),
         15 => Intervention::Duplicate(message),
@@ -156,7 +156,7 @@ fn interventions_of_every_kind_replay_to_the_same_state() {
     let mut kinds: Vec<Discriminant<Intervention>> = Vec::new();
     for seed in 0..40 {
         let mut run = open(seed);
-        let mut generator = Generator::new(seed);
+        let mut generator = Rng::new(seed);
         for _ in 0..150 {
             let what = anything(&mut generator, &run);
             // Also a little later than the last step, as a reader would.
@@ -167,7 +167,7 @@ fn interventions_of_every_kind_replay_to_the_same_state() {
             run.seek(run.position() + draw(&mut generator, 4));
         }
         let mut again = open(seed);
-        again.replay(run.deeds().to_vec());
+        again.replay(run.interventions().to_vec());
         again.seek(run.position());
         assert_eq!(state(&again), state(&run), "seed {seed}");
         assert_eq!(again.records(), run.records(), "seed {seed}");
@@ -232,7 +232,7 @@ fn what_is_announced_is_what_happens() {
 fn a_deed_is_told_in_the_words_of_who_it_was_done_to_and_a_hushed_run_says_nothing() {
     let mut told = open(5);
     let mut hushed = open(5);
-    hushed.hush();
+    hushed.disable_narration();
     for run in [&mut told, &mut hushed] {
         run.seek(80);
         assert!(run.intervene(run.now(), Intervention::Cut(NodeId(0), NodeId(1))));
@@ -267,7 +267,7 @@ fn what_is_done_in_the_past_replaces_what_was_done_there_and_what_came_after() {
     let flights = run.flights().len();
     run.seek(150);
     assert!(run.intervene(run.now(), skew(2)));
-    assert_eq!(run.deeds().iter().map(|deed| deed.what).collect::<Vec<_>>(), [skew(2)]);
+    assert_eq!(run.interventions().iter().map(|deed| deed.what).collect::<Vec<_>>(), [skew(2)]);
     assert_eq!(run.branches().len(), 1);
     assert!(run.flights().len() < flights);
     for (number, flight) in run.flights().iter().enumerate() {
@@ -291,22 +291,22 @@ fn the_deeds_of_another_run_replace_ones_own_as_far_as_they_are_possible() {
     let (early, late) = (deed(100, skew), deed(180, crash));
     let mut expected = open(4);
     expected.replay(vec![late]);
-    assert_eq!(expected.deeds(), [late]);
+    assert_eq!(expected.interventions(), [late]);
     // One's own earlier deed is no part of it.
     let mut run = open(4);
     run.replay(vec![early]);
     run.seek(240);
     run.replay(vec![late]);
-    assert_eq!(run.deeds(), [late]);
+    assert_eq!(run.interventions(), [late]);
     assert_eq!(state(&run), state(&expected));
     // A server that has crashed can't crash: from there on nothing is taken over.
     let twice = TimedIntervention { step: run.position(), ..late };
     let mut run = open(4);
     run.replay(vec![late, twice, TimedIntervention { step: 300, ..early }]);
-    assert_eq!(run.deeds(), [late]);
+    assert_eq!(run.interventions(), [late]);
     // A common beginning is kept, and goes on.
     run.replay(vec![late, TimedIntervention { step: 190, at: run.now(), what: skew }]);
-    assert_eq!(run.deeds().len(), 2);
+    assert_eq!(run.interventions().len(), 2);
 }
 
 #[test]
@@ -320,16 +320,16 @@ fn what_two_runs_have_in_common_is_not_played_again_and_deeds_out_of_order_are_n
     for _ in 0..300 {
         skew(&mut run);
         let before = scout.effort();
-        scout.replay(run.deeds().to_vec());
+        scout.replay(run.interventions().to_vec());
         assert_eq!((scout.effort() - before, scout.position()), (10, run.position()));
     }
     assert_eq!(state(&scout), state(&run));
     // Back and forth between the ends of a long run.
-    let (first, last) = (run.deeds()[0], run.deeds()[299]);
+    let (first, last) = (run.interventions()[0], run.interventions()[299]);
     let mut other = open(4);
     let before = other.effort();
     other.replay([last, first].repeat(500));
-    assert_eq!(other.deeds(), [last]);
+    assert_eq!(other.interventions(), [last]);
     assert!(other.effort() - before <= last.step as u64 + 1);
 }
 
@@ -375,14 +375,14 @@ fn held_messages_wait_and_those_to_come_with_them_until_they_are_let_go() {
     let mut run = open(3);
     to_where_messages_are_under_way(&mut run, 3);
     let ids: Vec<_> = run.cluster().flights().into_iter().map(|(id, ..)| id).collect();
-    assert!(ids.iter().all(|id| !run.scheduler().is_held(*id)) && !run.scheduler().is_by_hand());
+    assert!(ids.iter().all(|id| !run.scheduler().is_held(*id)) && !run.scheduler().is_manual());
     assert!(run.intervene(run.now(), Intervention::Hold(Some(ids[0]))));
     assert!(
-        run.scheduler().is_held(ids[0]) && !run.scheduler().is_held(ids[1]) && !run.scheduler().is_by_hand()
+        run.scheduler().is_held(ids[0]) && !run.scheduler().is_held(ids[1]) && !run.scheduler().is_manual()
     );
     assert!(!run.intervene(run.now(), Intervention::Hold(Some(ids[0]))), "it is held already");
     assert!(run.intervene(run.now(), Intervention::Hold(None)));
-    assert!(run.scheduler().is_held(ids[1]) && run.scheduler().is_by_hand());
+    assert!(run.scheduler().is_held(ids[1]) && run.scheduler().is_manual());
     let sent = run.cluster().messages_sent();
     while run.cluster().messages_sent() < sent + 3 {
         assert!(run.forward());
@@ -390,7 +390,7 @@ fn held_messages_wait_and_those_to_come_with_them_until_they_are_let_go() {
     let new: Vec<_> = run.cluster().flights().into_iter().map(|(id, ..)| id).collect();
     assert!(new.iter().all(|id| run.scheduler().is_held(*id)));
     assert!(run.intervene(run.now(), Intervention::Release(None)));
-    assert!(new.iter().all(|id| !run.scheduler().is_held(*id)) && !run.scheduler().is_by_hand());
+    assert!(new.iter().all(|id| !run.scheduler().is_held(*id)) && !run.scheduler().is_manual());
 }
 
 #[test]
@@ -420,8 +420,8 @@ fn what_is_asked_of_a_run_is_what_its_cluster_says() {
     // Of a frozen node nobody can ask anything, and nothing reaches it.
     let mut run = open(3);
     run.seek(400);
-    let node = run.roster().ids().find(|node| !run.asks(*node).is_empty()).unwrap();
-    let (ask, name) = run.asks(node)[0].clone();
+    let node = run.roster().ids().find(|node| !run.requests(*node).is_empty()).unwrap();
+    let (ask, name) = run.requests(node)[0].clone();
     assert!(run.intervene(run.now(), Intervention::Request(node, ask)));
     assert!(name.contains("Write") || name.contains("write"), "{name}");
     to_where_messages_are_under_way(&mut run, 1);
@@ -429,7 +429,7 @@ fn what_is_asked_of_a_run_is_what_its_cluster_says() {
     assert!(run.intervene(run.now(), Intervention::Pause(to)));
     assert!(
         !run.intervene(run.now(), Intervention::Deliver(id))
-            && !run.intervene(run.now(), Intervention::Hurry(to, None))
+            && !run.intervene(run.now(), Intervention::fire_timer(to, None))
     );
     if to != node {
         assert!(run.intervene(run.now(), Intervention::Pause(node)));
@@ -446,7 +446,7 @@ fn a_link_that_was_cut_is_mended_alone() {
     for (what, expected) in [
         (Intervention::Cut(a, b), [false, true]),
         (Intervention::Cut(b, a), [false, false]),
-        (Intervention::Mend(a, b), [true, false]),
+        (Intervention::restore_link(a, b), [true, false]),
         (Intervention::Heal, [true, true]),
     ] {
         assert!(run.intervene(run.now(), what));
@@ -461,8 +461,8 @@ fn nobody_has_a_link_to_itself_that_could_be_cut() {
     let position = run.position();
     for what in [
         Intervention::Cut(node, node),
-        Intervention::Mend(node, node),
-        Intervention::Trouble(node, node, Trouble::Slow),
+        Intervention::restore_link(node, node),
+        Intervention::toggle_link_fault(node, node, LinkFault::Slow),
     ] {
         assert!(!run.intervene(now, what), "{what:?}");
     }
@@ -488,7 +488,7 @@ fn a_run_says_its_lesson_and_writes_its_state_and_what_one_works_on() {
     let (answer, now_try) = run.lesson();
     assert_eq!(run.questions(), scenario.questions);
     assert!(answer.len() > 20 && now_try.len() > 20 && answer != now_try);
-    let (asks, notice) = run.typed(NodeId(0), Typing::Value { value: "xyz", caret: 3, is_new: true });
+    let (asks, notice) = run.on_text_input(NodeId(0), Typing::Value { value: "xyz", caret: 3, is_new: true });
     assert!(asks.len() >= 3 && notice.is_empty());
     let written = |write: &dyn Fn(&mut Html)| {
         let mut html = Html::new();
@@ -496,7 +496,7 @@ fn a_run_says_its_lesson_and_writes_its_state_and_what_one_works_on() {
         html.into_string()
     };
     assert!(written(&|html| run.state(html)).contains("<th scope=\"row\">S1</th>"));
-    let stage = still(DemoEntry::Run(figure), &settings, None, None, None).unwrap().stage;
+    let stage = preview(DemoEntry::Run(figure), &settings, None, None, None).unwrap().stage;
     assert_eq!(stage.matches("<textarea").count(), 2, "a box for each of two editors");
     run.seek(3);
     assert!(written(&|html| run.state(html)).contains("<th scope=\"row\">S2</th>"));
@@ -582,7 +582,7 @@ fn a_timer_that_is_due_at_this_very_moment_is_not_overdue_yet() {
     };
     assert!(run.intervene(run.now(), Intervention::Pause(node)));
     let mut late = open(3);
-    late.replay(run.deeds().to_vec());
+    late.replay(run.interventions().to_vec());
     assert!(run.intervene(rings, Intervention::Resume(node)));
     let waits = |run: &DemoRun| run.scheduler().arrivals(node)[0];
     assert_eq!((run.now(), waits(&run)), (rings, message));

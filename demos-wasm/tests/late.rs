@@ -4,22 +4,22 @@
 
 use demos::conformance::depth;
 use demos::demos::find_run;
-use demos::explore::{Fault, Hint, Hunt};
+use demos::explore::{Fault, Hint, RandomSearch};
 use demos::figure::Settings;
-use demos::shell::{Shell, sound_settings};
+use demos::player::{Player, safe_settings};
 
 use crate::selected;
 
 /// A run from a link, as far as what it does can still be done, with its lab open.
-fn played(id: &str, state: &str) -> Shell {
+fn played(id: &str, state: &str) -> Player {
     let figure = find_run(id).unwrap();
-    let mut shell = Shell::new(figure, id, Settings::default(), None).unwrap();
+    let mut shell = Player::new(figure, id, Settings::default(), None).unwrap();
     shell.handle("lab", "");
     assert!(shell.restore(&format!("demo:{id}:v={};{state}", figure.version())), "{state}");
     shell
 }
 
-fn shows(shell: &Shell, region: &str, text: &str) -> bool {
+fn shows(shell: &Player, region: &str, text: &str) -> bool {
     shell.region(region).as_str().contains(text)
 }
 
@@ -50,10 +50,11 @@ fn an_old_answer_is_not_taken_for_a_new_one() {
 #[test]
 fn every_demo_stays_busy_while_old_messages_arrive_again() {
     let harms = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];
-    let hint = Hint { harms, echoes: 100, stretch_max: 80, ..Hint::NONE };
+    let hint = Hint::NONE.with_faults(harms).with_stale_percent(100).with_quiet_max(80);
     let schedules = depth(4, 60);
     for figure in selected().filter_map(|entry| entry.run()) {
-        let mut hunt = Hunt::new(figure, sound_settings(figure, &Settings::default()), hint, schedules);
+        let mut hunt =
+            RandomSearch::new(figure, safe_settings(figure, &Settings::default()), hint, schedules);
         hunt.advance(usize::MAX);
         assert!(hunt.events() > 100 * schedules, "{} came to rest too soon", figure.info().id);
     }

@@ -1,14 +1,14 @@
 //! Every simulated demo in the book states a liveness property. The conformance suite checks that it holds.
 
 use demos::figure::Settings;
-use demos::shell::sound_settings;
+use demos::player::safe_settings;
 
 use crate::selected;
 
 #[test]
 fn every_simulated_demo_has_a_liveness_property() {
     for figure in selected().filter_map(|entry| entry.run()) {
-        let run = figure.open(&sound_settings(figure, &Settings::default())).unwrap();
+        let run = figure.open(&safe_settings(figure, &Settings::default())).unwrap();
         assert!(run.cluster().liveness(0).is_some(), "{}", figure.info().id);
     }
 }
@@ -21,7 +21,7 @@ fn hunt_checks_liveness_only_with_options_that_guarantee_it() {
         ("retry=fixed", "paxos: liveness not checked: the demo does not guarantee progress"),
         ("durable=false", "paxos: liveness not checked: these options give up a safety guarantee"),
     ] {
-        let settings = demos::shell::parse_settings(settings);
+        let settings = demos::player::parse_settings(settings);
         let answer = demos::cli::commands::check_liveness(paxos, &settings, 1).unwrap();
         assert!(answer.text.starts_with(expected), "{}", answer.text);
         assert_eq!(answer.code, 0);

@@ -5,7 +5,7 @@ use demos::conformance::playing::wait;
 use demos::explore::{Bounds, CounterexampleSearch, Phase, Progress};
 use demos::figure::{Figure, Settings};
 use demos::lesson::{MissionInfo, Solution};
-use demos::shell::{PageRequest, Shell};
+use demos::player::{PageRequest, Player};
 
 use crate::selected;
 
@@ -14,9 +14,9 @@ fn missions() -> impl Iterator<Item = (&'static dyn Figure, MissionInfo)> {
     runs.flat_map(|figure| figure.missions().into_iter().map(move |mission| (figure, mission)))
 }
 
-fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Shell {
+fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Player {
     let settings = Settings { scenario: Some(mission.id.to_owned()), ..Settings::default() };
-    Shell::new(figure, "f", settings, None).expect("its own settings can be played")
+    Player::new(figure, "f", settings, None).expect("its own settings can be played")
 }
 
 #[test]
@@ -36,13 +36,13 @@ fn a_mission_that_was_done_is_taken_on_by_somebody_else() {
     assert_eq!(shell.handle("challenge", ""), PageRequest::CopyChallenge);
     let link = shell.challenge();
 
-    let asks = |shell: &Shell, what: &str| shell.region("ask").as_str().contains(what);
+    let asks = |shell: &Player, what: &str| shell.region("ask").as_str().contains(what);
     let dare = "“I needed three crashes. Can you do it with fewer?”";
-    let mut other = Shell::new(figure, "f", Settings::default(), None).unwrap();
+    let mut other = Player::new(figure, "f", Settings::default(), None).unwrap();
     assert!(other.restore(&link) && asks(&other, dare) && asks(&other, mission.title), "{link}");
     assert_eq!(other.position(), open(figure, mission).position(), "from the beginning: {link}");
     assert!(!other.region("story").as_str().contains("<strong>Mission complete"));
-    let mut later = Shell::new(figure, "f", Settings::default(), None).unwrap();
+    let mut later = Player::new(figure, "f", Settings::default(), None).unwrap();
     assert!(later.restore(&other.fragment()) && asks(&later, dare), "the address keeps it");
     other.handle("reset", "");
     assert!(asks(&other, dare), "and who begins anew");
@@ -72,7 +72,7 @@ fn what_nobody_can_do_happens_in_no_state_of_a_small_model() {
         let mut progress = visit(figure, model, if is_raft { depth(20_000, 1_000_000) } else { 1_000_000 });
         // Raft’s model has many millions of states. Elections don’t need what clients ask.
         if progress.phase == Phase::Stopped {
-            progress = visit(figure, Bounds { timeouts: [2, 0, 0, 0], asks: 0, ..model }, 1_000_000);
+            progress = visit(figure, Bounds { timeouts: [2, 0, 0, 0], ..model.with_requests(0) }, 1_000_000);
         }
         assert_eq!(progress.phase, Phase::Nothing, "{}: {progress:?}", mission.id);
         assert!(progress.states > 1_000, "{}: {progress:?}", mission.id);
@@ -138,7 +138,7 @@ fn a_request_says_who_can_make_it_and_outlives_a_wrong_tap() {
 #[test]
 fn every_answer_on_a_scale_is_judged_and_a_replay_asks_again() {
     let figure = demos::demos::find_run("kubernetes").unwrap();
-    let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
+    let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
     for (mark, verdict) in [("0", "is-wrong"), ("5", "is-right")] {
         assert!(shell.region("story").as_str().contains("answers scale"));
         shell.handle(&format!("choose:{mark}"), "");
@@ -156,7 +156,7 @@ fn who_has_tried_for_a_while_what_nobody_can_do_is_told_why() {
     {
         let mut shell = open(figure, mission);
         let is_told =
-            |shell: &Shell| shell.region("story").as_str().contains("This mission is impossible.</strong>");
+            |shell: &Player| shell.region("story").as_str().contains("This mission is impossible.</strong>");
         assert!(!is_told(&shell), "{}", mission.id);
         for _ in 0..6 {
             shell.handle("toggle:1", "");

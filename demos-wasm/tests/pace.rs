@@ -1,8 +1,8 @@
 //! How guided runs are shown at 1×: long enough to be seen, and never long for nothing.
 
 use demos::figure::{Figure, Settings};
+use demos::player::pace::{self, CALM, FLIGHT, GAP, HOLD, Show, is_stop, stretches};
 use demos::run::DemoRun;
-use demos::shell::pace::{self, CALM, FLIGHT, GAP, HOLD, Show, is_stop, stretches};
 
 use crate::selected;
 

@@ -220,12 +220,12 @@ fn a_small_raft_has_as_many_states_for_stateright_as_for_us() {
 fn losses_duplicates_and_power_failures_are_counted_alike() {
     let bounds = Bounds {
         timeouts: [1, 1, 0, 0],
-        asks: 1,
         crashes: 0,
         power_failures: 1,
         losses: 1,
         duplications: 1,
         in_flight: 2,
+        ..Bounds::SMALL.with_requests(1)
     };
     assert_eq!(both_visit_as_many::<RaftElection>(bounds), 17_380);
 }
@@ -246,7 +246,8 @@ fn raft_of_three_servers_has_seven_million_states_and_each_keeps_every_invariant
 
 #[test]
 fn without_a_rule_both_find_a_shortest_way_to_break_an_invariant() {
-    let bounds = Bounds { in_flight: Bounds::FREE, asks: 0, crashes: 0, ..RaftElection::MODEL.bounds };
+    let bounds =
+        Bounds { in_flight: Bounds::UNLIMITED, crashes: 0, ..RaftElection::MODEL.bounds.with_requests(0) };
     assert_eq!(both_find_the_same_length::<RaftElection>(&["one-vote"], bounds), 6);
     let with_power_failures = Bounds { power_failures: 1, ..bounds };
     assert_eq!(both_find_the_same_length::<RaftElection>(&["vote-durable"], with_power_failures), 8);

@@ -2,7 +2,7 @@
 
 use demos::conformance::depth;
 use demos::figure::{REGISTRY, Settings};
-use demos::shell::{self, Shell};
+use demos::player::{self, Player};
 use fantoccini::key::Key;
 use site_gen::serve::{Mount, Server};
 use tempfile::TempDir;
@@ -301,7 +301,7 @@ fn a_run_is_the_same_in_the_page_as_natively_byte_for_byte() {
             for scenario in figure.scenarios() {
                 for seed in SEEDS.into_iter().rev().take(depth(1, SEEDS.len())) {
                     let settings = format!("seed={seed};scenario={}", scenario.id);
-                    let native = shell::trace(figure, &shell::parse_settings(&settings), EVENTS).unwrap();
+                    let native = player::trace(figure, &player::parse_settings(&settings), EVENTS).unwrap();
                     let trace = format!("{family}_bindgen.trace({id:?}, {settings:?}, {EVENTS})");
                     assert!(
                         native.lines().count() > 10,
@@ -639,7 +639,7 @@ fn a_link_from_the_browser_replays_natively_with_the_same_fingerprint_and_no_not
             for link in links {
                 let fragment = link.split_once('#').unwrap().1;
                 assert!(fragment.contains(";fp=") && fragment.contains(";do="), "{fragment}");
-                let mut native = Shell::new(figure, id, Settings::default(), None).unwrap();
+                let mut native = Player::new(figure, id, Settings::default(), None).unwrap();
                 assert!(native.restore(fragment), "{fragment}");
                 // Replaying within one version compares only half of the fingerprint, so compare the whole link here.
                 assert_eq!(native.fragment(), fragment);

@@ -1,7 +1,7 @@
 //! A demo played in every engine: it lives, steps, plays, keeps its properties, and runs as it does natively.
 
 use demos::figure::find_run;
-use demos::shell;
+use demos::player;
 use site_gen::serve::Mount;
 use whole_site_tests::browser::{Browser, Engine, in_engine};
 use whole_site_tests::{book, served};
@@ -67,7 +67,7 @@ async fn play(browser: Browser) {
 
     // The same run as anywhere else.
     let raft = find_run("raft-election").unwrap();
-    let native = shell::trace(raft, &shell::parse_settings(SETTINGS), EVENTS).unwrap();
+    let native = player::trace(raft, &player::parse_settings(SETTINGS), EVENTS).unwrap();
     let add = format!(
         "document.head.append(Object.assign(document.createElement('script'), {{ src: '../{PROBE}' }}))"
     );

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use demos::figure::{REGISTRY, Settings};
-use demos::shell::{Widget, open};
+use demos::player::{Widget, open};
 use demos::view::html::Html;
 use serde_json::{Value, json};
 use whole_site_tests::browser::{Browser, in_browser};

@@ -6,12 +6,14 @@ mod api;
 mod book;
 mod config;
 mod embedding;
+#[allow(deprecated, reason = "written against a released API")]
 mod links;
 mod packs;
 mod progress;
 mod registry;
 mod saved_runs;
 mod templates;
+#[allow(deprecated, reason = "written against a released API")]
 mod token;
 
 use std::fs;

@@ -97,7 +97,7 @@ fn a_demo_page_links_to_every_guided_run_and_mission_and_each_link_opens() {
         let listed = demo.scenarios().len() - demo.run().map_or(0, |figure| figure.superseded_runs().len());
         let free_play = usize::from(demo.run().is_some());
         assert_eq!(links.len(), free_play + listed + demo.missions().len(), "{id}");
-        let mut player = demos::shell::open(*demo, id, demos::figure::Settings::default(), None).unwrap();
+        let mut player = demos::player::open(*demo, id, demos::figure::Settings::default(), None).unwrap();
         for link in links {
             assert!(player.restore(&link[1..]), "{link}");
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::figure::{Demo, Frame, Moment, Now, Scenario, Typing, Values};
-use crate::lesson::{Choice, Judgement, Mission, ScenarioText, Standing};
+use crate::lesson::{Choice, Judgement, Mission, MissionStatus, ScenarioText};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::narration;
@@ -111,7 +111,7 @@ impl<D: Demo> DemoCluster<D> {
         if command.is_some() || ask != CommandId::USUAL || !self.world.is_up(id) {
             return command;
         }
-        let (first, _) = self.demo.asks(&self.world, id).into_iter().next()?;
+        let (first, _) = self.demo.requests(&self.world, id).into_iter().next()?;
         self.demo.command(id, first, number)
     }
 
@@ -321,11 +321,11 @@ impl<D: Demo> Cluster for DemoCluster<D> {
 
     fn is_solved(&self, progress: Progress, links: &Links, past: &[Record]) -> bool {
         let standing = self.mission.map(|mission| (mission.standing)(&self.now(progress), links, past));
-        matches!(standing, Some(Standing::Done { .. }))
+        matches!(standing, Some(MissionStatus::Done { .. }))
     }
 
     fn asks(&self, node: NodeId) -> Vec<(CommandId, String)> {
-        let asks = self.demo.asks(&self.world, node).into_iter();
+        let asks = self.demo.requests(&self.world, node).into_iter();
         asks.map(|(ask, label)| (ask, self.in_words(label))).collect()
     }
 
@@ -369,21 +369,21 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
         Some(Judgement { right, because: self.in_words(because) })
     }
 
-    fn standing(&self, progress: Progress, links: &Links, past: &[Record]) -> Option<Standing> {
+    fn standing(&self, progress: Progress, links: &Links, past: &[Record]) -> Option<MissionStatus> {
         Some(match (self.mission?.standing)(&self.now(progress), links, past) {
-            Standing::Open(told) => Standing::Open(self.in_words(told)),
-            Standing::Done { because, evidence } => {
-                Standing::Done { because: self.in_words(because), evidence }
+            MissionStatus::Open(told) => MissionStatus::Open(self.in_words(told)),
+            MissionStatus::Done { because, evidence } => {
+                MissionStatus::Done { because: self.in_words(because), evidence }
             }
         })
     }
 
     fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str) {
-        self.demo.typed(&self.world, node, typing)
+        self.demo.on_text_input(&self.world, node, typing)
     }
 
     fn tell(&self, message: MessageId) -> Option<String> {
-        self.world.flight(message).map(|flight| self.in_words(D::tell(&flight.message)))
+        self.world.flight(message).map(|flight| self.in_words(D::describe_message(&flight.message)))
     }
 
     fn picture(&self, looking: RenderContext<'_>, html: &mut Html) {
@@ -403,7 +403,7 @@ impl<D: Demo> ClusterView for DemoCluster<D> {
     }
 
     fn bench(&self, looking: RenderContext<'_>, html: &mut Html) {
-        self.demo.bench(&self.frame(looking), html);
+        self.demo.panel(&self.frame(looking), html);
     }
 
     fn describe(&self) -> String {

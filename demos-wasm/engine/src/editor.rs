@@ -5,7 +5,7 @@
 //! links, words read aloud) is the same.
 
 use crate::figure::{Figure, Info, OptionSpec, ScenarioInfo, Settings, SettingsError, Values, names};
-use crate::lesson::{Judgement, MissionInfo, Standing};
+use crate::lesson::{Judgement, MissionInfo, MissionStatus};
 use crate::view::Html;
 
 /// One line of the registry.
@@ -184,7 +184,7 @@ pub trait Document {
     }
     /// How near the drawing is to what its mission asks for; none where there is none, or another drawing in
     /// its place. The drawing marks what shows it, so `evidence` stays empty.
-    fn standing(&self) -> Option<Standing>;
+    fn standing(&self) -> Option<MissionStatus>;
     /// Writes a part; `live` is false for a still.
     fn write(&self, part: &str, live: bool, html: &mut Html);
     /// What brings the drawing back, for a link: fields `name=value` with `;` between them, of letters, digits, `.` and `-`.

@@ -14,7 +14,7 @@ use crate::scene::drawing::{Drawing, Transit};
 use crate::scene::{Color, EventLog, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Tick, TimerId, World};
 use crate::view::diagram::{Lane, MessageMark};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::view::nodes::{self, Shown};
 use crate::view::ring::{self, MovingMessage, NodeMark};
 use crate::view::{Html, RenderContext};
@@ -65,7 +65,7 @@ pub struct Frame<'a, D: Demo> {
 
 impl<D: Demo> Frame<'_, D> {
     /// The messages under way, where they are now; each looks as [`Demo::mark`] says.
-    pub fn couriers(&self) -> Vec<MovingMessage> {
+    pub fn moving_messages(&self) -> Vec<MovingMessage> {
         let mut couriers = Vec::new();
         for flight in self.world.flights() {
             if let Some(journey) = self.looking.scheduler.journey(flight.id) {
@@ -81,15 +81,21 @@ impl<D: Demo> Frame<'_, D> {
         couriers
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `moving_messages`"]
+    pub fn couriers(&self) -> Vec<MovingMessage> {
+        self.moving_messages()
+    }
+
     /// Draws the cluster as a ring, for a custom [`Demo::picture`] to build on.
     pub fn ring(&self, html: &mut Html) {
         let marks: Vec<NodeMark> = self.world.ids().map(|id| self.node_mark(id)).collect();
-        ring::draw(html, &marks, &self.couriers(), &self.looking, &self.demo.describe(self.world));
+        ring::draw(html, &marks, &self.moving_messages(), &self.looking, &self.demo.describe(self.world));
     }
 
     /// Writes a card for each node that holds something: the bench of a demo that has nothing more to show there.
     pub fn cards(&self, html: &mut Html) {
-        nodes::cards(&shown(self.demo, self.world), D::HOLDINGS, &self.looking, html);
+        nodes::cards(&shown(self.demo, self.world), D::CONTENTS_HEADING, &self.looking, html);
     }
 
     /// How a node is drawn.
@@ -194,7 +200,8 @@ pub trait Demo: Sized + Clone + 'static {
     /// What readers see in place of the options' names. An option without an entry shows its name, capitalized.
     const LABELS: &'static [OptionLabel] = &[];
     /// Option values that the invariants depend on, as names and values in link syntax. Rules need not be listed.
-    const SOUND: &'static [(&'static str, &'static str)] = &[];
+    #[expect(deprecated, reason = "a demo may implement either name")]
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = Self::SOUND;
     /// Display names, such as `(NodeId(0), "payment")`, made of letters, digits, and spaces. Keep writing `S1` or `{id}`
     /// in text; the engine substitutes the name. Other nodes are displayed as `S1`, `C1`, and so on.
     const NAMES: &'static [(NodeId, &'static str)] = &[];
@@ -203,7 +210,7 @@ pub trait Demo: Sized + Clone + 'static {
     /// The name of the option that free play offers next to its tools.
     const MAIN_OPTION: Option<&'static str> = None;
     /// The requests that have a button in free play, such as `&["add-milk", "read"]`; `""` is the usual request. Three fit on a
-    /// phone. By default, they are the ones that [`Demo::asks`] returns most often during the guided run.
+    /// phone. By default, they are the ones that [`Demo::requests`] returns most often during the guided run.
     const MAIN_REQUESTS: &'static [&'static str] = &[];
     /// The ids of guided runs that better ones have replaced. They are not listed, but links and pages can still open them.
     const SUPERSEDED_RUNS: &'static [&'static str] = &[];
@@ -212,13 +219,14 @@ pub trait Demo: Sized + Clone + 'static {
     /// Whether messages in flight are shown as cards that the reader can reorder, hold, deliver, duplicate, and drop.
     const CARDS: bool = false;
     /// The heading of the cards that show what the nodes store, if there are any.
-    const HOLDINGS: &'static str = "Node contents";
+    #[expect(deprecated, reason = "a demo may implement either name")]
+    const CONTENTS_HEADING: &'static str = Self::HOLDINGS;
     /// How many timers, starting with the first, have a countdown in the picture.
     const TIMERS_SHOWN: u8 = u8::MAX;
     /// The caption of the state table.
     const STATE: &'static str = "The state of each node, on disk and in memory.";
-    /// The options and bounds for `check`. The default, [`Bounds::FEW`], allows only one request.
-    const MODEL: Model = Model { options: &[], bounds: Bounds::FEW };
+    /// The options and bounds for `check`. The default, [`Bounds::SMALL`], allows only one request.
+    const MODEL: Model = Model { options: &[], bounds: Bounds::SMALL };
     /// The faults that the random search favors for each rule. Without a hint, it favors none.
     const HINTS: &'static [Hint] = &[];
 
@@ -236,13 +244,13 @@ pub trait Demo: Sized + Clone + 'static {
         Links::mesh(self.world().roster(), &Link::new(10..=30))
     }
     /// The requests that a node accepts now, each with a button label. List the most common one first. By default, there are none.
-    fn asks(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
-        let _ = (world, node);
-        Vec::new()
+    #[expect(deprecated, reason = "a demo may implement either name")]
+    fn requests(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
+        self.asks(world, node)
     }
     /// Converts a request to a command, or returns `None` if it is invalid. `number` counts the run's requests from 1.
     ///
-    /// Implement it together with [`Demo::asks`]. The default rejects every request.
+    /// Implement it together with [`Demo::requests`]. The default rejects every request.
     fn command(
         &self,
         node: NodeId,
@@ -255,16 +263,16 @@ pub trait Demo: Sized + Clone + 'static {
 
     /// Converts an edit in a node's text box to requests, which are recorded in order, and a notice, which may be empty.
     ///
-    /// The box is a `textarea` in [`Demo::bench`] with the command `type:1` for `S1`. Its `data-dots` attribute identifies
+    /// The box is a `textarea` in [`Demo::panel`] with the command `type:1` for `S1`. Its `data-dots` attribute identifies
     /// each UTF-16 code unit, so that the page can preserve the caret when the text changes.
-    fn typed(
+    #[expect(deprecated, reason = "a demo may implement either name")]
+    fn on_text_input(
         &self,
         world: &World<Self::Process>,
         node: NodeId,
         typing: Typing<'_>,
     ) -> (Vec<CommandId>, &'static str) {
-        let _ = (world, node, typing);
-        (Vec::new(), "")
+        self.typed(world, node, typing)
     }
 
     /// The safety properties, which are checked after every step.
@@ -328,7 +336,7 @@ pub trait Demo: Sized + Clone + 'static {
 
     /// Describes a completed step in one sentence, for the event list and screen readers.
     fn narrate(&self, _: &World<Self::Process>, action: Action, change: &Change<Self::Process>) -> String {
-        narration::sentence(action, change, Self::tell)
+        narration::sentence(action, change, Self::describe_message)
     }
     /// Describes what readers see at an instant. It is also the static preview and the text for screen readers.
     ///
@@ -366,25 +374,68 @@ pub trait Demo: Sized + Clone + 'static {
         Self::message(message).mark
     }
     /// Describes a message's fields in words.
-    fn tell(message: &<Self::Process as Process>::Message) -> String {
-        Self::message(message).words
+    #[expect(deprecated, reason = "a demo may implement either name")]
+    fn describe_message(message: &<Self::Process as Process>::Message) -> String {
+        Self::tell(message)
     }
     /// Writes custom HTML between the picture and the buttons, such as text boxes or a proof. It is updated after every
     /// step, not every frame. Its buttons send shell commands: `write:1:add-milk` sends the request `add-milk` to `S1`.
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
-        frame.cards(html);
+    #[expect(deprecated, reason = "a demo may implement either name")]
+    fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
+        self.bench(frame, html);
     }
     /// Writes the state of all nodes, one row per node; see [`table`](crate::view::table).
     fn state(&self, world: &World<Self::Process>, html: &mut Html) {
         nodes::table(&shown(self, world), Self::STATE, html);
     }
+
+    // The former names. The engine uses only the current ones, which default to these.
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `requests`"]
+    fn asks(&self, world: &World<Self::Process>, node: NodeId) -> Vec<(CommandId, String)> {
+        let _ = (world, node);
+        Vec::new()
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `on_text_input`"]
+    fn typed(
+        &self,
+        world: &World<Self::Process>,
+        node: NodeId,
+        typing: Typing<'_>,
+    ) -> (Vec<CommandId>, &'static str) {
+        let _ = (world, node, typing);
+        (Vec::new(), "")
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `panel`"]
+    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
+        frame.cards(html);
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `describe_message`"]
+    fn tell(message: &<Self::Process as Process>::Message) -> String {
+        Self::message(message).words
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `SAFE_OPTIONS`"]
+    const SOUND: &'static [(&'static str, &'static str)] = &[];
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `CONTENTS_HEADING`"]
+    const HOLDINGS: &'static str = "Node contents";
 }
 
 /// All nodes, each as it presents itself.
 fn shown<D: Demo>(demo: &D, world: &World<D::Process>) -> Vec<Shown> {
     let hidden = demo.hidden(world);
     let view = |id| match hidden {
-        Some(behind) if behind == id => NodeView::new(Look::Hidden, "behind a curtain"),
+        Some(behind) if behind == id => NodeView::new(NodeStyle::Hidden, "behind a curtain"),
         _ => D::view(world.node(id)).named(Names(D::NAMES)),
     };
     let shown = |id| Shown { id, is_up: world.is_up(id) || hidden == Some(id), view: view(id) };
@@ -431,7 +482,7 @@ pub trait Figure: Sync {
     fn cards(&self) -> bool;
     /// What nodes are called.
     fn names(&self) -> Names;
-    /// Options that the invariants hold with, whatever happens; see [`Demo::SOUND`].
+    /// Options that the invariants hold with, whatever happens; see [`Demo::SAFE_OPTIONS`].
     fn sound(&self) -> &'static [(&'static str, &'static str)];
     /// Its small version, of which every state is visited.
     fn model(&self) -> Model;
@@ -542,7 +593,7 @@ impl<D: Demo> Figure for Entry<D> {
     }
 
     fn sound(&self) -> &'static [(&'static str, &'static str)] {
-        D::SOUND
+        D::SAFE_OPTIONS
     }
 
     fn model(&self) -> Model {

@@ -53,4 +53,63 @@ impl Hint {
 
     /// The default faults plus delayed and stale messages, for a search that targets no particular rule.
     pub const ANYTHING: Self = Self { late: 15, echoes: 10, ..Self::NONE };
+
+    /// A hint for the rule with this option name. Everything else is as in [`Hint::NONE`].
+    pub const fn for_rule(rule: &'static str) -> Self {
+        Self { rule, ..Self::NONE }
+    }
+
+    /// Sets the option values under which the rule matters; see [`Hint::options`].
+    #[must_use]
+    pub const fn with_options(self, options: &'static [(&'static str, i64)]) -> Self {
+        Self { options, ..self }
+    }
+
+    /// Sets the faults to inject; see [`Hint::harms`].
+    #[must_use]
+    pub const fn with_faults(self, faults: &'static [Fault]) -> Self {
+        Self { harms: faults, ..self }
+    }
+
+    /// Sets the requests that clients make; see [`Hint::asks`].
+    #[must_use]
+    pub const fn with_requests(self, requests: &'static [CommandId]) -> Self {
+        Self { asks: requests, ..self }
+    }
+
+    /// Sets the clock rate of all servers but one, in percent; see [`Hint::clock_max`].
+    #[must_use]
+    pub const fn with_clock_max(self, percent: u16) -> Self {
+        Self { clock_max: percent, ..self }
+    }
+
+    /// Sets the percentage of messages to delay; see [`Hint::late`].
+    #[must_use]
+    pub const fn with_delay_percent(self, percent: u8) -> Self {
+        Self { late: percent, ..self }
+    }
+
+    /// Sets the timer whose messages are the only ones to be delayed; see [`Hint::late_after`].
+    #[must_use]
+    pub const fn with_delay_after(self, timer: TimerId) -> Self {
+        Self { late_after: Some(timer), ..self }
+    }
+
+    /// Sets the percentage of schedules that deliver stale copies of messages; see [`Hint::echoes`].
+    #[must_use]
+    pub const fn with_stale_percent(self, percent: u8) -> Self {
+        Self { echoes: percent, ..self }
+    }
+
+    /// Sets the interventions to apply first; see [`Hint::opening`].
+    #[must_use]
+    pub const fn with_opening(self, opening: &'static [Intervention]) -> Self {
+        Self { opening, ..self }
+    }
+
+    /// Sets the longest fault-free interval, in events; see [`Hint::stretch_max`].
+    #[must_use]
+    pub const fn with_quiet_max(self, events: u64) -> Self {
+        Self { stretch_max: events, ..self }
+    }
 }

@@ -37,10 +37,16 @@ impl<P: Process, W> Invariant<P, W> {
 /// Formats a violation for readers, with the evidence if it is known:
 /// `The invariant “one payment for one lamp” is violated. Ann has paid twice.` A name in title case, such as “Election Safety”, keeps
 /// its capitalization.
-pub fn broken_promise(name: &str, how: Option<&str>) -> String {
+pub fn violation_message(name: &str, how: Option<&str>) -> String {
     let name = in_sentence(name);
     let how = how.map_or_else(String::new, |how| format!(" {}.", capital(how.to_owned())));
     format!("The invariant “{name}” is violated.{how}")
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `violation_message`"]
+pub fn broken_promise(name: &str, how: Option<&str>) -> String {
+    violation_message(name, how)
 }
 
 /// An invariant's name for the middle of a sentence. A name with several capitals keeps them.
@@ -59,16 +65,19 @@ pub type Judge<P, W> = fn(world: &World<P>, ghost: &W, at: Option<NodeId>) -> Op
 
 #[cfg(test)]
 mod tests {
-    use super::broken_promise;
+    use super::violation_message;
 
     #[test]
     fn a_broken_invariant_reads_as_a_promise_that_broke() {
-        let told = |name| broken_promise(name, Some("payment was asked twice"));
+        let told = |name| violation_message(name, Some("payment was asked twice"));
         assert_eq!(
             told("One payment for one lamp"),
             "The invariant “one payment for one lamp” is violated. Payment was asked twice."
         );
-        assert_eq!(broken_promise("Election Safety", None), "The invariant “Election Safety” is violated.");
-        assert_eq!(broken_promise("CAP theorem", None), "The invariant “CAP theorem” is violated.");
+        assert_eq!(
+            violation_message("Election Safety", None),
+            "The invariant “Election Safety” is violated."
+        );
+        assert_eq!(violation_message("CAP theorem", None), "The invariant “CAP theorem” is violated.");
     }
 }

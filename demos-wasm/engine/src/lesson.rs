@@ -89,7 +89,7 @@ impl<P: Process, W> Question<P, W> {
 
 /// How near a reader is to what a mission asks for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Standing {
+pub enum MissionStatus {
     /// Not there yet: what holds now, and what is missing, in one sentence.
     Open(String),
     /// There: why, and the nodes to look at.
@@ -111,6 +111,11 @@ pub enum Solution {
 }
 
 impl Solution {
+    /// Declares that no run can reach the goal, and gives the reason. The variant is [`Solution::Nobody`].
+    pub const fn impossible(reason: &'static str) -> Self {
+        Self::Nobody(reason)
+    }
+
     /// Whether it sets this option: then its control stands with the mission's tools. Links write `timeout=700`, drawings
     /// `set:busy 60`.
     pub fn sets(self, option: &str) -> bool {
@@ -127,7 +132,7 @@ pub struct Mission<P: Process + 'static, W: 'static> {
     /// What is to be brought about, in one sentence.
     pub task: &'static str,
     /// How near the reader is, judged after every step from the cluster, its links, and all that happened before.
-    pub standing: fn(&Now<'_, P, W>, &Links, &[Record]) -> Standing,
+    pub standing: fn(&Now<'_, P, W>, &Links, &[Record]) -> MissionStatus,
     /// How it is known whether it can be done.
     pub solution: Solution,
 }
@@ -302,3 +307,7 @@ impl<P: Process, W> Scenario<P, W> {
         }
     }
 }
+
+// The former name. A deprecated type alias would break `use Standing::*`.
+#[doc(hidden)]
+pub use MissionStatus as Standing;

@@ -26,6 +26,7 @@ pub mod run;
 pub mod scene;
 pub mod settings;
 #[doc(hidden)]
+#[deprecated = "renamed to `player`"]
 pub mod shell;
 pub mod sim;
 pub mod view;

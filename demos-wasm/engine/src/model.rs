@@ -9,7 +9,7 @@ pub struct Model {
     pub bounds: Bounds,
 }
 
-/// The maximum number of events of each kind in one run. [`Bounds::FREE`] removes a limit.
+/// The maximum number of events of each kind in one run. [`Bounds::UNLIMITED`] removes a limit.
 ///
 /// The counts used so far are part of each state, so the result does not depend on the order of the search.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,10 +33,10 @@ pub struct Bounds {
 
 impl Bounds {
     /// No limit.
-    pub const FREE: u8 = u8::MAX;
+    pub const UNLIMITED: u8 = u8::MAX;
 
     /// The default: one request, one fault of each kind, two timeouts per timer, and four messages in flight.
-    pub const FEW: Self = Self {
+    pub const SMALL: Self = Self {
         timeouts: [2; 4],
         asks: 1,
         crashes: 1,
@@ -45,4 +45,18 @@ impl Bounds {
         duplications: 1,
         in_flight: 4,
     };
+
+    /// Sets the maximum number of requests, to all nodes together.
+    #[must_use]
+    pub const fn with_requests(self, requests: u8) -> Self {
+        Self { asks: requests, ..self }
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `UNLIMITED`"]
+    pub const FREE: u8 = Self::UNLIMITED;
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `SMALL`"]
+    pub const FEW: Self = Self::SMALL;
 }

@@ -8,7 +8,7 @@ pub use crate::figure::{
 };
 pub use crate::hint::{Fault, Hint};
 pub use crate::lesson::{
-    Choice, Choices, Cue, Judgement, Mission, Now, Pace, Question, Scenario, Solution, Standing,
+    Choice, Choices, Cue, Judgement, Mission, MissionStatus, Now, Pace, Question, Scenario, Solution,
 };
 pub use crate::model::{Bounds, Model};
 pub use crate::scene::{
@@ -16,8 +16,11 @@ pub use crate::scene::{
     Timeline, Tone, Track, duration,
 };
 pub use crate::sim::{
-    Action, Change, CommandId, Effects, Event, Groups, Intervention, Link, Links, NodeId, Process, Record,
-    TimerId, World,
+    Action, Change, CommandId, Effects, Event, Groups, Intervention, Link, LinkFault, Links, NodeId, Process,
+    Record, TimerId, World,
 };
-pub use crate::view::node_view::{Look, MessageView, NodeView};
+pub use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 pub use crate::{choices, explain, options};
+
+#[doc(hidden)]
+pub use crate::{lesson::Standing, view::node_view::Look};

@@ -4,8 +4,8 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::invariant::InvariantInfo;
-use crate::lesson::{Choice, Judgement, MissionInfo, QuestionInfo, ScenarioText, Standing};
+use crate::invariant::{InvariantInfo, violation_message};
+use crate::lesson::{Choice, Judgement, MissionInfo, MissionStatus, QuestionInfo, ScenarioText};
 use crate::liveness::LivenessStatus;
 use crate::names::Names;
 use crate::scene::{Arrangement, EventLog, Layout, Scene, Stage};
@@ -68,7 +68,7 @@ pub trait ClusterView: Cluster {
         past: &[Record],
     ) -> Option<Judgement>;
     /// The reader's progress toward the mission's goal; `None` in a guided run.
-    fn standing(&self, progress: Progress, links: &Links, past: &[Record]) -> Option<Standing>;
+    fn standing(&self, progress: Progress, links: &Links, past: &[Record]) -> Option<MissionStatus>;
     /// Converts an edit in a node's text box to requests and a notice, which may be empty.
     fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str);
     /// Describes a message in flight.
@@ -190,7 +190,7 @@ impl DemoRun {
     }
 
     /// The reader's progress toward the mission's goal at the current position.
-    pub fn standing(&self) -> Option<Standing> {
+    pub fn standing(&self) -> Option<MissionStatus> {
         self.cluster().standing(self.progress(), self.links(), self.past())
     }
 
@@ -199,9 +199,15 @@ impl DemoRun {
         self.cluster().judge(question, choice, self.progress(), self.past())
     }
 
-    /// Converts an edit in a node's text box to requests; see [`Demo::typed`](crate::figure::Demo::typed).
-    pub fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str) {
+    /// Converts an edit in a node's text box to requests; see [`Demo::on_text_input`](crate::figure::Demo::on_text_input).
+    pub fn on_text_input(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str) {
         self.cluster().typed(node, typing)
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `on_text_input`"]
+    pub fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str) {
+        self.on_text_input(node, typing)
     }
 
     /// Describes a message in flight; `None` once it has been delivered or lost.
@@ -341,8 +347,14 @@ impl DemoRun {
     }
 
     /// Writes the demo's interactive panel. The arguments are the same as for [`DemoRun::picture`].
-    pub fn bench(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
+    pub fn panel(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
         self.cluster().bench(self.context(cursor, selected, live, &Overlay::NONE), html);
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `panel`"]
+    pub fn bench(&self, cursor: u64, selected: Option<NodeId>, live: bool, html: &mut Html) {
+        self.panel(cursor, selected, live, html);
     }
 
     /// A text description of the picture.
@@ -377,10 +389,23 @@ impl DemoRun {
         invariants.chain(self.liveness_verdict()).collect()
     }
 
+    /// Formats a violation for readers, with or without its evidence. A stall violates the liveness property, not an invariant.
+    pub(crate) fn describe_violation(&self, violation: &Violation, with_evidence: bool) -> String {
+        let name = self.verdicts()[violation.invariant].name;
+        let evidence = with_evidence.then_some(&*violation.evidence);
+        if violation.invariant < self.cluster().text().invariants.len() {
+            return violation_message(name, evidence);
+        }
+        let evidence = evidence.map_or_else(String::new, |evidence| format!(": {evidence}"));
+        format!("The liveness property “{name}” is violated{evidence}.")
+    }
+
     /// The status of the liveness property. A run that checks it has one at every position, so that any recorded violation has a name.
     fn liveness_verdict(&self) -> Option<Verdict> {
         self.cluster().liveness_verdict().or_else(|| {
-            self.deeds().iter().rfind(|action| action.what.directive() == Some(Directive::Recovered))?;
+            self.interventions()
+                .iter()
+                .rfind(|action| action.what.directive() == Some(Directive::Recovered))?;
             let undecided = Some("the faults haven’t stopped yet".to_owned());
             Some(Verdict { undecided, ..Verdict::of_liveness(self.cluster().liveness(0)?.claim) })
         })

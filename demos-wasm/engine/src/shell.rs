@@ -1,13 +1,34 @@
 //! The former name of [`player`](crate::player), with the former names of its items.
 
-pub use crate::player::share::renewed_link;
+#![allow(deprecated, reason = "the whole module is deprecated")]
+
+use crate::editor::DemoEntry;
+use crate::figure::{Settings, SettingsError};
+pub use crate::player::share::{renewed_link, sound_settings};
 pub use crate::player::{
-    COMPARISON_KEY, LinkError, PageRequest, Part, Place, Player as Shell, Preview as Still, REGIONS, Region,
-    Selection, Widget, comparison, open, open_editor, open_run, pace, parse_settings, preview as still,
-    run_of_link, share, sound_settings, trace,
+    COMPARISON_KEY, LinkError, PageRequest, Part, Place, REGIONS, Region, Selection, Widget, comparison,
+    open, open_editor, open_run, pace, parse_settings, run_of_link, share, trace,
 };
+use crate::player::{Player, Preview, preview};
+
+#[deprecated = "renamed to `player::Player`"]
+pub type Shell = Player;
+
+#[deprecated = "renamed to `player::Preview`"]
+pub type Still = Preview;
+
+#[deprecated = "renamed to `player::preview`"]
+pub fn still(
+    entry: DemoEntry,
+    settings: &Settings,
+    ask: Option<&str>,
+    predict: Option<&str>,
+    run: Option<&str>,
+) -> Result<Preview, SettingsError> {
+    preview(entry, settings, ask, predict, run)
+}
 
 /// The former module of static previews.
 pub mod still {
-    pub use crate::player::{Preview as Still, preview as still};
+    pub use super::{Still, still};
 }

@@ -5,5 +5,6 @@
 
 #[path = "../../../tests/compat/api/engine.rs"]
 mod api;
+#[allow(deprecated, reason = "written against a released API")]
 #[path = "../../../tests/compat/engine/mod.rs"]
 mod engine;

@@ -1,32 +1,52 @@
 //! The registry: one line a demo.
 
+#[doc(hidden)]
 pub mod cap;
+#[doc(hidden)]
 pub mod clocks;
+#[doc(hidden)]
 pub mod consistency;
+#[doc(hidden)]
 pub mod crdt;
+#[doc(hidden)]
 pub mod crdt_text;
+#[doc(hidden)]
 pub mod etcd;
+#[doc(hidden)]
 pub mod failure_detector;
 mod frame;
+#[doc(hidden)]
 pub mod kubernetes;
+#[doc(hidden)]
 pub mod latency;
+#[doc(hidden)]
 pub mod leader_election;
+#[doc(hidden)]
 pub mod lock;
+#[doc(hidden)]
 pub mod paxos;
+#[doc(hidden)]
 pub mod quorum;
+#[doc(hidden)]
 pub mod raft;
+#[doc(hidden)]
 pub mod replication;
 mod signs;
 #[cfg(test)]
 mod text_snapshots;
 #[cfg(test)]
 pub mod token;
+#[doc(hidden)]
 pub mod uncertain_call;
+#[doc(hidden)]
 pub mod vector_clocks;
+#[doc(hidden)]
 pub mod version_vectors;
 #[cfg(test)]
 mod walk;
+#[doc(hidden)]
 pub mod zookeeper;
+#[doc(hidden)]
 pub mod zookeeper_reads;
 
 use crate::editor::{DemoEntry, Editor};

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::figure::{Figure, OptionKind, Settings, Typing, Value, find_run};
 use crate::run::DemoRun;
-use crate::sim::{Generator, Intervention, MessageId, NodeId, Trouble};
+use crate::sim::{Intervention, LinkFault, MessageId, NodeId, Rng};
 use crate::view::Html;
 
 /// Options that bring other parts of a protocol into play; a demo plays those that it knows.
@@ -118,20 +118,20 @@ impl Said {
     }
 }
 
-pub(super) fn below(rng: &mut Generator, count: usize) -> usize {
+pub(super) fn below(rng: &mut Rng, count: usize) -> usize {
     usize::try_from(rng.within(&(0..=count as u64 - 1))).unwrap()
 }
 
 /// Something that a reader might do now.
-fn whim(run: &DemoRun, rng: &mut Generator) -> Intervention {
+fn whim(run: &DemoRun, rng: &mut Rng) -> Intervention {
     let ids: Vec<NodeId> = run.roster().ids().collect();
     let (one, other) = (ids[below(rng, ids.len())], ids[below(rng, ids.len())]);
     let first = run.flights().iter().rposition(|flight| flight.ended_by.is_none());
     let message = first.and_then(|place| u32::try_from(place).ok()).map(MessageId);
-    let asks = run.asks(one);
+    let asks = run.requests(one);
     let typed = ["", "b", "bad", "good day", "day"][below(rng, 5)];
     let (typed, _) =
-        run.typed(one, Typing::Value { value: typed, caret: typed.chars().count(), is_new: true });
+        run.on_text_input(one, Typing::Value { value: typed, caret: typed.chars().count(), is_new: true });
     match below(rng, 14) {
         0..=4 if !typed.is_empty() => Intervention::Request(one, typed[0]),
         0..=4 if !asks.is_empty() => Intervention::Request(one, asks[below(rng, asks.len())].0),
@@ -140,8 +140,8 @@ fn whim(run: &DemoRun, rng: &mut Generator) -> Intervention {
         7 => Intervention::Wipe(one),
         8 => Intervention::Cut(one, other),
         9 => message.map_or(Intervention::Heal, Intervention::Drop),
-        10 => Intervention::Hurry(one, None),
-        11 => Intervention::Trouble(one, other, Trouble::Lossy),
+        10 => Intervention::fire_timer(one, None),
+        11 => Intervention::toggle_link_fault(one, other, LinkFault::Lossy),
         12 => Intervention::Pause(one),
         _ => Intervention::Heal,
     }
@@ -149,7 +149,7 @@ fn whim(run: &DemoRun, rng: &mut Generator) -> Intervention {
 
 fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
     let Ok(mut run) = figure.open(settings) else { return };
-    let mut rng = Generator::new(settings.seed);
+    let mut rng = Rng::new(settings.seed);
     for record in run.records() {
         said.hear("sentence", &record.sentence);
     }
@@ -187,12 +187,12 @@ fn walk(said: &mut Said, figure: &dyn Figure, settings: &Settings) {
             run.picture(run.now().0 * 1_000, None, true, &mut picture);
             run.state(&mut state);
             let mut bench = Html::new();
-            run.bench(run.now().0 * 1_000, None, true, &mut bench);
+            run.panel(run.now().0 * 1_000, None, true, &mut bench);
             said.look("bench", bench.as_str());
             said.look("picture", picture.as_str());
             said.look("state", state.as_str());
             for id in run.roster().ids() {
-                for (_, label) in run.asks(id) {
+                for (_, label) in run.requests(id) {
                     said.hear("ask", &label);
                 }
             }

@@ -2,9 +2,9 @@
 
 use super::find_run;
 use crate::figure::Settings;
+use crate::player::parse_settings;
 use crate::run::DemoRun;
-use crate::shell::parse_settings;
-use crate::sim::{Generator, Groups, Intervention, NodeId};
+use crate::sim::{Groups, Intervention, NodeId, Rng};
 
 /// Steps of a run.
 const STEPS: usize = 500;
@@ -13,8 +13,8 @@ const STEPS: usize = 500;
 pub(super) fn walk(demo: &str, settings: &str, seed: u64) -> DemoRun {
     let settings = Settings { seed, ..parse_settings(settings) };
     let mut run = find_run(demo).unwrap().open(&settings).unwrap();
-    run.hush();
-    let mut random = Generator::new(!seed);
+    run.disable_narration();
+    let mut random = Rng::new(!seed);
     while run.position() < STEPS {
         let what = random.chance(15).then(|| intervention(&run, &mut random)).flatten();
         if !what.is_some_and(|what| run.intervene(run.now(), what)) && !run.forward() {
@@ -29,7 +29,7 @@ pub(super) fn broken(run: &DemoRun) -> Vec<&'static str> {
     run.verdicts().iter().filter(|verdict| verdict.broken.is_some()).map(|verdict| verdict.name).collect()
 }
 
-fn intervention(run: &DemoRun, random: &mut Generator) -> Option<Intervention> {
+fn intervention(run: &DemoRun, random: &mut Rng) -> Option<Intervention> {
     let roster = run.roster();
     let mut draw = |count: usize| usize::try_from(random.within(&(0..=count as u64 - 1))).unwrap();
     let node: NodeId = roster.ids().nth(draw(roster.len()))?;
@@ -45,7 +45,7 @@ fn intervention(run: &DemoRun, random: &mut Generator) -> Option<Intervention> {
             )
         }
         3 | 4 => Intervention::Heal,
-        5 => Intervention::Hurry(node, None),
+        5 => Intervention::fire_timer(node, None),
         6 => Intervention::Hold(Some(message(draw(8))?)),
         7 => Intervention::Release(None),
         8 => Intervention::Duplicate(message(draw(8))?),
@@ -53,7 +53,7 @@ fn intervention(run: &DemoRun, random: &mut Generator) -> Option<Intervention> {
         9 => Intervention::Pause(node),
         _ => {
             let client = NodeId::client(u8::try_from(draw(roster.clients.into())).unwrap());
-            let asks = run.asks(client);
+            let asks = run.requests(client);
             Intervention::Request(client, asks.get(draw(asks.len().max(1)))?.0)
         }
     })

@@ -275,7 +275,7 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Generator;
+    use crate::sim::Rng;
 
     fn put(key: &str, lease: Option<LeaseId>) -> Write {
         Write::Put(key.to_owned(), String::new(), lease)
@@ -334,7 +334,7 @@ mod tests {
     #[test]
     fn the_past_reads_as_it_was_and_a_watch_misses_nothing_or_says_so() {
         for seed in 0..300 {
-            let mut random = Generator::new(seed);
+            let mut random = Rng::new(seed);
             let mut draw = |below: u64| random.within(&(0..=below - 1));
             let (mut store, mut states, mut gone) = (Store::default(), vec![BTreeMap::new(); 2], 0);
             for number in 0..40 {

@@ -3,7 +3,7 @@
 use crate::demo_cluster::DemoCluster;
 use crate::demos::find_run;
 use crate::figure::{Demo, Entry, Figure, Settings, Values};
-use crate::shell::Shell;
+use crate::player::Player;
 use crate::sim::{CommandId, Groups, History, Intervention, NodeId, World};
 
 /// A run of the demo `D`.
@@ -63,14 +63,14 @@ pub(crate) fn assert_final_scene<D: Demo>(scenario: &str, expected: &[&str]) {
 /// Asserts that this completes the mission.
 pub(crate) fn follow_hints(demo: &str, mission: &str, steps: &[(&str, &[&str])]) {
     let settings = Settings { scenario: Some(mission.to_owned()), ..Settings::default() };
-    let mut shell = Shell::new(find_run(demo).unwrap(), "f", settings, None).unwrap();
-    let press = |shell: &mut Shell, command: &str| {
+    let mut shell = Player::new(find_run(demo).unwrap(), "f", settings, None).unwrap();
+    let press = |shell: &mut Player, command: &str| {
         let is_in = |region: &&str| shell.region(region).as_str().contains(&format!("data-do=\"{command}\""));
         assert!(["tools", "picture", "bar"].iter().any(is_in), "{mission} does not offer {command}");
         shell.handle(command, "");
     };
     for (hint, commands) in steps.iter().chain(&[("Mission complete", &[][..])]) {
-        let story = |shell: &Shell| shell.region("story").into_string();
+        let story = |shell: &Player| shell.region("story").into_string();
         for _ in 0..300 {
             if story(&shell).contains(hint) {
                 break;

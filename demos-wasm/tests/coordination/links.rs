@@ -2,11 +2,11 @@
 
 use demos::demos::find_run;
 use demos::figure::Settings;
-use demos::shell::Shell;
+use demos::player::Player;
 
 /// The scene that a link opens with, including its description for screen readers.
 fn scene(id: &str, state: &str) -> String {
-    let mut shell = Shell::new(find_run(id).unwrap(), id, Settings::default(), None).unwrap();
+    let mut shell = Player::new(find_run(id).unwrap(), id, Settings::default(), None).unwrap();
     assert!(shell.restore(&format!("demo:{id}:{state}")), "{state}");
     shell.region("picture").into_string()
 }

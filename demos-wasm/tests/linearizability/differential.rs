@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use demos::check::just_in_time::{Verdict, verdict};
 use demos::check::linearizability::{History, Kind, Operation, Outcome, Value, check};
 use demos::conformance::depth;
-use demos::sim::Generator;
+use demos::sim::Rng;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 use super::random::Shape;
@@ -47,7 +47,7 @@ fn by_brute_force(history: &History) -> bool {
 fn agrees_with_brute_force(seeds: std::ops::Range<u64>, operations_max: u64) -> [usize; 2] {
     let mut verdicts = [0, 0];
     for seed in seeds {
-        let mut generator = Generator::new(seed);
+        let mut generator = Rng::new(seed);
         let shape = random::small(&mut generator, operations_max);
         let history = random::history(&mut generator, shape);
         let expected = (!by_brute_force(&history)).then(|| {
@@ -139,7 +139,7 @@ fn the_verdict_is_that_of_stateright_on_100_000_histories() {
     let mut seed = 0;
     while compared < 100_000 {
         seed += 1;
-        let mut generator = Generator::new(!seed);
+        let mut generator = Rng::new(!seed);
         let shape = random::small(&mut generator, 6);
         let history = random::history(&mut generator, shape);
         // Stateright has nothing that surely never happened.
@@ -171,7 +171,7 @@ fn agreed(histories: impl Iterator<Item = History>) -> [[usize; 2]; 2] {
 #[test]
 fn going_forward_alone_gives_the_same_verdict_on_100_000_short_histories() {
     let [[linearizable, not], undecided] = agreed((0..depth(10_000, 100_000)).map(|seed| {
-        let mut generator = Generator::new(seed);
+        let mut generator = Rng::new(seed);
         let shape = random::small(&mut generator, 9);
         random::history(&mut generator, shape)
     }));
@@ -188,7 +188,7 @@ fn going_forward_alone_gives_the_same_verdict_on_histories_as_long_as_a_readers(
     for values in [1, 3, 1_000_000] {
         let [[linearizable, not], undecided] = agreed((0..depth(150, 600)).map(|seed| {
             let made_up = u8::try_from(seed % 3).unwrap();
-            random::history(&mut Generator::new(seed), Shape { values, made_up, ..base })
+            random::history(&mut Rng::new(seed), Shape { values, made_up, ..base })
         }));
         println!("{values} values: {linearizable} are linearizable, {not} are not, {undecided:?} undecided");
         assert!(

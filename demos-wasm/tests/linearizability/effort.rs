@@ -4,7 +4,7 @@ use demos::check::just_in_time::{Verdict, verdict};
 use demos::check::linearizability::{
     CONFIGURATIONS_MAX, History, Key, Kind, Outcome, Value, Verdict as Judged, check, check_within,
 };
-use demos::sim::Generator;
+use demos::sim::Rng;
 
 use super::random::{self, Shape};
 
@@ -16,8 +16,8 @@ const LONG: Shape = Shape { clients: 20, operations: 1_000, keys: 1, values: 5, 
 fn efforts(shape: Shape, seeds: std::ops::Range<u64>) -> [usize; 3] {
     let mut most = [0; 3];
     for seed in seeds {
-        let history = random::history(&mut Generator::new(seed), shape);
-        let made_up = random::history(&mut Generator::new(seed), Shape { made_up: 1, ..shape });
+        let history = random::history(&mut Rng::new(seed), shape);
+        let made_up = random::history(&mut Rng::new(seed), Shape { made_up: 1, ..shape });
         let cases = [(&history, Some(true)), (&random::spoilt(&history), Some(false)), (&made_up, None)];
         for (place, (history, expected)) in cases.into_iter().enumerate() {
             let (verdict, visited) = check_within(history, CONFIGURATIONS_MAX, &mut |_| {});
@@ -43,14 +43,14 @@ fn five_thousand_operations_of_twenty_clients_are_judged_whatever_is_wrong_with_
     let [right, spoilt, _] = efforts(Shape { values: 1_000_000, ..long }, 0..1);
     assert!(right < 10_000 && spoilt < 20_000, "{right}, {spoilt}");
     // What makes the read impossible has happened shortly before it, so proving that takes little more than finding an order.
-    let history = random::history(&mut Generator::new(0), long);
+    let history = random::history(&mut Rng::new(0), long);
     let (verdict, visited) = check_within(&random::spoilt(&history), CONFIGURATIONS_MAX, &mut |_| {});
     assert!(matches!(verdict, Judged::Not { .. }) && visited < 60_000, "{visited}");
 }
 
 #[test]
 fn a_search_is_given_up_after_a_fixed_number_of_configurations_and_says_how_far_it_came() {
-    let history = random::history(&mut Generator::new(0), Shape { operations: 3_000, ..LONG });
+    let history = random::history(&mut Rng::new(0), Shape { operations: 3_000, ..LONG });
     let mut reports = Vec::new();
     let (verdict, visited) = check_within(&history, 5_000, &mut |progress| reports.push(progress));
     let Judged::Undecided { reached } = verdict else { panic!("{verdict:?}") };

@@ -1,7 +1,7 @@
 //! Random histories: of clients of a register that works, and of clients that return anything.
 
 use demos::check::linearizability::{History, Key, Kind, Outcome, Value};
-use demos::sim::Generator;
+use demos::sim::Rng;
 
 /// What to make.
 #[derive(Clone, Copy)]
@@ -27,15 +27,15 @@ enum Client {
     Served(usize, Outcome),
 }
 
-fn below(generator: &mut Generator, count: u64) -> usize {
+fn below(generator: &mut Rng, count: u64) -> usize {
     usize::try_from(generator.within(&(0..=count - 1))).unwrap()
 }
 
-fn value(generator: &mut Generator, shape: Shape) -> Value {
+fn value(generator: &mut Rng, shape: Shape) -> Value {
     Value(u32::try_from(generator.within(&(0..=shape.values))).unwrap())
 }
 
-fn ask(generator: &mut Generator, shape: Shape) -> Kind {
+fn ask(generator: &mut Rng, shape: Shape) -> Kind {
     match generator.within(&(0..=9)) {
         0..=3 => Kind::Read,
         4..=6 => Kind::Write(value(generator, shape)),
@@ -59,7 +59,7 @@ fn serve(held: &mut Value, kind: Kind) -> Outcome {
     }
 }
 
-fn make_up(generator: &mut Generator, shape: Shape, kind: Kind) -> Outcome {
+fn make_up(generator: &mut Rng, shape: Shape, kind: Kind) -> Outcome {
     match kind {
         Kind::Read => Outcome::Saw(value(generator, shape)),
         Kind::Write(_) if generator.chance(20) => Outcome::Failed,
@@ -74,7 +74,7 @@ fn make_up(generator: &mut Generator, shape: Shape, kind: Kind) -> Outcome {
 
 /// A history of this shape. Without made-up outcomes it is linearizable. A client whose outcome is unknown goes on with a
 /// new operation, while the old one may still take effect at any time.
-pub(crate) fn history(generator: &mut Generator, shape: Shape) -> History {
+pub(crate) fn history(generator: &mut Rng, shape: Shape) -> History {
     let mut history = History::new();
     let mut held = vec![Value::INITIAL; usize::try_from(shape.keys).unwrap()];
     let mut clients = vec![Client::Idle; usize::try_from(shape.clients).unwrap()];
@@ -124,7 +124,7 @@ pub(crate) fn history(generator: &mut Generator, shape: Shape) -> History {
 }
 
 /// Shapes small enough for brute force, from nearly always linearizable to nearly never.
-pub(crate) fn small(generator: &mut Generator, operations_max: u64) -> Shape {
+pub(crate) fn small(generator: &mut Rng, operations_max: u64) -> Shape {
     Shape {
         clients: generator.within(&(2..=5)),
         operations: generator.within(&(2..=operations_max)),

@@ -3,15 +3,15 @@
 use demos::demos::find_run;
 use demos::editor::DemoEntry;
 use demos::figure::{Figure, Settings};
-use demos::shell::share::{Replay, saved_run};
-use demos::shell::{LinkError, REGIONS, Shell, renewed_link, run_of_link};
+use demos::player::share::{Replay, saved_run};
+use demos::player::{LinkError, Player, REGIONS, migrate_link, run_of_link};
 
 fn figures() -> impl Iterator<Item = &'static dyn Figure> {
     crate::selected().filter_map(DemoEntry::run)
 }
 
-fn fresh(figure: &'static dyn Figure) -> Shell {
-    Shell::new(figure, "f", Settings { seed: 9, ..Settings::default() }, None).unwrap()
+fn fresh(figure: &'static dyn Figure) -> Player {
+    Player::new(figure, "f", Settings { seed: 9, ..Settings::default() }, None).unwrap()
 }
 
 /// A link to a run in which the reader has acted.
@@ -34,7 +34,7 @@ fn with(link: &str, name: &str, value: Option<&str>) -> String {
 
 /// Opens a link, and returns the notice that the reader sees and the link to what plays.
 fn open(figure: &'static dyn Figure, link: &str) -> (String, String) {
-    let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
+    let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
     assert!(shell.restore(link), "{link}");
     let html: String = REGIONS.iter().map(|region| shell.region(region.name).into_string()).collect();
     let notice = html.split_once("class=\"notice\"").and_then(|(_, rest)| rest.split('<').next());
@@ -131,19 +131,19 @@ fn renewing_keeps_the_actions_that_still_apply() {
     let link = shared(figure);
     let old = with(&with(&link, "v", Some("0")), "fp", None);
     assert_eq!(run_of_link(figure, &old), Err(LinkError::Outdated));
-    let renewed = renewed_link(figure, &format!("https://example.org/page/#{old}")).unwrap();
+    let renewed = migrate_link(figure, &format!("https://example.org/page/#{old}")).unwrap();
     assert_eq!(renewed, link.replace("demo:f:", "demo:raft-election:"));
-    assert_eq!(renewed_link(figure, &format!("{old},g9999")), None);
+    assert_eq!(migrate_link(figure, &format!("{old},g9999")), None);
 }
 
 #[test]
 fn renewing_a_counterexample_searches_only_if_it_no_longer_violates_anything() {
     let figure = find_run("raft-election").unwrap();
-    let found = renewed_link(figure, "demo:f:seed=5;one-vote=false;v=0;do=3.5.c1").unwrap();
-    let mut shell = Shell::new(figure, "raft-election", Settings::default(), None).unwrap();
+    let found = migrate_link(figure, "demo:f:seed=5;one-vote=false;v=0;do=3.5.c1").unwrap();
+    let mut shell = Player::new(figure, "raft-election", Settings::default(), None).unwrap();
     shell.handle("lab", "");
     assert!(shell.restore(&found) && shell.region("lamps").as_str().contains("broken"), "{found}");
     // An option that the search would not choose shows that the author's own run is kept.
     let own = with(&with(&found, "v", Some("0")), "fp", None).replace(";scenario", ";heartbeat=49;scenario");
-    assert!(renewed_link(figure, &own).unwrap().contains("heartbeat=49"));
+    assert!(migrate_link(figure, &own).unwrap().contains("heartbeat=49"));
 }

@@ -15,7 +15,7 @@ use std::path::Path;
 use demos::editor::DemoEntry;
 use demos::figure::{Figure, Settings};
 use demos::run::DemoRun;
-use demos::sim::{Fingerprint, Generator, Groups, Intervention, NodeId};
+use demos::sim::{Fingerprint, Groups, Intervention, NodeId, Rng};
 
 const SCENARIO_SEEDS: u64 = 40;
 /// A mission starts from fixed settings and shares its protocol with the guided runs.
@@ -23,7 +23,7 @@ const MISSION_SEEDS: u64 = 4;
 const STEPS: usize = 400;
 
 /// Something that a reader could do, drawn at random.
-fn intervention(run: &DemoRun, generator: &mut Generator) -> Option<Intervention> {
+fn intervention(run: &DemoRun, generator: &mut Rng) -> Option<Intervention> {
     let roster = run.roster();
     let mut draw = |count: usize| usize::try_from(generator.within(&(0..=count as u64 - 1))).unwrap();
     let node: NodeId = roster.ids().nth(draw(roster.len()))?;
@@ -32,12 +32,12 @@ fn intervention(run: &DemoRun, generator: &mut Generator) -> Option<Intervention
         0 => Intervention::Restart(node),
         1 => Intervention::Partition(Groups::alone(roster.position(node))),
         2 => Intervention::Heal,
-        3 => Intervention::Hurry(node, None),
+        3 => Intervention::fire_timer(node, None),
         4 => Intervention::Pause(node),
         5 => Intervention::Resume(node),
         _ => {
             // The order of the buttons is presentation.
-            let mut commands: Vec<_> = run.asks(node).into_iter().map(|(command, _)| command).collect();
+            let mut commands: Vec<_> = run.requests(node).into_iter().map(|(command, _)| command).collect();
             commands.sort_unstable();
             Intervention::Request(node, *commands.get(draw(commands.len().max(1)))?)
         }
@@ -50,7 +50,7 @@ fn line(figure: &dyn Figure, scenario: &str, seeds: u64) -> String {
     for seed in 0..seeds {
         let settings = Settings { seed, scenario: Some(scenario.to_owned()), options: Vec::new() };
         let mut run = figure.open(&settings).unwrap();
-        let mut generator = Generator::new(seed);
+        let mut generator = Rng::new(seed);
         while run.position() < STEPS {
             // The first seed is the guided run as it is.
             let what =

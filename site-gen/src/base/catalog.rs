@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 
 use demos::editor::DemoEntry;
 use demos::pack::provider::{self, Inspection, Manifest, Migration, Request, Validation};
-use demos::shell::Still;
+use demos::player::Preview;
 
 use super::guard::tried;
 use super::hash::{Key, Parts};
@@ -17,7 +17,7 @@ pub(crate) trait Provider: Send + Sync {
     /// Checks what a fence asks for. If this finds no errors, [`Provider::preview`] and [`Provider::duration`] can be called.
     fn validate(&self, request: &Request) -> Result<Validation, Failure>;
     /// Renders the static preview.
-    fn preview(&self, request: &Request) -> Result<Still, Failure>;
+    fn preview(&self, request: &Request) -> Result<Preview, Failure>;
     /// The playing time in seconds, or `None` if the reader decides when the demo is over.
     fn duration(&self, request: &Request) -> Result<Option<u64>, Failure>;
     /// Looks for nondeterminism and layout mistakes in the run. It finds none where the provider doesn't look.
@@ -150,7 +150,7 @@ impl Provider for BuiltIn {
         Ok(provider::validate(Self::entry(request)?, request))
     }
 
-    fn preview(&self, request: &Request) -> Result<Still, Failure> {
+    fn preview(&self, request: &Request) -> Result<Preview, Failure> {
         provider::preview(Self::entry(request)?, request).map_err(|message| Failure { message, hint: None })
     }
 

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use demos::figure::{Settings, SettingsError, Value};
 use demos::pack::provider::{Manifest, Request};
-use demos::shell::COMPARISON_KEY;
-use demos::shell::share::{Replay, SavedRun};
+use demos::player::COMPARISON_KEY;
+use demos::player::share::{Replay, SavedRun};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -23,7 +23,7 @@ pub struct DemoFence {
     pub ask: Option<String>,
     /// What the reader is asked before it plays, in the author's own words; nobody judges the answer.
     pub predict: Option<String>,
-    /// The state of a [saved run](demos::shell::share::SavedRun), which includes the settings.
+    /// The state of a [saved run](demos::player::share::SavedRun), which includes the settings.
     pub run: Option<String>,
     /// The caption; the demo's own summary when none.
     pub caption: Option<String>,
@@ -153,7 +153,7 @@ impl Reader {
         }
         fence.run = request.run.and_then(|_| self.saved_run(table, &manifest.id, validation.run));
         if let Some(run) = &fence.run {
-            fence.settings = demos::shell::parse_settings(run);
+            fence.settings = demos::player::parse_settings(run);
         }
         let comparison = validation.comparison.map(|value| (COMPARISON_KEY.to_owned(), Value::Text(value)));
         fence.settings.options.extend(comparison);
@@ -353,7 +353,7 @@ mod tests {
             let demo = read(&format!("id = \"raft-election\"\ncompare = \"{wanted}\"")).0.unwrap();
             assert_eq!(demo.settings.options, [(COMPARISON_KEY.to_owned(), Value::Text(stored.to_owned()))]);
             let still =
-                demos::shell::still(figure::find(&demo.id).unwrap(), &demo.settings, None, None, None)
+                demos::player::preview(figure::find(&demo.id).unwrap(), &demo.settings, None, None, None)
                     .unwrap();
             assert_eq!(still.stage.matches("<svg class=\"demo-drawing wide").count(), 2);
         }

@@ -3,7 +3,7 @@
 use demos::figure::{REGISTRY, Value, find};
 use demos::pack::provider::{self, Manifest, Message, Migration, Request, Validation};
 use demos::pack::{respond, wire};
-use demos::shell::Still;
+use demos::player::Preview;
 
 fn call<T: Message>(operation: &str, request: &Request) -> T {
     let response =
@@ -41,7 +41,7 @@ fn a_pack_gives_the_same_results_as_native_calls() {
     let mut request = Request::new("raft-election");
     request.compare = Some("nodes=3".to_owned());
     assert_eq!(call::<Validation>("validate", &request).comparison.unwrap(), "nodes:3");
-    assert_eq!(call::<Still>("preview", &request).stage, provider::preview(entry, &request).unwrap().stage);
+    assert_eq!(call::<Preview>("preview", &request).stage, provider::preview(entry, &request).unwrap().stage);
     assert_eq!(
         call::<Option<u64>>("duration", &request).unwrap(),
         provider::duration(entry, &request).unwrap()

@@ -96,7 +96,7 @@ fn a_pack_that_uses_the_engine_is_the_same_in_every_folder() {
         let manifest =
             site.read("demos/ring/Cargo.toml").replace("shared = { path = \"../shared\" }", dependency);
         site.write("demos/ring/Cargo.toml", manifest);
-        let picture = "demos_engine::shell::parse_settings(\"scenario=parsed\").scenario.unwrap().leak()";
+        let picture = "demos_engine::player::parse_settings(\"scenario=parsed\").scenario.unwrap().leak()";
         site.write("demos/ring/src/lib.rs", LIBRARY.replace("shared::picture()", picture));
         site.succeed(&["build"]);
         assert!(site.read("dist/index.html").contains(">parsed<"));

@@ -1,13 +1,13 @@
 //! Damage.
 
-use demos::sim::Generator;
+use demos::sim::Rng;
 
 /// Choices that depend on a number alone.
-pub(crate) struct Random(Generator);
+pub(crate) struct Random(Rng);
 
 impl Random {
     pub(crate) fn new(seed: u64) -> Self {
-        Self(Generator::new(seed))
+        Self(Rng::new(seed))
     }
 
     /// A number below another, which isn't 0.

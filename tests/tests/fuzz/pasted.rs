@@ -4,7 +4,7 @@ use demos::demos::{REGISTRY, find};
 use demos::editor::DemoEntry;
 use demos::figure::Settings;
 use demos::lesson::Solution;
-use demos::shell::{Widget, open};
+use demos::player::{Widget, open};
 use demos::view::Html;
 use whole_site_tests::repository;
 

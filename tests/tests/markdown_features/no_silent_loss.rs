@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use demos::sim::Generator;
+use demos::sim::Rng;
 use site_gen::Diagnostic;
 
 use super::{DOCUSAURUS, File, HUGO, MDBOOK, MKDOCS, PLAIN, VITEPRESS, build, html_of};
@@ -136,12 +136,12 @@ const CONTAINERS: &[[&str; 3]] = &[
 /// The rules whose diagnostics say that content is not shown.
 const LOSS_RULES: [&str; 4] = ["unsupported", "raw-html", "math", "unbalanced-tag"];
 
-fn pick<'a, T>(random: &mut Generator, from: &'a [T]) -> &'a T {
+fn pick<'a, T>(random: &mut Rng, from: &'a [T]) -> &'a T {
     &from[usize::try_from(random.within(&(0..=from.len() as u64 - 1))).unwrap()]
 }
 
 /// One to three blocks, nested at most `depth` levels deep.
-fn blocks(random: &mut Generator, depth: usize) -> String {
+fn blocks(random: &mut Rng, depth: usize) -> String {
     let count = random.within(&(1..=3));
     let blocks = (0..count).map(|_| {
         if depth == 0 || random.within(&(0..=2)) > 0 {
@@ -157,7 +157,7 @@ fn blocks(random: &mut Generator, depth: usize) -> String {
 
 /// The page for a seed. Its words are `w0x`, `w1x` and so on.
 fn page(seed: u64) -> String {
-    let template = blocks(&mut Generator::new(seed), 2);
+    let template = blocks(&mut Rng::new(seed), 2);
     let mut parts = template.split('@');
     let start = format!("# Title\n\nIntroduction.\n\n{}", parts.next().unwrap());
     parts.enumerate().fold(start, |text, (number, part)| format!("{text}w{number}x{part}")) + "\n"

@@ -58,7 +58,8 @@ fn collision_probability(states: u64) -> f64 {
 /// States the bounds of a search that found nothing, so that its result isn't mistaken for a proof.
 fn scope(figure: &dyn Figure, settings: &Settings) -> String {
     let bounds = figure.model().bounds;
-    let limit = |count: u8| if count == Bounds::FREE { "unlimited".to_owned() } else { count.to_string() };
+    let limit =
+        |count: u8| if count == Bounds::UNLIMITED { "unlimited".to_owned() } else { count.to_string() };
     let mut text = format!(
         "note: only runs within these bounds were checked: requests {}, crashes {}, power failures {}, lost messages {}, \
          duplicated messages {}, messages in flight {}, timeouts per timer {}",

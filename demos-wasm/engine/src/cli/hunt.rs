@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use crate::explore::CounterexampleSearch;
 use crate::figure::{Figure, OptionKind, OptionSpec, Settings};
-use crate::shell::sound_settings;
-use crate::sim::Generator;
+use crate::player::safe_settings;
+use crate::sim::Rng;
 
 use super::commands::Answer;
 use super::liveness::{check_liveness, lacks_liveness_rule};
@@ -81,7 +81,7 @@ pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> R
 
 /// A guided run with every rule in force. Whatever else is a choice or a switch is drawn, unless the run can't be played with that.
 fn drawn_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Settings, String> {
-    let mut random = Generator::new(seed);
+    let mut random = Rng::new(seed);
     let draw = |option: &OptionSpec| {
         let last = match option.kind {
             OptionKind::Choice { values } => values.len() as u64 - 1,
@@ -93,8 +93,8 @@ fn drawn_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Sett
     };
     let options = figure.options().iter().filter_map(draw).collect();
     let plain = Settings { seed, scenario: Some(scenario.to_owned()), options: Vec::new() };
-    let drawn = sound_settings(figure, &Settings { options, ..plain.clone() });
-    let settings = if figure.validate(&drawn).is_ok() { drawn } else { sound_settings(figure, &plain) };
+    let drawn = safe_settings(figure, &Settings { options, ..plain.clone() });
+    let settings = if figure.validate(&drawn).is_ok() { drawn } else { safe_settings(figure, &plain) };
     // Every option is said, so that a search plays what the page opens with and not the demo's small model.
     let run = figure.open(&settings).map_err(explain)?;
     let options = figure.options().iter();

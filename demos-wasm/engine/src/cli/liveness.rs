@@ -3,7 +3,7 @@
 use crate::explore::{Counterexample, CounterexampleSearch, StallConfig};
 use crate::figure::{Figure, Settings, Value};
 use crate::liveness::LivenessStatus;
-use crate::shell::{Shell, sound_settings};
+use crate::player::{Player, safe_settings};
 
 use super::commands::Answer;
 use super::progress::Meter;
@@ -27,7 +27,7 @@ pub fn check_liveness(
     let run = figure.open(settings).map_err(explain)?;
     let skipped = |reason: &str| Ok(Answer::new(format!("{id}: liveness not checked: {reason}\n")));
     let property = run.cluster().liveness(0);
-    let mut sound = sound_settings(figure, settings);
+    let mut sound = safe_settings(figure, settings);
     sound
         .options
         .extend(disabled_liveness_rules(figure, settings).map(|rule| (rule.to_owned(), Value::Flag(false))));
@@ -85,7 +85,7 @@ fn report(
     found: &Counterexample,
 ) -> Result<Answer, String> {
     let (id, seed) = (figure.info().id, found.settings.seed);
-    let mut shell = Shell::new(figure, id, found.settings.clone(), None).map_err(explain)?;
+    let mut shell = Player::new(figure, id, found.settings.clone(), None).map_err(explain)?;
     shell.show_counterexample(found.clone());
     let forced = found.deeds.iter().filter_map(|action| shell.run().records().get(action.step));
     let forced: Vec<String> =

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use crate::explore::Counterexample;
 use crate::figure::Figure;
-use crate::shell::Shell;
+use crate::player::Player;
 
 use super::commands::Answer;
 use super::select::explain;
@@ -18,7 +18,7 @@ pub(crate) fn report(
     found: &Counterexample,
     found_in: &str,
 ) -> Result<Answer, String> {
-    let mut shell = Shell::new(figure, figure.info().id, found.settings.clone(), None).map_err(explain)?;
+    let mut shell = Player::new(figure, figure.info().id, found.settings.clone(), None).map_err(explain)?;
     shell.show_counterexample(found.clone());
     let mut run = figure.open(&found.settings).map_err(explain)?;
     run.replay(found.deeds.clone());

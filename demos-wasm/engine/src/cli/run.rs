@@ -1,8 +1,8 @@
 //! `demo run`.
 
 use crate::figure::{Figure, Settings};
+use crate::player::trace;
 use crate::run::DemoRun;
-use crate::shell::trace;
 use crate::sim::{EventKind, Record};
 
 use super::commands::Answer;

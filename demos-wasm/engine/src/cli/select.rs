@@ -2,7 +2,7 @@
 
 use crate::editor::DemoEntry;
 use crate::figure::{Figure, Settings, SettingsError, Value};
-use crate::shell::parse_settings;
+use crate::player::parse_settings;
 
 /// The simulation with this ID.
 ///

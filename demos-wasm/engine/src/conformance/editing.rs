@@ -2,8 +2,8 @@
 
 use super::playing::below;
 use crate::editor::Editor;
-use crate::shell::Widget;
-use crate::sim::Generator;
+use crate::player::Widget;
+use crate::sim::Rng;
 use crate::view::Html;
 
 /// The HTML of one region.
@@ -41,7 +41,7 @@ pub fn settle(widget: &mut dyn Widget) {
 }
 
 /// Presses, types into and drags `count` random controls.
-pub fn scribble(widget: &mut dyn Widget, generator: &mut Generator, count: usize) {
+pub fn scribble(widget: &mut dyn Widget, generator: &mut Rng, count: usize) {
     let mut draw = |count: usize| below(generator, count);
     for _ in 0..count {
         let pulls = attributes(widget, "data-pull");

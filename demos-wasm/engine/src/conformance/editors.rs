@@ -7,8 +7,8 @@ use super::runner::{each_opening, ensure, rejected};
 use super::{Outcome, depth};
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::Settings;
-use crate::shell::{Widget, open_editor};
-use crate::sim::Generator;
+use crate::player::{Widget, open_editor};
+use crate::sim::Rng;
 
 fn in_lab(
     editor: &'static dyn Editor,
@@ -28,7 +28,7 @@ fn edited(
     edits: usize,
 ) -> Result<Box<dyn Widget>, String> {
     let mut widget = in_lab(editor, "here", settings)?;
-    scribble(&mut *widget, &mut Generator::new(seed), edits);
+    scribble(&mut *widget, &mut Rng::new(seed), edits);
     widget.handle("let-go", "");
     Ok(widget)
 }

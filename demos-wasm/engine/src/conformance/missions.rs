@@ -10,7 +10,7 @@ use crate::editor::DemoEntry;
 use crate::explore::{CounterexampleSearch, Phase};
 use crate::figure::{Figure, Settings};
 use crate::lesson::{MissionInfo, Solution};
-use crate::shell::Shell;
+use crate::player::Player;
 use crate::view::Html;
 use crate::view::ring::Overlay;
 
@@ -21,7 +21,7 @@ fn settings(mission: MissionInfo) -> Settings {
     Settings { scenario: Some(mission.id.to_owned()), ..Settings::default() }
 }
 
-fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Result<Shell, String> {
+fn open(figure: &'static dyn Figure, mission: MissionInfo) -> Result<Player, String> {
     player(figure, settings(mission))
 }
 
@@ -62,7 +62,7 @@ pub fn mission_solutions_complete_their_missions(demos: &[DemoEntry]) -> Outcome
         let (picture, markers) = (shell.region("picture").into_string(), highlight_markers(figure, mission)?);
         ensure!(
             markers.is_empty() || markers.iter().any(|marker| words(&picture).contains(marker.as_str())),
-            "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `Standing::Done`."
+            "the picture highlights no node\nhelp: list the nodes that show the result in `evidence` of `MissionStatus::Done`."
         );
         ensure!(shell.solved().is_empty(), "watching the solution counts as solving the mission");
         Ok(())
@@ -77,7 +77,7 @@ pub fn missions_are_not_completed_by_waiting(demos: &[DemoEntry]) -> Outcome {
         wait(&mut shell, depth(60, 300));
         ensure!(
             shell.solved().is_empty(),
-            "the mission completes without any action\nhelp: make `standing` return `Standing::Done` only for a state that needs a \
+            "the mission completes without any action\nhelp: make `standing` return `MissionStatus::Done` only for a state that needs a \
              fault or a request."
         );
         Ok(())
@@ -110,7 +110,7 @@ pub fn mission_solutions_need_no_lab(demos: &[DemoEntry]) -> Outcome {
             ensure!(
                 button.and_then(|tag| tag.split('>').next()).is_some_and(|tag| !tag.contains(" disabled")),
                 "the solution sends the request `{request}` to node {node} at step {step}, when it has no button\nhelp: return the \
-                 request from `Demo::asks` in that state."
+                 request from `Demo::requests` in that state."
             );
         }
         Ok(())
@@ -142,7 +142,7 @@ pub fn impossible_missions_have_no_counterexample(demos: &[DemoEntry]) -> Outcom
     each_mission(demos, |figure, mission| {
         let Solution::Nobody(_) = mission.solution else { return Ok(()) };
         let (bounds, states) = (figure.model().bounds, depth(2_000, 50_000));
-        let settings = crate::shell::sound_settings(figure, &Settings::default());
+        let settings = crate::player::safe_settings(figure, &Settings::default());
         let mut search = CounterexampleSearch::check(figure, settings, bounds, states).map_err(rejected)?;
         while !search.is_over() {
             search.advance(100_000);

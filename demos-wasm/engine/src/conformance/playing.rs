@@ -1,7 +1,7 @@
 //! Operates the player as a reader would. The tests of the built-in demos use this too; it is not a stable interface.
 
 use crate::player::{Player, REGIONS};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// Opens the Lab with all of its tools.
 pub fn in_lab(mut player: Player) -> Player {
@@ -64,7 +64,7 @@ pub fn wait(player: &mut Player, seconds: u64) {
 
 /// Takes `count` actions that a reader could take, chosen by `seed`, and plays for a moment after each.
 pub fn play_at_random(player: &mut Player, seed: u64, count: usize) {
-    let mut generator = Generator::new(seed);
+    let mut generator = Rng::new(seed);
     for _ in 0..count {
         let a = generator.within(&(1..=5));
         let b = generator.within(&(1..=5));
@@ -114,7 +114,7 @@ pub fn play_at_random(player: &mut Player, seed: u64, count: usize) {
 }
 
 /// The command of one of a node's request buttons; empty if it has none.
-fn random_request(player: &mut Player, node: u64, generator: &mut Generator) -> String {
+fn random_request(player: &mut Player, node: u64, generator: &mut Rng) -> String {
     player.handle("deselect", "");
     player.handle(&format!("select:{node}"), "");
     let tools = player.region("tools").into_string();
@@ -125,7 +125,7 @@ fn random_request(player: &mut Player, node: u64, generator: &mut Generator) -> 
 }
 
 /// A random index into `count` items; 0 if there are none.
-pub(super) fn below(generator: &mut Generator, count: usize) -> usize {
+pub(super) fn below(generator: &mut Rng, count: usize) -> usize {
     usize::try_from(generator.within(&(0..=(count as u64).saturating_sub(1)))).unwrap_or_default()
 }
 

@@ -5,17 +5,17 @@ use super::runner::{each_simulation, each_trial, ensure, player, rejected, withi
 use super::{Outcome, depth};
 use crate::cli::report;
 use crate::editor::DemoEntry;
-use crate::explore::{CounterexampleSearch, Fault, Hint, Hunt, RunLength, find_stall};
+use crate::explore::{CounterexampleSearch, Fault, Hint, RandomSearch, RunLength, find_stall};
 use crate::figure::Settings;
-use crate::shell::{Shell, sound_settings};
+use crate::player::{Player, safe_settings};
 
 const UNSAFE_BY_DESIGN: &str =
-    "If an option breaks the invariant on purpose, list its safe value in `Demo::SOUND`.";
+    "If an option breaks the invariant on purpose, list its safe value in `Demo::SAFE_OPTIONS`.";
 
 /// With every rule enabled, no invariant breaks while a reader injects random faults and requests.
 pub fn invariants_hold_under_random_faults(demos: &[DemoEntry]) -> Outcome {
     each_trial(demos, depth(12, 100), |figure, settings, trial| {
-        let settings = Settings { seed: trial, ..sound_settings(figure, &settings) };
+        let settings = Settings { seed: trial, ..safe_settings(figure, &settings) };
         let mut shell = in_lab(player(figure, settings)?);
         play_at_random(&mut shell, trial, 200);
         let lamps = shell.region("lamps").into_string();
@@ -34,7 +34,7 @@ pub fn invariants_hold_under_random_faults(demos: &[DemoEntry]) -> Outcome {
 /// With every rule enabled, a short `hunt` finds no violation. It injects more faults than a reader does.
 pub fn invariants_hold_in_random_schedules(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
-        let settings = sound_settings(figure, &Settings::default());
+        let settings = safe_settings(figure, &Settings::default());
         let mut search =
             CounterexampleSearch::hunt(figure, settings, "", depth(30, 150)).map_err(rejected)?;
         while !search.is_over() {
@@ -57,9 +57,10 @@ pub(super) fn text_of(html: &str) -> String {
 /// With every rule enabled, no invariant breaks when the network delivers copies of old messages.
 pub fn invariants_hold_when_old_messages_arrive_again(demos: &[DemoEntry]) -> Outcome {
     let harms = &[Fault::Request, Fault::Request, Fault::Lose, Fault::Reboot];
-    let hint = Hint { harms, echoes: 100, stretch_max: 80, ..Hint::NONE };
+    let hint = Hint::NONE.with_faults(harms).with_stale_percent(100).with_quiet_max(80);
     each_simulation(demos, |figure| {
-        let mut hunt = Hunt::new(figure, sound_settings(figure, &Settings::default()), hint, depth(12, 60));
+        let mut hunt =
+            RandomSearch::new(figure, safe_settings(figure, &Settings::default()), hint, depth(12, 60));
         hunt.advance(usize::MAX);
         let Some(found) = hunt.take_found() else { return Ok(()) };
         Err(format!(
@@ -100,7 +101,7 @@ pub fn disabling_a_rule_breaks_an_invariant(demos: &[DemoEntry]) -> Outcome {
 
 /// Lets a search run, and plays what it finds. The default depth presses Stop after more than a minute of the reader's time, which
 /// keeps a counterexample that is still being minimized.
-fn finish_search(shell: &mut Shell) {
+fn finish_search(shell: &mut Player) {
     let frames_max = depth(5_000, u64::MAX);
     let mut frames = 0;
     while shell.is_busy() {
@@ -115,7 +116,7 @@ fn finish_search(shell: &mut Shell) {
 /// Once faults stop, the property in `Demo::liveness` holds within its time bound.
 pub fn progress_resumes_after_faults(demos: &[DemoEntry]) -> Outcome {
     each_simulation(demos, |figure| {
-        let mut settings = sound_settings(figure, &Settings::default());
+        let mut settings = safe_settings(figure, &Settings::default());
         figure.validate(&settings).map_err(rejected)?;
         for (length, schedules) in [(RunLength::Short, depth(40, 200)), (RunLength::Long, depth(2, 12))] {
             for seed in 0..schedules {

@@ -9,9 +9,9 @@ use super::runner::{
 use super::{Outcome, depth};
 use crate::editor::DemoEntry;
 use crate::figure::{Figure, OptionKind, OptionLabel, Settings};
+use crate::player::{Player, trace};
 use crate::put;
-use crate::shell::{Shell, trace};
-use crate::sim::Generator;
+use crate::sim::Rng;
 use crate::view::Html;
 
 /// Fails unless two outputs that must be reproducible are equal.
@@ -24,7 +24,7 @@ pub(super) fn reproduced(expected: &str, found: &str, problem: &str) -> Outcome 
 }
 
 /// Opens a link in a new player.
-fn follow(figure: &'static dyn Figure, link: &str) -> Result<Shell, String> {
+fn follow(figure: &'static dyn Figure, link: &str) -> Result<Player, String> {
     let mut shell = in_lab(player(figure, Settings::default())?);
     ensure!(shell.restore(link), "the demo's own link #{link} is rejected: {}", notice(&shell));
     reproduced(link, &shell.fragment(), "a link leads to a different run than it was copied from")?;
@@ -50,7 +50,7 @@ pub fn rewinding_restores_earlier_states(demos: &[DemoEntry]) -> Outcome {
             views.push(state(&shell));
             shell.handle("next", "");
         }
-        let mut generator = Generator::new(1);
+        let mut generator = Rng::new(1);
         for _ in 0..jumps {
             let step = below(&mut generator, views.len());
             shell.handle(&format!("goto:{step}"), "");
@@ -80,7 +80,7 @@ pub fn share_links_restore_the_run(demos: &[DemoEntry]) -> Outcome {
              options, choices and commands."
         );
         let other = follow(figure, &link)?;
-        let instant = |shell: &Shell| format!("step {} at {} µs", shell.position(), shell.cursor());
+        let instant = |shell: &Player| format!("step {} at {} µs", shell.position(), shell.cursor());
         reproduced(&instant(&shell), &instant(&other), &format!("#{link} opens at another instant"))?;
         reproduced(&state(&shell), &state(&other), &format!("#{link} shows another state"))
     })
@@ -141,7 +141,7 @@ pub fn exported_traces_can_be_imported(demos: &[DemoEntry]) -> Outcome {
     each_scenario(demos, |figure, settings| {
         let mut shell = in_lab(player(figure, settings)?);
         play_at_random(&mut shell, 3, depth(10, 30));
-        let mut other = in_lab(Shell::new(figure, "other", Settings::default(), None).map_err(rejected)?);
+        let mut other = in_lab(Player::new(figure, "other", Settings::default(), None).map_err(rejected)?);
         other.handle("import", &shell.export());
         let (exported, imported) = (shell.fragment(), other.fragment());
         reproduced(link_fields(&exported), link_fields(&imported), "an imported trace is a different run")?;
@@ -206,7 +206,7 @@ fn setting_changes(figure: &dyn Figure) -> Vec<(String, String)> {
 }
 
 /// Commands that select something that another run is likely to lack.
-fn selections(shell: &Shell) -> Vec<String> {
+fn selections(shell: &Player) -> Vec<String> {
     let mut offered = commands(shell);
     offered.sort();
     offered.dedup();

@@ -10,7 +10,7 @@ use super::Outcome;
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Figure, Settings, SettingsError};
 use crate::lesson::MissionInfo;
-use crate::shell::Shell;
+use crate::player::Player;
 
 /// Any seed but the default, so that a link has to carry it.
 const SEED: u64 = 7;
@@ -136,8 +136,8 @@ pub(super) fn settings_for(scenario: &str) -> Settings {
 }
 
 /// Opens the player as a page does.
-pub(super) fn player(figure: &'static dyn Figure, settings: Settings) -> Result<Shell, String> {
-    Shell::new(figure, figure.info().id, settings, None).map_err(rejected)
+pub(super) fn player(figure: &'static dyn Figure, settings: Settings) -> Result<Player, String> {
+    Player::new(figure, figure.info().id, settings, None).map_err(rejected)
 }
 
 pub(super) fn rejected(problem: SettingsError) -> String {

@@ -7,7 +7,7 @@ use super::{Outcome, depth};
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
 use crate::run::DemoRun;
-use crate::sim::{Generator, Groups, Intervention, MessageId, Weight};
+use crate::sim::{Groups, Intervention, MessageId, Rng, Weight};
 use crate::view::Html;
 
 const GUIDED_STEPS_MAX: usize = 3_000;
@@ -78,7 +78,7 @@ pub fn labels_fit_during_guided_runs(demos: &[DemoEntry]) -> Outcome {
 /// No label is clipped or covered after random faults and requests.
 pub fn labels_fit_under_random_faults(demos: &[DemoEntry]) -> Outcome {
     each_run(demos, |mut run, seed| {
-        let mut random = Generator::new(seed);
+        let mut random = Rng::new(seed);
         run.intervene(run.now(), Intervention::TakeOver);
         (0..depth(15, 60)).try_for_each(|_| {
             run.intervene(run.now(), random_intervention(&run, &mut random));
@@ -88,10 +88,10 @@ pub fn labels_fit_under_random_faults(demos: &[DemoEntry]) -> Outcome {
     })
 }
 
-fn random_intervention(run: &DemoRun, random: &mut Generator) -> Intervention {
+fn random_intervention(run: &DemoRun, random: &mut Rng) -> Intervention {
     let position = below(random, run.roster().len());
     let Some(node) = run.roster().ids().nth(position) else { return Intervention::Heal };
-    let (requests, flights) = (run.asks(node), run.cluster().flights());
+    let (requests, flights) = (run.requests(node), run.cluster().flights());
     match below(random, 12) {
         0 => Intervention::Crash(node),
         1 | 2 => Intervention::Restart(node),

@@ -5,7 +5,7 @@ use super::exhaustive::Exhaustive;
 #[cfg(feature = "exhaustive")]
 use super::limitation::Limitation;
 use super::minimize::Minimizer;
-use super::random::{Find, Hunt};
+use super::random::{Finding, RandomSearch};
 use super::reenact::reenact;
 use super::shrink::{Shrinker, Trimmer};
 use super::stall::{StallConfig, StallSearch};
@@ -61,7 +61,7 @@ pub struct Progress {
 }
 
 enum Search {
-    Random(Box<Hunt>),
+    Random(Box<RandomSearch>),
     #[cfg(feature = "exhaustive")]
     Everything(Box<Exhaustive>, usize),
     Stalls(Box<StallSearch>),
@@ -113,7 +113,7 @@ impl CounterexampleSearch {
         schedules: u64,
     ) -> Result<Self, SettingsError> {
         figure.validate(&settings)?;
-        let search = Search::Random(Box::new(Hunt::new(figure, settings.clone(), hint, schedules)));
+        let search = Search::Random(Box::new(RandomSearch::new(figure, settings.clone(), hint, schedules)));
         Ok(Self::new(figure, settings, search))
     }
 
@@ -246,8 +246,8 @@ impl CounterexampleSearch {
         }
     }
 
-    fn begin_to_shrink(&mut self, found: Find, seeds: &[u64], is_timed: bool) {
-        let Find { seed, root, actions, deeds, events, violation } = found;
+    fn begin_to_shrink(&mut self, found: Finding, seeds: &[u64], is_timed: bool) {
+        let Finding { seed, root, actions, deeds, events, violation } = found;
         let settings = Settings { seed, ..self.settings.clone() };
         let Violation { invariant, evidence } = violation;
         let found = Counterexample { settings, deeds, events, invariant, evidence };

@@ -25,12 +25,13 @@ impl Failure {
         let (run, recovery) = (&schedule.run, schedule.recovery());
         let violation = run.records()[..run.position()].last()?.violation.clone()?;
         let is_cut = |fault: &TimedIntervention| matches!(fault.what, Intervention::Cut(..));
-        let faults = run.deeds()[..recovery.faults].chunk_by(|a, b| is_cut(a) && is_cut(b) && a.at == b.at);
+        let faults =
+            run.interventions()[..recovery.faults].chunk_by(|a, b| is_cut(a) && is_cut(b) && a.at == b.at);
         let faults =
             faults.filter(|fault| fault[0].what != Intervention::TakeOver).map(<[_]>::to_vec).collect();
         let found = Counterexample {
             settings: settings.clone(),
-            deeds: run.deeds().to_vec(),
+            deeds: run.interventions().to_vec(),
             events: run.position(),
             invariant: violation.invariant,
             evidence: violation.evidence,

@@ -2,7 +2,7 @@
 //!
 //! * [`Exhaustive`] visits every state within [`Bounds`], breadth first. Its counterexamples are as short as possible, and if it finds
 //!   none, none exists within the bounds unless it reports a [`Limitation`].
-//! * [`Hunt`] plays random schedules with faults, each of which a reader could reproduce. It reaches depths that the exhaustive search
+//! * [`RandomSearch`] plays random schedules with faults, each of which a reader could reproduce. It reaches depths that the exhaustive search
 //!   can't, but guarantees nothing. A demo can guide it with a [`Hint`].
 //! * [`Shrinker`] removes the events that a violation doesn't need. [`Trimmer`] removes interventions instead, for violations that
 //!   depend on timing.
@@ -37,7 +37,10 @@ pub use counterexample::{Counterexample, CounterexampleSearch, Phase, Progress};
 pub use exhaustive::Exhaustive;
 #[cfg(feature = "exhaustive")]
 pub use limitation::Limitation;
+#[doc(hidden)]
+#[expect(deprecated, reason = "a released name")]
 pub use random::{Find, Hunt};
+pub use random::{Finding, RandomSearch};
 pub use shrink::{Shrinker, Trimmer};
 pub use stall::{RunLength, Stall, StallConfig, find_stall};
 #[cfg(feature = "exhaustive")]

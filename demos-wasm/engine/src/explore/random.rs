@@ -5,7 +5,7 @@ use crate::figure::{Figure, Settings};
 use crate::hint::{Fault, Hint};
 use crate::run::DemoRun;
 use crate::sim::{
-    Action, Cluster, Generator, Intervention, MessageId, NodeId, Partition, Tick, TimedIntervention, TimerId,
+    Action, Cluster, Intervention, MessageId, NodeId, Partition, Rng, Tick, TimedIntervention, TimerId,
     Violation, uses_cuts,
 };
 
@@ -19,7 +19,7 @@ const HELD_MAX: u64 = 3;
 const HAS_ECHOES: bool = cfg!(not(target_arch = "wasm32"));
 
 /// A run that violates an invariant, before shrinking.
-pub struct Find {
+pub struct Finding {
     /// The seed of the run.
     pub seed: u64,
     /// The cluster after all nodes have started.
@@ -35,7 +35,7 @@ pub struct Find {
 }
 
 /// An incremental search through random schedules. They use consecutive seeds, starting with the seed in the settings.
-pub struct Hunt {
+pub struct RandomSearch {
     figure: &'static dyn Figure,
     settings: Settings,
     hint: Hint,
@@ -43,10 +43,10 @@ pub struct Hunt {
     tried: u64,
     events: u64,
     chase: Option<(DemoRun, Chase)>,
-    found: Option<(Find, Vec<u64>)>,
+    found: Option<(Finding, Vec<u64>)>,
 }
 
-impl Hunt {
+impl RandomSearch {
     /// Creates a search of `schedules` schedules, guided by `hint`. If the demo rejects the settings, no schedule is played.
     pub fn new(figure: &'static dyn Figure, settings: Settings, hint: Hint, schedules: u64) -> Self {
         Self { figure, settings, hint, left: schedules, tried: 0, events: 0, chase: None, found: None }
@@ -105,12 +105,12 @@ impl Hunt {
     }
 
     /// Removes and returns the finding, if there is one.
-    pub fn take_found(&mut self) -> Option<Find> {
+    pub fn take_found(&mut self) -> Option<Finding> {
         self.take_found_with_seeds().map(|(found, _)| found)
     }
 
-    /// Like [`Hunt::take_found`], with the seed of each of the finding's actions.
-    pub(super) fn take_found_with_seeds(&mut self) -> Option<(Find, Vec<u64>)> {
+    /// Like [`RandomSearch::take_found`], with the seed of each of the finding's actions.
+    pub(super) fn take_found_with_seeds(&mut self) -> Option<(Finding, Vec<u64>)> {
         self.found.take()
     }
 }
@@ -128,7 +128,7 @@ pub(super) struct Chase {
 
 impl Chase {
     fn new(run: &mut DemoRun, hint: Hint, seed: u64) -> Self {
-        run.hush();
+        run.disable_narration();
         if !hint.opening.is_empty() {
             run.seek(run.roster().len());
         }
@@ -200,15 +200,15 @@ impl Chase {
 }
 
 /// Returns the run as a finding if its last event violated an invariant, together with a seed for each of the finding's actions.
-fn finding(run: &mut DemoRun, seed: u64) -> Option<(Find, Vec<u64>)> {
+fn finding(run: &mut DemoRun, seed: u64) -> Option<(Finding, Vec<u64>)> {
     let violation = run.records().last()?.violation.clone()?;
     let events = run.position();
     let start = run.roster().len();
     let (actions, seeds) = happened(run, start).into_iter().unzip();
-    let deeds = run.deeds().to_vec();
+    let deeds = run.interventions().to_vec();
     run.seek(start);
     let root = run.cluster().box_clone();
-    Some((Find { seed, root, actions, deeds, events, violation }, seeds))
+    Some((Finding { seed, root, actions, deeds, events, violation }, seeds))
 }
 
 /// The condition that releases a held message.
@@ -225,7 +225,7 @@ enum Until {
 /// Holds and releases messages. A time-limited guarantee is often violated by a message that outlives it.
 struct Delays {
     /// Separate from the generator of [`Fate`], so that a schedule without delays is the same whether or not other schedules have them.
-    generator: Generator,
+    generator: Rng,
     /// The percentage of messages to hold.
     late: u8,
     /// If set, only messages that were sent because this timer fired are held.
@@ -237,7 +237,7 @@ struct Delays {
 
 impl Delays {
     fn new(hint: Hint, seed: u64, run: &DemoRun) -> Self {
-        let generator = Generator::new(!seed.rotate_left(32));
+        let generator = Rng::new(!seed.rotate_left(32));
         Self {
             generator,
             late: hint.late,
@@ -324,7 +324,7 @@ impl Delays {
 
 /// Keeps copies of messages, and delivers them just after their recipient sends a message; see [`Hint::echoes`].
 struct Echoes {
-    generator: Generator,
+    generator: Rng,
     /// The number of messages examined so far.
     seen: u32,
     /// The held copies, each with its recipient.
@@ -335,7 +335,7 @@ struct Echoes {
 
 impl Echoes {
     fn new(hint: Hint, seed: u64, run: &DemoRun) -> Option<Self> {
-        let mut generator = Generator::new(!seed.rotate_left(16));
+        let mut generator = Rng::new(!seed.rotate_left(16));
         let seen = run.cluster().messages_sent();
         (HAS_ECHOES && generator.chance(hint.echoes)).then_some(Self {
             generator,
@@ -370,7 +370,7 @@ impl Echoes {
 /// can mask the effect of another (Groce et al., "Swarm Testing", 2012). A demo's hint enables all the kinds that it lists, because
 /// they are needed together.
 struct Fate {
-    generator: Generator,
+    generator: Rng,
     hint: Hint,
     stretch_max: u64,
     /// The weight of each fault, indexed like the hint's list of faults.
@@ -384,7 +384,7 @@ struct Fate {
 impl Fate {
     fn new(hint: Hint, seed: u64) -> Self {
         // Use a different sequence from the scheduler's, which starts from the seed itself.
-        let mut generator = Generator::new(!seed);
+        let mut generator = Rng::new(!seed);
         let stretch_max = generator.within(&(2..=hint.stretch_max));
         let mut weights = vec![0; hint.harms.len()];
         for weight in &mut weights {
@@ -441,7 +441,7 @@ impl Fate {
 
     fn ask(&mut self, run: &DemoRun, mut node: NodeId) -> Intervention {
         let Some(ask) = self.one_of(self.hint.asks) else {
-            let asks = run.asks(node);
+            let asks = run.requests(node);
             let place = self.below(asks.len() as u64);
             return Intervention::Request(
                 node,
@@ -497,7 +497,7 @@ impl Fate {
             Fault::Hurry => {
                 let node = self.any(run);
                 let timers = run.cluster().timers(node);
-                Intervention::Hurry(node, self.one_of(&timers))
+                Intervention::fire_timer(node, self.one_of(&timers))
             }
             Fault::Isolate => {
                 let node = self.speaker(run);
@@ -554,3 +554,11 @@ impl Fate {
         }
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `RandomSearch`"]
+pub type Hunt = RandomSearch;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Finding`"]
+pub type Find = Finding;

@@ -30,7 +30,7 @@ fn play(
     fix_seeds: bool,
 ) -> Option<Counterexample> {
     let mut run = figure.open(settings).ok()?;
-    run.hush();
+    run.disable_narration();
     let (starts, steps) =
         steps.split_at(steps.iter().take_while(|step| matches!(step.0, Action::Start(_))).count());
     run.seek(0);
@@ -64,7 +64,7 @@ fn play(
     let violation = run.records().get(last)?.violation.clone()?;
     Some(Counterexample {
         settings: settings.clone(),
-        deeds: run.deeds().to_vec(),
+        deeds: run.interventions().to_vec(),
         events: run.position(),
         invariant: violation.invariant,
         evidence: violation.evidence,
@@ -87,7 +87,7 @@ fn intervention(action: Action) -> Option<Intervention> {
         Action::Deliver(message) => Intervention::Deliver(message),
         Action::Lose(message) => Intervention::Drop(message),
         Action::Duplicate(message) => Intervention::Duplicate(message),
-        Action::Fire(node, timer) => Intervention::Hurry(node, Some(timer)),
+        Action::Fire(node, timer) => Intervention::fire_timer(node, Some(timer)),
         Action::Crash(node) => Intervention::Crash(node),
         Action::PowerFailure(node) => Intervention::PowerFailure(node),
         Action::Restart(node) => Intervention::Restart(node),

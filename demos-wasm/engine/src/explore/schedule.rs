@@ -77,13 +77,13 @@ pub(super) struct Schedule {
 
 impl Schedule {
     pub(super) fn new(mut run: DemoRun, source: FaultSource, event_limit: usize) -> Self {
-        run.hush();
+        run.disable_narration();
         Self { run, stage: Stage::Faults(source), event_limit, recovery: None, baseline: 0 }
     }
 
     /// The end of the faults, or the present if they haven't ended.
     pub(super) fn recovery(&self) -> Recovery {
-        self.recovery.unwrap_or(Recovery { at: self.run.now(), faults: self.run.deeds().len() })
+        self.recovery.unwrap_or(Recovery { at: self.run.now(), faults: self.run.interventions().len() })
     }
 
     /// Plays about one event. Returns the outcome once the schedule has ended.
@@ -95,7 +95,7 @@ impl Schedule {
         match &mut self.stage {
             Stage::Faults(source) => {
                 if let Some(at) = source.step(run) {
-                    self.recovery = Some(Recovery { at, faults: run.deeds().len() });
+                    self.recovery = Some(Recovery { at, faults: run.interventions().len() });
                     self.stage = Stage::Repairs(repairs(run), at);
                 }
             }

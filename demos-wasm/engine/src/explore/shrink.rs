@@ -248,7 +248,7 @@ impl Trimmer {
     pub fn new(figure: &'static dyn Figure, found: Counterexample) -> Self {
         let mut messages = MessageMatcher::default();
         if let Ok(mut run) = figure.open(&found.settings) {
-            run.hush();
+            run.disable_narration();
             run.replay(found.deeds.clone());
             run.seek(found.events);
             messages = MessageMatcher::new(&run);
@@ -288,7 +288,7 @@ impl Trimmer {
     fn attempt(&self, deeds: &[TimedIntervention]) -> Option<(Counterexample, MessageMatcher)> {
         let Counterexample { settings, events, invariant, .. } = &self.found;
         let mut run = self.figure.open(settings).ok()?;
-        run.hush();
+        run.disable_narration();
         run.seek(run.roster().len());
         let mut deeds = deeds.iter();
         let mut next = deeds.next();
@@ -308,7 +308,7 @@ impl Trimmer {
                 let evidence = violation.evidence.clone();
                 let shorter = Counterexample {
                     settings: settings.clone(),
-                    deeds: run.deeds().to_vec(),
+                    deeds: run.interventions().to_vec(),
                     events: run.position(),
                     invariant: *invariant,
                     evidence,

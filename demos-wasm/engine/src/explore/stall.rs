@@ -108,7 +108,8 @@ impl StallConfig {
             RunLength::Long => (12_000, 6_000),
         };
         take_over(&mut run);
-        let hint = Hint { harms, stretch_max, late: self.delay_percent, ..Hint::NONE };
+        let hint =
+            Hint::NONE.with_faults(harms).with_quiet_max(stretch_max).with_delay_percent(self.delay_percent);
         let chase = Chase::of_random_length(&mut run, hint, settings.seed, events);
         Some(Schedule::new(run, FaultSource::Random(Box::new(chase)), self.event_limit))
     }
@@ -191,7 +192,7 @@ pub fn find_stall(figure: &'static dyn Figure, settings: &Settings, length: RunL
         within: status.within,
         evidence: status.unmet?,
         recovered_at: schedule.recovery().at,
-        interventions: run.deeds().to_vec(),
+        interventions: run.interventions().to_vec(),
         events: run.position(),
     })
 }

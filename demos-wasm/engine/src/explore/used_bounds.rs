@@ -64,7 +64,7 @@ impl Bounds {
     pub fn spend(&self, spent: UsedBounds, action: Action) -> UsedBounds {
         let mut after = spent;
         if let Some(place) = counter(action)
-            && self.limits()[place] != Self::FREE
+            && self.limits()[place] != Self::UNLIMITED
         {
             after.0[place] += 1;
         }
@@ -73,7 +73,7 @@ impl Bounds {
 
     /// Whether a state is within the limit on messages in flight.
     pub fn admits(&self, cluster: &dyn Cluster) -> bool {
-        self.in_flight == Self::FREE || cluster.flights().len() <= usize::from(self.in_flight)
+        self.in_flight == Self::UNLIMITED || cluster.flights().len() <= usize::from(self.in_flight)
     }
 
     /// Hashes a state of the model.

@@ -61,13 +61,13 @@ impl Visited {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::{Fingerprint, Generator};
+    use crate::sim::{Fingerprint, Rng};
 
     #[test]
     fn a_state_is_counted_once_however_often_it_is_seen() {
         let mut visited = Visited::default();
         let mut expected = std::collections::BTreeSet::new();
-        let mut generator = Generator::new(3);
+        let mut generator = Rng::new(3);
         for _ in 0..50_000 {
             let fingerprint = Fingerprint::of(&generator.within(&(0..=20_000)));
             assert_eq!(visited.insert(fingerprint), expected.insert(fingerprint));

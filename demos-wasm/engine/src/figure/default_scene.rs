@@ -5,7 +5,7 @@ use crate::names::Names;
 use crate::scene::drawing::{Actor, Icon, Style, Token};
 use crate::scene::{Color, Scene};
 use crate::sim::{NodeId, TimerId};
-use crate::view::node_view::{Block, BlockState, Look};
+use crate::view::node_view::{Block, BlockState, NodeStyle};
 use crate::view::ring::Overlay;
 use crate::view::{Html, RenderContext};
 
@@ -70,17 +70,17 @@ fn peer<D: Demo>(moment: &Moment<'_, D>, id: NodeId) -> Actor {
     let view = if has_acted { D::view_after_step(moment.ghost, node) } else { D::view(node) };
     let own_color = D::COLORS.iter().find(|(other, _)| *other == id).map(|(_, color)| *color);
     let color = own_color.unwrap_or(match view.look {
-        Look::Leading => Color::Teal,
-        Look::Busy => Color::Gold,
-        Look::Asking => Color::Purple,
-        Look::Client => Color::Blue,
-        Look::Plain | Look::Outside | Look::Hidden => Color::Gray,
+        NodeStyle::Leading => Color::Teal,
+        NodeStyle::Busy => Color::Gold,
+        NodeStyle::Asking => Color::Purple,
+        NodeStyle::Client => Color::Blue,
+        NodeStyle::Plain | NodeStyle::Outside | NodeStyle::Hidden => Color::Gray,
     });
     let timer = node.timers().next().filter(|timer: &TimerId| timer.0 < D::TIMERS_SHOWN && !id.is_client());
     let mut actor = Actor::peer(id)
         .color(color)
-        .filled(view.look == Look::Leading)
-        .dashed(view.look == Look::Outside)
+        .filled(view.look == NodeStyle::Leading)
+        .dashed(view.look == NodeStyle::Outside)
         .timer(timer.and_then(|timer| moment.log.countdown(id, timer)));
     if let Some((_, name)) = D::NAMES.iter().find(|(other, _)| *other == id) {
         // Like the ring of released demos, show the name as it was declared, without capitalizing it.

@@ -111,7 +111,7 @@ impl Player {
     /// Whether there is an action or a comparison to undo. Entering free play is not an action.
     pub(super) fn can_undo(&self) -> bool {
         self.can_undo_comparison()
-            || self.run.deeds().iter().any(|action| action.what != Intervention::TakeOver)
+            || self.run.interventions().iter().any(|action| action.what != Intervention::TakeOver)
     }
 
     /// Reverts the reader's last action, and pauses.
@@ -119,11 +119,11 @@ impl Player {
         if self.can_undo_comparison() {
             return self.undo_comparison();
         }
-        let count = self.run.deeds().len();
+        let count = self.run.interventions().len();
         self.input.undo_points.retain(|point| *point < count);
         let kept = self.input.undo_points.pop().or(count.checked_sub(1)).filter(|_| self.can_undo());
         let Some(kept) = kept else { return self.say("There is nothing to undo.") };
-        let at = self.run.deeds()[kept].at;
+        let at = self.run.interventions()[kept].at;
         self.playback.is_playing = false;
         self.run.undo(kept);
         self.playback.cursor = at.max(self.run.now()).0 * 1_000;
@@ -144,14 +144,14 @@ impl Player {
             Edit::Redo => Typing::Redo,
             Edit::Rejoin => return self.rejoin(id),
         };
-        let (requests, notice) = self.run.typed(id, typing);
+        let (requests, notice) = self.run.on_text_input(id, typing);
         for request in requests {
             if !self.try_intervene(Intervention::Request(id, request)) {
                 return self.say(&self.refusal(Intervention::Request(id, request)));
             }
         }
         self.say(notice);
-        if !self.is_isolated(id) && !self.run.scheduler().is_by_hand() {
+        if !self.is_isolated(id) && !self.run.scheduler().is_manual() {
             self.play_until_quiet();
         }
     }
@@ -163,7 +163,7 @@ impl Player {
         }
         for other in self.nodes() {
             if self.run.is_up(other) {
-                self.intervene(Intervention::Hurry(other, None));
+                self.intervene(Intervention::fire_timer(other, None));
             }
         }
         self.play_until_quiet();

@@ -81,7 +81,7 @@ fn counted(count: usize, one: &str, more: &str) -> String {
 impl Player {
     /// What the reader did in this run.
     pub(super) fn tally(&self) -> Tally {
-        Tally::of(self.run.deeds(), self.run.roster())
+        Tally::of(self.run.interventions(), self.run.roster())
     }
 
     /// A link to the beginning of the mission that says what it took here, and not how it was done; as a URL fragment without `#`.
@@ -96,7 +96,7 @@ impl Player {
     /// Whether all that was done to the run is what “Show me” does.
     pub(super) fn matches_solution(&self) -> bool {
         let solution = self.run.mission().map(|mission| mission.solution);
-        matches!(solution, Some(Solution::Run(state)) if actions_in(state) == self.run.deeds())
+        matches!(solution, Some(Solution::Run(state)) if actions_in(state) == self.run.interventions())
     }
 
     /// What whoever sent such a link says to the reader.

@@ -4,7 +4,6 @@ use super::command::{Compare, Side};
 use super::share::parse_value;
 use super::{PageRequest, Player};
 use crate::figure::{Figure, OptionKind, OptionSpec, Settings, SettingsError, Value, Values};
-use crate::invariant::broken_promise;
 use crate::run::DemoRun;
 use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 
@@ -65,15 +64,15 @@ struct Follower {
 impl Follower {
     /// Goes to a time of the first run, in microseconds, doing what was done there up to its position.
     fn follow(&mut self, first: &DemoRun, time: u64) {
-        if !first.deeds().starts_with(&self.followed) {
+        if !first.interventions().starts_with(&self.followed) {
             // Something was undone: begin again.
             self.run.replay(Vec::new());
             self.followed.clear();
             self.same = 0;
         }
         self.same = self.same.min(first.records().len());
-        let done = first.deeds().partition_point(|deed| deed.step < first.position());
-        for deed in first.deeds()[..done].iter().skip(self.followed.len()) {
+        let done = first.interventions().partition_point(|deed| deed.step < first.position());
+        for deed in first.interventions()[..done].iter().skip(self.followed.len()) {
             let mut at = deed.at;
             if deed.what == Intervention::TakeOver && deed.step == first.opening() {
                 // This run may open earlier than the first, and must not play any cues until then.
@@ -192,9 +191,9 @@ impl Comparison {
     fn look_ahead(&mut self, first: &DemoRun) {
         // What is done well after a difference changes nothing about it.
         let end = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * LEEWAY);
-        let before = |run: &DemoRun| run.deeds().partition_point(|deed| deed.at.0 <= end);
-        if first.deeds()[..before(first)] != self.ahead.deeds()[..before(&self.ahead)] {
-            self.ahead.replay(first.deeds().to_vec());
+        let before = |run: &DemoRun| run.interventions().partition_point(|deed| deed.at.0 <= end);
+        if first.interventions()[..before(first)] != self.ahead.interventions()[..before(&self.ahead)] {
+            self.ahead.replay(first.interventions().to_vec());
             (self.looked_at, self.agreed, self.difference) = (0, opened_at(&self.ahead), None);
         }
         // In large steps, so that a link to this place leads to the same answer as the way here.
@@ -268,13 +267,8 @@ fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: T
         // The event is the same in both runs, so only its consequence tells them apart.
         None if is_shared => "No invariant is violated.".to_owned(),
         None => event.sentence.clone(),
-        Some(violation) => {
-            let name = run.verdicts()[violation.invariant].name;
-            match is_shared {
-                true => broken_promise(name, Some(&violation.evidence)),
-                false => format!("{} {}", event.sentence, broken_promise(name, None)),
-            }
-        }
+        Some(violation) if is_shared => run.describe_violation(violation, true),
+        Some(violation) => format!("{} {}", event.sentence, run.describe_violation(violation, false)),
     }
 }
 
@@ -365,7 +359,7 @@ impl Player {
         // After several values, Undo returns to the position before the first.
         let previous = if self.can_undo_comparison() { self.comparison.take() } else { None };
         next.came_from = previous.and_then(|comparison| comparison.came_from).or_else(|| {
-            let deeds = self.run.deeds().to_vec();
+            let deeds = self.run.interventions().to_vec();
             Some(Place { deeds, position: self.run.position(), cursor: self.playback.cursor })
         });
         if let Some(found) = next.difference.as_ref().filter(|_| !is_free) {
@@ -391,14 +385,14 @@ impl Player {
     /// Whether opening the comparison was the reader's last action.
     pub(super) fn can_undo_comparison(&self) -> bool {
         let came_from = self.comparison.as_ref().and_then(|compare| compare.came_from.as_ref());
-        came_from.is_some_and(|place| place.deeds.starts_with(self.run.deeds()))
+        came_from.is_some_and(|place| place.deeds.starts_with(self.run.interventions()))
     }
 
     /// Closes the comparison, and returns to the position at which it was opened.
     pub(super) fn undo_comparison(&mut self) {
         let place = self.comparison.take().and_then(|compare| compare.came_from);
         // The reader may have moved to another branch since.
-        if let Some(place) = place.filter(|place| place.deeds == self.run.deeds()) {
+        if let Some(place) = place.filter(|place| place.deeds == self.run.interventions()) {
             self.seek(place.position);
             self.show_time(place.cursor);
         }

@@ -34,7 +34,7 @@ impl Player {
             "escape" => Command::Deselect,
             "h" => intervene(Intervention::Heal),
             "w" => intervene(Intervention::Request(selected?, CommandId::USUAL)),
-            "t" => intervene(Intervention::Hurry(selected?, None)),
+            "t" => intervene(Intervention::fire_timer(selected?, None)),
             "c" => Command::Act(Action::CrashOrRestart(selected?)),
             "i" => Command::Act(Action::Isolate(selected?)),
             _ => Command::Act(Action::PickNode(node(key).filter(|id| id.index() < self.run.nodes())?)),
@@ -47,9 +47,9 @@ impl Player {
         if !matches!(command, Command::Toggle(_)) {
             self.notice.clear();
         }
-        let (actions, runs) = (self.run.deeds().len(), self.earlier_runs.len());
+        let (actions, runs) = (self.run.interventions().len(), self.earlier_runs.len());
         let request = self.dispatch(command);
-        if self.run.deeds().len() > actions && self.earlier_runs.len() == runs {
+        if self.run.interventions().len() > actions && self.earlier_runs.len() == runs {
             self.input.undo_points.push(actions);
             if let Command::Act(_) = command {
                 self.resume();

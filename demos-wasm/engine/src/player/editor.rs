@@ -5,7 +5,7 @@ use super::share::{TOO_LARGE, linked_states, settings_text, share_panel};
 use super::{PageRequest, Part, Place, Widget, parse_settings};
 use crate::editor::{DemoEntry, Document, Editor, Opening, Reply, prepare};
 use crate::figure::{Settings, SettingsError};
-use crate::lesson::{Choice, Choices, MissionInfo, Solution, Standing};
+use crate::lesson::{Choice, Choices, MissionInfo, MissionStatus, Solution};
 use crate::put;
 use crate::view::{Flag, Html};
 
@@ -222,14 +222,14 @@ impl EditorPlayer {
     }
 
     /// The mission, and how near the drawing is to what it asks for.
-    fn mission(&self) -> Option<(MissionInfo, Standing)> {
+    fn mission(&self) -> Option<(MissionInfo, MissionStatus)> {
         self.opening.1.mission.zip(self.paper.standing())
     }
 
     /// Remembers a mission that the reader has done, and not only watched.
     fn note_solved(&mut self) {
-        self.is_shown &= matches!(self.mission(), Some((_, Standing::Done { .. })));
-        if let Some((MissionInfo { id, .. }, Standing::Done { .. })) = self.mission()
+        self.is_shown &= matches!(self.mission(), Some((_, MissionStatus::Done { .. })));
+        if let Some((MissionInfo { id, .. }, MissionStatus::Done { .. })) = self.mission()
             && !self.is_shown
             && !self.solved.iter().any(|known| known == id)
         {
@@ -316,8 +316,8 @@ impl EditorPlayer {
         let mut is_over = self.authors().is_some();
         put!(html, "<div class=\"told\" aria-live=\"polite\">");
         match self.mission() {
-            Some((_, Standing::Open(told))) => put!(html, "<p class=\"note\">{}</p>", told),
-            Some((_, Standing::Done { because, .. })) => {
+            Some((_, MissionStatus::Open(told))) => put!(html, "<p class=\"note\">{}</p>", told),
+            Some((_, MissionStatus::Done { because, .. })) => {
                 is_over = true;
                 put!(
                     html,
@@ -407,8 +407,8 @@ impl EditorPlayer {
         self.paper.write("bar", self.live, html);
         button(html, self.live && self.paper.past().0, &"undo", &"Undo");
         match self.mission() {
-            Some((_, Standing::Open(_))) => button(html, self.live, &"show", &"Show solution"),
-            Some((_, Standing::Done { .. })) => button(html, self.live, &"share", &"Share"),
+            Some((_, MissionStatus::Open(_))) => button(html, self.live, &"show", &"Show solution"),
+            Some((_, MissionStatus::Done { .. })) => button(html, self.live, &"share", &"Share"),
             None => {}
         }
         put!(

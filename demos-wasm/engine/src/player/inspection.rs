@@ -35,7 +35,7 @@ pub(crate) fn inspect(
     }
     let mut settings = player.settings.clone();
     settings.options.retain(|(name, _)| name != COMPARISON_KEY);
-    let first = inspect_run(figure, &settings, player.run.deeds())?;
+    let first = inspect_run(figure, &settings, player.run.interventions())?;
     let Some(comparison) = player.comparison.as_ref().filter(|_| first == Inspection::default()) else {
         return Ok(first);
     };

@@ -29,9 +29,7 @@ pub(crate) use inspection::inspect;
 pub(crate) use preview::thumbnail;
 pub use preview::{Preview, preview};
 pub use regions::{Place, REGIONS, Region};
-pub use share::{
-    LinkError, parse_settings, renewed_link as migrate_link, run_of_link, sound_settings, trace,
-};
+pub use share::{LinkError, migrate_link, parse_settings, run_of_link, safe_settings, trace};
 pub use widget::{Part, Widget, open, open_editor, open_run};
 
 use std::cell::OnceCell;

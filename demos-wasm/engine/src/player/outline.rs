@@ -49,7 +49,7 @@ fn offers(run: &mut DemoRun, positions: &[usize]) -> Vec<Offer> {
     let mut offers: Vec<Offer> = Vec::new();
     for &position in positions {
         run.seek(position);
-        for (request, label) in run.roster().ids().flat_map(|id| run.asks(id)) {
+        for (request, label) in run.roster().ids().flat_map(|id| run.requests(id)) {
             match offers.iter_mut().find(|offer| offer.request == request) {
                 Some(offer) => offer.count += 1,
                 None => offers.push(Offer { request, label, count: 1 }),

@@ -185,7 +185,7 @@ impl Player {
     fn back(&mut self) {
         let position = self.run.position().min(self.run.records().len());
         let opening = self.run.opening();
-        let deeds = self.run.deeds();
+        let deeds = self.run.interventions();
         let is_mark = |step: usize| {
             self.run.records()[step].note.is_some() || deeds.iter().any(|deed| deed.step == step + 1)
         };
@@ -311,7 +311,7 @@ impl Player {
     }
 
     fn present(&self) -> (usize, usize) {
-        (self.run.position(), self.run.deeds().len())
+        (self.run.position(), self.run.interventions().len())
     }
 
     fn reach(&mut self, position: usize) {
@@ -329,13 +329,13 @@ impl Player {
     fn plan(&mut self) {
         let position = self.run.position();
         let is_opening = position == self.run.opening();
-        let deeds: Vec<TimedIntervention> = self.run.deeds().to_vec();
+        let deeds: Vec<TimedIntervention> = self.run.interventions().to_vec();
         let scout = match self.playback.director.scout.take() {
             Some(scout) => Some(scout),
             None => self.figure.open(&self.settings).ok(),
         };
         let Some(mut scout) = scout else { return };
-        if scout.deeds() != deeds {
+        if scout.interventions() != deeds {
             scout.replay(deeds);
         }
         scout.seek(scout.position().max(position));

@@ -5,7 +5,6 @@ use super::outline::{pauses, play_to_end};
 use super::{Place, Player, Widget};
 use crate::editor::{DemoEntry, Editor};
 use crate::figure::{Settings, SettingsError};
-use crate::invariant::broken_promise;
 use crate::put;
 use crate::scene::Arrangement;
 use crate::view::Html;
@@ -164,12 +163,8 @@ fn recorded_steps(player: &Player, html: &mut Html) {
     for record in &player.run.records()[player.run.opening()..] {
         put!(html, "<li><span class=\"at\">{}</span> {}</li>", record.at, record.sentence);
         if let Some(violation) = &record.violation {
-            let name = player.run.verdicts()[violation.invariant].name;
-            return put!(
-                html,
-                "</ol><p class=\"answer\">{}</p>",
-                broken_promise(name, Some(&violation.evidence))
-            );
+            let verdict = player.run.describe_violation(violation, true);
+            return put!(html, "</ol><p class=\"answer\">{}</p>", verdict);
         }
     }
     put!(html, "</ol>");

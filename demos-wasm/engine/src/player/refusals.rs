@@ -44,7 +44,7 @@ impl Player {
     /// Says that a request belongs to other nodes, and names them.
     pub(super) fn wrong_node(&self, id: NodeId, request: CommandId) -> String {
         let able = self.nodes_accepting(request);
-        let labels = able.first().map(|able| self.run.asks(*able)).unwrap_or_default();
+        let labels = able.first().map(|able| self.run.requests(*able)).unwrap_or_default();
         let Some((_, label)) = labels.iter().find(|(known, _)| *known == request) else {
             return "No node can handle that request in its current state.".to_owned();
         };
@@ -71,7 +71,7 @@ impl Player {
     /// Explains the loss of the latest request, as long as the link that it needs is cut.
     pub(super) fn blocked_request(&self) -> Option<String> {
         let position = self.run.position();
-        let mut past = self.run.deeds().iter().rev().filter(|action| action.step < position);
+        let mut past = self.run.interventions().iter().rev().filter(|action| action.step < position);
         let (step, client) = past.find_map(|action| match action.what {
             Intervention::Request(id, _) if id.is_client() => Some((action.step, id)),
             _ => None,

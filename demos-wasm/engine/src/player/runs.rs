@@ -79,9 +79,9 @@ impl Player {
     /// Restarts free play with another value of its option, and says so if that discards the reader's actions.
     fn vary(&mut self, settings: Settings) {
         // The first action is the one that began free play.
-        let had_actions = self.run.deeds().len() > 1;
+        let had_actions = self.run.interventions().len() > 1;
         self.restart_free_play(settings);
-        if had_actions && self.run.deeds().len() <= 1 {
+        if had_actions && self.run.interventions().len() <= 1 {
             self.say("The new value restarted the run. To see the same actions with two values, select Compare instead.");
         }
     }
@@ -147,8 +147,9 @@ impl Player {
 
     /// Keeps a replaced run if it holds actions that the current one lacks.
     fn store(&mut self, previous: StoredRun) {
-        let actions = previous.run.deeds();
-        let is_continued = previous.settings == self.settings && self.run.deeds().starts_with(actions);
+        let actions = previous.run.interventions();
+        let is_continued =
+            previous.settings == self.settings && self.run.interventions().starts_with(actions);
         if !(is_continued || actions.is_empty()) || !previous.run.branches().is_empty() {
             self.earlier_runs.push(previous);
             if self.earlier_runs.len() > EARLIER_RUNS_MAX {

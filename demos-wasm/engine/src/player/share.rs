@@ -5,7 +5,10 @@ mod replay;
 mod saved;
 
 pub use replay::Replay;
-pub use saved::{LinkError, SavedRun, renewed_link, run_of_link, saved_run};
+#[doc(hidden)]
+#[expect(deprecated, reason = "a released name")]
+pub use saved::renewed_link;
+pub use saved::{LinkError, SavedRun, migrate_link, run_of_link, saved_run};
 
 use super::challenge::Tally;
 use super::compare::Comparison;
@@ -48,13 +51,19 @@ pub fn parse_settings(text: &str) -> Settings {
 }
 
 /// The same settings with every rule in force, and whatever else the demo's invariants need to hold.
-pub fn sound_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
+pub fn safe_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
     let rules = figure.options().iter().filter(|option| option.is_rule());
     let mut settings = settings.clone();
     settings.options.extend(rules.map(|rule| (rule.name.to_owned(), Value::Flag(true))));
     let needed = figure.sound().iter().map(|(name, value)| ((*name).to_owned(), parse_value(value)));
     settings.options.extend(needed);
     settings
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `safe_settings`"]
+pub fn sound_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
+    safe_settings(figure, settings)
 }
 
 pub(super) fn parse_value(text: &str) -> Value {
@@ -127,7 +136,7 @@ impl Player {
 
     /// What a link holds; none when the run is too long for one.
     pub(super) fn state(&self) -> Option<String> {
-        if is_too_long(self.run.position(), self.run.deeds()) {
+        if is_too_long(self.run.position(), self.run.interventions()) {
             return None;
         }
         let mut text = settings_text(&self.settings);
@@ -136,9 +145,9 @@ impl Player {
         // The fingerprint comes before the actions, so that it reveals a link whose end was cut off.
         let fingerprint = replay::fingerprint(&self.run);
         text.push_str(&format!(";fp={fingerprint};at={};t={}", self.run.position(), self.playback.cursor));
-        if !self.run.deeds().is_empty() {
+        if !self.run.interventions().is_empty() {
             text.push_str(";do=");
-            text.push_str(&actions_text(self.run.deeds()));
+            text.push_str(&actions_text(self.run.interventions()));
         }
         if let Some(rival) = self.rival() {
             text.push_str(&format!(";beat={}", rival.code()));
@@ -181,7 +190,7 @@ impl Player {
             self.state().map_or_else(String::new, |state| format!("#demo:{}:{state}", self.page.element_id));
         let mut text = format!("{}\n{link}\n", self.figure.info().title);
         for (step, record) in self.run.records().iter().enumerate() {
-            let mark = if self.run.deeds().iter().any(|deed| deed.step == step) { '*' } else { ' ' };
+            let mark = if self.run.interventions().iter().any(|deed| deed.step == step) { '*' } else { ' ' };
             text.push_str(&format!("{mark} {}\t{}\n", record.at.0, record.sentence));
         }
         text
@@ -227,7 +236,7 @@ impl Player {
             self.show_time(field(state, "t").and_then(|it| it.parse().ok()).unwrap_or(0));
         }
         if state.split(';').any(|field| field == FREE_PLAY) {
-            if self.run.deeds().is_empty() {
+            if self.run.interventions().is_empty() {
                 self.enter_free_play();
             } else if self.run.mission().is_none() {
                 self.mode = Mode::FreePlay(FreePlay { guided: self.settings.clone() });

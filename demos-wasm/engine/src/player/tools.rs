@@ -196,7 +196,7 @@ impl Player {
             Tool::Pause if self.run.is_paused(id) => self.intervene(Intervention::Resume(id)),
             Tool::Pause => self.intervene(Intervention::Pause(id)),
             Tool::Power => self.intervene(Intervention::PowerFailure(id)),
-            Tool::Hurry => self.intervene(Intervention::Hurry(id, None)),
+            Tool::Hurry => self.intervene(Intervention::fire_timer(id, None)),
             // The tool keeps waiting for a message.
             Tool::Drop | Tool::Duplicate | Tool::Hold => self.input.tool = Some(tool),
             Tool::Request(request) if self.nodes_accepting(request).contains(&id) => {
@@ -226,7 +226,7 @@ impl Player {
 
     /// The nodes that accept a request in their current state.
     pub(super) fn nodes_accepting(&self, request: CommandId) -> Vec<NodeId> {
-        let accepts = |id: &NodeId| self.run.asks(*id).iter().any(|(known, _)| *known == request);
+        let accepts = |id: &NodeId| self.run.requests(*id).iter().any(|(known, _)| *known == request);
         self.nodes().filter(accepts).collect()
     }
 

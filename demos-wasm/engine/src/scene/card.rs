@@ -145,7 +145,7 @@ impl Card {
         Self { timer: Some(thousandths(left, total)), ..self }
     }
 
-    /// Adds a button that sends a request to the node. It is enabled while [`Demo::asks`](crate::figure::Demo::asks) offers the request.
+    /// Adds a button that sends a request to the node. It is enabled while [`Demo::requests`](crate::figure::Demo::requests) offers the request.
     #[must_use]
     pub fn button(mut self, request: CommandId, label: impl Into<String>) -> Self {
         self.buttons.push((request, label.into()));

@@ -5,7 +5,7 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::rng::Generator;
+use super::rng::Rng;
 
 /// The number of outcomes that a seed can encode with a bias below 2⁻²⁴. Further choices use the generator.
 const OUTCOMES_MAX: u64 = 1 << 40;
@@ -48,7 +48,7 @@ impl InputTracker {
     }
 
     /// Chooses an index below `count`, or 0 if `count` is 0.
-    pub(super) fn index(&mut self, count: usize, generator: &mut Generator) -> usize {
+    pub(super) fn index(&mut self, count: usize, generator: &mut Rng) -> usize {
         let count = (count as u64).max(1);
         let index = match self.place.checked_mul(count).filter(|outcomes| *outcomes <= OUTCOMES_MAX) {
             Some(outcomes) => {
@@ -68,7 +68,7 @@ impl InputTracker {
     }
 
     /// Chooses `count` of `total` indexes, and returns whether each index was chosen.
-    pub(super) fn subset(&mut self, total: usize, count: usize, generator: &mut Generator) -> Vec<bool> {
+    pub(super) fn subset(&mut self, total: usize, count: usize, generator: &mut Rng) -> Vec<bool> {
         let excluded = total.saturating_sub(count);
         // Choosing the smaller of the subset and its complement leaves fewer outcomes to enumerate.
         let is_inverted = excluded < count;
@@ -107,11 +107,11 @@ mod tests {
     use super::*;
 
     /// The result of `step` for each enumerated seed.
-    fn outcomes<T>(step: impl Fn(&mut InputTracker, &mut Generator) -> T) -> Vec<T> {
+    fn outcomes<T>(step: impl Fn(&mut InputTracker, &mut Rng) -> T) -> Vec<T> {
         let (mut all, mut next) = (Vec::new(), Some(0));
         while let Some(seed) = next {
             let mut tracker = InputTracker::new(seed);
-            all.push(step(&mut tracker, &mut Generator::new(seed)));
+            all.push(step(&mut tracker, &mut Rng::new(seed)));
             next = tracker.inputs().next_seed;
         }
         all
@@ -137,13 +137,13 @@ mod tests {
 
     #[test]
     fn random_seeds_choose_uniformly_and_the_reported_seed_repeats_the_choice() {
-        let (mut seeds, mut counts) = (Generator::new(1), BTreeMap::new());
+        let (mut seeds, mut counts) = (Rng::new(1), BTreeMap::new());
         for _ in 0..6_000 {
             let mut tracker = InputTracker::new(seeds.bits());
-            let subset = tracker.subset(4, 2, &mut Generator::new(0));
+            let subset = tracker.subset(4, 2, &mut Rng::new(0));
             let seed = tracker.inputs().seed.unwrap();
             assert!(seed < 12);
-            assert_eq!(InputTracker::new(seed).subset(4, 2, &mut Generator::new(0)), subset);
+            assert_eq!(InputTracker::new(seed).subset(4, 2, &mut Rng::new(0)), subset);
             *counts.entry(subset).or_insert(0) += 1;
         }
         assert!(counts.len() == 6 && counts.values().all(|count| (900..1_100).contains(count)), "{counts:?}");
@@ -152,7 +152,7 @@ mod tests {
     #[test]
     fn choices_that_do_not_fit_in_a_seed_count_as_random() {
         let mut tracker = InputTracker::new(7);
-        let subset = tracker.subset(63, 30, &mut Generator::new(7));
+        let subset = tracker.subset(63, 30, &mut Rng::new(7));
         assert_eq!(subset.iter().filter(|it| **it).count(), 30);
         assert_eq!((tracker.inputs().used_random, tracker.inputs().seed), (true, Some(7)));
     }

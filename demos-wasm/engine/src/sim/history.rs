@@ -143,8 +143,14 @@ where
     }
 
     /// Disables narration and appearance data for later steps. They take most of the time, and are wasted on a run that isn't shown.
-    pub fn hush(&mut self) {
+    pub fn disable_narration(&mut self) {
         self.is_hushed = true;
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `disable_narration`"]
+    pub fn hush(&mut self) {
+        self.disable_narration();
     }
 
     fn perform(&mut self, speak: bool) -> Option<(Step, Option<usize>)> {
@@ -350,7 +356,7 @@ where
         &self.records
     }
 
-    /// The [`Cluster::digest`] after each of the [records](Self::records); 0 for a step recorded after [`Self::hush`].
+    /// The [`Cluster::digest`] after each of the [records](Self::records); 0 for a step recorded after [`Self::disable_narration`].
     pub(crate) fn digests(&self) -> &[u64] {
         &self.digests
     }
@@ -366,8 +372,14 @@ where
     }
 
     /// The reader's interventions, in order.
-    pub fn deeds(&self) -> &[TimedIntervention] {
+    pub fn interventions(&self) -> &[TimedIntervention] {
         &self.deeds
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `interventions`"]
+    pub fn deeds(&self) -> &[TimedIntervention] {
+        self.interventions()
     }
 
     /// The run's progress through its scenario.
@@ -421,8 +433,14 @@ where
     }
 
     /// The requests that a node accepts now, each with a button label.
-    pub fn asks(&self, node: NodeId) -> Vec<(CommandId, String)> {
+    pub fn requests(&self, node: NodeId) -> Vec<(CommandId, String)> {
         self.moment.cluster.asks(node)
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `requests`"]
+    pub fn asks(&self, node: NodeId) -> Vec<(CommandId, String)> {
+        self.requests(node)
     }
 
     /// The link matrix.

@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use super::command::CommandId;
 use super::directive::Directive;
-use super::network::Trouble;
+use super::network::LinkFault;
 use super::process::{NodeId, TimerId};
 use super::world::MessageId;
 use std::fmt;
@@ -27,7 +27,7 @@ pub enum Intervention {
     /// Restores the link from the first node to the second.
     Mend(NodeId, NodeId),
     /// Toggles a fault, such as slowness or loss, on the link from the first node to the second.
-    Trouble(NodeId, NodeId, Trouble),
+    Trouble(NodeId, NodeId, LinkFault),
     /// Partitions the network by cutting every link between nodes of different groups.
     Partition(Groups),
     /// Restores every link and clears all link faults.
@@ -95,6 +95,21 @@ impl Groups {
 }
 
 impl Intervention {
+    /// Restores the link from one node to another. The variant is [`Intervention::Mend`].
+    pub const fn restore_link(from: NodeId, to: NodeId) -> Self {
+        Self::Mend(from, to)
+    }
+
+    /// Fires a timer now; `None` selects the node's first armed timer. The variant is [`Intervention::Hurry`].
+    pub const fn fire_timer(node: NodeId, timer: Option<TimerId>) -> Self {
+        Self::Hurry(node, timer)
+    }
+
+    /// Toggles a fault on the link from one node to another. The variant is [`Intervention::Trouble`].
+    pub const fn toggle_link_fault(from: NodeId, to: NodeId, fault: LinkFault) -> Self {
+        Self::Trouble(from, to, fault)
+    }
+
     /// The nodes that the intervention refers to.
     pub fn nodes(self) -> (Option<NodeId>, Option<NodeId>) {
         match self {
@@ -236,7 +251,7 @@ fn read(letter: char, numbers: [Option<i64>; 3]) -> Option<Intervention> {
         'x' => Intervention::Cut(one?, other?),
         'm' => Intervention::Mend(one?, other?),
         'l' => {
-            let trouble = Trouble::ALL.get(usize::try_from(third?).ok()?)?;
+            let trouble = LinkFault::ALL.get(usize::try_from(third?).ok()?)?;
             Intervention::Trouble(one?, other?, *trouble)
         }
         'p' => Intervention::Partition(Groups(u32::try_from(first?).ok()?)),
@@ -279,7 +294,7 @@ mod tests {
             Intervention::Flush(s3),
             Intervention::Cut(s3, c1),
             Intervention::Mend(c1, s3),
-            Intervention::Trouble(s3, c1, Trouble::Reordering),
+            Intervention::Trouble(s3, c1, LinkFault::Reordering),
             Intervention::Partition(Groups::alone(15)),
             Intervention::Heal,
             Intervention::Request(c1, CommandId::USUAL),

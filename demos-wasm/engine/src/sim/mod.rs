@@ -41,10 +41,13 @@ pub use fingerprint::Fingerprint;
 pub use history::{EventKind, History, MessageRecord, Record, TimedIntervention, Violation};
 pub use intervention::{Groups, Intervention};
 pub use look::{Lane, MessageMark};
-pub use network::{Link, Links, Trouble};
+pub use network::{Link, LinkFault, Links};
 pub use partition::Partition;
 pub(crate) use partition::uses_cuts;
-pub use process::{Effect, Effects, Event, NodeId, Process, Roster, Surroundings, TimerId, Weight};
-pub use rng::Generator;
+pub use process::{Effect, Effects, Event, NodeContext, NodeId, Process, Roster, TimerId, Weight};
+pub use rng::Rng;
 pub use scheduler::{Scheduler, Step, Tick};
 pub use world::{Action, Change, Disk, Envelope, MessageId, Node, StepContext, World};
+#[doc(hidden)]
+#[expect(deprecated, reason = "a released name")]
+pub use {network::Trouble, process::Surroundings, rng::Generator};

@@ -3,12 +3,12 @@
 use std::ops::RangeInclusive;
 
 use super::process::{NodeId, Roster};
-use super::rng::Generator;
+use super::rng::Rng;
 use super::scheduler::Tick;
 
 /// A fault on a link that is still up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Trouble {
+pub enum LinkFault {
     /// Messages take ten times as long.
     Slow,
     /// 30% of messages are lost.
@@ -19,7 +19,7 @@ pub enum Trouble {
     Reordering,
 }
 
-impl Trouble {
+impl LinkFault {
     /// All link faults.
     pub const ALL: [Self; 4] = [Self::Slow, Self::Lossy, Self::Duplicating, Self::Reordering];
 
@@ -54,7 +54,7 @@ pub struct Link {
     pub duplication: u8,
     /// Whether messages arrive in the order in which they were sent, as over TCP.
     pub in_order: bool,
-    /// The active faults, indexed like [`Trouble::ALL`].
+    /// The active faults, indexed like [`LinkFault::ALL`].
     troubles: [bool; 4],
     /// The latest arrival time of any message sent so far.
     latest: Tick,
@@ -84,16 +84,30 @@ impl Link {
 
     /// Sets the percentage of messages that are lost.
     #[must_use]
-    pub fn losing(mut self, percent: u8) -> Self {
+    pub fn with_loss(mut self, percent: u8) -> Self {
         self.loss = percent;
         self
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_loss`"]
+    #[must_use]
+    pub fn losing(self, percent: u8) -> Self {
+        self.with_loss(percent)
+    }
+
     /// Sets the percentage of messages that are delivered twice.
     #[must_use]
-    pub fn doubling(mut self, percent: u8) -> Self {
+    pub fn with_duplication(mut self, percent: u8) -> Self {
         self.duplication = percent;
         self
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_duplication`"]
+    #[must_use]
+    pub fn doubling(self, percent: u8) -> Self {
+        self.with_duplication(percent)
     }
 
     /// Allows messages to arrive out of order.
@@ -104,45 +118,51 @@ impl Link {
     }
 
     /// Whether this fault is active.
-    pub fn has(&self, trouble: Trouble) -> bool {
+    pub fn has(&self, trouble: LinkFault) -> bool {
         self.troubles[trouble as usize]
     }
 
     /// Whether any fault is active.
-    pub fn is_troubled(&self) -> bool {
+    pub fn has_fault(&self) -> bool {
         self.troubles != [false; 4]
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `has_fault`"]
+    pub fn is_troubled(&self) -> bool {
+        self.has_fault()
+    }
+
     /// Turns a fault on or off.
-    pub fn toggle(&mut self, trouble: Trouble) {
+    pub fn toggle(&mut self, trouble: LinkFault) {
         self.troubles[trouble as usize] ^= true;
     }
 
     /// Decides whether the next message is lost.
-    pub(super) fn loses(&self, generator: &mut Generator) -> bool {
-        let percent = if self.has(Trouble::Lossy) { self.loss.max(TROUBLED_PERCENT) } else { self.loss };
+    pub(super) fn loses(&self, generator: &mut Rng) -> bool {
+        let percent = if self.has(LinkFault::Lossy) { self.loss.max(TROUBLED_PERCENT) } else { self.loss };
         !self.up || generator.chance(percent)
     }
 
     /// Decides whether the next message is duplicated.
-    pub(super) fn doubles(&self, generator: &mut Generator) -> bool {
-        let is_so = self.has(Trouble::Duplicating);
+    pub(super) fn doubles(&self, generator: &mut Rng) -> bool {
+        let is_so = self.has(LinkFault::Duplicating);
         generator.chance(if is_so { self.duplication.max(TROUBLED_PERCENT) } else { self.duplication })
     }
 
     /// Chooses the arrival time of a message sent at `now`.
-    pub(super) fn arrival(&mut self, now: Tick, generator: &mut Generator) -> Tick {
+    pub(super) fn arrival(&mut self, now: Tick, generator: &mut Rng) -> Tick {
         let (percent, tail) = &self.tail;
         let latency = if generator.chance(*percent) { tail } else { &self.latency };
         let (mut low, mut high) = (*latency.start(), *latency.end());
-        if self.has(Trouble::Slow) {
+        if self.has(LinkFault::Slow) {
             low *= SLOWER;
         }
-        if self.has(Trouble::Slow) || self.has(Trouble::Reordering) {
+        if self.has(LinkFault::Slow) || self.has(LinkFault::Reordering) {
             high *= SLOWER;
         }
         let mut at = Tick(now.0 + generator.within(&(low..=high)));
-        if self.in_order && !self.has(Trouble::Reordering) {
+        if self.in_order && !self.has(LinkFault::Reordering) {
             at = at.max(self.latest);
         }
         self.latest = self.latest.max(at);
@@ -188,9 +208,13 @@ impl Links {
 
     /// Whether any link is cut or has an active fault.
     pub fn any_broken(&self) -> bool {
-        self.cells.iter().any(|link| !link.up || link.is_troubled())
+        self.cells.iter().any(|link| !link.up || link.has_fault())
     }
 }
+
+// The former name. A deprecated type alias would break `use Trouble::*`.
+#[doc(hidden)]
+pub use LinkFault as Trouble;
 
 #[cfg(test)]
 mod tests {
@@ -199,16 +223,16 @@ mod tests {
     #[test]
     fn a_link_is_troubled_until_each_trouble_is_taken_back() {
         let mut link = Link::new(1..=2);
-        assert!(!link.is_troubled());
-        for trouble in [Trouble::Slow, Trouble::Lossy, Trouble::Duplicating, Trouble::Reordering] {
+        assert!(!link.has_fault());
+        for trouble in [LinkFault::Slow, LinkFault::Lossy, LinkFault::Duplicating, LinkFault::Reordering] {
             link.toggle(trouble);
-            assert!(link.has(trouble) && link.is_troubled());
+            assert!(link.has(trouble) && link.has_fault());
             link.toggle(trouble);
-            assert!(!link.has(trouble) && !link.is_troubled());
+            assert!(!link.has(trouble) && !link.has_fault());
         }
     }
 
-    fn troubled(latency: RangeInclusive<u64>, trouble: Trouble) -> Link {
+    fn troubled(latency: RangeInclusive<u64>, trouble: LinkFault) -> Link {
         let mut link = Link::new(latency);
         link.toggle(trouble);
         link
@@ -216,14 +240,14 @@ mod tests {
 
     /// The arrival times of 100 messages that are all sent at time 0.
     fn arrivals(link: &Link) -> Vec<u64> {
-        let (mut link, mut generator) = (link.clone(), Generator::new(1));
+        let (mut link, mut generator) = (link.clone(), Rng::new(1));
         (0..100).map(|_| link.arrival(Tick(0), &mut generator).0).collect()
     }
 
     #[test]
     fn so_many_messages_in_a_hundred_take_as_long_as_the_tail() {
         let link = Link::new(10..=30).tail(5, 200..=400).unordered();
-        let mut generator = Generator::new(1);
+        let mut generator = Rng::new(1);
         let times: Vec<u64> = (0..10_000).map(|_| link.clone().arrival(Tick(0), &mut generator).0).collect();
         let late = times.iter().filter(|time| (200..=400).contains(*time)).count();
         assert!((400..600).contains(&late), "{late} of 10,000");
@@ -234,7 +258,7 @@ mod tests {
 
     #[test]
     fn a_slow_link_takes_ten_times_as_long() {
-        assert!(arrivals(&troubled(10..=10, Trouble::Slow)).iter().all(|&at| at == 100));
+        assert!(arrivals(&troubled(10..=10, LinkFault::Slow)).iter().all(|&at| at == 100));
     }
 
     #[test]
@@ -243,7 +267,7 @@ mod tests {
         loose.in_order = false;
         assert!(arrivals(&tidy).is_sorted());
         assert!(!arrivals(&loose).is_sorted());
-        let reordering = arrivals(&troubled(10..=10, Trouble::Reordering));
+        let reordering = arrivals(&troubled(10..=10, LinkFault::Reordering));
         assert!(!reordering.is_sorted());
         assert!(reordering.iter().all(|at| (10..=100).contains(at)) && reordering.iter().any(|&at| at > 50));
     }
@@ -251,10 +275,10 @@ mod tests {
     #[test]
     fn a_duplicating_link_sends_about_three_in_ten_twice_and_another_none() {
         let doubled = |link: &Link| {
-            let mut generator = Generator::new(1);
+            let mut generator = Rng::new(1);
             (0..1_000).filter(|_| link.doubles(&mut generator)).count()
         };
-        assert!((200..400).contains(&doubled(&troubled(1..=2, Trouble::Duplicating))));
+        assert!((200..400).contains(&doubled(&troubled(1..=2, LinkFault::Duplicating))));
         assert_eq!(doubled(&Link::new(1..=2)), 0);
     }
 
@@ -265,7 +289,7 @@ mod tests {
         assert!(!whole.any_broken());
         let (mut cut, mut slow) = (whole.clone(), whole.clone());
         cut.get_mut(NodeId(0), NodeId(1)).up = false;
-        slow.get_mut(NodeId(2), NodeId(1)).toggle(Trouble::Slow);
+        slow.get_mut(NodeId(2), NodeId(1)).toggle(LinkFault::Slow);
         assert!(cut.any_broken() && slow.any_broken());
         cut.heal();
         slow.heal();

@@ -65,11 +65,11 @@ pub(crate) fn uses_cuts(roster: Roster) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Generator;
+    use crate::sim::Rng;
 
     #[test]
     fn exactly_the_links_between_groups_are_cut() {
-        let mut generator = Generator::new(1);
+        let mut generator = Rng::new(1);
         for (servers, clients) in [(3, 1), (16, 0), (17, 0), (15, 3), (25, 0), (64, 2)] {
             let roster = Roster { servers, clients };
             let groups: Vec<u8> = roster.ids().map(|_| generator.bits().to_le_bytes()[0] % 4).collect();

@@ -5,7 +5,7 @@ use std::hash::Hash;
 use std::ops::RangeInclusive;
 
 use super::choice::{InputTracker, StepInputs};
-use super::rng::Generator;
+use super::rng::Rng;
 
 /// Client IDs start here, so that a node's name doesn't depend on the number of servers.
 const FIRST_CLIENT: u8 = 64;
@@ -196,7 +196,7 @@ pub enum Effect<P: Process> {
 
 /// The context that is available to a node during a step.
 #[derive(Debug, Clone)]
-pub struct Surroundings {
+pub struct NodeContext {
     /// The node's ID.
     pub id: NodeId,
     /// The nodes of the cluster.
@@ -204,7 +204,7 @@ pub struct Surroundings {
     /// The node's local time, in milliseconds. It may differ from the simulation's time.
     pub clock: u64,
     /// The node's random number generator.
-    pub random: Generator,
+    pub random: Rng,
     /// Whether narration is enabled, so that explanations are recorded.
     pub is_heard: bool,
 }
@@ -223,7 +223,7 @@ pub enum Weight {
 #[derive(Debug, Clone)]
 pub struct Effects<P: Process> {
     list: Vec<Effect<P>>,
-    surroundings: Surroundings,
+    surroundings: NodeContext,
     explanations: Vec<String>,
     weight: Weight,
     tracker: InputTracker,
@@ -231,11 +231,11 @@ pub struct Effects<P: Process> {
 
 impl<P: Process> Default for Effects<P> {
     fn default() -> Self {
-        Self::new(Surroundings {
+        Self::new(NodeContext {
             id: NodeId(0),
             roster: Roster { servers: 0, clients: 0 },
             clock: 0,
-            random: Generator::new(0),
+            random: Rng::new(0),
             is_heard: false,
         })
     }
@@ -261,7 +261,7 @@ macro_rules! explain {
 
 impl<P: Process> Effects<P> {
     /// Creates an empty list of effects for a step in this context.
-    pub fn new(surroundings: Surroundings) -> Self {
+    pub fn new(surroundings: NodeContext) -> Self {
         let tracker = InputTracker::new(surroundings.random.state());
         Self { list: Vec::new(), surroundings, explanations: Vec::new(), weight: Weight::Routine, tracker }
     }
@@ -408,6 +408,10 @@ impl<P: Process> IntoIterator for Effects<P> {
         self.list.into_iter()
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `NodeContext`"]
+pub type Surroundings = NodeContext;
 
 #[cfg(test)]
 mod tests {

@@ -6,9 +6,9 @@ use std::ops::RangeInclusive;
 ///
 /// Every seed works well, including 0, which matters because readers choose seeds.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Generator(u64);
+pub struct Rng(u64);
 
-impl Generator {
+impl Rng {
     /// A generator that starts at `seed`.
     pub fn new(seed: u64) -> Self {
         Self(seed)
@@ -57,13 +57,17 @@ impl Generator {
     }
 }
 
+#[doc(hidden)]
+#[deprecated = "renamed to `Rng`"]
+pub type Generator = Rng;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn matches_the_reference_sequence_for_seed_1234567() {
-        let mut generator = Generator::new(1_234_567);
+        let mut generator = Rng::new(1_234_567);
         let drawn: Vec<u64> = (0..5).map(|_| generator.bits()).collect();
         assert_eq!(
             drawn,
@@ -79,15 +83,15 @@ mod tests {
 
     #[test]
     fn a_range_reaches_both_ends_and_never_leaves() {
-        let mut generator = Generator::new(0);
+        let mut generator = Rng::new(0);
         let drawn: Vec<u64> = (0..1_000).map(|_| generator.within(&(150..=155))).collect();
         assert_eq!((drawn.iter().min(), drawn.iter().max()), (Some(&150), Some(&155)));
     }
 
     #[test]
     fn a_range_of_one_value_leaves_the_generator_alone() {
-        let mut generator = Generator::new(7);
+        let mut generator = Rng::new(7);
         assert_eq!(generator.within(&(150..=150)), 150);
-        assert_eq!(generator, Generator::new(7));
+        assert_eq!(generator, Rng::new(7));
     }
 }

@@ -8,7 +8,7 @@ use super::directive::Directive;
 use super::intervention::Intervention;
 use super::network::Links;
 use super::process::{NodeId, Roster, TimerId};
-use super::rng::Generator;
+use super::rng::Rng;
 use super::world::{Action, Disk, MessageId, StepContext};
 use crate::order::in_order;
 
@@ -78,7 +78,7 @@ pub struct Scheduler {
     clocks: Vec<Clock>,
     paused: Vec<bool>,
     now: Tick,
-    generator: Generator,
+    generator: Rng,
     due: Vec<Due>,
     next_order: u32,
     /// The number of actions attempted, which gives nodes different random numbers in each step.
@@ -100,7 +100,7 @@ impl Scheduler {
             clocks: vec![Clock::default(); roster.len()],
             paused: vec![false; roster.len()],
             now: Tick(0),
-            generator: Generator::new(seed),
+            generator: Rng::new(seed),
             due: Vec::new(),
             next_order: 0,
             steps: 0,
@@ -167,8 +167,14 @@ impl Scheduler {
     }
 
     /// Whether newly sent messages wait for manual delivery.
-    pub fn is_by_hand(&self) -> bool {
+    pub fn is_manual(&self) -> bool {
         self.by_hand
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `is_manual`"]
+    pub fn is_by_hand(&self) -> bool {
+        self.is_manual()
     }
 
     /// A seed that reproduces the choices and random numbers of the last action.

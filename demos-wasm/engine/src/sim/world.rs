@@ -9,8 +9,8 @@ use std::sync::Arc;
 use super::choice::StepInputs;
 use super::command::CommandId;
 use super::fingerprint::Fingerprint;
-use super::process::{Effect, Effects, Event, NodeId, Process, Roster, Surroundings, TimerId, Weight};
-use super::rng::Generator;
+use super::process::{Effect, Effects, Event, NodeContext, NodeId, Process, Roster, TimerId, Weight};
+use super::rng::Rng;
 
 /// Identifies a message. IDs count from 0 in send order and are never reused within a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -445,11 +445,11 @@ impl<P: Process> World<P> {
         let context = tracked.context;
         let mut change = Change { node: Some(id), clock: context.clock, ..Change::default() };
         change.before = Some(self.node(id).process.clone());
-        let mut out = Effects::new(Surroundings {
+        let mut out = Effects::new(NodeContext {
             id,
             roster: self.roster,
             clock: context.clock,
-            random: Generator::new(context.seed),
+            random: Rng::new(context.seed),
             is_heard: context.is_heard,
         });
         self.node_mut(id).process.step(event, &mut out);

@@ -13,7 +13,7 @@ const LANE_MAX: i64 = 24;
 
 /// A node's current role, which determines its color and shape.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Look {
+pub enum NodeStyle {
     /// A node in normal operation, such as a follower.
     #[default]
     Plain,
@@ -31,7 +31,7 @@ pub enum Look {
     Hidden,
 }
 
-impl Look {
+impl NodeStyle {
     /// The CSS class of the style.
     pub fn class(self) -> &'static str {
         match self {
@@ -99,7 +99,7 @@ pub struct Item {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct NodeView {
     /// The node's current style.
-    pub look: Look,
+    pub look: NodeStyle,
     /// A short text inside the node's circle, below its name. A client's circle has no room for it.
     pub inside: String,
     /// Alternative captions, longest first. Each view uses the first that fits.
@@ -118,7 +118,7 @@ pub struct NodeView {
 
 impl NodeView {
     /// Creates a view with this style and a caption of a word or two.
-    pub fn new(look: Look, caption: impl Into<String>) -> Self {
+    pub fn new(look: NodeStyle, caption: impl Into<String>) -> Self {
         Self { look, captions: vec![caption.into()], ..Self::default() }
     }
 
@@ -132,9 +132,16 @@ impl NodeView {
     /// Sets the description for screen readers, for cases where the caption and the fields read poorly in sequence. It is also used for
     /// a crashed node, so it must describe only durable state.
     #[must_use]
-    pub fn meaning(mut self, words: impl Into<String>) -> Self {
+    pub fn with_description(mut self, words: impl Into<String>) -> Self {
         self.words = Some(words.into());
         self
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_description`"]
+    #[must_use]
+    pub fn meaning(self, words: impl Into<String>) -> Self {
+        self.with_description(words)
     }
 
     /// Sets the short text inside the node's circle.
@@ -146,39 +153,74 @@ impl NodeView {
 
     /// Adds a volatile field, which the node keeps in memory.
     #[must_use]
-    pub fn knows(mut self, name: &'static str, value: impl Display) -> Self {
+    pub fn volatile(mut self, name: &'static str, value: impl Display) -> Self {
         self.fields.push(Field { name, value: value.to_string(), html: None, is_on_disk: false });
         self
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `volatile`"]
+    #[must_use]
+    pub fn knows(self, name: &'static str, value: impl Display) -> Self {
+        self.volatile(name, value)
+    }
+
     /// Adds a durable field, which the node keeps on disk.
     #[must_use]
-    pub fn stores(mut self, name: &'static str, value: impl Display) -> Self {
+    pub fn durable(mut self, name: &'static str, value: impl Display) -> Self {
         self.fields.push(Field { name, value: value.to_string(), html: None, is_on_disk: true });
         self
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `durable`"]
+    #[must_use]
+    pub fn stores(self, name: &'static str, value: impl Display) -> Self {
+        self.durable(name, value)
+    }
+
     /// Shows the node's log, which may be empty.
     #[must_use]
-    pub fn logs(mut self, blocks: Vec<Block>) -> Self {
+    pub fn with_log(mut self, blocks: Vec<Block>) -> Self {
         (self.log, self.has_log) = (blocks, true);
         self
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_log`"]
+    #[must_use]
+    pub fn logs(self, blocks: Vec<Block>) -> Self {
+        self.with_log(blocks)
+    }
+
     /// Sets the table markup of the last field, for example to show which node wrote each part of it.
     #[must_use]
-    pub fn drawn(mut self, html: Html) -> Self {
+    pub fn with_markup(mut self, html: Html) -> Self {
         if let Some(field) = self.fields.last_mut() {
             field.html = Some(html);
         }
         self
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_markup`"]
+    #[must_use]
+    pub fn drawn(self, html: Html) -> Self {
+        self.with_markup(html)
+    }
+
     /// Adds a data item.
     #[must_use]
-    pub fn holds(mut self, notation: impl Into<String>, words: impl Into<String>) -> Self {
+    pub fn with_item(mut self, notation: impl Into<String>, words: impl Into<String>) -> Self {
         self.items.push(Item { notation: notation.into(), words: words.into() });
         self
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_item`"]
+    #[must_use]
+    pub fn holds(self, notation: impl Into<String>, words: impl Into<String>) -> Self {
+        self.with_item(notation, words)
     }
 
     /// Replaces node IDs with display names in all of the view's text.
@@ -242,23 +284,47 @@ pub struct MessageView {
 
 impl MessageView {
     /// A request, with a short label.
-    pub fn asks(label: impl Into<String>) -> Self {
+    pub fn request(label: impl Into<String>) -> Self {
         Self::new("ask", label)
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `request`"]
+    pub fn asks(label: impl Into<String>) -> Self {
+        Self::request(label)
+    }
+
     /// A response that accepts a request.
-    pub fn agrees(label: impl Into<String>) -> Self {
+    pub fn accept(label: impl Into<String>) -> Self {
         Self::new("yes", label)
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `accept`"]
+    pub fn agrees(label: impl Into<String>) -> Self {
+        Self::accept(label)
+    }
+
     /// A response that rejects a request.
-    pub fn refuses(label: impl Into<String>) -> Self {
+    pub fn reject(label: impl Into<String>) -> Self {
         Self::new("no", label)
     }
 
+    #[doc(hidden)]
+    #[deprecated = "renamed to `reject`"]
+    pub fn refuses(label: impl Into<String>) -> Self {
+        Self::reject(label)
+    }
+
     /// A message that carries data.
-    pub fn carries(label: impl Into<String>) -> Self {
+    pub fn data(label: impl Into<String>) -> Self {
         Self::new("entries", label)
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `data`"]
+    pub fn carries(label: impl Into<String>) -> Self {
+        Self::data(label)
     }
 
     /// A message with one of the style sheet's classes: `ask`, `yes`, `no`, `maybe`, `beat`, `entries`, `ack`, `client-ask`,
@@ -270,8 +336,19 @@ impl MessageView {
 
     /// Sets the description, which defaults to the label. Put details after a semicolon; the narration of a step omits them.
     #[must_use]
-    pub fn meaning(mut self, words: impl Into<String>) -> Self {
+    pub fn with_description(mut self, words: impl Into<String>) -> Self {
         self.words = words.into();
         self
     }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `with_description`"]
+    #[must_use]
+    pub fn meaning(self, words: impl Into<String>) -> Self {
+        self.with_description(words)
+    }
 }
+
+// The former name. A deprecated type alias would break `use Look::*`.
+#[doc(hidden)]
+pub use NodeStyle as Look;

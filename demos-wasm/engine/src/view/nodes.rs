@@ -114,16 +114,22 @@ pub fn describe<P: Process>(world: &World<P>, nodes: &[Shown]) -> String {
     for node in nodes {
         text.push_str(&format!("{}: {}. ", node.id, node.view.phrase(node.is_up)));
     }
-    text + under_way(world).as_str()
+    text + in_flight(world).as_str()
 }
 
 /// A sentence that states the number of messages in flight.
-pub fn under_way<P: Process>(world: &World<P>) -> String {
+pub fn in_flight<P: Process>(world: &World<P>) -> String {
     match world.flights().len() {
         0 => "No messages are in flight.".to_owned(),
         1 => "One message is in flight.".to_owned(),
         more => format!("{more} messages are in flight."),
     }
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `in_flight`"]
+pub fn under_way<P: Process>(world: &World<P>) -> String {
+    in_flight(world)
 }
 
 /// Draws the latest entries of a log as small blocks below its node.

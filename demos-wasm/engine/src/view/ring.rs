@@ -2,16 +2,19 @@
 
 mod overlay;
 
-pub use overlay::{Overlay, Pennant, Speech};
+#[doc(hidden)]
+#[expect(deprecated, reason = "a released name")]
+pub use overlay::Speech;
+pub use overlay::{Callout, Overlay, Pennant};
 
 use super::diagram::MessageMark;
 use super::geometry::{Point, Tenths, letters, on_ring};
-use super::node_view::{Block, Look};
+use super::node_view::{Block, NodeStyle};
 use super::nodes;
 use super::{Html, RenderContext};
 use crate::put;
 use crate::sim::network::Link;
-use crate::sim::{Clock, Links, NodeId, Roster, Tick, Trouble};
+use crate::sim::{Clock, LinkFault, Links, NodeId, Roster, Tick};
 
 /// Width of the picture, in its own units.
 pub const WIDTH: i64 = 420;
@@ -64,7 +67,7 @@ impl NodeMark {
     pub fn hidden(id: NodeId) -> Self {
         Self {
             id,
-            class: Look::Hidden.class(),
+            class: NodeStyle::Hidden.class(),
             inside: String::new(),
             caption: String::new(),
             timer: None,
@@ -75,7 +78,7 @@ impl NodeMark {
     }
 
     fn is_hidden(&self) -> bool {
-        self.class == Look::Hidden.class()
+        self.class == NodeStyle::Hidden.class()
     }
 }
 
@@ -177,7 +180,7 @@ pub fn draw(
 }
 
 fn is_hurt(links: &Links, a: NodeId, b: NodeId) -> bool {
-    [links.get(a, b), links.get(b, a)].iter().any(|link| !link.up || link.is_troubled())
+    [links.get(a, b), links.get(b, a)].iter().any(|link| !link.up || link.has_fault())
 }
 
 /// Covers a node, the ends of its links, and the messages next to it.
@@ -339,7 +342,7 @@ fn half(html: &mut Html, near: Point, far: Point, link: &Link, taken: &mut Vec<S
         let gate = near.step(far, NODE_RADIUS + 190);
         return line(html, "gate", gate.beside(far, near, 80), gate.beside(far, near, -80));
     }
-    let mut troubles = Trouble::ALL.into_iter().filter(|trouble| link.has(*trouble));
+    let mut troubles = LinkFault::ALL.into_iter().filter(|trouble| link.has(*trouble));
     let Some(first) = troubles.next() else { return line(html, "wire", near, middle) };
     put!(html, "<g class=\"trouble {}\">", first.name());
     line(html, "wire", near, middle);

@@ -68,7 +68,11 @@ fn hunt_shrinks_a_run_that_depends_on_choices_or_random_numbers() {
                 )
         };
         let player = open_link(&answer.text);
-        assert!(player.run().deeds().iter().all(|action| is_essential(action.what)), "{}", answer.text);
+        assert!(
+            player.run().interventions().iter().all(|action| is_essential(action.what)),
+            "{}",
+            answer.text
+        );
     }
 }
 

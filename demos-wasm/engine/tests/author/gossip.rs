@@ -93,9 +93,9 @@ const MISSIONS: &[Mission<Peer, ()>] = &[Mission {
     task: "Crash S1.",
     standing: |now, _, _| {
         if now.world.is_up(NodeId(0)) {
-            Standing::Open("S1 is up.".to_owned())
+            MissionStatus::Open("S1 is up.".to_owned())
         } else {
-            Standing::Done { because: "S1 is down.".to_owned(), evidence: vec![NodeId(0)] }
+            MissionStatus::Done { because: "S1 is down.".to_owned(), evidence: vec![NodeId(0)] }
         }
     },
     solution: Solution::Run("seed=0;do=25.0.c1"),
@@ -121,7 +121,7 @@ impl<const VIEW: u8> Demo for Gossip<VIEW> {
         World::new(vec![Peer { pulls: self.0.pull, is_informed: false }; self.0.nodes.into()])
     }
 
-    fn asks(&self, _: &World<Peer>, _: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Peer>, _: NodeId) -> Vec<(CommandId, String)> {
         vec![(START, "Start a rumor".to_owned())]
     }
 
@@ -191,17 +191,13 @@ impl Demo for Minimal {
 
     fn view(node: &sim::Node<Peer>) -> NodeView {
         if node.process.is_informed {
-            NodeView::new(Look::Leading, "informed").inside("version 1")
+            NodeView::new(NodeStyle::Leading, "informed").inside("version 1")
         } else {
-            NodeView::new(Look::Plain, "waiting")
+            NodeView::new(NodeStyle::Plain, "waiting")
         }
     }
 
     fn message(message: &Message) -> MessageView {
-        if *message == Message::Rumor {
-            MessageView::carries("rumor")
-        } else {
-            MessageView::new("beat", "pull")
-        }
+        if *message == Message::Rumor { MessageView::data("rumor") } else { MessageView::new("beat", "pull") }
     }
 }

@@ -122,9 +122,9 @@ impl<const FLAW: u8> Payment<FLAW> {
             if !now.world.is_up(BANK) || FLAW == TRIVIAL_MISSION && charges(now.world) == 1 {
                 let has_evidence = !matches!(FLAW, NO_EVIDENCE | NO_EVIDENCE_ON_THE_RING);
                 let evidence = if has_evidence { vec![BANK] } else { Vec::new() };
-                Standing::Done { because: "The bank is down.".to_owned(), evidence }
+                MissionStatus::Done { because: "The bank is down.".to_owned(), evidence }
             } else {
-                Standing::Open("The bank is up.".to_owned())
+                MissionStatus::Open("The bank is up.".to_owned())
             }
         },
         solution: Solution::Run(if FLAW == WRONG_SOLUTION { "seed=0;do=2.0.c1" } else { "seed=0;do=2.0.c2" }),
@@ -148,7 +148,7 @@ impl<const FLAW: u8> Demo for Payment<FLAW> {
         World::new([SHOP, BANK].map(|_| Node { flaw: FLAW, deduplicates, ..Node::default() }))
     }
 
-    fn asks(&self, _: &World<Node>, _: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, _: NodeId) -> Vec<(CommandId, String)> {
         Vec::new()
     }
 

@@ -114,7 +114,7 @@ impl Demo for Gossip {
     const OPTIONS: &'static [OptionSpec] = Options::SPECS;
     const MODEL: Model = Model {
         options: &[Options::nodes.is(4)],
-        bounds: Bounds { timeouts: [0; 4], crashes: 0, power_failures: 0, losses: 0, ..Bounds::FEW },
+        bounds: Bounds { timeouts: [0; 4], crashes: 0, power_failures: 0, losses: 0, ..Bounds::SMALL },
     };
 
     fn new(values: &Values) -> Self {
@@ -125,7 +125,7 @@ impl Demo for Gossip {
         World::new(NodeId::all(self.0.nodes).map(|_| Server { options: self.0, deliveries: 0 }))
     }
 
-    fn asks(&self, _: &World<Server>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Server>, node: NodeId) -> Vec<(CommandId, String)> {
         let is_offered = node == NodeId(0) && self.0.trigger == Trigger::Request;
         is_offered.then(|| (CommandId::new("spread"), "Spread".to_owned())).into_iter().collect()
     }

@@ -5,9 +5,9 @@ use demos_engine::conformance::checks;
 use demos_engine::editor::DemoEntry;
 use demos_engine::explore::{CounterexampleSearch, Phase, RunLength, StallConfig, find_stall};
 use demos_engine::figure::{Entry, Figure, Settings};
+use demos_engine::player::Player;
 use demos_engine::player::{parse_settings, preview, run_of_link};
 use demos_engine::prelude::*;
-use demos_engine::shell::Shell;
 use demos_engine::sim::{Directive, Node, Tick};
 
 use crate::sampled_gossip::{GOSSIP, command, open_link, player};
@@ -58,7 +58,7 @@ impl Demo for Greeter {
         World::new([self.clone(), self.clone()])
     }
 
-    fn asks(&self, _: &World<Self>, _: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Self>, _: NodeId) -> Vec<(CommandId, String)> {
         Vec::new()
     }
 
@@ -77,7 +77,7 @@ impl Demo for Greeter {
     }
 
     fn view(node: &Node<Self>) -> NodeView {
-        NodeView::new(Look::Plain, if node.process.greeted { "greeted" } else { "waiting" })
+        NodeView::new(NodeStyle::Plain, if node.process.greeted { "greeted" } else { "waiting" })
     }
 
     fn observe((): &mut (), _: &World<Self>, _: Action, _: &Change<Self>) {}
@@ -100,7 +100,7 @@ fn a_stall_is_reported_with_its_property_its_bound_and_a_link_that_reproduces_it
 
     let link = answer.text.lines().find_map(|line| line.strip_prefix('#')).unwrap();
     let still_waits = |link: Option<&str>| {
-        let mut shell = Shell::new(GREETER, "greeter", Settings::default(), None).unwrap();
+        let mut shell = Player::new(GREETER, "greeter", Settings::default(), None).unwrap();
         assert!(link.is_none_or(|link| shell.restore(link)));
         for _ in 0..20 {
             shell.handle("next", "");
@@ -185,6 +185,8 @@ fn a_saved_stall_has_a_preview() {
     let saved = run_of_link(GOSSIP, &command("hunt --off repeat --set nodes=2").text).unwrap();
     let preview = preview(DemoEntry::Run(GOSSIP), &Settings::default(), None, None, Some(&saved)).unwrap();
     assert!(preview.story.contains("S2 has not heard it"), "{}", preview.story);
+    assert!(preview.story.contains("The liveness property “"), "{}", preview.story);
+    assert!(!preview.story.contains("The invariant"), "{}", preview.story);
 }
 
 #[test]
@@ -213,7 +215,10 @@ fn the_lab_finds_a_stall_frame_by_frame_and_plays_it_to_its_verdict() {
         let mut player = player(settings);
         assert!(player.region("rules").as_str().contains(&format!("data-do=\"{search}\"")));
         player.handle(search, "");
-        assert!(player.is_busy() && player.run().deeds().is_empty(), "the command only starts the search");
+        assert!(
+            player.is_busy() && player.run().interventions().is_empty(),
+            "the command only starts the search"
+        );
         let frames = (0..20_000).take_while(|_| {
             player.advance(100_000);
             player.is_busy()

@@ -19,7 +19,7 @@ use crate::lesson::Mission;
 use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use answers::Answers;
 use node::{Alone, Answer, Ask, Command, Message, Node, Rules};
@@ -97,7 +97,7 @@ impl Demo for Cap {
         Options::majority.label("Consult a majority"),
     ];
     // By the theorem, no replicated configuration keeps all invariants.
-    const SOUND: &'static [(&'static str, &'static str)] = &[Options::servers.written("one")];
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::servers.written("one")];
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (ANN, "Ann"),
         (BEN, "Ben"),
@@ -114,20 +114,17 @@ impl Demo for Cap {
         options: &[],
         bounds: Bounds {
             timeouts: [0; 4],
-            asks: 1,
             crashes: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 4,
+            ..Bounds::SMALL.with_requests(1)
         },
     };
-    const HINTS: &'static [Hint] = &[Hint {
-        rule: Options::majority.name,
-        harms: &[Fault::Request],
-        asks: &[PRICE, SET_12],
-        ..Hint::NONE
-    }];
+    const HINTS: &'static [Hint] = &[Hint::for_rule(Options::majority.name)
+        .with_faults(&[Fault::Request])
+        .with_requests(&[PRICE, SET_12])];
 
     fn new(values: &Values) -> Self {
         let Options { servers, alone, majority } = Options::read(values);
@@ -156,7 +153,7 @@ impl Demo for Cap {
         links
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         if node.is_client() {
             return vec![
                 (PRICE, "Read the price".to_owned()),
@@ -235,36 +232,41 @@ impl Demo for Cap {
                 Some(Answer::Done) => ("", "write acknowledged".to_owned()),
                 Some(Answer::Refused) => ("rejected", "error".to_owned()),
             };
-            return NodeView::new(Look::Client, caption).knows("last response", response);
+            return NodeView::new(NodeStyle::Client, caption).volatile("last response", response);
         }
         let view = match pending {
-            Some(pending) if pending.tries > 0 => NodeView::new(Look::Asking, "no majority"),
+            Some(pending) if pending.tries > 0 => NodeView::new(NodeStyle::Asking, "no majority"),
             // The player pauses at each change of look, and normal coordination isn’t worth a pause.
-            _ => NodeView::new(Look::Plain, ""),
+            _ => NodeView::new(NodeStyle::Plain, ""),
         };
-        view.stores("price", format!("€{}", disk.version.price))
+        view.durable("price", format!("€{}", disk.version.price))
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Ask(_, Ask::Price) => MessageView::asks("read").meaning("read the price"),
-            Message::Ask(_, Ask::Set(price)) => {
-                MessageView::carries(format!("set €{price}")).meaning(format!("set the price to €{price}"))
-            }
+            Message::Ask(_, Ask::Price) => MessageView::request("read").with_description("read the price"),
+            Message::Ask(_, Ask::Set(price)) => MessageView::data(format!("set €{price}"))
+                .with_description(format!("set the price to €{price}")),
             Message::Answer(_, Answer::Price(price)) => {
                 MessageView::new("client-answer", format!("€{price}"))
-                    .meaning(format!("the price is €{price}"))
+                    .with_description(format!("the price is €{price}"))
             }
-            Message::Answer(_, Answer::Done) => MessageView::agrees("OK").meaning("the write succeeded"),
+            Message::Answer(_, Answer::Done) => {
+                MessageView::accept("OK").with_description("the write succeeded")
+            }
             Message::Answer(_, Answer::Refused) => {
-                MessageView::refuses("error").meaning("the request is rejected")
+                MessageView::reject("error").with_description("the request is rejected")
             }
-            Message::Which(_) => MessageView::asks("get price").meaning("a request for the stored price"),
-            Message::Have(_, version) => MessageView::agrees(format!("has €{}", version.price))
-                .meaning(format!("the stored price is €{}", version.price)),
-            Message::Store(_, version) => MessageView::carries(format!("store €{}", version.price))
-                .meaning(format!("store €{}, unless a newer price is stored", version.price)),
+            Message::Which(_) => {
+                MessageView::request("get price").with_description("a request for the stored price")
+            }
+            Message::Have(_, version) => MessageView::accept(format!("has €{}", version.price))
+                .with_description(format!("the stored price is €{}", version.price)),
+            Message::Store(_, version) => MessageView::data(format!("store €{}", version.price))
+                .with_description(format!("store €{}, unless a newer price is stored", version.price)),
             Message::Stored(_) => MessageView::new("ack", "stored"),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, SOUND);
 }

@@ -3,7 +3,7 @@
 use super::node::{Answer, Ask, FIRST_PRICE, Price, beside};
 use super::{ANN, BEN, Cap, Options, PRICE, SET_12, SET_15};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Groups, Intervention, NodeId};
 
 const ASK: [Intervention; 2] = [Intervention::Request(ANN, PRICE), Intervention::Request(BEN, PRICE)];
@@ -300,11 +300,11 @@ fn set_by_ann(now: &NowOf<'_, Cap>) -> Option<Price> {
     }
 }
 
-fn both_guarantees(now: &NowOf<'_, Cap>) -> Standing {
+fn both_guarantees(now: &NowOf<'_, Cap>) -> MissionStatus {
     if let Some(how) = &now.ghost.guessed {
-        return Standing::Done { because: format!("{how}."), evidence: vec![beside_ben(now)] };
+        return MissionStatus::Done { because: format!("{how}."), evidence: vec![beside_ben(now)] };
     }
-    Standing::Open(match (set_by_ann(now), told(now, BEN)) {
+    MissionStatus::Open(match (set_by_ann(now), told(now, BEN)) {
         (None, _) => "Ann hasn’t changed the price yet.".to_owned(),
         (Some(price), None) => format!(
             "Ann has set the price to €{price}, and Ben is waiting. Select {} to respond to his request or reject it.",
@@ -322,17 +322,17 @@ fn both_guarantees(now: &NowOf<'_, Cap>) -> Standing {
     })
 }
 
-fn two_down(now: &NowOf<'_, Cap>) -> Standing {
+fn two_down(now: &NowOf<'_, Cap>) -> MissionStatus {
     let running: Vec<NodeId> = now.world.servers().filter(|&id| now.world.is_up(id)).collect();
     let down = now.world.servers().count() - running.len();
     let was_degraded = |client| now.ghost.latest(client).1 >= 2;
     let stranded =
         [ANN, BEN].into_iter().find(|&client| !running.contains(&beside(client, now.world.roster().servers)));
-    Standing::Open(match (set_by_ann(now).filter(|_| was_degraded(ANN)), told(now, BEN), stranded) {
+    MissionStatus::Open(match (set_by_ann(now).filter(|_| was_degraded(ANN)), told(now, BEN), stranded) {
         (Some(price), Some(Answer::Price(read)), _) if read == price && was_degraded(BEN) => {
             let because =
                 "Three of five servers are still a majority, and any two majorities overlap.".to_owned();
-            return Standing::Done { because, evidence: running };
+            return MissionStatus::Done { because, evidence: running };
         }
         (.., Some(client)) => {
             format!(
@@ -355,7 +355,7 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
         },
         task: "A partition separates Ann’s side from Ben’s. Without healing it, have Ann change the price, and then have Ben read the new price.",
         standing: |now, _, _| both_guarantees(now),
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "No message has reached Ben’s side since the partition began. His server is in the same state \
              as if Ann had never changed the price, so it must behave the same way. It knows only the old price, so it can stay consistent only by not returning a price at all.",
         ),
@@ -381,20 +381,20 @@ pub(super) const MISSIONS: &[MissionOf<Cap>] = &[
         standing: |now, _, _| {
             match (&now.ghost.wrong, set_by_ann(now)) {
             _ if now.ghost.was_partitioned => {
-                Standing::Open("A message was lost, which counts as a partition. Undo the action that caused the loss.".to_owned())
+                MissionStatus::Open("A message was lost, which counts as a partition. Undo the action that caused the loss.".to_owned())
             }
             (Some(wrong), _) => {
-                Standing::Done { because: format!("{wrong}."), evidence: vec![beside_ben(now), BEN] }
+                MissionStatus::Done { because: format!("{wrong}."), evidence: vec![beside_ben(now), BEN] }
             }
             (None, Some(price)) if now.world.node(beside_ben(now)).disk.version.price == price => {
-                Standing::Open(format!(
+                MissionStatus::Open(format!(
                     "Too late: €{price} has reached Ben’s server. Undo, advance one event at a time, and have Ben read while the update is still in flight."
                 ))
             }
             (None, Some(_)) => {
-                Standing::Open("Ann’s write succeeded, and the update is still in flight. Have Ben read now.".to_owned())
+                MissionStatus::Open("Ann’s write succeeded, and the update is still in flight. Have Ben read now.".to_owned())
             }
-            (None, None) => Standing::Open("Ben hasn’t read a stale price yet. Have Ann change the price, and stop as soon as her write succeeds.".to_owned()),
+            (None, None) => MissionStatus::Open("Ben hasn’t read a stale price yet. Have Ann change the price, and stop as soon as her write succeeds.".to_owned()),
         }
         },
         solution: Solution::Run("seed=0;do=9.30.w65-set-12,12.52.w66-price"),

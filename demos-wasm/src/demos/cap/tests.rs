@@ -7,9 +7,9 @@ use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
 use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
-use crate::lesson::Standing;
+use crate::lesson::MissionStatus;
+use crate::player::parse_settings;
 use crate::run::DemoRun;
-use crate::shell::parse_settings;
 use crate::sim::{Action, Groups, Intervention, NodeId, World};
 
 /// A guided run up to its answer, and what it broke.
@@ -112,7 +112,7 @@ fn a_stale_read_across_a_partition_does_not_win_the_mission_that_forbids_one() {
     ];
     let run = play("scenario=old-without-cut", &attempt);
     assert_eq!(broken(&run), ["Linearizability"]);
-    assert!(matches!(run.standing(), Some(Standing::Open(_))), "{:?}", run.standing());
+    assert!(matches!(run.standing(), Some(MissionStatus::Open(_))), "{:?}", run.standing());
 }
 
 #[test]

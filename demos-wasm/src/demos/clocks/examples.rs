@@ -6,7 +6,7 @@ use super::causality::{Relation, knows, relation};
 use super::diagram::{EventId, Message};
 use super::sheet::{Drawing, Options};
 use super::words;
-use crate::lesson::{Choice, Judgement, Solution, Standing};
+use crate::lesson::{Choice, Judgement, MissionStatus, Solution};
 
 /// A diagram with what is asked about it.
 pub(super) struct Example {
@@ -48,7 +48,7 @@ pub(super) enum Task {
         /// What is to be brought about.
         task: &'static str,
         /// How near the drawing is, and the events that show it.
-        standing: fn(&Drawing) -> (Standing, Vec<EventId>),
+        standing: fn(&Drawing) -> (MissionStatus, Vec<EventId>),
         /// What does it.
         solution: Solution,
     },
@@ -341,15 +341,15 @@ fn always_larger(drawing: &Drawing, _: usize) -> Judgement {
     Judgement::answer(1, because)
 }
 
-fn done(because: String, evidence: Vec<EventId>) -> (Standing, Vec<EventId>) {
-    (Standing::Done { because, evidence: Vec::new() }, evidence)
+fn done(because: String, evidence: Vec<EventId>) -> (MissionStatus, Vec<EventId>) {
+    (MissionStatus::Done { because, evidence: Vec::new() }, evidence)
 }
 
-fn open(told: String) -> (Standing, Vec<EventId>) {
-    (Standing::Open(told), Vec::new())
+fn open(told: String) -> (MissionStatus, Vec<EventId>) {
+    (MissionStatus::Open(told), Vec::new())
 }
 
-fn uncaused_order(drawing: &Drawing) -> (Standing, Vec<EventId>) {
+fn uncaused_order(drawing: &Drawing) -> (MissionStatus, Vec<EventId>) {
     let order = drawing.stamps.order();
     let mut near = None;
     for (place, &one) in order.iter().enumerate() {
@@ -378,7 +378,7 @@ fn uncaused_order(drawing: &Drawing) -> (Standing, Vec<EventId>) {
     )
 }
 
-fn lying_clock(drawing: &Drawing) -> (Standing, Vec<EventId>) {
+fn lying_clock(drawing: &Drawing) -> (MissionStatus, Vec<EventId>) {
     let messages = drawing.diagram().messages().iter();
     let shortest = messages
         .map(|&message| (by_clocks(drawing, message), message))
@@ -397,7 +397,7 @@ fn lying_clock(drawing: &Drawing) -> (Standing, Vec<EventId>) {
     }
 }
 
-fn impossible_state(drawing: &Drawing) -> (Standing, Vec<EventId>) {
+fn impossible_state(drawing: &Drawing) -> (MissionStatus, Vec<EventId>) {
     let Some(cut) = &drawing.cut else {
         return open("The cut is hidden. Press C or select Cut in the Lab to show it.".to_owned());
     };

@@ -4,7 +4,7 @@ use super::causality::{Relation, relation};
 use super::cut::Cut;
 use super::diagram::{Diagram, EventId};
 use super::stamps::Stamps;
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// Kinds of questions, and what each is to teach.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -57,7 +57,7 @@ const TRIES: usize = 400;
 
 /// A question of a kind; none when the diagram has nothing to ask about in this way. The same seed, the same question.
 pub fn question(diagram: &Diagram, stamps: &Stamps, kind: Kind, seed: u64) -> Option<Question> {
-    let mut generator = Generator::new(seed);
+    let mut generator = Rng::new(seed);
     let events = stamps.order();
     if events.len() < 2 {
         return None;
@@ -101,13 +101,13 @@ pub fn answer(diagram: &Diagram, stamps: &Stamps, question: &Question) -> Answer
     }
 }
 
-fn draw(generator: &mut Generator, below: usize) -> usize {
+fn draw(generator: &mut Rng, below: usize) -> usize {
     let last = below.saturating_sub(1) as u64;
     usize::try_from(generator.within(&(0..=last))).unwrap_or(0)
 }
 
 fn pair(
-    generator: &mut Generator,
+    generator: &mut Rng,
     stamps: &Stamps,
     is_wanted: &dyn Fn(EventId, EventId) -> bool,
 ) -> Option<(EventId, EventId)> {
@@ -122,7 +122,7 @@ fn pair(
 }
 
 /// One event concurrent with another, among up to three that aren't.
-fn concurrent(generator: &mut Generator, stamps: &Stamps) -> Option<Question> {
+fn concurrent(generator: &mut Rng, stamps: &Stamps) -> Option<Question> {
     let is_apart = |a, b| relation(stamps, a, b) == Relation::Concurrent;
     let (event, right) = pair(generator, stamps, &is_apart)?;
     let events = stamps.order();
@@ -142,7 +142,7 @@ fn concurrent(generator: &mut Generator, stamps: &Stamps) -> Option<Question> {
 }
 
 /// A cut; as often consistent as not, where both can be found.
-fn cut(generator: &mut Generator, diagram: &Diagram, stamps: &Stamps) -> Question {
+fn cut(generator: &mut Rng, diagram: &Diagram, stamps: &Stamps) -> Question {
     let wants_consistent = generator.chance(50);
     let mut cut = Cut::new(diagram, &[]);
     for _ in 0..TRIES {

@@ -1,7 +1,7 @@
 //! Diagrams out of a seed: for "give me another", for the quiz, and for tests.
 
 use super::diagram::{Diagram, EVENTS_MAX, EventId, LocalClock, Message, ProcessId, TIME_MAX};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// What a random diagram is like.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub struct Shape {
 
 /// A diagram of this shape. Events are spread over the lines evenly in time; a message may take any way forward, so messages
 /// cross and overtake each other.
-pub fn random(generator: &mut Generator, shape: Shape) -> Diagram {
+pub fn random(generator: &mut Rng, shape: Shape) -> Diagram {
     let mut draw = |high: u64| usize::try_from(generator.within(&(0..=high))).unwrap_or(0);
     let lines = usize::from(shape.processes.max(1));
     let events = usize::from(shape.events).min(EVENTS_MAX);

@@ -21,7 +21,7 @@ use super::stamps::Stamps;
 use super::text;
 use crate::editor::{Document as _, Reply};
 use crate::figure::{OptionKind, OptionSpec, Values};
-use crate::lesson::{Judgement, Standing};
+use crate::lesson::{Judgement, MissionStatus};
 pub use demo::Clocks;
 pub(super) use logs::Log;
 pub(super) use pointer::Pulled;
@@ -175,7 +175,7 @@ impl Drawing {
     }
 
     /// What the mission asks for, and the events that show that it is there; none where there is no mission.
-    pub(super) fn achieved(&self) -> Option<(Standing, Vec<EventId>)> {
+    pub(super) fn achieved(&self) -> Option<(MissionStatus, Vec<EventId>)> {
         match self.example.task {
             Task::Achieve { standing, .. } if self.is_opening() => Some(standing(self)),
             Task::Achieve { .. } | Task::Answer { .. } => None,

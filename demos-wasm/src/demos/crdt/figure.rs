@@ -20,7 +20,7 @@ use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, World};
 use crate::view::Html;
 use crate::view::geometry::letters;
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{narration, put};
 
 /// What is put into sets and registers.
@@ -41,13 +41,13 @@ pub struct Crdt {
 
 /// Where a rule matters: to the type and the replication at these places.
 const fn hint(rule: OptionSpec, options: &'static [(&'static str, i64)]) -> Hint {
-    Hint { rule: rule.name, options, ..Hint::NONE }
+    Hint::for_rule(rule.name).with_options(options)
 }
 
 /// The rule that is about wrong clocks.
 const fn clocks(options: &'static [(&'static str, i64)]) -> Hint {
     let harms = &[Fault::Request, Fault::Request, Fault::Deliver];
-    Hint { rule: Options::causal_stamps.name, options, harms, clock_max: 200, ..Hint::NONE }
+    Hint::for_rule(Options::causal_stamps.name).with_options(options).with_faults(harms).with_clock_max(200)
 }
 
 impl Demo for Crdt {
@@ -103,17 +103,16 @@ impl Demo for Crdt {
     const MAIN_OPTION: Option<&'static str> = Some(Options::kind.name);
     const SUPERSEDED_RUNS: &'static [&'static str] = &["duplicates"];
     const CARDS: bool = true;
-    const HOLDINGS: &'static str = "The value and the internal state of each replica";
+    const CONTENTS_HEADING: &'static str = "The value and the internal state of each replica";
     /// Two updates, told twice, with a crash and a message that comes again.
     const MODEL: Model = Model {
         options: &[],
         bounds: Bounds {
             timeouts: [2, 0, 0, 0],
-            asks: 2,
             power_failures: 0,
             losses: 0,
             in_flight: 3,
-            ..Bounds::FEW
+            ..Bounds::SMALL.with_requests(2)
         },
     };
     const HINTS: &'static [Hint] = &[
@@ -148,7 +147,7 @@ impl Demo for Crdt {
         let options = Options::read(values);
         let Options { replicas, replication, gossip, loss, duplication, .. } = options;
         Self {
-            link: Link::new(10..=40).unordered().losing(loss).doubling(duplication),
+            link: Link::new(10..=40).unordered().with_loss(loss).with_duplication(duplication),
             config: Config {
                 replicas,
                 rules: options.rules(),
@@ -172,7 +171,7 @@ impl Demo for Crdt {
         Links::mesh(self.world().roster(), &self.link)
     }
 
-    fn asks(&self, world: &World<Replica>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Replica>, node: NodeId) -> Vec<(CommandId, String)> {
         let payload = world.node(node).process.payload();
         let kind = self.config.rules.kind;
         let mut asks = Vec::new();
@@ -229,7 +228,7 @@ impl Demo for Crdt {
             Action::Wipe(id) => {
                 format!("{id} gets an empty disk and will reuse the tags of its earlier updates.")
             }
-            _ => narration::sentence(action, change, Self::tell),
+            _ => narration::sentence(action, change, Self::describe_message),
         }
     }
 
@@ -243,17 +242,17 @@ impl Demo for Crdt {
         let kind = process.config().rules.kind;
         let (reads, payload) = (words::reading(kind, &disk.payload), words::state(kind, &disk.payload));
         let is_short = letters(&reads) <= INSIDE_MAX;
-        let view = NodeView::new(Look::Plain, if is_short { "" } else { &reads })
+        let view = NodeView::new(NodeStyle::Plain, if is_short { "" } else { &reads })
             .inside(if is_short { &reads } else { "" })
-            .meaning(format!("reads {reads}"))
-            .stores("reads", &reads)
-            .stores("state", &payload)
-            .stores("updates", disk.updates)
-            .knows("unacknowledged deltas", process.deltas())
-            .knows("buffered operations", process.broadcast().early.len());
+            .with_description(format!("reads {reads}"))
+            .durable("reads", &reads)
+            .durable("state", &payload)
+            .durable("updates", disk.updates)
+            .volatile("unacknowledged deltas", process.deltas())
+            .volatile("buffered operations", process.broadcast().early.len());
         match &words::entries(Some(kind), &disk.payload)[..] {
-            [] => view.holds(payload, ""),
-            parts => parts.iter().fold(view, |view, part| view.holds(part, "")),
+            [] => view.with_item(payload, ""),
+            parts => parts.iter().fold(view, |view, part| view.with_item(part, "")),
         }
     }
 
@@ -261,15 +260,15 @@ impl Demo for Crdt {
         let view = match message {
             Message::State(state) => MessageView::new("sync", words::summary(state)),
             Message::Delta { delta, .. } => {
-                MessageView::carries(format!("{} · {} B", words::summary(delta), message.bytes()))
+                MessageView::data(format!("{} · {} B", words::summary(delta), message.bytes()))
             }
-            Message::Operation(operation) => MessageView::asks(words::operation_label(&operation.body)),
+            Message::Operation(operation) => MessageView::request(words::operation_label(&operation.body)),
             Message::Acknowledge(_) | Message::Applied(_) => MessageView::new("ack", ""),
         };
-        view.meaning(words::message(message))
+        view.with_description(words::message(message))
     }
 
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
+    fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         let Config { rules, replication, .. } = self.config;
         frame.cards(html);
         let traffic = frame.ghost.traffic();
@@ -297,6 +296,8 @@ impl Demo for Crdt {
             ),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, bench, HOLDINGS);
 }
 
 /// Describes a replica that lacks an update or differs from the first replica.

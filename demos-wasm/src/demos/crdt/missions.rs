@@ -6,7 +6,7 @@ use super::safety::strong_eventual_consistency;
 use super::scenarios::{all_agree, all_read, each_reads, knows, reads, started};
 use super::words;
 use crate::figure::{MissionOf, Scenario};
-use crate::lesson::{Mission, Solution, Standing};
+use crate::lesson::{Mission, MissionStatus, Solution};
 use crate::sim::NodeId;
 
 pub(super) const ALL: &[MissionOf<Crdt>] = &[
@@ -27,7 +27,7 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
             let informed: Vec<NodeId> = now.world.ids().filter(has_heard_all).collect();
             let apart = |&[one, other]: &[NodeId; 2]| reads(now, one) != reads(now, other);
             match informed.iter().map(|&id| [informed[0], id]).find(apart) {
-                Some([one, other]) => Standing::Done {
+                Some([one, other]) => MissionStatus::Done {
                     because: format!(
                         "Both replicas have received every write, but {} reads {} and {} reads {}. No further message will reconcile them.",
                         words::device(one),
@@ -37,11 +37,13 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
                     ),
                     evidence: vec![one, other],
                 },
-                None if updates == 0 => Standing::Open("No replica has written an address yet.".to_owned()),
-                None if informed.len() < now.world.nodes().len() => {
-                    Standing::Open("Some writes have not reached every replica yet.".to_owned())
+                None if updates == 0 => {
+                    MissionStatus::Open("No replica has written an address yet.".to_owned())
                 }
-                None => Standing::Open(format!(
+                None if informed.len() < now.world.nodes().len() => {
+                    MissionStatus::Open("Some writes have not reached every replica yet.".to_owned())
+                }
+                None => MissionStatus::Open(format!(
                     "{}. You need two different writes with exactly the same timestamp, so write on two replicas while time is stopped.",
                     all_read(now)
                 )),
@@ -63,12 +65,12 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
                 let because = format!(
                     "After seeing the current address, {device} {what}, but the new write has a lower timestamp and is discarded."
                 );
-                Standing::Done { because, evidence: vec![who] }
+                MissionStatus::Done { because, evidence: vec![who] }
             }
             None if now.ghost.records().is_empty() => {
-                Standing::Open("No replica has written an address yet.".to_owned())
+                MissionStatus::Open("No replica has written an address yet.".to_owned())
             }
-            None => Standing::Open(format!(
+            None => MissionStatus::Open(format!(
                 "{}. Move one replica’s clock forward and write there. As soon as another replica has received that write, write on it too.",
                 all_read(now)
             )),
@@ -82,16 +84,16 @@ pub(super) const ALL: &[MissionOf<Crdt>] = &[
             let differ = |&id: &NodeId| strong_eventual_consistency(now.world, now.ghost, Some(id)).is_some();
             let evidence: Vec<NodeId> = now.world.ids().filter(differ).collect();
             if !evidence.is_empty() {
-                return Standing::Done {
+                return MissionStatus::Done {
                     because: format!("The replicas differ: {}.", each_reads(now)),
                     evidence,
                 };
             }
             let heard =
                 if all_agree(now) { "" } else { " However, they have not received the same updates yet." };
-            Standing::Open(format!("{}.{heard}", all_read(now)))
+            MissionStatus::Open(format!("{}.{heard}", all_read(now)))
         },
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "The merge is commutative, associative and idempotent, and updates only add information. A replica’s value therefore depends only on which updates it has received.",
         ),
     },

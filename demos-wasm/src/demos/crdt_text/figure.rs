@@ -14,7 +14,7 @@ use crate::figure::{
 use crate::lesson::Mission;
 use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node, NodeId, Process, Roster, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::view::{Flag, Html};
 use crate::{options, put};
 
@@ -84,7 +84,7 @@ impl Demo for CrdtText {
         // The timeout must exceed a round trip, or every operation would be sent twice.
         let timeout = 400 + 2 * (latency + jitter);
         let config = Config { replicas, algorithm, gossip: timeout..=timeout + 100 };
-        let link = Link::new(latency..=latency + jitter).losing(loss);
+        let link = Link::new(latency..=latency + jitter).with_loss(loss);
         Self { config: Rc::new(config), link }
     }
 
@@ -96,7 +96,7 @@ impl Demo for CrdtText {
         Links::mesh(Roster { servers: self.config.replicas, clients: 0 }, &self.link)
     }
 
-    fn asks(&self, world: &World<Replica>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Replica>, node: NodeId) -> Vec<(CommandId, String)> {
         let mut asks = vec![
             (CommandId::USUAL, "Type a letter".to_owned()),
             (edit::ask(Stroke { at: Some(0), key: Key::Letter('A') }), "Type “A” at the start".to_owned()),
@@ -115,7 +115,7 @@ impl Demo for CrdtText {
         LAWS
     }
 
-    fn typed(
+    fn on_text_input(
         &self,
         world: &World<Replica>,
         node: NodeId,
@@ -158,33 +158,32 @@ impl Demo for CrdtText {
         let replica = node.process.recover(&node.disk);
         let document = replica.document();
         let typed = document.elements(Algorithm::Fugue).len();
-        NodeView::new(Look::Plain, words::quote(&replica.text(), LANE_MAX))
-            .meaning(replica.shows())
-            .stores("Fugue’s order", document.text(Algorithm::Fugue))
-            .drawn(runs(document, Algorithm::Fugue))
-            .stores("RGA’s order", document.text(Algorithm::Rga))
-            .drawn(runs(document, Algorithm::Rga))
-            .stores("typed", typed)
-            .stores("deleted", typed - document.visible(Algorithm::Fugue).count())
-            .stores("operations", replica.count())
-            .knows("buffered", node.process.broadcast().early.len())
+        NodeView::new(NodeStyle::Plain, words::quote(&replica.text(), LANE_MAX))
+            .with_description(replica.shows())
+            .durable("Fugue’s order", document.text(Algorithm::Fugue))
+            .with_markup(runs(document, Algorithm::Fugue))
+            .durable("RGA’s order", document.text(Algorithm::Rga))
+            .with_markup(runs(document, Algorithm::Rga))
+            .durable("typed", typed)
+            .durable("deleted", typed - document.visible(Algorithm::Fugue).count())
+            .durable("operations", replica.count())
+            .volatile("buffered", node.process.broadcast().early.len())
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Applied(applied) => {
-                MessageView::new("ack", "").meaning(format!("an acknowledgment of {}", context(applied)))
-            }
+            Message::Applied(applied) => MessageView::new("ack", "")
+                .with_description(format!("an acknowledgment of {}", context(applied))),
             Message::Operation(operation) => match operation.body {
                 Edit::Insert(Insertion { letter, left, .. }) => {
                     let place = left.map_or("at the start".to_owned(), |left| format!("after {left}"));
                     let letter = words::glyph(letter);
-                    MessageView::carries(letter).meaning(format!("insert “{letter}” {place}"))
+                    MessageView::data(letter).with_description(format!("insert “{letter}” {place}"))
                 }
-                Edit::Delete(id) => MessageView::carries("⌫").meaning(format!("delete {id}")),
+                Edit::Delete(id) => MessageView::data("⌫").with_description(format!("delete {id}")),
                 Edit::Undo { operation, length } => {
                     let undo = words::undo(length);
-                    MessageView::carries(undo).meaning(format!("{undo} {operation}"))
+                    MessageView::data(undo).with_description(format!("{undo} {operation}"))
                 }
             },
         }
@@ -194,13 +193,15 @@ impl Demo for CrdtText {
         scene::draw(self.config.algorithm, moment)
     }
 
-    fn bench(&self, frame: &Frame<'_, Self>, html: &mut Html) {
+    fn panel(&self, frame: &Frame<'_, Self>, html: &mut Html) {
         put!(html, "<div class=\"editors\">");
         for id in frame.world.ids() {
             editor(frame, id, html);
         }
         put!(html, "</div>");
     }
+
+    crate::deprecated::forward_old_names!(asks, typed, bench);
 }
 
 /// A box to type in, whether it is online, and what the other algorithm would show.

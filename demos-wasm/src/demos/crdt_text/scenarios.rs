@@ -9,7 +9,7 @@ use super::figure::{CrdtText, Options};
 use super::replica::{Key, Replica, Stroke};
 use super::words::quote;
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Groups, Intervention, NodeId};
 
 const S1: NodeId = NodeId(0);
@@ -175,16 +175,16 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
         standing: |now, links, _| {
             let shuffled = |id| Some((id, now.ghost.shuffled(replica(now, id))?));
             match now.world.ids().find_map(shuffled) {
-                Some((id, how)) => Standing::Done {
+                Some((id, how)) => MissionStatus::Done {
                     because: format!("{id} sees “{}”: {how}.", quote(&replica(now, id).text(), 40)),
                     evidence: vec![id],
                 },
-                None if links.any_broken() => Standing::Open(format!("{} {GO_ONLINE}", shown(now))),
-                None if now.ghost.worked_apart("Buy:".len()) => Standing::Open(format!(
+                None if links.any_broken() => MissionStatus::Open(format!("{} {GO_ONLINE}", shown(now))),
+                None if now.ghost.worked_apart("Buy:".len()) => MissionStatus::Open(format!(
                     "{} RGA interleaves concurrent words only if they were typed from right to left.",
                     shown(now)
                 )),
-                None => Standing::Open(format!(
+                None => MissionStatus::Open(format!(
                     "{} The edits must be concurrent, so go offline before you type.",
                     shown(now)
                 )),
@@ -204,16 +204,16 @@ pub(super) const MISSIONS: &[MissionOf<CrdtText>] = &[
         standing: |now, links, _| {
             let is_there = now.world.ids().all(|id| replica(now, id).text() == "art");
             match (is_there, now.ghost.worked_apart("cat".len())) {
-                (true, true) => Standing::Done {
+                (true, true) => MissionStatus::Done {
                     because: "Each editor made part of the change without seeing the other’s edits."
                         .to_owned(),
                     evidence: vec![S1, S2],
                 },
-                (true, false) => Standing::Open(
+                (true, false) => MissionStatus::Open(
                     "Both editors show “art”, but the edits were not concurrent. Start again, go offline, and make one edit in each editor.".to_owned(),
                 ),
-                (false, _) if links.any_broken() => Standing::Open(format!("{} {GO_ONLINE}", shown(now))),
-                (false, _) => Standing::Open(shown(now)),
+                (false, _) if links.any_broken() => MissionStatus::Open(format!("{} {GO_ONLINE}", shown(now))),
+                (false, _) => MissionStatus::Open(shown(now)),
             }
         },
         solution: Solution::Run("seed=0;do=11.150.p4,w1-6291570,w2-4194312,14.250.h,t1,t2"),
@@ -280,7 +280,7 @@ fn offline(now: &NowOf<'_, CrdtText>, typed: &[(NodeId, usize, &str)]) -> Vec<In
 /// The links are mended, and nobody waits for a timer.
 fn online(now: &NowOf<'_, CrdtText>) -> Vec<Intervention> {
     let mut deeds = vec![Intervention::Heal];
-    deeds.extend(now.world.ids().map(|id| Intervention::Hurry(id, None)));
+    deeds.extend(now.world.ids().map(|id| Intervention::fire_timer(id, None)));
     deeds
 }
 

@@ -26,7 +26,7 @@ use crate::options;
 use crate::parts::store::{Store, Version};
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use node::{
     Command, DESKS, Desk, Message, Node, PRICE, Raise, Rules, SHOP, STORE, Server, Shop, key_of, price,
 };
@@ -117,33 +117,28 @@ impl Demo for Etcd {
         options: &[],
         bounds: Bounds {
             timeouts: [0; 4],
-            asks: 3,
             crashes: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 3,
+            ..Bounds::SMALL.with_requests(3)
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint {
-            rule: Options::resume.name,
-            harms: &[Fault::Request, Fault::Request, Fault::Isolate, Fault::Heal],
-            asks: &[RAISE],
-            ..Hint::NONE
-        },
-        Hint {
-            rule: Options::told.name,
-            harms: &[Fault::Request, Fault::Request, Fault::Isolate, Fault::Heal],
-            ..Hint::NONE
-        },
-        Hint { rule: Options::compare.name, harms: &[Fault::Request], asks: &[RAISE], ..Hint::NONE },
-        Hint {
-            rule: Options::attach.name,
-            harms: &[Fault::Request, Fault::Freeze],
-            asks: &[OPEN],
-            ..Hint::NONE
-        },
+        Hint::for_rule(Options::resume.name)
+            .with_faults(&[Fault::Request, Fault::Request, Fault::Isolate, Fault::Heal])
+            .with_requests(&[RAISE]),
+        Hint::for_rule(Options::told.name).with_faults(&[
+            Fault::Request,
+            Fault::Request,
+            Fault::Isolate,
+            Fault::Heal,
+        ]),
+        Hint::for_rule(Options::compare.name).with_faults(&[Fault::Request]).with_requests(&[RAISE]),
+        Hint::for_rule(Options::attach.name)
+            .with_faults(&[Fault::Request, Fault::Freeze])
+            .with_requests(&[OPEN]),
     ];
 
     fn new(values: &Values) -> Self {
@@ -160,7 +155,7 @@ impl Demo for Etcd {
         World::new(others.into_iter().chain(desks))
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         match &world.node(node).process {
             Node::Server(..) => vec![(COMPACT, "Compact the history".to_owned())],
             Node::Desk(_) => vec![(RAISE, "Raise the price".to_owned()), (OPEN, "Register".to_owned())],
@@ -217,19 +212,19 @@ impl Demo for Etcd {
         match &node.process {
             Node::Server(_, Server { store, .. }) => {
                 let (price, revision) = (shown(store.versions()), store.revision());
-                let view = NodeView::new(Look::Leading, format!("price €{price}, revision {revision}"));
-                with_changes(view.stores("price", price).stores("revision", revision), store.versions())
+                let view = NodeView::new(NodeStyle::Leading, format!("price €{price}, revision {revision}"));
+                with_changes(view.durable("price", price).durable("revision", revision), store.versions())
             }
             Node::Shop(_, Shop { heard, .. }) => {
                 let price = shown(heard);
                 with_changes(
-                    NodeView::new(Look::Plain, format!("shows €{price}")).knows("price", price),
+                    NodeView::new(NodeStyle::Plain, format!("shows €{price}")).volatile("price", price),
                     heard,
                 )
             }
             Node::Desk(desk) => {
                 let raises = if desk.raise == Raise::Idle { "" } else { "raising the price" };
-                let look = if desk.raise == Raise::Idle { Look::Plain } else { Look::Busy };
+                let look = if desk.raise == Raise::Idle { NodeStyle::Plain } else { NodeStyle::Busy };
                 NodeView::new(look, raises).inside(if desk.is_open { "online" } else { "" })
             }
         }
@@ -237,51 +232,54 @@ impl Demo for Etcd {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Get => MessageView::asks("get price").meaning("read the price"),
+            Message::Get => MessageView::request("get price").with_description("read the price"),
             Message::Price(price, revision) => {
                 MessageView::new("client-answer", format!("€{price}, rev {revision}"))
-                    .meaning(format!("the price is €{price}, last modified at revision {revision}"))
+                    .with_description(format!("the price is €{price}, last modified at revision {revision}"))
             }
-            Message::Set(price, read) => MessageView::carries(format!("€{price} if rev {read}"))
-                .meaning(format!("set the price to €{price} if it hasn’t changed since revision {read}")),
-            Message::Answer(true, _) => MessageView::agrees("OK").meaning("the transaction succeeded"),
-            Message::Answer(false, read) => MessageView::refuses("conflict").meaning(format!(
+            Message::Set(price, read) => MessageView::data(format!("€{price} if rev {read}"))
+                .with_description(format!(
+                    "set the price to €{price} if it hasn’t changed since revision {read}"
+                )),
+            Message::Answer(true, _) => {
+                MessageView::accept("OK").with_description("the transaction succeeded")
+            }
+            Message::Answer(false, read) => MessageView::reject("conflict").with_description(format!(
                 "the transaction failed, because the price has changed since revision {read}"
             )),
             Message::Open => {
-                MessageView::carries("register").meaning("grant a lease and create this client’s key")
+                MessageView::data("register").with_description("grant a lease and create this client’s key")
             }
-            Message::Opened(lease) => {
-                MessageView::agrees(format!("lease {lease}")).meaning(format!("lease {lease} is granted"))
-            }
-            Message::Alive(lease) => {
-                MessageView::new("beat", "keep-alive").meaning(format!("keep-alive for lease {lease}"))
-            }
+            Message::Opened(lease) => MessageView::accept(format!("lease {lease}"))
+                .with_description(format!("lease {lease} is granted")),
+            Message::Alive(lease) => MessageView::new("beat", "keep-alive")
+                .with_description(format!("keep-alive for lease {lease}")),
             Message::Expired(lease) => {
-                MessageView::refuses("lease expired").meaning(format!("lease {lease} has expired"))
+                MessageView::reject("lease expired").with_description(format!("lease {lease} has expired"))
             }
-            Message::List => MessageView::asks("list").meaning("list all keys"),
-            Message::All(_, revision) => {
-                MessageView::new("sync", "all keys").meaning(format!("all keys at revision {revision}"))
-            }
+            Message::List => MessageView::request("list").with_description("list all keys"),
+            Message::All(_, revision) => MessageView::new("sync", "all keys")
+                .with_description(format!("all keys at revision {revision}")),
             Message::Watch(revision) if revision.0 == 0 => {
-                MessageView::asks("watch from now").meaning("watch from the current revision")
+                MessageView::request("watch from now").with_description("watch from the current revision")
             }
-            Message::Watch(revision) => MessageView::asks(format!("watch from {revision}"))
-                .meaning(format!("watch from revision {revision}")),
+            Message::Watch(revision) => MessageView::request(format!("watch from {revision}"))
+                .with_description(format!("watch from revision {revision}")),
             Message::News(_, events, last) => {
                 match events.first().map(|event| event.revision).filter(|first| first != last) {
                     Some(first) => MessageView::new("sync", format!("events {first}–{last}"))
-                        .meaning(format!("watch events for revisions {first} to {last}")),
+                        .with_description(format!("watch events for revisions {first} to {last}")),
                     None => MessageView::new("sync", format!("event {last}"))
-                        .meaning(format!("watch event for revision {last}")),
+                        .with_description(format!("watch event for revision {last}")),
                 }
             }
             Message::Compacted(_) => {
-                MessageView::refuses("compacted").meaning("the requested revision has been compacted")
+                MessageView::reject("compacted").with_description("the requested revision has been compacted")
             }
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }
 
 /// The changes that a node has, as blocks with the number of their revision.

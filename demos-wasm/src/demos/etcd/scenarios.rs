@@ -3,7 +3,7 @@
 use super::node::{DESKS, Message, Raise, SHOP, STORE, key_of, price};
 use super::{COMPACT, Etcd, OPEN, RAISE};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::parts::store::Revision;
 use crate::sim::Intervention::{self, Request};
 use crate::sim::{Groups, NodeId};
@@ -419,18 +419,18 @@ pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
         start: Scenario { opening: is_ready, ..Scenario::new("lose-a-race", "Cause a conflict") },
         task: "Make a client’s transaction fail because another write came first.",
         standing: |now, _, _| match now.ghost.beaten {
-            Some(client) => Standing::Done {
+            Some(client) => MissionStatus::Done {
                 because: format!(
                     "The price changed after {client} had read it, so that client’s \
                                   transaction failed."
                 ),
                 evidence: vec![client],
             },
-            None if stored(now) > super::FIRST_PRICE => Standing::Open(format!(
+            None if stored(now) > super::FIRST_PRICE => MissionStatus::Open(format!(
                 "The price is €{}, and no transaction has failed. Both clients must read before either one writes.",
                 stored(now)
             )),
-            None => Standing::Open("No client has written yet.".to_owned()),
+            None => MissionStatus::Open("No client has written yet.".to_owned()),
         },
         solution: Solution::Run("seed=0;do=6.30.w3-raise,w4-raise"),
     },
@@ -442,17 +442,17 @@ pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
         },
         task: "Client 1 is online. Make etcd delete that client’s key without crashing the client.",
         standing: |now, _, _| match now.ghost.mistaken {
-            Some(client) => Standing::Done {
+            Some(client) => MissionStatus::Done {
                 because: format!(
                     "No keep-alive arrived in time, so etcd deleted {client}’s key even though the client \
                      was still alive."
                 ),
                 evidence: vec![STORE, client],
             },
-            None if has_key(now) => Standing::Open(
+            None if has_key(now) => MissionStatus::Open(
                 "The key exists. Its lease expires after 500 ms without a keep-alive.".to_owned(),
             ),
-            None => Standing::Open(
+            None => MissionStatus::Open(
                 "The key is gone, but that doesn’t count, because its client had crashed.".to_owned(),
             ),
         },
@@ -463,18 +463,18 @@ pub(super) const MISSIONS: &[MissionOf<Etcd>] = &[
         task: "Find out whether the shop can miss a change without getting an error.",
         standing: |now, _, _| {
             match now.ghost.missed {
-            Some(revision) => Standing::Done {
+            Some(revision) => MissionStatus::Done {
                 because: format!("The shop skipped revision {revision} without an error."),
                 evidence: vec![SHOP],
             },
-            None if now.ghost.was_told => Standing::Open(
+            None if now.ghost.was_told => MissionStatus::Open(
                 "The shop missed events, but it got a compaction error and listed all keys again. With all rules on, a gap is always reported."
                     .to_owned(),
             ),
-            None => Standing::Open(format!("The shop shows €{} and has not skipped any change.", shown(now))),
+            None => MissionStatus::Open(format!("The shop shows €{} and has not skipped any change.", shown(now))),
         }
         },
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "The shop always watches from the revision after the last one that it received. etcd either \
              delivers every event from that revision on or returns a compaction error.",
         ),

@@ -25,7 +25,7 @@ use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Link, Links, Node as Place, NodeId, TimerId, World};
 use crate::view::diagram::Lane;
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Detector, Message, Node, Rules};
 use truth::{Truth, overlooked};
 
@@ -108,11 +108,10 @@ impl Demo for FailureDetector {
         options: &[Options::curtain.off()],
         bounds: Bounds {
             timeouts: [1, 1, 1, 2],
-            asks: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
-            ..Bounds::FEW
+            ..Bounds::SMALL.with_requests(0)
         },
     };
 
@@ -129,7 +128,7 @@ impl Demo for FailureDetector {
         Links::mesh(self.world().roster(), &Link::new(10..=30).tail(self.slow, 100..=500))
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let can_look = node == SHOP && self.hidden(world).is_some();
         if can_look { vec![(CommandId::USUAL, "Check Payment".to_owned())] } else { Vec::new() }
     }
@@ -200,29 +199,30 @@ impl Demo for FailureDetector {
     fn view(node: &Place<Node>) -> NodeView {
         let suspects: Vec<String> = node.process.suspects().map(|id| id.to_string()).collect();
         if suspects.is_empty() {
-            return NodeView::new(Look::Plain, "").knows("suspects", "none");
+            return NodeView::new(NodeStyle::Plain, "").volatile("suspects", "none");
         }
         let suspects = suspects.join(" and ");
-        NodeView::new(Look::Busy, format!("suspects {suspects}")).knows("suspects", suspects)
+        NodeView::new(NodeStyle::Busy, format!("suspects {suspects}")).volatile("suspects", suspects)
     }
 
     /// Suspicions come and go; a line that changed with each would stop the run every time.
     fn lane(node: &Place<Node>) -> Lane {
-        let class = if node.up { Look::Plain.class() } else { "crashed" };
+        let class = if node.up { NodeStyle::Plain.class() } else { "crashed" };
         Lane { class, label: String::new() }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Beat => MessageView::new("beat", "").meaning("a heartbeat"),
-            Message::Ask(id) => {
-                MessageView::asks(format!("probe {id}")).meaning(format!("a request to probe {id}"))
-            }
-            Message::Ping(_) => MessageView::asks("ping").meaning("a ping"),
-            Message::Pong(_) => MessageView::agrees("ack").meaning("a reply to the ping"),
+            Message::Beat => MessageView::new("beat", "").with_description("a heartbeat"),
+            Message::Ask(id) => MessageView::request(format!("probe {id}"))
+                .with_description(format!("a request to probe {id}")),
+            Message::Ping(_) => MessageView::request("ping").with_description("a ping"),
+            Message::Pong(_) => MessageView::accept("ack").with_description("a reply to the ping"),
             Message::Alive(id) => {
-                MessageView::agrees(format!("{id} is alive")).meaning(format!("{id} is alive"))
+                MessageView::accept(format!("{id} is alive")).with_description(format!("{id} is alive"))
             }
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }

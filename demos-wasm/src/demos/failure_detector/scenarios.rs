@@ -3,8 +3,8 @@
 use super::node::{Detector, Message};
 use super::{FailureDetector, Options, PAYMENT, SHOP, STOCK};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
-use crate::sim::{CommandId, EventKind, Intervention, Links, NodeId, Record, Trouble};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
+use crate::sim::{CommandId, EventKind, Intervention, LinkFault, Links, NodeId, Record};
 
 /// Milliseconds until everybody has heard everybody a few times.
 const WARM: u64 = 600;
@@ -256,8 +256,8 @@ const LEARN: ScenarioOf<FailureDetector> = Scenario {
             when: |now| now.progress.now.0 > WARM,
             act: |_| {
                 vec![
-                    Intervention::Trouble(SHOP, PAYMENT, Trouble::Slow),
-                    Intervention::Trouble(PAYMENT, SHOP, Trouble::Slow),
+                    Intervention::toggle_link_fault(SHOP, PAYMENT, LinkFault::Slow),
+                    Intervention::toggle_link_fault(PAYMENT, SHOP, LinkFault::Slow),
                 ]
             },
             say: |now| {
@@ -309,9 +309,9 @@ fn false_alarms(now: &NowOf<'_, FailureDetector>) -> String {
 }
 
 /// Done when every running server suspects a crashed one in time, and there has been no false alarm.
-fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Record]) -> Standing {
+fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Record]) -> MissionStatus {
     if now.ghost.false_alarms > 0 {
-        return Standing::Open(format!(
+        return MissionStatus::Open(format!(
             "This timeout has caused {}. Choose a longer one.",
             false_alarms(now)
         ));
@@ -322,11 +322,11 @@ fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Reco
             TRIAL.. => "Three seconds have passed without a false alarm. Now crash one server.",
             _ => "There hasn’t been a false alarm yet. Wait until three seconds have passed.",
         };
-        return Standing::Open(status.to_owned());
+        return MissionStatus::Open(status.to_owned());
     };
     let evidence: Vec<NodeId> = now.world.servers().filter(|id| now.world.is_up(*id)).collect();
     let elapsed = now.progress.now.0 - at;
-    Standing::Open(if at < TRIAL {
+    MissionStatus::Open(if at < TRIAL {
         format!(
             "Too early: {crashed} crashed before three seconds had passed. Undo the crash and wait longer."
         )
@@ -342,7 +342,7 @@ fn detected_in_time(now: &NowOf<'_, FailureDetector>, _: &Links, records: &[Reco
         let because = format!(
             "The crash was detected after {elapsed} ms. Your timeout works because messages on this network take at most half a second. Without such a bound, any timeout can cause a false alarm."
         );
-        return Standing::Done { because, evidence };
+        return MissionStatus::Done { because, evidence };
     })
 }
 
@@ -366,14 +366,14 @@ pub(super) const MISSIONS: &[MissionOf<FailureDetector>] = &[
             let ids = || now.world.servers();
             let mut pairs = ids().flat_map(|one| ids().map(move |other| (one, other)));
             match pairs.find(|&(one, other)| suspects(now, one, other) && suspects(now, other, one)) {
-                Some((one, other)) => Standing::Done {
+                Some((one, other)) => MissionStatus::Done {
                     because: format!(
                         "{one} and {other} are both running, and each suspects the other. If both took \
                             over, the result would be split brain."
                     ),
                     evidence: vec![one, other],
                 },
-                None => Standing::Open(String::from(
+                None => MissionStatus::Open(String::from(
                     "So far, there is no mutual suspicion. An indirect probe succeeds only if the third server can reach both of the others.",
                 )),
             }

@@ -3,10 +3,10 @@
 use crate::demos::find_run;
 use crate::explore::{RunLength, find_stall};
 use crate::figure::{Settings, Value};
-use crate::lesson::Standing;
+use crate::lesson::MissionStatus;
+use crate::player::parse_settings;
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
-use crate::shell::parse_settings;
 use crate::sim::{CommandId, Intervention, NodeId, Record};
 use crate::view::Html;
 
@@ -92,7 +92,7 @@ fn the_curve_and_the_story_count_the_same_false_alarms() {
             let cells: Vec<u32> =
                 chart.split(", ").map(|cell| cell.split(' ').next().unwrap().parse().unwrap()).collect();
             assert!(cells.is_sorted_by(|shorter, longer| shorter >= longer), "seed {seed}: {cells:?}");
-            let Some(Standing::Open(told)) = run.standing() else { panic!("nobody has crashed") };
+            let Some(MissionStatus::Open(told)) = run.standing() else { panic!("nobody has crashed") };
             let here = cells.get(1).copied().unwrap_or(0);
             let expected = match here {
                 0 => "There hasn’t been a false alarm".to_owned(),
@@ -166,7 +166,7 @@ fn crashing_every_server_does_not_count_as_detecting_a_crash() {
     for id in NodeId::all(3) {
         run.intervene(run.now(), Intervention::Crash(id));
     }
-    assert!(matches!(run.standing(), Some(Standing::Open(_))), "{:?}", run.standing());
+    assert!(matches!(run.standing(), Some(MissionStatus::Open(_))), "{:?}", run.standing());
 }
 
 #[test]

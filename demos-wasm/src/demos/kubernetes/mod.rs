@@ -31,7 +31,7 @@ use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
 use crate::view::diagram::Lane;
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use node::{API, CONTROLLER, Command, Health, MACHINES, Message, Node, Pod, Rules, WANTED_MAX};
 use truth::Truth;
@@ -132,29 +132,23 @@ impl Demo for Kubernetes {
         options: &[Options::toleration.is(0)],
         bounds: Bounds {
             timeouts: [0, 1, 0, 0],
-            asks: 1,
             crashes: 1,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 4,
+            ..Bounds::SMALL.with_requests(1)
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint {
-            rule: Options::proof.name,
-            options: STATEFUL_SET,
-            harms: &[Fault::Request, Fault::Request, Fault::Isolate],
-            asks: &[LESS, MORE],
-            ..Hint::NONE
-        },
-        Hint { rule: Options::version.name, harms: &[Fault::Request], asks: &[MORE, LESS], ..Hint::NONE },
-        Hint {
-            rule: Options::compare.name,
-            harms: &[Fault::Crash, Fault::Request, Fault::Restart],
-            asks: &[MORE],
-            ..Hint::NONE
-        },
+        Hint::for_rule(Options::proof.name)
+            .with_options(STATEFUL_SET)
+            .with_faults(&[Fault::Request, Fault::Request, Fault::Isolate])
+            .with_requests(&[LESS, MORE]),
+        Hint::for_rule(Options::version.name).with_faults(&[Fault::Request]).with_requests(&[MORE, LESS]),
+        Hint::for_rule(Options::compare.name)
+            .with_faults(&[Fault::Crash, Fault::Request, Fault::Restart])
+            .with_requests(&[MORE]),
     ];
 
     fn new(values: &Values) -> Self {
@@ -167,7 +161,7 @@ impl Demo for Kubernetes {
         World::new(NodeId::all(4).map(|id| Node::new(id, self.rules)))
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         if node != API {
             return Vec::new();
         }
@@ -227,23 +221,23 @@ impl Demo for Kubernetes {
             format!("{name} on {}{ending}", pod.machine)
         }));
         let (look, caption) = match *id {
-            API => (Look::Plain, format!("desired: {}", objects.wanted)),
-            CONTROLLER => (Look::Plain, lost_machines(&node.process)),
+            API => (NodeStyle::Plain, format!("desired: {}", objects.wanted)),
+            CONTROLLER => (NodeStyle::Plain, lost_machines(&node.process)),
             _ => match &objects.on(*id)[..] {
-                [] => (Look::Plain, String::new()),
-                names => (Look::Leading, format!("runs {}", listed(names.iter()))),
+                [] => (NodeStyle::Plain, String::new()),
+                names => (NodeStyle::Leading, format!("runs {}", listed(names.iter()))),
             },
         };
         let view = NodeView::new(look, caption)
             .inside(format!("rev {}", objects.revision))
-            .stores("revision", objects.revision);
+            .durable("revision", objects.revision);
         if *id == API {
-            view.stores("desired", objects.wanted)
-                .stores("pods", pods)
-                .stores("endpoints", listed(objects.endpoints().iter()))
-                .stores("unreachable nodes", listed(objects.unreachable.iter()))
+            view.durable("desired", objects.wanted)
+                .durable("pods", pods)
+                .durable("endpoints", listed(objects.endpoints().iter()))
+                .durable("unreachable nodes", listed(objects.unreachable.iter()))
         } else {
-            view.knows("cached pods", pods)
+            view.volatile("cached pods", pods)
         }
     }
 
@@ -259,27 +253,33 @@ impl Demo for Kubernetes {
     fn message(message: &Message) -> MessageView {
         match message {
             Message::Alive(known) => MessageView::new("beat", "")
-                .meaning(format!("a heartbeat; the sender’s cache is at revision {known}")),
-            Message::Heard(id) => MessageView::new("beat", "").meaning(format!("{id} has renewed its lease")),
+                .with_description(format!("a heartbeat; the sender’s cache is at revision {known}")),
+            Message::Heard(id) => {
+                MessageView::new("beat", "").with_description(format!("{id} has renewed its lease"))
+            }
             Message::News(objects) => MessageView::new("sync", format!("revision {}", objects.revision))
-                .meaning(format!("watch event for revision {}", objects.revision)),
-            Message::Write { name, pod: None, .. } => MessageView::agrees(format!("remove {name}"))
-                .meaning(format!("remove the API object for {name}")),
+                .with_description(format!("watch event for revision {}", objects.revision)),
+            Message::Write { name, pod: None, .. } => MessageView::accept(format!("remove {name}"))
+                .with_description(format!("remove the API object for {name}")),
             Message::Write { name, pod: Some(Pod { is_ending: true, .. }), .. } => {
-                MessageView::refuses(format!("delete {name}")).meaning(format!("mark {name} as terminating"))
+                MessageView::reject(format!("delete {name}"))
+                    .with_description(format!("mark {name} as terminating"))
             }
             Message::Write { name, pod: Some(Pod { is_running: true, .. }), .. } => {
-                MessageView::agrees(format!("{name} running")).meaning(format!("{name} is running"))
+                MessageView::accept(format!("{name} running")).with_description(format!("{name} is running"))
             }
             Message::Write { name, pod: Some(Pod { machine, .. }), .. } => {
-                MessageView::carries(format!("create {name}")).meaning(format!("create {name} on {machine}"))
+                MessageView::data(format!("create {name}"))
+                    .with_description(format!("create {name} on {machine}"))
             }
-            Message::Conflict(name) => MessageView::refuses("409 Conflict")
-                .meaning(format!("409 Conflict, because {name} has changed since it was read")),
-            Message::Taint { machine, .. } => MessageView::refuses(format!("{machine} unreachable"))
-                .meaning(format!("mark {machine} as unreachable")),
+            Message::Conflict(name) => MessageView::reject("409 Conflict")
+                .with_description(format!("409 Conflict, because {name} has changed since it was read")),
+            Message::Taint { machine, .. } => MessageView::reject(format!("{machine} unreachable"))
+                .with_description(format!("mark {machine} as unreachable")),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }
 
 /// One after the other, with commas between.

@@ -4,7 +4,7 @@ use super::node::{API, CONTROLLER, Health, MACHINES, Objects};
 use super::truth::{doubled, idle, running};
 use super::{FORCE, Kubernetes, LESS, MORE, Options, STATEFUL_SET};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{CommandId, EventKind, Groups, Intervention, NodeId, Tick};
 
 /// The node that runs the first pod.
@@ -346,18 +346,18 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
         task: "The controller acts on a cache that can be out of date. Make the controller create a pod \
                when there are already enough.",
         standing: |now, _, _| match now.ghost.unwanted {
-            Some(name) => Standing::Done {
+            Some(name) => MissionStatus::Done {
                 because: format!(
                     "When {name} was created, the API server already listed the desired number of pods."
                 ),
                 evidence: vec![CONTROLLER, API],
             },
-            None if now.ghost.shifts.len() > 1 => Standing::Open(format!(
+            None if now.ghost.shifts.len() > 1 => MissionStatus::Open(format!(
                 "{} Every pod was still needed when it was created. Change the desired state again before \
                  the request to create the pod reaches the API server.",
                 counts(now)
             )),
-            None => Standing::Open(counts(now)),
+            None => MissionStatus::Open(counts(now)),
         },
         solution: Solution::Run("seed=0;do=17.10000.w3-more,w3-less"),
     },
@@ -370,17 +370,17 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
         task: "A StatefulSet is meant to run at most one pod named payment-0 at a time. Use force deletion to break this \
                guarantee, so that payment-0 runs on both nodes at once.",
         standing: |now, _, _| match doubled(now.world) {
-            Some(name) => Standing::Done {
+            Some(name) => MissionStatus::Done {
                 because: format!(
                     "Both nodes run {name}, because the old node never learned of the deletion."
                 ),
                 evidence: MACHINES.to_vec(),
             },
-            None if now.ghost.shifts.iter().any(|shift| shift.to.is_some()) => Standing::Open(format!(
+            None if now.ghost.shifts.iter().any(|shift| shift.to.is_some()) => MissionStatus::Open(format!(
                 "The old pod stopped. Its node must stay up without learning of the deletion. {}",
                 placement(now)
             )),
-            None => Standing::Open(placement(now)),
+            None => MissionStatus::Open(placement(now)),
         },
         solution: Solution::Run("seed=0;do=17.10000.p4,w3-force"),
     },
@@ -391,20 +391,20 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
         standing: |now, links, _| {
             let desired = objects(now).wanted;
             if !now.ghost.is_order_lost {
-                return Standing::Open(format!(
+                return MissionStatus::Open(format!(
                     "No scaling event has been lost on its way to the controller. {}",
                     counts(now)
                 ));
             }
             if !links.get(API, CONTROLLER).up {
-                return Standing::Open(
+                return MissionStatus::Open(
                     "The event was lost. Select Heal to reconnect the controller.".to_owned(),
                 );
             }
             if desired < 2 || running(now.world).len() < desired {
-                return Standing::Open(format!("The event was lost. {}", counts(now)));
+                return MissionStatus::Open(format!("The event was lost. {}", counts(now)));
             }
-            Standing::Done {
+            MissionStatus::Done {
                 because: "The controller refreshed its cache, saw that a pod was missing, and created it."
                     .to_owned(),
                 evidence: vec![CONTROLLER],
@@ -423,15 +423,15 @@ pub(super) const MISSIONS: &[MissionOf<Kubernetes>] = &[
         standing: |now, _, _| {
             let is_missing = running(now.world).len() < objects(now).wanted;
             match idle(now.world).filter(|_| is_missing) {
-                Some(evidence) => Standing::Done {
+                Some(evidence) => MissionStatus::Done {
                     because: format!("The event was missed, so {evidence}."),
                     evidence: vec![CONTROLLER],
                 },
-                None if !is_missing && now.ghost.shifts.len() > 1 => Standing::Open(format!(
+                None if !is_missing && now.ghost.shifts.len() > 1 => MissionStatus::Open(format!(
                     "{} The controller received the event and acted on it. When would the controller miss an event?",
                     counts(now)
                 )),
-                None => Standing::Open(counts(now)),
+                None => MissionStatus::Open(counts(now)),
             }
         },
         solution: Solution::Run("seed=0;do=17.10000.c1,w3-more,r1"),

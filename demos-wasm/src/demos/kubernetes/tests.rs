@@ -11,9 +11,7 @@ use crate::figure::{Demo, Settings, Value, Values};
 use crate::parts::testing::{Harness, assert_final_scene};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
-use crate::sim::{
-    Cluster, CommandId, Effect, Event, Generator, Groups, History, Intervention, NodeId, Process,
-};
+use crate::sim::{Cluster, CommandId, Effect, Event, Groups, History, Intervention, NodeId, Process, Rng};
 use crate::view::Html;
 
 const RULES: Rules =
@@ -103,7 +101,7 @@ fn a_controller_that_hears_of_nobody_suspects_itself_and_goes_on_suspecting_unti
 fn whatever_the_controller_has_missed_as_many_run_in_the_end_as_are_wanted() {
     for seed in 0..50 {
         let mut run = open(if seed % 2 == 0 { "deployment" } else { "statefulset" }, 300, seed);
-        let mut random = Generator::new(seed);
+        let mut random = Rng::new(seed);
         let mut wanted = 1;
         for _ in 0..12 {
             let (ask, then) =
@@ -130,7 +128,7 @@ fn whatever_the_controller_has_missed_as_many_run_in_the_end_as_are_wanted() {
 }
 
 /// Anything that can be done to one of the four, or to all of them.
-fn any_deed(random: &mut Generator) -> Intervention {
+fn any_deed(random: &mut Rng) -> Intervention {
     let place = random.within(&(0..=3));
     let node = NodeId(u8::try_from(place).unwrap());
     match random.within(&(0..=9)) {
@@ -149,7 +147,7 @@ fn any_deed(random: &mut Generator) -> Intervention {
 #[test]
 fn whoever_is_away_and_for_how_long_no_name_runs_twice_and_in_the_end_as_many_run_as_are_wanted() {
     for seed in 0..200 {
-        let mut random = Generator::new(seed);
+        let mut random = Rng::new(seed);
         let toleration = [0, 30, 300][usize::try_from(seed % 3).unwrap()];
         let mut run = open(if seed % 2 == 0 { "deployment" } else { "statefulset" }, toleration, seed);
         for _ in 0..20 {

@@ -3,7 +3,7 @@
 use super::options::Options;
 use super::page::{Page, percentile};
 use super::sheet::{Drawing, told};
-use crate::lesson::{Solution, Standing};
+use crate::lesson::{MissionStatus, Solution};
 
 /// A page with what is asked about it.
 pub(super) struct Example {
@@ -33,7 +33,7 @@ pub(super) enum Task {
         /// What is to be brought about.
         task: &'static str,
         /// How near the page is to it.
-        standing: fn(&Drawing) -> Standing,
+        standing: fn(&Drawing) -> MissionStatus,
         /// What does it.
         solution: Solution,
     },
@@ -78,12 +78,12 @@ pub(super) const EXAMPLES: &[Example] = &[
     },
 ];
 
-fn no_faster_server(drawing: &Drawing) -> Standing {
+fn no_faster_server(drawing: &Drawing) -> MissionStatus {
     let (start, page) = (drawing.start, drawing.page());
     let late = percentile(&drawing.pages, 99);
     // Only how it asks is up to the reader.
     if (Page { is_in_turn: start.is_in_turn, hedge_after: start.hedge_after, ..page }) != start {
-        return Standing::Open(
+        return MissionStatus::Open(
             "You changed the workload or the servers. Undo that change: you may only turn off sequential calls and adjust hedging."
                 .to_owned(),
         );
@@ -93,7 +93,7 @@ fn no_faster_server(drawing: &Drawing) -> Standing {
             "The p99 latency is {}. The calls run in parallel, and when one server is slow, a second one responds.",
             told(late)
         );
-        return Standing::Done { because, evidence: Vec::new() };
+        return MissionStatus::Done { because, evidence: Vec::new() };
     }
     let why = match page.floor() {
         floor if floor >= GOAL => {
@@ -108,22 +108,22 @@ fn no_faster_server(drawing: &Drawing) -> Standing {
         }
         _ => "Most of that time is spent waiting for a slow server. Try hedging.".to_owned(),
     };
-    Standing::Open(format!("The p99 latency is {}. {why}", told(late)))
+    MissionStatus::Open(format!("The p99 latency is {}. {why}", told(late)))
 }
 
-fn harmful_hedging(drawing: &Drawing) -> Standing {
+fn harmful_hedging(drawing: &Drawing) -> MissionStatus {
     let late = percentile(&drawing.pages, 99);
     let Some(without) = drawing.unhedged else {
-        return Standing::Open(
+        return MissionStatus::Open(
             "Hedging is off, so it can’t make the page slower. Turn hedging back on.".to_owned(),
         );
     };
     let both = format!("The p99 latency is {} with hedging and {} without it.", told(late), told(without));
     if late < 2 * without {
-        return Standing::Open(format!("{both} Every hedged request adds load to the servers."));
+        return MissionStatus::Open(format!("{both} Every hedged request adds load to the servers."));
     }
     let because = format!(
         "{both} The hedged requests overload the servers, so responses slow down, which triggers even more hedged requests."
     );
-    Standing::Done { because, evidence: Vec::new() }
+    MissionStatus::Done { because, evidence: Vec::new() }
 }

@@ -3,7 +3,7 @@
 use super::page::Page;
 use crate::figure::{OptionKind, OptionSpec, Values};
 use crate::put;
-use crate::sim::Generator;
+use crate::sim::Rng;
 use crate::view::{Flag, Html};
 
 /// The names of the server locations in fences.
@@ -42,7 +42,7 @@ pub(super) fn read(numbers: impl Iterator<Item = i64>) -> Option<Values> {
 
 /// Any page that there can be.
 pub(super) fn random(seed: u64) -> Option<Values> {
-    let mut generator = Generator::new(seed);
+    let mut generator = Rng::new(seed);
     read(OPTIONS.iter().map(|spec| {
         let (min, max) = match spec.kind {
             OptionKind::Integer { min, max, .. } => (min, max),

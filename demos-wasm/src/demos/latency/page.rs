@@ -1,6 +1,6 @@
 //! Pages that wait for their calls. All times are in microseconds, and no float decides any.
 
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// Pages that are shown at a time.
 pub const PAGES: u64 = 2_000;
@@ -80,13 +80,13 @@ impl Page {
 
     /// Loads the page `count` times, and passes each call to `observe` with the index of its page load.
     fn simulate(&self, seed: u64, count: u64, mut observe: impl FnMut(u64, Call)) -> Vec<Loaded> {
-        let seeds = Generator::new(seed);
+        let seeds = Rng::new(seed);
         let interval = WORK_MEAN * 100 / self.busy_percent;
         // The work that servers have left when the next page load arrives (Lindley 1952).
         let mut queue = 0;
         let load = |number| {
             // Separate generators keep the first requests the same with and without hedging.
-            let [mut first, mut second] = [0, 1].map(|which| Generator::new(seeds.apart(2 * number + which)));
+            let [mut first, mut second] = [0, 1].map(|which| Rng::new(seeds.apart(2 * number + which)));
             let is_slow_moment = self.is_slow(second.bits());
             let (mut page, mut work) = (Loaded { time: 0, is_slow: false }, 0);
             for _ in 0..self.calls {

@@ -5,7 +5,7 @@ use super::examples::Task;
 use super::page::{Loaded, PAGES, Page, percentile, slow};
 use super::sheet::{Drawing, told};
 use crate::editor::Document as _;
-use crate::lesson::Standing;
+use crate::lesson::MissionStatus;
 use crate::put;
 use crate::view::geometry::{Tenths, letters};
 use crate::view::{Flag, Html};
@@ -137,7 +137,7 @@ impl Drawing {
             bars(&columns, highest, true),
             drops(above)
         );
-        let is_done = matches!(self.standing(), Some(Standing::Done { .. }));
+        let is_done = matches!(self.standing(), Some(MissionStatus::Done { .. }));
         // The labels go on top of all lines.
         let mut labels = Html::new();
         for (row, (name, time, text)) in (0..).zip(self.marks(&page, down)) {

@@ -5,7 +5,7 @@ use super::options::{self, OPTIONS};
 use super::page::{Call, Loaded, PAGES, Page, percentile, slow};
 use crate::editor::{self, Document as _, Editor, Key, Layout, Opening, Reply};
 use crate::figure::{Info, OptionSpec, ScenarioInfo, Values};
-use crate::lesson::{Choice, Choices, Judgement, MissionInfo, QuestionInfo, Standing};
+use crate::lesson::{Choice, Choices, Judgement, MissionInfo, MissionStatus, QuestionInfo};
 use crate::put;
 use crate::view::{Flag, Html};
 
@@ -371,7 +371,7 @@ impl editor::Document for Drawing {
         Reply::Quiet
     }
 
-    fn standing(&self) -> Option<Standing> {
+    fn standing(&self) -> Option<MissionStatus> {
         match self.example.task {
             Task::Achieve { standing, .. } if self.is_opening() => Some(standing(self)),
             Task::Achieve { .. } | Task::Answer { .. } => None,

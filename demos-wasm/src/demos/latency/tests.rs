@@ -6,9 +6,9 @@ use super::sheet::{Drawing, Latency};
 use crate::conformance::depth;
 use crate::editor::{DemoEntry, Document as _, Editor as _, prepare};
 use crate::figure::Settings;
-use crate::lesson::{Choice, Solution, Standing};
-use crate::shell::{Widget, open, still};
-use crate::sim::Generator;
+use crate::lesson::{Choice, MissionStatus, Solution};
+use crate::player::{Widget, open, preview};
+use crate::sim::Rng;
 use crate::view::Html;
 
 /// Asks 100 servers next door at once.
@@ -100,7 +100,7 @@ fn light_is_never_beaten() {
 
 #[test]
 fn percentiles_are_those_of_the_pages_shown() {
-    let mut generator = Generator::new(3);
+    let mut generator = Rng::new(3);
     for count in [1_u64, 2, 3, 99, 100, 101, 250] {
         let load = |_| Loaded { time: generator.within(&(0..=300)), is_slow: false };
         let pages: Vec<Loaded> = (0..count).map(load).collect();
@@ -254,7 +254,11 @@ fn each_step_of_a_solution_is_needed() {
             for left_out in 0..=steps.len() {
                 let (place, _, values) = prepare(&Latency, &settings(example.id)).unwrap();
                 let mut drawing = Drawing::open(place, seed, &values);
-                assert!(matches!(drawing.standing(), Some(Standing::Open(_))), "{}, seed {seed}", example.id);
+                assert!(
+                    matches!(drawing.standing(), Some(MissionStatus::Open(_))),
+                    "{}, seed {seed}",
+                    example.id
+                );
                 for step in
                     steps.iter().enumerate().filter(|(place, _)| *place != left_out).map(|(_, step)| step)
                 {
@@ -262,7 +266,7 @@ fn each_step_of_a_solution_is_needed() {
                     let (verb, name) = command.split_once(':').unwrap();
                     drawing.command([verb, name, ""], value);
                 }
-                let is_done = matches!(drawing.standing(), Some(Standing::Done { .. }));
+                let is_done = matches!(drawing.standing(), Some(MissionStatus::Done { .. }));
                 assert_eq!(
                     is_done,
                     left_out == steps.len(),
@@ -356,7 +360,7 @@ fn a_slider_that_moves_is_one_edit() {
 #[test]
 fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
     for example in EXAMPLES {
-        let still = still(DemoEntry::Editor(&Latency), &settings(example.id), None, None, None).unwrap();
+        let still = preview(DemoEntry::Editor(&Latency), &settings(example.id), None, None, None).unwrap();
         assert!(still.stage.contains("<svg") && still.stage.contains("class=\"question\""));
         assert!(still.summary.len() > 20 && !still.summary.contains("63"), "{}", still.summary);
         assert!(still.story.matches("<li>").count() == 3, "{}", still.story);
@@ -366,7 +370,7 @@ fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
         }
     }
     let question =
-        still(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, None, None).unwrap();
+        preview(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, None, None).unwrap();
     let mut text = question.stage.split('<').filter_map(|tag| tag.split_once('>')).map(|(_, text)| text);
     assert!(
         !text.any(|text| text.contains("63"))
@@ -376,7 +380,7 @@ fn without_script_there_are_a_picture_a_question_and_a_folded_answer() {
     // Where an author asks, nobody judges, and nothing is held back.
     let predict = Some("How long does it take?");
     let asked =
-        still(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, predict, None).unwrap();
+        preview(DemoEntry::Editor(&Latency), &settings("one-in-a-hundred"), None, predict, None).unwrap();
     assert!(asked.stage.contains("2,000 page loads"));
 }
 

@@ -20,7 +20,7 @@ use crate::lesson::Mission;
 use crate::options;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Algorithm, Message, Node, Role};
 
 options! {
@@ -152,16 +152,15 @@ impl Demo for LeaderElection {
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::algorithm.name);
     // The others assume things of the network and of clocks that readers can take away.
-    const SOUND: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::algorithm.written("ring")];
     const MODEL: Model = Model {
         options: &[Options::algorithm.named("ring")],
         bounds: Bounds {
             timeouts: [2, 0, 0, 0],
-            asks: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
-            ..Bounds::FEW
+            ..Bounds::SMALL.with_requests(0)
         },
     };
 
@@ -176,7 +175,7 @@ impl Demo for LeaderElection {
         World::new(roles.map(|role| Node::new(self.algorithm, role)))
     }
 
-    fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let is_store = node == NodeId(self.servers);
         if is_store { Vec::new() } else { vec![(CommandId::USUAL, "Start an election".to_owned())] }
     }
@@ -230,38 +229,39 @@ impl Demo for LeaderElection {
             Role::Stores => {
                 let (holder, lease) = node::holder(store).unzip();
                 let lease = lease.map_or("–".to_owned(), |lease| lease.to_string());
-                return NodeView::new(Look::Outside, "lease store")
-                    .stores("holder", name(holder))
-                    .stores("lease", lease);
+                return NodeView::new(NodeStyle::Outside, "lease store")
+                    .durable("holder", name(holder))
+                    .durable("lease", lease);
             }
-            Role::Leads => (Look::Leading, "leader"),
-            Role::Asks | Role::Halts => (Look::Busy, "candidate"),
-            Role::Follows => (Look::Plain, ""),
+            Role::Leads => (NodeStyle::Leading, "leader"),
+            Role::Asks | Role::Halts => (NodeStyle::Busy, "candidate"),
+            Role::Follows => (NodeStyle::Plain, ""),
         };
-        let view = NodeView::new(look, caption).knows("leader", name(leader));
-        if let Some(lease) = lease { view.knows("last lease", lease) } else { view }
+        let view = NodeView::new(look, caption).volatile("leader", name(leader));
+        if let Some(lease) = lease { view.volatile("last lease", lease) } else { view }
     }
 
     fn message(message: &Message) -> MessageView {
         match *message {
-            Message::AreYouUp => MessageView::asks("election").meaning("an election message"),
-            Message::Up => MessageView::agrees("alive").meaning("a higher-numbered server is alive"),
-            Message::Halt => {
-                MessageView::refuses("halt").meaning("a request to halt, because a new leader is taking over")
-            }
+            Message::AreYouUp => MessageView::request("election").with_description("an election message"),
+            Message::Up => MessageView::accept("alive").with_description("a higher-numbered server is alive"),
+            Message::Halt => MessageView::reject("halt")
+                .with_description("a request to halt, because a new leader is taking over"),
             Message::Leads => MessageView::new("beat", "leader"),
-            Message::Highest(id) => MessageView::asks(format!("elect {id}"))
-                .meaning(format!("{id} is the highest candidate so far")),
-            Message::Elected(id) => {
-                MessageView::new("beat", format!("leader {id}")).meaning(format!("{id} is the leader"))
-            }
+            Message::Highest(id) => MessageView::request(format!("elect {id}"))
+                .with_description(format!("{id} is the highest candidate so far")),
+            Message::Elected(id) => MessageView::new("beat", format!("leader {id}"))
+                .with_description(format!("{id} is the leader")),
             Message::Acquire(_) => {
-                MessageView::asks("acquire").meaning("a request to acquire or renew the lease")
+                MessageView::request("acquire").with_description("a request to acquire or renew the lease")
             }
-            Message::Granted(_, lease) => {
-                MessageView::agrees(format!("lease {lease}")).meaning(format!("lease {lease} is granted"))
+            Message::Granted(_, lease) => MessageView::accept(format!("lease {lease}"))
+                .with_description(format!("lease {lease} is granted")),
+            Message::Taken(id) => {
+                MessageView::reject("held").with_description(format!("{id} holds the lease"))
             }
-            Message::Taken(id) => MessageView::refuses("held").meaning(format!("{id} holds the lease")),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, SOUND);
 }

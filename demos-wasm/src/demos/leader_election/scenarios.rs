@@ -3,7 +3,7 @@
 use super::node::Algorithm;
 use super::{LeaderElection, Options, agreed_leader, believers, told};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Groups, Intervention, Links, NodeId, Record};
 
 const S1: NodeId = NodeId(0);
@@ -239,15 +239,15 @@ const NOBODY: ScenarioOf<LeaderElection> = Scenario {
 };
 
 /// Done when two believe at the same time.
-fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> Standing {
+fn two_believe(now: &NowOf<'_, LeaderElection>, _: &Links, _: &[Record]) -> MissionStatus {
     let evidence = believers(now.world);
     match evidence.len() {
-        0 => Standing::Open("No server acts as leader at the moment.".to_owned()),
-        1 => Standing::Open(format!(
+        0 => MissionStatus::Open("No server acts as leader at the moment.".to_owned()),
+        1 => MissionStatus::Open(format!(
             "Only {}. A second leader must be elected before the first steps down.",
             told(&evidence)
         )),
-        _ => Standing::Done {
+        _ => MissionStatus::Done {
             because: format!("{} at the same time. This is split brain.", told(&evidence)),
             evidence,
         },
@@ -269,7 +269,7 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
         },
         task: "Can you make two servers in a ring act as leader at the same time?",
         standing: two_believe,
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "A server’s number travels full circle only if every other server has forwarded it, and no \
              server forwards a number lower than its own. Only the highest number can win, regardless of \
              partitions, lost messages or crashes.",
@@ -297,10 +297,10 @@ pub(super) const MISSIONS: &[MissionOf<LeaderElection>] = &[
             if tries >= IN_VAIN && evidence.len() == now.world.servers().count() {
                 let because =
                     format!("The servers have started {tries} elections, and there is still no leader.");
-                return Standing::Done { because, evidence };
+                return MissionStatus::Done { because, evidence };
             }
             let leaders = believers(now.world);
-            Standing::Open(if evidence.len() < now.world.servers().count() {
+            MissionStatus::Open(if evidence.len() < now.world.servers().count() {
                 "A server is down. All of them must be running.".to_owned()
             } else if leaders.is_empty() {
                 format!("There is no leader. Failed elections so far: {tries} of the {IN_VAIN} required.")

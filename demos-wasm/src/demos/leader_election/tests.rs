@@ -1,7 +1,7 @@
 //! What the algorithms claim; what holds for every demo is in `tests/every_demo.rs`.
 
 use crate::demos::find_run;
-use crate::explore::{Fault, Hint, Hunt, RunLength, find_stall};
+use crate::explore::{Fault, Hint, RandomSearch, RunLength, find_stall};
 use crate::figure::{Settings, Value};
 use crate::run::DemoRun;
 use crate::sim::{Action, Intervention, NodeId};
@@ -46,7 +46,7 @@ fn while_the_assumptions_hold_one_leads_at_a_time_whoever_crashes_and_comes_back
     for (algorithm, nodes) in ALGORITHMS.into_iter().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
         for seed in 0..200 {
             let mut run = open(algorithm, nodes, seed);
-            let mut random = crate::sim::Generator::new(seed);
+            let mut random = crate::sim::Rng::new(seed);
             let count = run.roster().len() as u64;
             for _ in 0..12 {
                 let at = run.now().0 + random.within(&(1..=400));
@@ -84,9 +84,9 @@ fn however_late_messages_are_a_lease_has_one_holder_at_a_time() {
         Fault::Lose,
         Fault::Duplicate,
     ];
-    let hint = Hint { harms, echoes: 0, ..Hint::ANYTHING };
+    let hint = Hint::ANYTHING.with_faults(harms).with_stale_percent(0);
     let figure = find_run("leader-election").unwrap();
-    let mut hunt = Hunt::new(figure, settings("lease", 3, 0), hint, 2_000);
+    let mut hunt = RandomSearch::new(figure, settings("lease", 3, 0), hint, 2_000);
     while !hunt.is_over() {
         hunt.advance(10_000);
     }
@@ -189,8 +189,8 @@ fn the_scene_shows_the_lease_record_and_the_time_with_two_leaders() {
 
 #[test]
 fn the_bar_of_a_paused_leader_changes_when_its_lease_expires() {
-    let settings = crate::shell::parse_settings("scenario=frozen-holder");
-    let run = crate::shell::pace::guided(find_run("leader-election").unwrap(), &settings).unwrap();
+    let settings = crate::player::parse_settings("scenario=frozen-holder");
+    let run = crate::player::pace::guided(find_run("leader-election").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
     for label in [">no lease<", ">lease 1 expired<", ">conflict<"] {

@@ -24,7 +24,7 @@ use crate::lesson::Mission;
 use crate::parts::store::{Revision, Store};
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use node::{FILE, File, LOCK, Message, Node, Order, Phase, Rules, Till};
 use truth::Truth;
@@ -115,18 +115,18 @@ impl Demo for Lock {
         options: &[Options::fencing.on()],
         bounds: Bounds {
             timeouts: [6, 1, 0, 0],
-            asks: 0,
             crashes: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 3,
+            ..Bounds::SMALL.with_requests(0)
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint { rule: Options::fencing.name, harms: DELAYS, ..Hint::NONE },
-        Hint { rule: Options::reads.name, harms: DELAYS, ..Hint::NONE },
-        Hint { rule: Options::durable.name, harms: &[Fault::Reboot], ..Hint::NONE },
+        Hint::for_rule(Options::fencing.name).with_faults(DELAYS),
+        Hint::for_rule(Options::reads.name).with_faults(DELAYS),
+        Hint::for_rule(Options::durable.name).with_faults(&[Fault::Reboot]),
     ];
 
     fn new(values: &Values) -> Self {
@@ -141,7 +141,7 @@ impl Demo for Lock {
         World::new(servers.into_iter().chain(vec![till; CLIENTS.len()]))
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         match world.node(node).process {
             Node::Till(..) => vec![(CommandId::new("take-order"), "Save an order".to_owned())],
             Node::Lock(..) | Node::File(..) => Vec::new(),
@@ -206,14 +206,14 @@ impl Demo for Lock {
     fn view(node: &Place<Node>) -> NodeView {
         match &node.process {
             Node::Lock(_, store) => match node::holder(store) {
-                Some((till, token, _)) => NodeView::new(Look::Outside, format!("held by {till}"))
-                    .stores("holder", till)
-                    .stores("token", token),
-                None => NodeView::new(Look::Outside, "free").stores("holder", "–"),
+                Some((till, token, _)) => NodeView::new(NodeStyle::Outside, format!("held by {till}"))
+                    .durable("holder", till)
+                    .durable("token", token),
+                None => NodeView::new(NodeStyle::Outside, "free").durable("holder", "–"),
             },
             Node::File(_, file) => {
                 let caption = if file.lost.is_empty() { "" } else { "order lost!" };
-                let mut view = NodeView::new(Look::Outside, caption).stores("highest token", file.seen);
+                let mut view = NodeView::new(NodeStyle::Outside, caption).durable("highest token", file.seen);
                 let block = |state, order: &Order| Block {
                     state,
                     label: order.token.to_string(),
@@ -230,34 +230,38 @@ impl Demo for Lock {
             }
             Node::Till(_, till) => {
                 let (look, caption) = match till.phase {
-                    Phase::Rests => (Look::Plain, ""),
-                    Phase::Asks => (Look::Busy, "acquiring"),
-                    _ => (Look::Leading, "acts as holder"),
+                    Phase::Rests => (NodeStyle::Plain, ""),
+                    Phase::Asks => (NodeStyle::Busy, "acquiring"),
+                    _ => (NodeStyle::Leading, "acts as holder"),
                 };
                 let token = if till.believes() { format!("token {}", till.token) } else { String::new() };
-                NodeView::new(look, caption).inside(token).stores("token", till.token)
+                NodeView::new(look, caption).inside(token).durable("token", till.token)
             }
         }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Acquire(_) => MessageView::asks("acquire").meaning("a request for the lock"),
-            Message::Granted(_, token) => MessageView::agrees(format!("token {token}"))
-                .meaning(format!("the lock is granted with token {token}")),
-            Message::Taken => MessageView::refuses("busy").meaning("the lock is already held"),
+            Message::Acquire(_) => MessageView::request("acquire").with_description("a request for the lock"),
+            Message::Granted(_, token) => MessageView::accept(format!("token {token}"))
+                .with_description(format!("the lock is granted with token {token}")),
+            Message::Taken => MessageView::reject("busy").with_description("the lock is already held"),
             Message::Release(_) => {
-                MessageView::new("ack", "release").meaning("a request to release the lock")
+                MessageView::new("ack", "release").with_description("a request to release the lock")
             }
-            Message::Read(token) => MessageView::asks("read").meaning(format!("a read with token {token}")),
+            Message::Read(token) => {
+                MessageView::request("read").with_description(format!("a read with token {token}"))
+            }
             Message::Contents(_, orders) => MessageView::new("client-answer", "orders")
-                .meaning(format!("the order file (number of orders: {})", orders.len())),
+                .with_description(format!("the order file (number of orders: {})", orders.len())),
             Message::Write(token, _) => {
-                MessageView::carries("write").meaning(format!("a write with token {token}"))
+                MessageView::data("write").with_description(format!("a write with token {token}"))
             }
-            Message::Written(_) => MessageView::agrees("OK").meaning("the write succeeded"),
-            Message::Refused(token) => MessageView::refuses("rejected")
-                .meaning(format!("the write was rejected because token {token} is stale")),
+            Message::Written(_) => MessageView::accept("OK").with_description("the write succeeded"),
+            Message::Refused(token) => MessageView::reject("rejected")
+                .with_description(format!("the write was rejected because token {token} is stale")),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }

@@ -3,7 +3,7 @@
 use super::node::{FILE, LOCK, Node, Phase, Till, holder};
 use super::{Lock, Options};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::order::in_order;
 use crate::parts::store::Revision;
 use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
@@ -276,13 +276,13 @@ pub(super) const ALL: &[ScenarioOf<Lock>] = &[
 ];
 
 /// Done when an order is lost.
-fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> Standing {
+fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> MissionStatus {
     if let Some((order, by)) = now.ghost.lost {
         let because = format!("{by} overwrote an order from {}.", order.till);
-        return Standing::Done { because, evidence: vec![FILE, by] };
+        return MissionStatus::Done { because, evidence: vec![FILE, by] };
     }
     if let Some(late) = now.ghost.refused {
-        return Standing::Open(format!(
+        return MissionStatus::Open(format!(
             "Storage rejected a stale write from {late}, so no saved order was lost."
         ));
     }
@@ -290,7 +290,7 @@ fn order_is_lost(now: &NowOf<'_, Lock>, _: &Links, _: &[Record]) -> Standing {
         tills(now)
             .any(|(other, _, till)| other == id && matches!(till.phase, Phase::Adds(_) | Phase::Sends(_)))
     };
-    Standing::Open(match &believers(now)[..] {
+    MissionStatus::Open(match &believers(now)[..] {
         [] => "No client holds the lock. Wait for one to acquire it and read the file.".to_owned(),
         [(_, one)] => format!("Only {one} believes that it holds the lock. No order has been lost."),
         [(_, one), ..] if !has_stale_copy(*one) => format!(
@@ -338,7 +338,7 @@ pub(super) const MISSIONS: &[MissionOf<Lock>] = &[
         start: scenario("in-spite-of-tokens", "Lose an order despite fencing"),
         task: "Storage rejects writes with stale tokens. Can you still lose a saved order?",
         standing: order_is_lost,
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "A client reads and writes with the same token. Once another client has read with a higher \
                 token, Storage rejects the first client’s write; until then, no other client has written. \
                 Pauses, partitions and clock skew make no difference.",

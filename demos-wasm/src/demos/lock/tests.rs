@@ -3,7 +3,7 @@
 use crate::demos::find_run;
 use crate::figure::{Settings, Value};
 use crate::run::DemoRun;
-use crate::sim::{Generator, Intervention, NodeId};
+use crate::sim::{Intervention, NodeId, Rng};
 
 const TILLS: [NodeId; 2] = [NodeId(2), NodeId(3)];
 
@@ -40,7 +40,7 @@ fn what_the_guided_runs_say_of_each_safeguard_is_so_with_every_seed() {
 fn while_nobody_is_late_the_lock_is_enough() {
     for seed in 0..100 {
         let mut run = open("lose-an-order", seed, &[]);
-        let mut random = Generator::new(seed);
+        let mut random = Rng::new(seed);
         for _ in 0..8 {
             run.seek(run.position() + usize::try_from(random.within(&(1..=40))).unwrap());
             let till = TILLS[usize::try_from(random.within(&(0..=1))).unwrap()];

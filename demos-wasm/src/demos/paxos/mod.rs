@@ -18,7 +18,7 @@ use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, Option
 use crate::lesson::Mission;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use node::{Command, Message, Node, Rules, Value, name};
 use votes::Votes;
@@ -74,7 +74,7 @@ const INVARIANTS: [Invariant<Node, Votes>; 3] = [
         "Adherence to promises",
         "an acceptor never accepts a ballot lower than one that it has promised",
         "§2.2, P1a",
-        |_, votes, _| votes.broken_promise(),
+        |_, votes, _| votes.violation_message(),
     ),
 ];
 
@@ -123,22 +123,19 @@ impl Demo for Paxos {
     ];
     const MAIN_OPTION: Option<&'static str> = Some(Options::adopt.name);
     const CARDS: bool = true;
-    const MODEL: Model = Model { options: &[], bounds: Bounds { asks: 2, timeouts: [0; 4], ..Bounds::FEW } };
-    const HINTS: &'static [Hint] = &[Hint {
-        rule: Options::durable.name,
-        options: &[],
-        harms: &[
+    const MODEL: Model =
+        Model { options: &[], bounds: Bounds { timeouts: [0; 4], ..Bounds::SMALL.with_requests(2) } };
+    const HINTS: &'static [Hint] = &[Hint::for_rule(Options::durable.name)
+        .with_options(&[])
+        .with_faults(&[
             Fault::Request,
             Fault::Request,
             Fault::Reboot,
             Fault::Reboot,
             Fault::Isolate,
             Fault::Deliver,
-        ],
-        asks: &[],
-        clock_max: 0,
-        ..Hint::NONE
-    }];
+        ])
+        .with_requests(&[])];
 
     fn new(values: &Values) -> Self {
         let Options { nodes, adopt, promise, durable, retry } = Options::read(values);
@@ -154,7 +151,7 @@ impl Demo for Paxos {
         Links::mesh(self.world().roster(), &Link::new(16..=23))
     }
 
-    fn asks(&self, _: &World<Node>, _: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, _: NodeId) -> Vec<(CommandId, String)> {
         VALUES.map(|value| (request(value), format!("Propose {}", name(value)))).to_vec()
     }
 
@@ -198,46 +195,48 @@ impl Demo for Paxos {
         let Node { disk, chosen, .. } = &node.process;
         let value = |value: Option<Value>| value.map_or("–", name);
         let (look, caption) = match (node.process.attempt(), *chosen) {
-            (Some((_, value)), _) => (Look::Busy, format!("proposing {}", name(value))),
-            (None, Some(chosen)) => (Look::Leading, format!("{} is chosen", name(chosen))),
-            (None, None) => (Look::Plain, String::new()),
+            (Some((_, value)), _) => (NodeStyle::Busy, format!("proposing {}", name(value))),
+            (None, Some(chosen)) => (NodeStyle::Leading, format!("{} is chosen", name(chosen))),
+            (None, None) => (NodeStyle::Plain, String::new()),
         };
         let accepted = disk.accepted.map(|(_, value)| value);
         NodeView::new(look, caption)
             .inside(accepted.map_or(String::new(), |value| name(value).to_owned()))
-            .stores("promised", disk.promised)
-            .stores("accepted", value(accepted))
-            .stores("in ballot", disk.accepted.map_or("–".to_owned(), |(ballot, _)| ballot.to_string()))
-            .knows("chosen", value(*chosen))
+            .durable("promised", disk.promised)
+            .durable("accepted", value(accepted))
+            .durable("in ballot", disk.accepted.map_or("–".to_owned(), |(ballot, _)| ballot.to_string()))
+            .volatile("chosen", value(*chosen))
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Prepare(ballot) => MessageView::asks(format!("prepare {ballot}"))
-                .meaning(format!("a prepare request for ballot {ballot}")),
-            Message::Promise(ballot, None) => MessageView::agrees(format!("promise {ballot}"))
-                .meaning(format!("a promise for ballot {ballot}; nothing accepted so far")),
+            Message::Prepare(ballot) => MessageView::request(format!("prepare {ballot}"))
+                .with_description(format!("a prepare request for ballot {ballot}")),
+            Message::Promise(ballot, None) => MessageView::accept(format!("promise {ballot}"))
+                .with_description(format!("a promise for ballot {ballot}; nothing accepted so far")),
             Message::Promise(ballot, Some((earlier, value))) => {
                 let value = name(*value);
-                MessageView::agrees(format!("promise · has {value}")).meaning(format!(
+                MessageView::accept(format!("promise · has {value}")).with_description(format!(
                     "a promise for ballot {ballot}; {value} was accepted in ballot {earlier}"
                 ))
             }
             Message::Accept(ballot, value) => {
                 let value = name(*value);
-                MessageView::carries(format!("accept {value}"))
-                    .meaning(format!("a request to accept {value} in ballot {ballot}"))
+                MessageView::data(format!("accept {value}"))
+                    .with_description(format!("a request to accept {value} in ballot {ballot}"))
             }
             Message::Accepted(ballot) => {
-                MessageView::agrees("accepted").meaning(format!("an acceptance of ballot {ballot}"))
+                MessageView::accept("accepted").with_description(format!("an acceptance of ballot {ballot}"))
             }
-            Message::Refused { promised, .. } => MessageView::refuses("rejected")
-                .meaning(format!("a rejection; ballot {promised} was already promised")),
+            Message::Refused { promised, .. } => MessageView::reject("rejected")
+                .with_description(format!("a rejection; ballot {promised} was already promised")),
             Message::Chosen(value) => {
                 let value = name(*value);
                 MessageView::new("sync", format!("chosen: {value}"))
-                    .meaning(format!("an announcement that {value} is chosen"))
+                    .with_description(format!("an announcement that {value} is chosen"))
             }
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }

@@ -3,7 +3,7 @@
 use super::node::{Ballot, Message, name};
 use super::{Options, Paxos};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{CommandId, EventKind, Intervention, MessageId, NodeId, Record};
 
 const S1: NodeId = NodeId(0);
@@ -77,13 +77,13 @@ pub(super) const MISSIONS: &[MissionOf<Paxos>] = &[
         task: "Ann is chosen. One rule is off: a proposer may ignore values that were already accepted. \
                Get Ben chosen too.",
         standing: |now, _, _| match now.ghost.two_values() {
-            Some(both) => Standing::Done {
+            Some(both) => MissionStatus::Done {
                 because: format!("The second proposer ignored the accepted value: {both}."),
                 evidence: now.world.ids().filter(|&id| accepted(now, id).is_some()).collect(),
             },
             None => {
                 let count = |value| now.world.ids().filter(|&id| accepted(now, id) == Some(value)).count();
-                Standing::Open(format!(
+                MissionStatus::Open(format!(
                     "Ann has been accepted by {} of the acceptors, and Ben by {}. Propose Ben at any server.",
                     count('a'),
                     count('b')
@@ -111,20 +111,20 @@ const ENDLESS_DUEL: MissionOf<Paxos> = Mission {
             matches!(record.happening, EventKind::Crash | EventKind::Loss(_) | EventKind::Network)
         };
         if let Some((ballot, value)) = now.ghost.chosen().first() {
-            Standing::Open(format!(
+            MissionStatus::Open(format!(
                 "Too late: {} was chosen in ballot {ballot}. Select Undo, and make a competing proposal \
                  before the accept requests arrive.",
                 name(*value)
             ))
         } else if past.iter().any(is_fault) {
-            Standing::Open(
+            MissionStatus::Open(
                 "Crashes, partitions, and dropped messages do not count. Undo that, and use only proposals."
                     .to_owned(),
             )
         } else if now.since_cue() < DUEL_MIN {
-            Standing::Open(format!("No value has been chosen after {} ms.", now.since_cue()))
+            MissionStatus::Open(format!("No value has been chosen after {} ms.", now.since_cue()))
         } else {
-            Standing::Done {
+            MissionStatus::Done {
                 because: "Each ballot was preempted before a majority accepted it. This livelock could \
                           continue forever."
                     .to_owned(),
@@ -254,7 +254,7 @@ const OVERLAP: ScenarioOf<Paxos> = Scenario {
             when: |now| now.world.node(S2).process.disk.promised.proposer == S3,
             act: |now| late_accept(now).map(Intervention::Deliver).into_iter().collect(),
             say: |now| {
-                let fate = match now.ghost.broken_promise() {
+                let fate = match now.ghost.violation_message() {
                     None => "S3’s promise blocks it",
                     Some(_) => "S3 accepts it despite its promise",
                 };
@@ -482,7 +482,7 @@ const DISK: ScenarioOf<Paxos> = Scenario {
         text: "S2 makes a promise for S3’s ballot and then loses power. After restarting, does S2 still \
                reject a lower ballot from S1?",
         choices: Choices::Answers(&["Yes", "No: it has forgotten the promise"]),
-        judge: |now, _, _| match now.ghost.broken_promise() {
+        judge: |now, _, _| match now.ghost.violation_message() {
             None => Judgement::answer(0, "S2 never accepted a ballot lower than its promise."),
             Some(broken) => Judgement::answer(1, format!("The promise was lost: {broken}.")),
         },

@@ -93,7 +93,7 @@ fn a_lower_ballot_is_refused_and_the_next_one_is_higher() {
 fn the_duel_is_one_with_every_seed() {
     use crate::lesson::Choice;
     for seed in 0..100 {
-        let settings = crate::shell::parse_settings(&format!("seed={seed};scenario=duel"));
+        let settings = crate::player::parse_settings(&format!("seed={seed};scenario=duel"));
         let mut run = crate::demos::find_run("paxos").unwrap().open(&settings).unwrap();
         while run.is_guided() && run.forward() {}
         assert_eq!(run.judge(0, Choice::Answer(2)).unwrap().right, Some(Choice::Answer(2)), "seed {seed}");
@@ -117,8 +117,8 @@ fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
         ("minority;nodes=5", ["It proposes Ann, and 1 of 5 have accepted", "It adopts Ben", "Ben is chosen"]),
         ("duel", ["In ballot 1.1", "In ballot 4.3", "1 of 3 have accepted"]),
     ] {
-        let settings = crate::shell::parse_settings(&format!("scenario={settings}"));
-        let run = crate::shell::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
+        let settings = crate::player::parse_settings(&format!("scenario={settings}"));
+        let run = crate::player::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
         let scene = run.describe();
         for words in expected {
             assert!(scene.contains(words), "{words}: {scene}");
@@ -129,8 +129,8 @@ fn the_last_scene_of_a_guided_run_shows_why_the_value_was_chosen() {
 #[test]
 fn the_majorities_overlap_in_server_2_with_every_seed() {
     for seed in 0..50 {
-        let settings = crate::shell::parse_settings(&format!("seed={seed};scenario=overlap"));
-        let run = crate::shell::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
+        let settings = crate::player::parse_settings(&format!("seed={seed};scenario=overlap"));
+        let run = crate::player::pace::guided(crate::demos::find_run("paxos").unwrap(), &settings).unwrap();
         assert!(run.describe().contains("Server 2 is in both majorities"), "seed {seed}: {}", run.describe());
     }
 }
@@ -138,7 +138,7 @@ fn the_majorities_overlap_in_server_2_with_every_seed() {
 #[test]
 fn labels_fit_with_any_number_of_servers() {
     for (scenario, nodes) in ["minority", "duel"].into_iter().flat_map(|id| [(id, 4), (id, 7)]) {
-        let settings = crate::shell::parse_settings(&format!("scenario={scenario};nodes={nodes}"));
+        let settings = crate::player::parse_settings(&format!("scenario={scenario};nodes={nodes}"));
         let mut run = crate::demos::find_run("paxos").unwrap().open(&settings).unwrap();
         while run.is_guided() && run.forward() {
             assert_eq!(run.scene_problems(run.now().0 * 1_000), [""; 0], "{scenario}, {nodes} servers");
@@ -150,7 +150,7 @@ fn labels_fit_with_any_number_of_servers() {
 #[test]
 fn a_value_is_chosen_after_an_isolated_proposer_has_used_hundreds_of_ballots() {
     use crate::sim::{CommandId, Groups, Intervention, Tick};
-    let settings = crate::shell::parse_settings("seed=1;retry=fixed;scenario=two-rounds");
+    let settings = crate::player::parse_settings("seed=1;retry=fixed;scenario=two-rounds");
     let mut run = crate::demos::find_run("paxos").unwrap().open(&settings).unwrap();
     let propose = |id, value| Intervention::Request(id, CommandId::new(value));
     let steps = [

@@ -67,7 +67,7 @@ impl Votes {
     }
 
     /// What is wrong if somebody went back on a promise.
-    pub fn broken_promise(&self) -> Option<String> {
+    pub fn violation_message(&self) -> Option<String> {
         let (id, ballot, promised) = self.broken?;
         Some(format!("{id} accepted ballot {ballot} after promising ballot {promised}"))
     }

@@ -22,7 +22,7 @@ use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, Option
 use crate::lesson::Mission;
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use node::{Address, Command, HELPER, Message, Node, OWNERS, Rules};
 use seen::Seen;
@@ -141,7 +141,7 @@ impl Demo for Quorum {
         Options::strict.label("Strict quorum"),
         Options::trees.label_choices("Show Merkle trees", &["Never", "Permanently", "While comparing"]),
     ];
-    const SOUND: &'static [(&'static str, &'static str)] = &[
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[
         Options::read_quorum.written("2"),
         Options::write_quorum.written("2"),
         Options::repair.written("first"),
@@ -160,21 +160,18 @@ impl Demo for Quorum {
         options: &[Options::repair.named("first")],
         bounds: Bounds {
             timeouts: [0; 4],
-            asks: 1,
             crashes: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 6,
+            ..Bounds::SMALL.with_requests(1)
         },
     };
-    const HINTS: &'static [Hint] = &[Hint {
-        rule: Options::strict.name,
-        options: &[Options::repair.named("first")],
-        harms: &[Fault::Request, Fault::Request, Fault::Split, Fault::Heal],
-        asks: &[LOOK, OFFICE],
-        ..Hint::NONE
-    }];
+    const HINTS: &'static [Hint] = &[Hint::for_rule(Options::strict.name)
+        .with_options(&[Options::repair.named("first")])
+        .with_faults(&[Fault::Request, Fault::Request, Fault::Split, Fault::Heal])
+        .with_requests(&[LOOK, OFFICE])];
 
     fn new(values: &Values) -> Self {
         let Options { read_quorum: read, write_quorum: write, repair, strict, trees } = Options::read(values);
@@ -187,7 +184,7 @@ impl Demo for Quorum {
         World::with_clients([vec![server; 3], vec![helper]].concat(), vec![Node::new(self.rules, true); 2])
     }
 
-    fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let asks = COMMANDS.into_iter().filter(|_| node.is_client());
         asks.map(|(ask, label, _)| (ask, label.to_owned())).collect()
     }
@@ -243,41 +240,47 @@ impl Demo for Quorum {
                 Some(reply) if reply.command.change.is_some() => ("", "write acknowledged".to_owned()),
                 Some(reply) => ("", format!("order {}: {}", reply.command.order, reply.entry.label())),
             };
-            return NodeView::new(Look::Client, caption).knows("last response", response);
+            return NodeView::new(NodeStyle::Client, caption).volatile("last response", response);
         }
         let view = match disk.hints.first() {
-            None => NodeView::new(Look::Plain, ""),
-            Some((owner, _)) => NodeView::new(Look::Busy, format!("hint for {owner}")),
+            None => NodeView::new(NodeStyle::Plain, ""),
+            Some((owner, _)) => NodeView::new(NodeStyle::Busy, format!("hint for {owner}")),
         };
         let written: Vec<String> = disk.entries.keys().map(u16::to_string).collect();
-        view.stores("order 1", node.process.entry(1).label())
-            .stores("orders written", if written.is_empty() { "none".to_owned() } else { written.join(", ") })
-            .knows("hashes compared", compared.map_or("–".to_owned(), |(hashes, _)| hashes.to_string()))
+        view.durable("order 1", node.process.entry(1).label())
+            .durable(
+                "orders written",
+                if written.is_empty() { "none".to_owned() } else { written.join(", ") },
+            )
+            .volatile("hashes compared", compared.map_or("–".to_owned(), |(hashes, _)| hashes.to_string()))
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
             Message::Get(_, order) => {
-                MessageView::asks("read").meaning(format!("read the address of order {order}"))
+                MessageView::request("read").with_description(format!("read the address of order {order}"))
             }
-            Message::Got(_, entry) => {
-                MessageView::agrees(entry.label()).meaning(format!("the stored value is {}", entry.label()))
-            }
+            Message::Got(_, entry) => MessageView::accept(entry.label())
+                .with_description(format!("the stored value is {}", entry.label())),
             Message::Put(_, order, entry, hint) => {
                 let hint = hint.map_or_else(String::new, |owner| format!(", with a hint for {owner}"));
-                MessageView::carries(format!("put v{}", entry.version()))
-                    .meaning(format!("store {} for order {order}{hint}", entry.label()))
+                MessageView::data(format!("put v{}", entry.version()))
+                    .with_description(format!("store {} for order {order}{hint}", entry.label()))
             }
             Message::Stored(..) => MessageView::new("ack", "stored"),
-            Message::Compare(0, _) => MessageView::new("beat", "").meaning("the root hash of a Merkle tree"),
+            Message::Compare(0, _) => {
+                MessageView::new("beat", "").with_description("the root hash of a Merkle tree")
+            }
             Message::Compare(_, hashes) => MessageView::new("sync", format!("{} hashes", hashes.len()))
-                .meaning(format!("{} hashes from the next level of a Merkle tree", hashes.len())),
+                .with_description(format!("{} hashes from the next level of a Merkle tree", hashes.len())),
             Message::Differ(_, entries) => {
                 let orders =
                     entries.iter().map(|(order, _)| order.to_string()).collect::<Vec<_>>().join(", ");
-                MessageView::carries(format!("order {orders}"))
-                    .meaning(format!("the sender’s version of order {orders}"))
+                MessageView::data(format!("order {orders}"))
+                    .with_description(format!("the sender’s version of order {orders}"))
             }
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, SOUND);
 }

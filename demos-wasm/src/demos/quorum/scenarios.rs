@@ -3,7 +3,7 @@
 use super::node::{Address, HELPER, Message, OWNERS, Reply, Rules};
 use super::{ANN, BEN, LOOK, OFFICE, OFFICE_900, Options, Quorum};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Groups, Intervention, NodeId};
 
 const S1: NodeId = OWNERS[0];
@@ -319,7 +319,7 @@ const CHECKSUMS: ScenarioOf<Quorum> = Scenario {
         },
         Cue {
             when: |now| told(now, ANN).is_some() || now.since_cue() > 900,
-            act: |_| vec![Intervention::Hurry(S2, None)],
+            act: |_| vec![Intervention::fire_timer(S2, None)],
             say: |now| {
                 let status = if told(now, ANN).is_some() {
                     "The write succeeded without S3"
@@ -374,13 +374,13 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
         task: "Have Ann change the address. Then, without changing it back, make Ben read the new address and then the old one.",
         standing: |now, _, _| {
             match (&now.ghost.older, updated(now).len(), now.ghost.newest(BEN, 1)) {
-            (Some(older), ..) => Standing::Done { because: format!("{older}."), evidence: vec![BEN] },
-            (None, 0, _) => Standing::Open("No replica has the new address yet. Ann reads the current version before she writes. When she starts writing, cut her links to two replicas.".to_owned()),
-            (None, count, _) if count + rules(now).read > OWNERS.len() => Standing::Open(format!(
+            (Some(older), ..) => MissionStatus::Done { because: format!("{older}."), evidence: vec![BEN] },
+            (None, 0, _) => MissionStatus::Open("No replica has the new address yet. Ann reads the current version before she writes. When she starts writing, cut her links to two replicas.".to_owned()),
+            (None, count, _) if count + rules(now).read > OWNERS.len() => MissionStatus::Open(format!(
                 "Too late: {count} of 3 replicas have the new address, so every read quorum includes one of them. Undo, and let the write reach fewer replicas."
             )),
-            (None, _, Address::Home) => Standing::Open("Ben hasn’t read the new address yet. His quorum must include the replica that has it.".to_owned()),
-            (None, _, Address::Office) => Standing::Open(
+            (None, _, Address::Home) => MissionStatus::Open("Ben hasn’t read the new address yet. His quorum must include the replica that has it.".to_owned()),
+            (None, _, Address::Office) => MissionStatus::Open(
                 "Ben has read the new address. Cut his link to the replica that has it, restore his other links, and read again right away."
                     .to_owned(),
             ),
@@ -398,9 +398,9 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
                 let because =
                     "Every disk that had the write is gone. An acknowledgment guarantees only that W copies were stored."
                         .to_owned();
-                return Standing::Done { because, evidence: OWNERS.to_vec() };
+                return MissionStatus::Done { because, evidence: OWNERS.to_vec() };
             }
-            Standing::Open(match &updated(now)[..] {
+            MissionStatus::Open(match &updated(now)[..] {
                 [] => "No replica has the new address for order 1.".to_owned(),
                 replicas => format!(
                     "The new address is stored on {}. A crash doesn’t erase a disk, so crash each replica that has the address and wipe its disk.",
@@ -422,16 +422,16 @@ pub(super) const MISSIONS: &[MissionOf<Quorum>] = &[
         task: "Ann can’t reach Replica 3. Have her change two orders so that one comparison finds both differences with at most 21 hashes.",
         standing: |now, _, _| {
             match compared(now) {
-            Some((hashes @ ..=21, 2..)) => Standing::Done {
+            Some((hashes @ ..=21, 2..)) => MissionStatus::Done {
                 because: format!("{hashes} hashes were enough, because neighboring orders share a path through the tree."),
                 evidence: vec![S3],
             },
-            Some((_, ..=1)) => Standing::Open(
+            Some((_, ..=1)) => MissionStatus::Open(
                 "Too early: the replicas compared their trees while only one order differed. Crash S3, and restart it after both writes."
                     .to_owned(),
             ),
-            Some((hashes, found)) => Standing::Open(format!("Finding {found} differences took {hashes} hashes. Choose orders that are closer together.")),
-            None => Standing::Open("No comparison has found a difference yet.".to_owned()),
+            Some((hashes, found)) => MissionStatus::Open(format!("Finding {found} differences took {hashes} hashes. Choose orders that are closer together.")),
+            None => MissionStatus::Open("No comparison has found a difference yet.".to_owned()),
         }
         },
         solution: Solution::Run("seed=0;do=19.59.w65-office,29.184.w65-office-2,38.309.t2"),

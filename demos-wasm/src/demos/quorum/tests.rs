@@ -9,14 +9,14 @@ use crate::conformance::depth;
 use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
 use crate::lesson::Choice;
+use crate::player::{Player, pace, parse_settings};
 use crate::run::DemoRun;
-use crate::shell::{Shell, pace, parse_settings};
-use crate::sim::{Action, Generator, Groups, Intervention, NodeId, TimerId, World};
+use crate::sim::{Action, Groups, Intervention, NodeId, Rng, TimerId, World};
 
 const RULES: Rules = Rules { read: 2, write: 2, repair_first: false, strict: true };
 
 /// The server with changes to some orders, drawn at random.
-fn changed(mut node: Node, random: &mut Generator) -> Node {
+fn changed(mut node: Node, random: &mut Rng) -> Node {
     for entry in node.disk.entries.values_mut() {
         entry.change.0 += u32::from(random.chance(20));
     }
@@ -31,7 +31,7 @@ fn changed(mut node: Node, random: &mut Generator) -> Node {
 #[test]
 fn checksums_find_exactly_what_differs_and_then_nothing_differs() {
     for seed in 0..depth(1_000, 10_000) {
-        let mut random = Generator::new(seed);
+        let mut random = Rng::new(seed);
         // Both have some changes in common, of which each may have a newer one.
         let common = changed(Node::new(RULES, false), &mut random);
         let mut world = World::new([changed(common.clone(), &mut random), changed(common, &mut random)]);
@@ -104,7 +104,7 @@ fn a_server_that_overlooks_a_difference_at_any_level_breaks_convergence() {
 fn the_guided_run_ends_with_the_path_down_to_the_difference() {
     for seed in 0..30 {
         let settings = parse_settings(&format!("seed={seed};scenario=one-in-a-thousand;trees=instead"));
-        let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
+        let mut shell = Player::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
         for _ in 0..500 {
             if shell.region("bar").as_str().contains("Replay") {
                 break;
@@ -127,7 +127,7 @@ fn the_guided_run_ends_with_the_path_down_to_the_difference() {
 #[test]
 fn the_question_about_hashes_shows_a_tree_from_its_opening_until_after_its_verdict() {
     let settings = parse_settings("scenario=one-in-a-thousand");
-    let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
+    let mut shell = Player::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
     shell.handle("choose:1", "");
     for step in 0..200 {
         assert!(shell.region("picture").as_str().to_lowercase().contains("hash tree"), "step {step}");
@@ -141,7 +141,7 @@ fn the_question_about_hashes_shows_a_tree_from_its_opening_until_after_its_verdi
 fn the_hint_of_the_mission_works_however_long_the_reader_takes() {
     for events in [30, 70, 200] {
         let settings = parse_settings("seed=0;scenario=few-checksums");
-        let mut shell = Shell::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
+        let mut shell = Player::new(find_run("quorum").unwrap(), "f", settings, None).unwrap();
         for command in ["toggle:3", "write:65:office", "write:65:office-2", "toggle:3"] {
             shell.handle(command, "");
             for _ in 0..events {

@@ -83,12 +83,12 @@ pub(super) const ELECTION: TimerId = TimerId(0);
 /// as well stay under way. Without `vote-durable`, and where a rule is about two requests or a retry, there is nothing to find here.
 const BOUNDS: Bounds = Bounds {
     timeouts: [2, 1, 0, 0],
-    asks: 1,
     crashes: 1,
     power_failures: 0,
     losses: 0,
     duplications: 0,
     in_flight: 4,
+    ..Bounds::SMALL.with_requests(1)
 };
 
 const PAPER: &str = "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014";
@@ -165,28 +165,19 @@ impl Subject for Replication {
     const MODEL: Model = Model { options: &[options::NODES.is(3), options::CLIENTS.is(2)], bounds: BOUNDS };
     const HINTS: &'static [Hint] = &[
         // An old leader and a client beside it, cut off from the new leader and another client.
-        Hint {
-            rule: options::CONFIRMATION.name,
-            options: &[options::READS.named("index"), options::NO_OP.on()],
-            harms: &[Fault::Request, Fault::Request, Fault::Request, Fault::Split],
-            asks: &[asks::WRITE, asks::READ],
-            clock_max: 0,
-            ..Hint::NONE
-        },
+        Hint::for_rule(options::CONFIRMATION.name)
+            .with_options(&[options::READS.named("index"), options::NO_OP.on()])
+            .with_faults(&[Fault::Request, Fault::Request, Fault::Request, Fault::Split])
+            .with_requests(&[asks::WRITE, asks::READ]),
         // Clients that lose patience before an answer can come, and ask again.
-        Hint {
-            rule: options::DEDUPLICATION.name,
-            options: &[options::READS.named("index"), options::RETRY.is(20)],
-            harms: &[Fault::Request, Fault::Lose, Fault::Duplicate],
-            asks: &[asks::WRITE, asks::READ],
-            clock_max: 0,
-            ..Hint::NONE
-        },
+        Hint::for_rule(options::DEDUPLICATION.name)
+            .with_options(&[options::READS.named("index"), options::RETRY.is(20)])
+            .with_faults(&[Fault::Request, Fault::Lose, Fault::Duplicate])
+            .with_requests(&[asks::WRITE, asks::READ]),
         // As for reads by rounds; and clocks as different as leases allow for. The slower the clocks, and the faster the network,
         // the longer is the time in which the old lease and a new leader overlap.
-        Hint {
-            rule: options::LEASE_BOUND.name,
-            options: &[
+        Hint::for_rule(options::LEASE_BOUND.name)
+            .with_options(&[
                 options::READS.named("lease"),
                 options::CLIENTS.is(3),
                 options::NO_OP.on(),
@@ -197,8 +188,8 @@ impl Subject for Replication {
                 options::JITTER.is(0),
                 options::RETRY.is(50),
                 options::TRIES.is(9),
-            ],
-            harms: &[
+            ])
+            .with_faults(&[
                 Fault::Request,
                 Fault::Request,
                 Fault::Request,
@@ -206,16 +197,13 @@ impl Subject for Replication {
                 Fault::Request,
                 Fault::Request,
                 Fault::Split,
-            ],
-            asks: &[asks::WRITE, asks::READ],
-            clock_max: 110,
-            ..Hint::NONE
-        },
+            ])
+            .with_requests(&[asks::WRITE, asks::READ])
+            .with_clock_max(110),
         // Two that stand at once, so that the one who follows the other has asked for votes, too. Its request reaches a third when
         // that one stands, cut off from the leader, and the refusal tells it the term before the third's own request arrives.
-        Hint {
-            rule: options::STAY_WITH_LEADER.name,
-            options: &[
+        Hint::for_rule(options::STAY_WITH_LEADER.name)
+            .with_options(&[
                 options::READS.named("lease"),
                 options::CLIENTS.is(2),
                 options::NO_OP.on(),
@@ -226,19 +214,24 @@ impl Subject for Replication {
                 options::JITTER.is(0),
                 options::RETRY.is(100),
                 options::TRIES.is(9),
-            ],
-            harms: &[Fault::Habit, Fault::Habit, Fault::Habit, Fault::Habit, Fault::Habit, Fault::Bridge],
-            asks: &[asks::WRITE, asks::READ],
-            clock_max: 100,
-            late: 60,
-            echoes: 0,
-            late_after: Some(ELECTION),
-            opening: &[
-                Intervention::Hurry(NodeId(0), Some(ELECTION)),
-                Intervention::Hurry(NodeId(1), Some(ELECTION)),
-            ],
-            stretch_max: 10,
-        },
+            ])
+            .with_faults(&[
+                Fault::Habit,
+                Fault::Habit,
+                Fault::Habit,
+                Fault::Habit,
+                Fault::Habit,
+                Fault::Bridge,
+            ])
+            .with_requests(&[asks::WRITE, asks::READ])
+            .with_clock_max(100)
+            .with_delay_percent(60)
+            .with_delay_after(ELECTION)
+            .with_opening(&[
+                Intervention::fire_timer(NodeId(0), Some(ELECTION)),
+                Intervention::fire_timer(NodeId(1), Some(ELECTION)),
+            ])
+            .with_quiet_max(10),
     ];
     const MEMBERSHIP: bool = false;
 }
@@ -275,34 +268,26 @@ impl Subject for Membership {
     const MODEL: Model = Model { options: &[options::NODES.is(5), options::MEMBERS.is(3)], bounds: BOUNDS };
     const HINTS: &'static [Hint] = &[
         // Leaders that are asked for another configuration and cut off with it.
-        Hint {
-            rule: options::MEMBERSHIP_RULE.name,
-            options: &[options::CHECK_QUORUM.off()],
-            harms: &[Fault::AskAndIsolate, Fault::AskAndIsolate, Fault::Hurry, Fault::Split],
-            asks: &[
+        Hint::for_rule(options::MEMBERSHIP_RULE.name)
+            .with_options(&[options::CHECK_QUORUM.off()])
+            .with_faults(&[Fault::AskAndIsolate, Fault::AskAndIsolate, Fault::Hurry, Fault::Split])
+            .with_requests(&[
                 CommandId::new("add-S4"),
                 CommandId::new("add-S5"),
                 CommandId::new("remove-S1"),
                 CommandId::new("remove-S2"),
                 CommandId::new("remove-S3"),
-            ],
-            clock_max: 0,
-            ..Hint::NONE
-        },
+            ]),
         // Writes alone: as figure 8.
-        Hint {
-            rule: options::COMMIT_RULE.name,
-            options: &[
+        Hint::for_rule(options::COMMIT_RULE.name)
+            .with_options(&[
                 options::NODES.is(3),
                 options::MEMBERS.is(3),
                 options::NO_OP.off(),
                 options::CHECK_QUORUM.off(),
-            ],
-            harms: &[Fault::AskAndIsolate, Fault::AskAndIsolate, Fault::Hurry, Fault::Split],
-            asks: &[asks::WRITE],
-            clock_max: 0,
-            ..Hint::NONE
-        },
+            ])
+            .with_faults(&[Fault::AskAndIsolate, Fault::AskAndIsolate, Fault::Hurry, Fault::Split])
+            .with_requests(&[asks::WRITE]),
     ];
     const MEMBERSHIP: bool = true;
 }
@@ -354,7 +339,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
         Links::mesh(self.world().roster(), &self.link)
     }
 
-    fn asks(&self, world: &World<Member>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Member>, node: NodeId) -> Vec<(CommandId, String)> {
         asks::possible(world, node, S::MEMBERSHIP)
     }
 
@@ -392,7 +377,7 @@ impl<S: Subject> Demo for RaftDemo<S> {
                 format!("{id} crashes. Its term, vote, and log survive on disk.")
             }
             Action::Wipe(id) => format!("{id}’s disk is wiped, which erases its term, vote, and log."),
-            _ => narration::sentence(action, change, Self::tell),
+            _ => narration::sentence(action, change, Self::describe_message),
         }
     }
 
@@ -428,6 +413,8 @@ impl<S: Subject> Demo for RaftDemo<S> {
     fn message(message: &Message) -> MessageView {
         view::message(message)
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }
 
 /// The terms of the entries of figure 7: the leader of term 8, then (a) to (f).

@@ -163,7 +163,7 @@ pub(super) fn clients(values: &Values) -> u8 {
 /// The link between any two nodes.
 pub(super) fn link(values: &Values) -> Link {
     let [latency, jitter]: [u64; 2] = [LATENCY, JITTER].map(|spec| read(values, spec));
-    Link::new(latency..=latency + jitter).losing(read(values, LOSS))
+    Link::new(latency..=latency + jitter).with_loss(read(values, LOSS))
 }
 
 /// The configuration of every node.

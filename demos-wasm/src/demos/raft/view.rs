@@ -11,15 +11,15 @@ use super::store::{Operation, key_name, told};
 use crate::check::linearizability::{Kind, Outcome};
 use crate::sim::Node;
 use crate::view::diagram::Lane;
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 
 /// A node; of a server also the members that it goes by, where they can change.
 pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
     match (&node.process, &node.disk) {
         (Member::Server(server), Disk::Server(disk)) => {
             let view = a_server(server, disk, node.up);
-            let view = if has_members { view.knows("members", server.configuration) } else { view };
-            view.knows("x", server.store.value(X).0)
+            let view = if has_members { view.volatile("members", server.configuration) } else { view };
+            view.volatile("x", server.store.value(X).0)
         }
         (Member::Client(client), _) => a_client(client, node.up),
         // No world gives a node another one's disk.
@@ -29,9 +29,9 @@ pub(super) fn node(node: &Node<Member>, has_members: bool) -> NodeView {
 
 fn a_client(client: &Client, is_up: bool) -> NodeView {
     match client.requests.pending() {
-        Some(operation) if is_up => NodeView::new(Look::Client, "waiting")
-            .meaning(format!("a client waiting for the response to its {operation}")),
-        Some(_) | None => NodeView::new(Look::Client, "client").meaning("a client"),
+        Some(operation) if is_up => NodeView::new(NodeStyle::Client, "waiting")
+            .with_description(format!("a client waiting for the response to its {operation}")),
+        Some(_) | None => NodeView::new(NodeStyle::Client, "client").with_description("a client"),
     }
 }
 
@@ -48,7 +48,7 @@ fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
             let (caption, votes) = tally(votes);
             (caption, format!("{name} with {votes} of {all} votes"))
         }
-        Role::Follower { .. } if look == Look::Outside => (name.to_owned(), name.to_owned()),
+        Role::Follower { .. } if look == NodeStyle::Outside => (name.to_owned(), name.to_owned()),
         Role::Follower { leader: Some(leader) } => (name.to_owned(), format!("{name} of {leader}")),
         Role::Follower { leader: None } => (name.to_owned(), format!("{name} without a leader")),
         Role::Leader(_) => (name.to_owned(), name.to_owned()),
@@ -56,27 +56,27 @@ fn a_server(server: &Server, disk: &Persistent, is_up: bool) -> NodeView {
     let commit_index = if is_up { server.commit_index } else { LogIndex(0) };
     NodeView::new(look, &caption)
         .inside(format!("term {}", disk.current_term))
-        .meaning(if is_up {
+        .with_description(if is_up {
             format!("{spoken}, {disk}, commit index {commit_index}")
         } else {
             disk.to_string()
         })
-        .stores("term", disk.current_term)
-        .stores("vote", disk.voted_for.map_or("none".to_owned(), |chosen| chosen.to_string()))
-        .logs(log(disk, commit_index))
-        .knows("role", caption)
-        .knows("commit", commit_index)
+        .durable("term", disk.current_term)
+        .durable("vote", disk.voted_for.map_or("none".to_owned(), |chosen| chosen.to_string()))
+        .with_log(log(disk, commit_index))
+        .volatile("role", caption)
+        .volatile("commit", commit_index)
 }
 
-pub(super) fn role(server: &Server) -> (Look, &'static str) {
+pub(super) fn role(server: &Server) -> (NodeStyle, &'static str) {
     let configuration = server.configuration;
     match server.role {
-        Role::Leader(_) => (Look::Leading, "leader"),
-        Role::Candidate { .. } => (Look::Busy, "candidate"),
-        Role::PreCandidate { .. } => (Look::Asking, "pre-candidate"),
-        Role::Follower { .. } if configuration.electors().has(server.id) => (Look::Plain, "follower"),
-        Role::Follower { .. } if configuration.learners.has(server.id) => (Look::Outside, "learner"),
-        Role::Follower { .. } => (Look::Outside, "non-member"),
+        Role::Leader(_) => (NodeStyle::Leading, "leader"),
+        Role::Candidate { .. } => (NodeStyle::Busy, "candidate"),
+        Role::PreCandidate { .. } => (NodeStyle::Asking, "pre-candidate"),
+        Role::Follower { .. } if configuration.electors().has(server.id) => (NodeStyle::Plain, "follower"),
+        Role::Follower { .. } if configuration.learners.has(server.id) => (NodeStyle::Outside, "learner"),
+        Role::Follower { .. } => (NodeStyle::Outside, "non-member"),
     }
 }
 
@@ -84,8 +84,10 @@ pub(super) fn role(server: &Server) -> (Look, &'static str) {
 pub(super) fn lane(node: &Node<Member>) -> Lane {
     let (look, label) = match &node.process {
         _ if !node.up => return Lane { class: "crashed", label: "crashed".to_owned() },
-        Member::Client(client) if client.requests.pending().is_some() => (Look::Client, "waiting".to_owned()),
-        Member::Client(_) => (Look::Client, String::new()),
+        Member::Client(client) if client.requests.pending().is_some() => {
+            (NodeStyle::Client, "waiting".to_owned())
+        }
+        Member::Client(_) => (NodeStyle::Client, String::new()),
         Member::Server(server) => {
             let ((look, name), term) = (role(server), server.term());
             let is_follower = matches!(server.role, Role::Follower { .. });
@@ -156,11 +158,11 @@ pub(super) fn outcome_label(outcome: Outcome) -> String {
 pub(super) fn message(message: &Message) -> MessageView {
     let (view, words) = match message {
         Message::RequestVote { term, last_log_index: index, last_log_term: of, .. } => (
-            MessageView::asks("vote?"),
+            MessageView::request("vote?"),
             format!("a RequestVote for term {term}; the last log entry is at index {index}, from term {of}"),
         ),
         Message::RequestPreVote { term, last_log_index: index, last_log_term: of } => (
-            MessageView::asks("pre-vote?"),
+            MessageView::request("pre-vote?"),
             format!(
                 "a pre-vote request in term {term}; the last log entry is at index {index}, from term {of}"
             ),
@@ -169,17 +171,17 @@ pub(super) fn message(message: &Message) -> MessageView {
             (MessageView::new("maybe", "pre-vote ✓"), format!("a pre-vote granted in term {term}"))
         }
         Message::PreVote { term, granted: false } => {
-            (MessageView::refuses("denied"), format!("a pre-vote denied in term {term}"))
+            (MessageView::reject("denied"), format!("a pre-vote denied in term {term}"))
         }
         Message::Vote { term, granted: true } => {
-            (MessageView::agrees("vote ✓"), format!("a vote in term {term}"))
+            (MessageView::accept("vote ✓"), format!("a vote in term {term}"))
         }
         Message::Vote { term, granted: false } => {
-            (MessageView::refuses("denied"), format!("a vote denied in term {term}"))
+            (MessageView::reject("denied"), format!("a vote denied in term {term}"))
         }
         Message::AppendEntries(sent) => entries(sent),
         Message::InstallSnapshot { term, snapshot, .. } => (
-            MessageView::carries("snapshot"),
+            MessageView::data("snapshot"),
             format!(
                 "a snapshot up to index {} (term {}) from the leader of term {term}",
                 snapshot.last_index, snapshot.last_term
@@ -197,10 +199,10 @@ pub(super) fn message(message: &Message) -> MessageView {
                 "a rejection of AppendEntries in term {term}; the leader should retry from \
                                  index {first_index}"
             );
-            (MessageView::refuses("rejected"), words)
+            (MessageView::reject("rejected"), words)
         }
         Message::TimeoutNow { term } => (
-            MessageView::asks("take over"),
+            MessageView::request("take over"),
             format!("a leadership transfer (TimeoutNow) from the leader of term {term}"),
         ),
         Message::Request { serial, operation } => (
@@ -212,22 +214,22 @@ pub(super) fn message(message: &Message) -> MessageView {
             format!("the response to request {serial}; {}", told(*outcome)),
         ),
         Message::Redirect { serial, leader: Some(leader) } => {
-            (MessageView::refuses("not leader"), format!("a redirect of request {serial} to {leader}"))
+            (MessageView::reject("not leader"), format!("a redirect of request {serial} to {leader}"))
         }
         Message::Redirect { serial, leader: None } => (
-            MessageView::refuses("not leader"),
+            MessageView::reject("not leader"),
             format!("a rejection of request {serial}; no leader is known"),
         ),
     };
-    view.meaning(words)
+    view.with_description(words)
 }
 
 fn entries(sent: &Entries) -> (MessageView, String) {
     let Entries { term, prev_log_index, prev_log_term, entries, leader_commit, .. } = sent;
     let view = match &**entries {
         [] => MessageView::new("beat", ""),
-        [one] => MessageView::carries(label(one)),
-        more => MessageView::carries(count(more.len())),
+        [one] => MessageView::data(label(one)),
+        more => MessageView::data(count(more.len())),
     };
     let what = match entries.len() {
         0 => format!("a heartbeat for term {term}"),

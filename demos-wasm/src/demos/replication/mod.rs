@@ -21,7 +21,7 @@ use crate::lesson::Mission;
 use crate::options;
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Command, Customer, Message, Node, Order, Reply, Rules, Way, told};
 
 const ANN: NodeId = NodeId::client(0);
@@ -166,7 +166,7 @@ impl Demo for Replication {
         ),
         Options::latest.label("Catch up on failover"),
     ];
-    const SOUND: &'static [(&'static str, &'static str)] = &[Options::way.written("synchronous")];
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::way.written("synchronous")];
     const NAMES: &'static [(NodeId, &'static str)] = &[
         (ANN, "Ann"),
         (BEN, "Ben"),
@@ -180,21 +180,18 @@ impl Demo for Replication {
         options: &[Options::way.named("synchronous")],
         bounds: Bounds {
             timeouts: [1, 0, 0, 0],
-            asks: 1,
             crashes: 1,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 3,
+            ..Bounds::SMALL.with_requests(1)
         },
     };
-    const HINTS: &'static [Hint] = &[Hint {
-        rule: Options::latest.name,
-        options: &[Options::way.named("semi-synchronous")],
-        harms: &[Fault::Request, Fault::Hurry, Fault::Crash, Fault::Restart],
-        asks: &[ORDER],
-        ..Hint::NONE
-    }];
+    const HINTS: &'static [Hint] = &[Hint::for_rule(Options::latest.name)
+        .with_options(&[Options::way.named("semi-synchronous")])
+        .with_faults(&[Fault::Request, Fault::Hurry, Fault::Crash, Fault::Restart])
+        .with_requests(&[ORDER])];
 
     fn new(values: &Values) -> Self {
         let Options { way, latest } = Options::read(values);
@@ -211,7 +208,7 @@ impl Demo for Replication {
         Links::mesh(self.world().roster(), &Link::new(10..=20))
     }
 
-    fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let asks = [(ORDER, "Place an order"), (LOOK, "Read orders")];
         asks.into_iter().filter(|_| node.is_client()).map(|(ask, label)| (ask, label.to_owned())).collect()
     }
@@ -264,36 +261,40 @@ impl Demo for Replication {
                 Some(Reply::Confirmed(order)) => ("", format!("order {} acknowledged", order.number)),
                 Some(Reply::Orders(orders)) => ("", told(orders)),
             };
-            return NodeView::new(Look::Client, caption).knows("last response", response);
+            return NodeView::new(NodeStyle::Client, caption).volatile("last response", response);
         }
         let is_leader = copies.is_some() && rules.way.has_leader();
-        let (look, caption) = if is_leader { (Look::Leading, "leader") } else { (Look::Plain, "") };
-        NodeView::new(look, caption).stores("orders", numbers(node.process.orders()))
+        let (look, caption) = if is_leader { (NodeStyle::Leading, "leader") } else { (NodeStyle::Plain, "") };
+        NodeView::new(look, caption).durable("orders", numbers(node.process.orders()))
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Order(order) => MessageView::carries(products::label(order.number))
-                .meaning(format!("place order {}", order.number)),
-            Message::Confirmed(order) => MessageView::agrees(format!("OK #{}", order.number))
-                .meaning(format!("the acknowledgment for order {}", order.number)),
-            Message::Look(_) => MessageView::asks("read").meaning("read the orders"),
+            Message::Order(order) => MessageView::data(products::label(order.number))
+                .with_description(format!("place order {}", order.number)),
+            Message::Confirmed(order) => MessageView::accept(format!("OK #{}", order.number))
+                .with_description(format!("the acknowledgment for order {}", order.number)),
+            Message::Look(_) => MessageView::request("read").with_description("read the orders"),
             Message::Orders(_, orders) => {
                 MessageView::new("client-answer", format!("orders: {}", tail(orders)))
-                    .meaning(format!("the read returns {}", told(orders)))
+                    .with_description(format!("the read returns {}", told(orders)))
             }
             Message::Copy(_, orders, _) if orders.is_empty() => {
-                MessageView::new("beat", "").meaning("a heartbeat with an empty log")
+                MessageView::new("beat", "").with_description("a heartbeat with an empty log")
             }
             Message::Copy(_, orders, _) => MessageView::new("sync", format!("log: {}", tail(orders)))
-                .meaning(format!("a log with {}", told(orders))),
+                .with_description(format!("a log with {}", told(orders))),
             Message::Stored(_, count) => MessageView::new("ack", "")
-                .meaning(format!("an acknowledgment that the stored log has length {count}")),
-            Message::Latest(_) => MessageView::asks("get log").meaning("a candidate requests the log"),
-            Message::Has(_, (_, orders)) => MessageView::agrees(format!("my log: {}", tail(orders)))
-                .meaning(format!("the sender’s log has {}", told(orders))),
+                .with_description(format!("an acknowledgment that the stored log has length {count}")),
+            Message::Latest(_) => {
+                MessageView::request("get log").with_description("a candidate requests the log")
+            }
+            Message::Has(_, (_, orders)) => MessageView::accept(format!("my log: {}", tail(orders)))
+                .with_description(format!("the sender’s log has {}", told(orders))),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, SOUND);
 }
 
 /// The last two orders, for a label: `… #3 #4`.

@@ -3,7 +3,7 @@
 use super::node::{Message, Order, Reply, Way, near, told};
 use super::{ANN, BEN, LOOK, ORDER, Options, Replication, leaders};
 use crate::figure::{Cue, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{EventKind, Intervention, Links, NodeId, Record};
 
 const ANN_ORDERS: Intervention = Intervention::Request(ANN, ORDER);
@@ -225,7 +225,7 @@ const ONE_MORE: ScenarioOf<Replication> = Scenario {
         },
         Cue {
             when: |now| is_confirmed(now, ANN) || now.since_cue() > 150,
-            act: |now| vec![Intervention::Crash(taker(now)), Intervention::Hurry(others(now)[1], None)],
+            act: |now| vec![Intervention::Crash(taker(now)), Intervention::fire_timer(others(now)[1], None)],
             say: |now| {
                 let status = if is_confirmed(now, ANN) { "acknowledged" } else { "not acknowledged yet" };
                 format!(
@@ -338,16 +338,16 @@ const OWN_ORDER: ScenarioOf<Replication> = Scenario {
     ..scenario("own-order", "Reading from a follower")
 };
 
-fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> Standing {
+fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> MissionStatus {
     let (lost, leaders) = (now.ghost.lost(now.world), leaders(now.world));
     if !lost.is_empty() {
         let because = format!("Despite the acknowledgment, every running replica now lacks {}.", told(&lost));
-        return Standing::Done { because, evidence: leaders };
+        return MissionStatus::Done { because, evidence: leaders };
     }
     let lacks = |id: &NodeId| {
         now.ghost.confirmed.iter().any(|order| !now.world.node(*id).disk.orders().contains(order))
     };
-    Standing::Open(match leaders.into_iter().find(lacks) {
+    MissionStatus::Open(match leaders.into_iter().find(lacks) {
         _ if now.ghost.confirmed.is_empty() => "No order has been acknowledged yet.".to_owned(),
         Some(leader) if way(now).has_leader() => {
             format!(
@@ -359,22 +359,22 @@ fn lose_an_order(now: &NowOf<'_, Replication>, _: &Links, _: &[Record]) -> Stand
     })
 }
 
-fn one_crash(now: &NowOf<'_, Replication>, links: &Links, past: &[Record]) -> Standing {
+fn one_crash(now: &NowOf<'_, Replication>, links: &Links, past: &[Record]) -> MissionStatus {
     let crashes = past.iter().filter(|record| record.happening == EventKind::Crash).count();
     let attempts = |id: NodeId| {
         let customer = now.world.node(id).process.customer.as_ref()?;
         customer.open.values().map(|(_, attempts)| *attempts).max()
     };
     let down = now.world.servers().filter(|&id| !now.world.is_up(id)).count();
-    let open = |words: &str| Standing::Open(words.to_owned());
+    let open = |words: &str| MissionStatus::Open(words.to_owned());
     match [ANN, BEN].into_iter().filter_map(|id| Some((attempts(id)?, id))).max() {
         _ if crashes > 1 => open("Only one crash is allowed. Undo the others."),
         _ if links.any_broken() => open("A partition doesn’t count. Heal the network."),
         _ if (crashes, down) == (1, 0) => open("The crashed replica is running again. Undo the restart."),
         _ if (crashes, down) != (1, 1) => open("All replicas are running. Crash one of them."),
         None => open("One replica is down, but no client is waiting. Place an order."),
-        Some((..4, client)) => Standing::Open(format!("{client} is waiting. Let more time pass.")),
-        Some((_, client)) => Standing::Done {
+        Some((..4, client)) => MissionStatus::Open(format!("{client} is waiting. Let more time pass.")),
+        Some((_, client)) => MissionStatus::Done {
             because: format!(
                 "{client} has sent the order four times without getting a response. A crash of any one replica blocks all writes."
             ),
@@ -412,9 +412,9 @@ pub(super) const MISSIONS: &[MissionOf<Replication>] = &[
         standing: |now, _, _| {
             match &now.ghost.missing {
             Some(missing) => {
-                Standing::Done { because: format!("{missing}."), evidence: vec![ANN, near(ANN)] }
+                MissionStatus::Done { because: format!("{missing}."), evidence: vec![ANN, near(ANN)] }
             }
-            None => Standing::Open(match reply(now, ANN) {
+            None => MissionStatus::Open(match reply(now, ANN) {
                 Some(Reply::Orders(orders)) if orders.iter().any(|order| order.by == ANN) => {
                     "Too late: S3 already had Ann’s order. Cut the link from the leader to S3, place another order, and read as soon as it is acknowledged.".to_owned()
                 }

@@ -5,10 +5,10 @@ use crate::demos::find_run;
 use crate::demos::walk::{broken, walk};
 use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
-use crate::lesson::Standing;
+use crate::lesson::MissionStatus;
 use crate::parts::testing::assert_final_scene;
+use crate::player::{Player, parse_settings};
 use crate::run::DemoRun;
-use crate::shell::{Shell, parse_settings};
 use crate::sim::{Groups, Intervention, NodeId};
 
 /// What a guided run has broken when it comes to its answer.
@@ -55,7 +55,8 @@ fn orders_are_marked_one_by_one_and_judged_together() {
         (&[1, 0, 1], "Ann’s order 1.", "is-right"),
         (&[0, 2], "None.", "is-wrong"),
     ] {
-        let mut shell = Shell::new(find_run("replication").unwrap(), "f", Settings::default(), None).unwrap();
+        let mut shell =
+            Player::new(find_run("replication").unwrap(), "f", Settings::default(), None).unwrap();
         for place in presses {
             let story = shell.region("story").into_string();
             let button = story.split("data-do=\"").nth(place + 1).unwrap();
@@ -90,10 +91,10 @@ fn play(run: &mut DemoRun, interventions: &[Intervention], milliseconds: u64) {
 fn an_order_is_not_lost_until_an_isolated_leader_overwrites_it() {
     let mut run = mission("lose-an-order", "");
     play(&mut run, &[Intervention::Partition(Groups::alone(2)), Intervention::Request(BEN, ORDER)], 1_000);
-    assert!(matches!(run.standing(), Some(Standing::Open(_))), "{:?}", run.standing());
+    assert!(matches!(run.standing(), Some(MissionStatus::Open(_))), "{:?}", run.standing());
     assert_eq!(broken(&run), [""; 0]);
     play(&mut run, &[Intervention::Heal], 300);
-    assert!(matches!(run.standing(), Some(Standing::Done { .. })), "{:?}", run.standing());
+    assert!(matches!(run.standing(), Some(MissionStatus::Done { .. })), "{:?}", run.standing());
     assert_eq!(broken(&run), ["Durability"]);
 }
 
@@ -124,8 +125,8 @@ fn the_drawing_shows_which_replicas_have_an_acknowledged_order() {
 
 #[test]
 fn the_time_axis_orders_the_steps_that_lose_an_order() {
-    let settings = crate::shell::parse_settings("scenario=leader-dies");
-    let run = crate::shell::pace::guided(find_run("replication").unwrap(), &settings).unwrap();
+    let settings = crate::player::parse_settings("scenario=leader-dies");
+    let run = crate::player::pace::guided(find_run("replication").unwrap(), &settings).unwrap();
     let mut html = crate::view::Html::new();
     run.static_picture(crate::scene::Arrangement::Wide, run.now().0 * 1_000, &mut html);
     let steps =

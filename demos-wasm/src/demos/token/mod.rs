@@ -9,7 +9,7 @@ use crate::lesson::{Choices, Judgement, Question};
 use crate::options;
 use crate::scene::{Card, Item, Network, Scene, Text, Tone};
 use crate::sim::{self, Action, Change, CommandId, Intervention, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use node::{Message, Node};
 
 options! {
@@ -67,7 +67,7 @@ impl Demo for Token {
         World::new(NodeId::all(3).map(|_| Node { counts: self.options.count, ..Node::default() }))
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let has_token = holders(world).contains(&node);
         if has_token { vec![(PASS, "Pass the token".to_owned())] } else { Vec::new() }
     }
@@ -113,13 +113,16 @@ impl Demo for Token {
     }
 
     fn view(node: &sim::Node<Node>) -> NodeView {
-        let (look, caption) =
-            if node.process.has_token { (Look::Leading, "holds the token") } else { (Look::Plain, "") };
-        NodeView::new(look, caption).stores("passed", node.process.passed)
+        let (look, caption) = if node.process.has_token {
+            (NodeStyle::Leading, "holds the token")
+        } else {
+            (NodeStyle::Plain, "")
+        };
+        NodeView::new(look, caption).durable("passed", node.process.passed)
     }
 
     fn message(Message::Token(passed): &Message) -> MessageView {
-        MessageView::carries(format!("token {passed}")).meaning(format!("token number {passed}"))
+        MessageView::data(format!("token {passed}")).with_description(format!("token number {passed}"))
     }
 }
 

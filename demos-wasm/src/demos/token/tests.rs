@@ -3,7 +3,7 @@
 use super::*;
 use crate::editor::DemoEntry;
 use crate::figure::{Entry, Figure, Settings};
-use crate::shell::{REGIONS, Shell, still};
+use crate::player::{Player, REGIONS, preview};
 
 const TOKEN: &Entry<Token> = &Entry::NEW;
 
@@ -20,7 +20,7 @@ fn read(html: &str) -> String {
 
 #[test]
 fn wherever_nodes_are_seen_or_heard_of_they_have_their_names() {
-    let mut shell = Shell::new(TOKEN, "f", Settings::default(), None).unwrap();
+    let mut shell = Player::new(TOKEN, "f", Settings::default(), None).unwrap();
     for command in
         ["lab", "more", "select:1", "goto:9", "message:0", "cut:1:2", "next", "select:2", "event:5"]
     {
@@ -53,7 +53,7 @@ fn a_guided_run_says_names_and_fields() {
         ]
     );
     assert!(run.records().iter().any(|record| record.sentence == "Stock holds the token and may write."));
-    let still = still(DemoEntry::Run(TOKEN), &Settings::default(), None, None, None).unwrap();
+    let still = preview(DemoEntry::Run(TOKEN), &Settings::default(), None, None, None).unwrap();
     assert!(still.story.contains("Payment crashes while it holds the token."), "{}", still.story);
     assert!(still.summary.starts_with("Stock: holds the token"), "{}", still.summary);
 }
@@ -61,7 +61,7 @@ fn a_guided_run_says_names_and_fields() {
 #[test]
 fn what_is_asked_is_a_word_in_the_link_and_the_usual_request_is_the_first_button() {
     let link_after = |command: &str| {
-        let mut shell = Shell::new(TOKEN, "f", Settings::default(), None).unwrap();
+        let mut shell = Player::new(TOKEN, "f", Settings::default(), None).unwrap();
         shell.handle("lab", "");
         shell.handle(command, "");
         let is_passed = shell.region("now").as_str().contains("Stock passes the token to payment.");

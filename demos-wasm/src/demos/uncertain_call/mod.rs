@@ -20,7 +20,7 @@ use crate::scene::drawing::Color;
 use crate::scene::{Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Link, Links, Node as Place, NodeId, World};
 use crate::view::diagram::Lane;
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use node::{BUYER, Buyer, Message, Node, PAYMENT, PRICE, Payment, Purse, Retry, Rules, SHOP, Shop};
 use truth::{Truth, paid, shop};
@@ -102,10 +102,10 @@ impl Demo for UncertainCall {
     const COLORS: &'static [(NodeId, Color)] = &[(BUYER, Color::Gold)];
     const MAIN_OPTION: Option<&'static str> = Some(Options::ids.name);
     // An id that is forgotten protects nobody any more.
-    const SOUND: &'static [(&'static str, &'static str)] = &[Options::memory.written("forever")];
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::memory.written("forever")];
     const MODEL: Model = Model {
         options: &[Options::ids.on()],
-        bounds: Bounds { timeouts: [1, 2, Bounds::FREE, 0], asks: 0, ..Bounds::FEW },
+        bounds: Bounds { timeouts: [1, 2, Bounds::UNLIMITED, 0], ..Bounds::SMALL.with_requests(0) },
     };
 
     fn new(values: &Values) -> Self {
@@ -121,7 +121,7 @@ impl Demo for UncertainCall {
         Links::mesh(self.world().roster(), &Link::new(25..=35))
     }
 
-    fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         if node == SHOP { vec![(CommandId::USUAL, "Place an order".to_owned())] } else { Vec::new() }
     }
 
@@ -189,26 +189,27 @@ impl Demo for UncertainCall {
 
     /// Where hundreds buy, a line that changed with each of them would say nothing.
     fn lane(node: &Place<Node>) -> Lane {
-        let class = if node.up { Look::Plain.class() } else { "crashed" };
+        let class = if node.up { NodeStyle::Plain.class() } else { "crashed" };
         Lane { class, label: String::new() }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Charge(id) => MessageView::asks(format!("charge {} €{PRICE}", id.buyer))
-                .meaning(format!("a request to charge {} €{PRICE}", id.buyer)),
-            Message::Paid(buyer) => MessageView::agrees(format!("OK ({buyer})"))
-                .meaning(format!("the response confirming {buyer}’s payment")),
-            Message::Taken(buyer) => MessageView::carries(format!("−€{PRICE}"))
-                .meaning(format!("a notice that {buyer} was charged €{PRICE}")),
-            Message::Thanks(buyer) => {
-                MessageView::new("sync", "confirmed").meaning(format!("{buyer}’s order is confirmed"))
-            }
+            Message::Charge(id) => MessageView::request(format!("charge {} €{PRICE}", id.buyer))
+                .with_description(format!("a request to charge {} €{PRICE}", id.buyer)),
+            Message::Paid(buyer) => MessageView::accept(format!("OK ({buyer})"))
+                .with_description(format!("the response confirming {buyer}’s payment")),
+            Message::Taken(buyer) => MessageView::data(format!("−€{PRICE}"))
+                .with_description(format!("a notice that {buyer} was charged €{PRICE}")),
+            Message::Thanks(buyer) => MessageView::new("sync", "confirmed")
+                .with_description(format!("{buyer}’s order is confirmed")),
             Message::Sorry(buyer) => {
-                MessageView::refuses("failed").meaning(format!("{buyer}’s payment failed"))
+                MessageView::reject("failed").with_description(format!("{buyer}’s payment failed"))
             }
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, SOUND);
 }
 
 /// `Ann, Ben`, or how many they are.
@@ -229,22 +230,22 @@ fn view_of_shop(shop: &Shop) -> NodeView {
         (0, gone) => format!("{gone} timed out"),
         (more, _) => format!("{more} pending"),
     };
-    NodeView::new(Look::Plain, caption)
-        .knows("pending", people(shop.waits_for()))
-        .knows("timed out", people(shop.given_up.iter().copied()))
+    NodeView::new(NodeStyle::Plain, caption)
+        .volatile("pending", people(shop.waits_for()))
+        .volatile("timed out", people(shop.given_up.iter().copied()))
 }
 
 fn view_of_payment(payment: &Payment) -> NodeView {
     let lamps: usize = payment.ledger.paid.values().sum();
     let taken = if lamps == 0 { String::new() } else { format!("charged €{}", lamps * PRICE) };
     let waiting = payment.queue.len();
-    let look = if waiting >= TOO_MANY { Look::Busy } else { Look::Plain };
-    let mut view = NodeView::new(look, taken).stores("total charged", format!("€{}", lamps * PRICE));
+    let look = if waiting >= TOO_MANY { NodeStyle::Busy } else { NodeStyle::Plain };
+    let mut view = NodeView::new(look, taken).durable("total charged", format!("€{}", lamps * PRICE));
     // One after the other is how it always works; what waits behind them is worth a look.
     if waiting > 1 {
         view.log = payment.queue.iter().map(waiting_request).collect();
     }
-    view.knows("queue length", waiting)
+    view.volatile("queue length", waiting)
 }
 
 fn waiting_request(id: &node::RequestId) -> Block {
@@ -264,8 +265,8 @@ fn view_of_buyer(purse: &Purse) -> NodeView {
         more => format!(", {more} lamps"),
     };
     let caption = if gone == 0 { String::new() } else { format!("−€{gone}{lamps}") };
-    NodeView::new(Look::Client, caption)
-        .knows("charges seen", format!("€{gone}"))
-        .knows("confirmed orders", purse.lamps)
-        .knows("failed orders", purse.sorry)
+    NodeView::new(NodeStyle::Client, caption)
+        .volatile("charges seen", format!("€{gone}"))
+        .volatile("confirmed orders", purse.lamps)
+        .volatile("failed orders", purse.sorry)
 }

@@ -4,7 +4,7 @@ use super::node::{BUYER, Buyer, Message, PAYMENT, PRICE, Retry, SHOP};
 use super::truth::{backlog, paid, queue, shop};
 use super::{FEW, Options, TOO_MANY, UncertainCall, people};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::{Intervention, Links, MessageId, Record};
 
 const ANN: Buyer = Buyer(0);
@@ -290,38 +290,38 @@ const STORM: ScenarioOf<UncertainCall> = Scenario {
 };
 
 /// Whether somebody has paid twice.
-fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> Standing {
+fn paid_twice(now: &NowOf<'_, UncertainCall>, _: &Links, _: &[Record]) -> MissionStatus {
     match paid(now.world).max_by_key(|(_, lamps)| *lamps) {
-        Some((buyer, lamps @ 2..)) => Standing::Done {
+        Some((buyer, lamps @ 2..)) => MissionStatus::Done {
             because: format!("{buyer} ordered one lamp and was charged €{}.", lamps * PRICE),
             evidence: vec![PAYMENT, BUYER],
         },
-        Some((buyer, _)) if now.ghost.known > 0 => Standing::Open(format!(
+        Some((buyer, _)) if now.ghost.known > 0 => MissionStatus::Open(format!(
             "Payment still had the idempotency key when the retry arrived, so {buyer} paid only €{PRICE}. Undo, drop the response, and pause the shop until the key expires."
         )),
         Some((buyer, _)) if shop(now.world).is_some_and(|shop| shop.waits_for().len() > 0) => {
-            Standing::Open(format!(
+            MissionStatus::Open(format!(
                 "{buyer} has been charged once, and the shop is still waiting. It will retry if the response never arrives."
             ))
         }
-        Some((buyer, _)) => Standing::Open(format!(
+        Some((buyer, _)) => MissionStatus::Open(format!(
             "Too late: {buyer} was charged once, and the shop has closed the order. Place another order, and act before \
              the response arrives."
         )),
-        None => Standing::Open("No customer has been charged yet.".to_owned()),
+        None => MissionStatus::Open("No customer has been charged yet.".to_owned()),
     }
 }
 
 /// Done when retries alone keep the payment service overloaded.
-fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> Standing {
+fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> MissionStatus {
     let (wasted, queued) = (now.ghost.in_vain, queue(now.world).len());
     if !now.world.is_up(SHOP) || !now.world.is_up(PAYMENT) || links.any_broken() {
-        return Standing::Open(
+        return MissionStatus::Open(
             "The overload must outlast the fault. Restart crashed nodes and heal the network.".to_owned(),
         );
     }
     if !retries(now) {
-        return Standing::Open(
+        return MissionStatus::Open(
             "Without retries, the backlog clears by itself. Turn retries back on.".to_owned(),
         );
     }
@@ -330,9 +330,9 @@ fn storm_rages(now: &NowOf<'_, UncertainCall>, links: &Links, _: &[Record]) -> S
             "The fault is over, but the last {wasted} responses all came too late. With retries, the shop sends requests faster \
              than Payment can process them."
         );
-        return Standing::Done { because, evidence: vec![PAYMENT] };
+        return MissionStatus::Done { because, evidence: vec![PAYMENT] };
     }
-    Standing::Open(match wasted {
+    MissionStatus::Open(match wasted {
         0 => format!(
             "Queue length: {queued}. Build up a backlog so long that the shop times out before Payment responds."
         ),

@@ -7,7 +7,7 @@ use super::ghost::{Event, Kind, name};
 use super::node::Message;
 use super::{ANN, BEN, CARA, EVERYONE, Options, VectorClocks, WORK, compare, send};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choice, Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choice, Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::sim::Intervention::{self, Request};
 use crate::sim::NodeId;
 
@@ -228,11 +228,11 @@ pub(super) const MISSIONS: &[MissionOf<VectorClocks>] = &[
     },
 ];
 
-fn exact_vector(now: &Now<'_>) -> Standing {
+fn exact_vector(now: &Now<'_>) -> MissionStatus {
     let hint = match EVERYONE.map(|id| clock(now, id).0) {
         [_, _, [2, 3, 1]] => {
             let because = "One message told S3 about two of S1’s events and three of S2’s, and receiving it was her only event.";
-            return Standing::Done { because: because.to_owned(), evidence: vec![CARA] };
+            return MissionStatus::Done { because: because.to_owned(), evidence: vec![CARA] };
         }
         [_, _, [_, _, (1..)]] => {
             "S3’s own entry must be 1, so a single message has to bring her everything. Undo and try again."
@@ -250,20 +250,20 @@ fn exact_vector(now: &Now<'_>) -> Standing {
             "Counts never decrease, and sending and receiving both count as events. If you have overshot, undo and try again."
         }
     };
-    Standing::Open(hint.to_owned())
+    MissionStatus::Open(hint.to_owned())
 }
 
-fn forgotten_entry(now: &Now<'_>) -> Standing {
+fn forgotten_entry(now: &Now<'_>) -> MissionStatus {
     let has_decreased = |event: &&Event| event.before.maximum(event.timestamp) != event.timestamp;
     if let Some(event) = now.ghost.events.iter().find(has_decreased) {
         let because = format!(
             "{}’s clock went from {} to {}, so the new event no longer appears to follow the previous one.",
             event.process, event.before, event.timestamp
         );
-        return Standing::Done { because, evidence: vec![event.process] };
+        return MissionStatus::Done { because, evidence: vec![event.process] };
     }
     let receipt = now.ghost.events.iter().rfind(|event| matches!(event.kind, Kind::Receive(_)));
-    Standing::Open(receipt.map_or_else(
+    MissionStatus::Open(receipt.map_or_else(
         || "No clock knows about another process yet. Send a message.".to_owned(),
         |event| format!("Now send {} a message from a process that knows less.", event.process),
     ))

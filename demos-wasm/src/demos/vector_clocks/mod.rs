@@ -22,7 +22,7 @@ use crate::model::{Bounds, Model};
 use crate::options;
 use crate::scene::{Color, Scene};
 use crate::sim::{self, Action, Change, CommandId, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use clock::{PROCESSES, Vector};
 use ghost::GhostState;
 use node::{Command, Message, Node};
@@ -87,7 +87,8 @@ impl Demo for VectorClocks {
     const NAMES: &'static [(NodeId, &'static str)] = &[(ANN, "Ann"), (BEN, "Ben"), (CARA, "Cara")];
     const COLORS: &'static [(NodeId, Color)] = &[(ANN, COLORS[0]), (BEN, COLORS[1]), (CARA, COLORS[2])];
     const TIMERS_SHOWN: u8 = 0;
-    const MODEL: Model = Model { options: &[], bounds: Bounds { asks: 2, power_failures: 0, ..Bounds::FEW } };
+    const MODEL: Model =
+        Model { options: &[], bounds: Bounds { power_failures: 0, ..Bounds::SMALL.with_requests(2) } };
 
     fn new(values: &Values) -> Self {
         Self { takes_maximum: Options::read(values).max }
@@ -97,7 +98,7 @@ impl Demo for VectorClocks {
         World::new(EVERYONE.map(|_| Node::new(self.takes_maximum)))
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let has_event = |id: NodeId| world.node(id).disk.clock != Vector::default();
         let mut requests = vec![(WORK, "Local event".to_owned())];
         requests.extend(others(node).map(|to| (send(to), format!("Send to {to}"))));
@@ -145,14 +146,16 @@ impl Demo for VectorClocks {
     }
 
     fn view(node: &sim::Node<Node>) -> NodeView {
-        NodeView::new(Look::Plain, node.disk.clock.to_string()).stores("clock", node.disk.clock)
+        NodeView::new(NodeStyle::Plain, node.disk.clock.to_string()).durable("clock", node.disk.clock)
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Data(_, timestamp) => MessageView::carries(timestamp.to_string())
-                .meaning(format!("a message with the vector {timestamp}")),
-            Message::Ack(_) => MessageView::new("ack", "OK").meaning("an acknowledgment"),
+            Message::Data(_, timestamp) => MessageView::data(timestamp.to_string())
+                .with_description(format!("a message with the vector {timestamp}")),
+            Message::Ack(_) => MessageView::new("ack", "OK").with_description("an acknowledgment"),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }

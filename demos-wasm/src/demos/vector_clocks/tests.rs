@@ -3,8 +3,8 @@ use std::cmp::Ordering;
 use super::clock::Vector;
 use super::{ANN, BEN, CARA, VectorClocks, WORK, send};
 use crate::figure::{Entry, Figure};
+use crate::player::{pace, parse_settings};
 use crate::run::DemoRun;
-use crate::shell::{pace, parse_settings};
 use crate::sim::{Intervention, MessageId};
 
 const DEMO: &Entry<VectorClocks> = &Entry::NEW;

@@ -6,7 +6,7 @@ use super::notation::NAMES;
 use super::scenarios::{BOOK_IS_ADDED, BOOK_IS_READ, S1, both_show_the_book, settled, siblings};
 use super::{Options, VersionVectors};
 use crate::figure::{MissionOf, NowOf, Scenario};
-use crate::lesson::{Mission, Solution, Standing};
+use crate::lesson::{Mission, MissionStatus, Solution};
 use crate::names::Names;
 
 pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
@@ -39,12 +39,12 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
         task: "Make S1 store ten siblings of the cart at the same time.",
         standing: |now, _, _| {
             match siblings(now, S1).versions.len() {
-            10.. => Standing::Done {
+            10.. => MissionStatus::Done {
                 because: "With one vector for all siblings, S1 cannot tell which of them a device has seen, so it keeps them all."
                     .to_owned(),
                 evidence: vec![S1],
             },
-            few => Standing::Open(format!(
+            few => MissionStatus::Open(format!(
                 "S1 has {}. A write adds a sibling only if its device has not read the latest versions.",
                 mechanism::count(few)
             )),
@@ -56,7 +56,7 @@ pub(super) const ALL: &[MissionOf<VersionVectors>] = &[
     },
 ];
 
-fn book_is_back(now: &NowOf<'_, VersionVectors>) -> Standing {
+fn book_is_back(now: &NowOf<'_, VersionVectors>) -> MissionStatus {
     let is_back = |id| now.ghost.is_resurrected(siblings(now, id), Book);
     let mut removers = now.ghost.trace.removals(Book).map(|removal| removal.client);
     let name = |client| Names(NAMES).of(client).to_lowercase();
@@ -65,17 +65,17 @@ fn book_is_back(now: &NowOf<'_, VersionVectors>) -> Standing {
             "A device that had not seen the removal wrote a cart with the book. The {} read both carts as siblings, and their union contains the book.",
             name(client)
         );
-        return Standing::Done { because, evidence: vec![client] };
+        return MissionStatus::Done { because, evidence: vec![client] };
     }
     if let Some((server, client)) = now.world.servers().find(|&id| is_back(id)).zip(removers.next()) {
         let client = name(client);
-        return Standing::Open(format!(
+        return MissionStatus::Open(format!(
             "{server} has a sibling with the book again. Now read from {server} on the {client}."
         ));
     }
     let has_book = |id| siblings(now, id).union().0.contains(&Book);
     let mut clients = now.world.ids().filter(|id| id.is_client());
-    Standing::Open(match clients.find(|&id| has_book(id)) {
+    MissionStatus::Open(match clients.find(|&id| has_book(id)) {
         _ if now.ghost.trace.removals(Book).next().is_none() => {
             "The book has not been removed yet.".to_owned()
         }
@@ -87,7 +87,7 @@ fn book_is_back(now: &NowOf<'_, VersionVectors>) -> Standing {
     })
 }
 
-fn milk_is_lost(now: &NowOf<'_, VersionVectors>) -> Standing {
+fn milk_is_lost(now: &NowOf<'_, VersionVectors>) -> MissionStatus {
     let trace = &now.ghost.trace;
     let has_milk = |siblings: &Siblings| siblings.union().0.contains(&Milk);
     let lost_milk = |server| {
@@ -101,9 +101,9 @@ fn milk_is_lost(now: &NowOf<'_, VersionVectors>) -> Standing {
         let because = format!(
             "{server} overwrote the milk with a write from a device that had never seen it. This is a lost update."
         );
-        return Standing::Done { because, evidence: vec![server] };
+        return MissionStatus::Done { because, evidence: vec![server] };
     }
-    Standing::Open(match now.world.servers().find(|&id| has_milk(siblings(now, id))) {
+    MissionStatus::Open(match now.world.servers().find(|&id| has_milk(siblings(now, id))) {
         _ if trace.additions(Milk).next().is_none() => "No device has added milk yet.".to_owned(),
         Some(server) => {
             format!(

@@ -38,7 +38,7 @@ use crate::lesson::Mission;
 use crate::order::in_order;
 use crate::scene::{Color, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::node_view::{Look, MessageView, NodeView};
+use crate::view::node_view::{MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use ghost::{GhostState, Mark};
 use mechanism::{Item, Mechanism, Siblings};
@@ -159,13 +159,13 @@ impl Demo for VersionVectors {
         Options::clients.label("Devices"),
         Options::entries.label("Vector size limit"),
     ];
-    const SOUND: &'static [(&'static str, &'static str)] = &[Options::mechanism.written("dotted")];
+    const SAFE_OPTIONS: &'static [(&'static str, &'static str)] = &[Options::mechanism.written("dotted")];
     const NAMES: &'static [(NodeId, &'static str)] = notation::NAMES;
     const COLORS: &'static [(NodeId, Color)] = tokens::COLORS;
     const MAIN_OPTION: Option<&'static str> = Some("mechanism");
     const MAIN_REQUESTS: &'static [&'static str] = &["add-milk-S1", "add-bread-S2", "merge-S1"];
     const CARDS: bool = true;
-    const HOLDINGS: &'static str = "The versions on each server and device";
+    const CONTENTS_HEADING: &'static str = "The versions on each server and device";
 
     fn new(values: &Values) -> Self {
         let Options { mechanism, servers, clients, entries } = Options::read(values);
@@ -187,7 +187,7 @@ impl Demo for VersionVectors {
         )
     }
 
-    fn asks(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         let siblings = world.node(node).process.state.siblings();
         let makes_sense = |server: NodeId, deed: Deed| match deed {
             Deed::Add(item) => item != Item::Book,
@@ -244,10 +244,10 @@ impl Demo for VersionVectors {
         let union = siblings.union();
         let carts: Vec<String> = siblings.versions.iter().map(|version| version.cart.to_string()).collect();
         let (look, writes) = match &node.disk {
-            State::Client(client) => (Look::Client, client.writes),
+            State::Client(client) => (NodeStyle::Client, client.writes),
             // Somebody has to decide.
-            State::Server(server) if carts.len() > 1 => (Look::Busy, server.taken.values().sum()),
-            State::Server(server) => (Look::Plain, server.taken.values().sum()),
+            State::Server(server) if carts.len() > 1 => (NodeStyle::Busy, server.taken.values().sum()),
+            State::Server(server) => (NodeStyle::Plain, server.taken.values().sum()),
         };
         let mut view =
             NodeView::new(look, if carts.is_empty() { "empty".to_owned() } else { carts.join(" | ") })
@@ -255,35 +255,39 @@ impl Demo for VersionVectors {
                 .or(union.to_string())
                 .or(siblings.count())
                 .inside(if carts.len() > 1 { format!("×{}", carts.len()) } else { String::new() })
-                .meaning(siblings.to_string())
-                .stores("versions", carts.len())
-                .stores("merged", union)
-                .stores("context", notation::vector(&siblings.context()))
-                .stores("writes", writes);
+                .with_description(siblings.to_string())
+                .durable("versions", carts.len())
+                .durable("merged", union)
+                .durable("context", notation::vector(&siblings.context()))
+                .durable("writes", writes);
         for version in &siblings.versions {
-            view = view.holds(notation::metadata(version), notation::cart(&version.cart));
+            view = view.with_item(notation::metadata(version), notation::cart(&version.cart));
         }
-        view.holds(notation::vector(&siblings.context()), "context")
+        view.with_item(notation::vector(&siblings.context()), "context")
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Get => MessageView::asks("read").meaning("a request for the cart"),
+            Message::Get => MessageView::request("read").with_description("a request for the cart"),
             Message::Got(found) => {
-                MessageView::new("client-answer", contents(found)).meaning(found.to_string())
+                MessageView::new("client-answer", contents(found)).with_description(found.to_string())
             }
             Message::Put(put) => {
                 let (cart, context) = (notation::cart(&put.cart), notation::vector(&put.context));
-                MessageView::carries(format!("write {cart}"))
-                    .meaning(format!("{}: {cart}, with context {context}", put.write))
+                MessageView::data(format!("write {cart}"))
+                    .with_description(format!("{}: {cart}, with context {context}", put.write))
             }
-            Message::Stored(write) => MessageView::new("ack", "OK").meaning(format!("{write} is stored")),
-            Message::Overtaken(write) => MessageView::refuses("rejected")
-                .meaning(format!("{write} is rejected because a later write arrived first")),
+            Message::Stored(write) => {
+                MessageView::new("ack", "OK").with_description(format!("{write} is stored"))
+            }
+            Message::Overtaken(write) => MessageView::reject("rejected")
+                .with_description(format!("{write} is rejected because a later write arrived first")),
             Message::Sync(all) => MessageView::new("sync", format!("sync {}", contents(all)))
-                .meaning(format!("a sync message containing {all}")),
+                .with_description(format!("a sync message containing {all}")),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks, SOUND, HOLDINGS);
 }
 
 impl VersionVectors {

@@ -57,7 +57,11 @@ fn cut() -> Vec<Intervention> {
 
 /// The partition heals, and S2 sends its versions.
 fn meet(_: &NowOf<'_, VersionVectors>) -> Vec<Intervention> {
-    vec![Intervention::Mend(S1, S2), Intervention::Mend(S2, S1), Intervention::Hurry(S2, None)]
+    vec![
+        Intervention::restore_link(S1, S2),
+        Intervention::restore_link(S2, S1),
+        Intervention::fire_timer(S2, None),
+    ]
 }
 
 fn both_read(_: &NowOf<'_, VersionVectors>) -> Vec<Intervention> {

@@ -27,7 +27,7 @@ use crate::options;
 use crate::scene::drawing::Icon;
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Node as Place, NodeId, World};
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use node::{Message, Node, Phase, QUEUE, Rules, SERVER, Server, Till, number, znode};
 use truth::Truth;
 
@@ -144,17 +144,17 @@ impl Demo for ZooKeeper {
         options: &[Options::tills.is(3)],
         bounds: Bounds {
             timeouts: [1, 0, 0, 0],
-            asks: 0,
             crashes: 0,
             power_failures: 0,
             losses: 0,
             duplications: 0,
             in_flight: 3,
+            ..Bounds::SMALL.with_requests(0)
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint { rule: Options::once.name, harms: &[Fault::Duplicate], ..Hint::NONE },
-        Hint { rule: Options::ephemeral.name, harms: &[Fault::Crash, Fault::Freeze], ..Hint::NONE },
+        Hint::for_rule(Options::once.name).with_faults(&[Fault::Duplicate]),
+        Hint::for_rule(Options::ephemeral.name).with_faults(&[Fault::Crash, Fault::Freeze]),
     ];
 
     fn new(values: &Values) -> Self {
@@ -167,7 +167,7 @@ impl Demo for ZooKeeper {
         World::new([Node::Server(self.rules, Server::default())].into_iter().chain(tills))
     }
 
-    fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         if node == SERVER { Vec::new() } else { vec![(LEAVE, "Release the lock".to_owned())] }
     }
 
@@ -216,7 +216,7 @@ impl Demo for ZooKeeper {
             Node::Till(_, till) => till,
             Node::Server(_, server) => {
                 let queue = server.tree.children(QUEUE);
-                let mut view = NodeView::new(Look::Outside, "").stores("znodes", queue.len());
+                let mut view = NodeView::new(NodeStyle::Outside, "").durable("znodes", queue.len());
                 view.log.extend(queue.into_iter().map(|place| {
                     let owner = place.value.clone().unwrap_or_default();
                     Block {
@@ -230,9 +230,9 @@ impl Demo for ZooKeeper {
             }
         };
         let look = match till.phase {
-            Phase::Holds => Look::Leading,
-            Phase::Looks | Phase::Leaves => Look::Busy,
-            Phase::Outside | Phase::Joins | Phase::Waits(_) => Look::Plain,
+            Phase::Holds => NodeStyle::Leading,
+            Phase::Looks | Phase::Leaves => NodeStyle::Busy,
+            Phase::Outside | Phase::Joins | Phase::Waits(_) => NodeStyle::Plain,
         };
         let view = NodeView::new(look, status(till));
         if till.place.is_empty() { view } else { view.inside(znode(&till.place)) }
@@ -240,33 +240,36 @@ impl Demo for ZooKeeper {
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Connect => MessageView::asks("connect").meaning("open a session"),
-            Message::Connected(_) => MessageView::agrees("connected").meaning("the session is open"),
-            Message::Create(..) => {
-                MessageView::asks("create").meaning("create a sequential znode at the end of the queue")
-            }
+            Message::Connect => MessageView::request("connect").with_description("open a session"),
+            Message::Connected(_) => MessageView::accept("connected").with_description("the session is open"),
+            Message::Create(..) => MessageView::request("create")
+                .with_description("create a sequential znode at the end of the queue"),
             Message::Created(.., place) => {
-                MessageView::agrees(znode(place)).meaning(format!("created {}", znode(place)))
+                MessageView::accept(znode(place)).with_description(format!("created {}", znode(place)))
             }
-            Message::List(_) => MessageView::asks("list").meaning("list the znodes in the queue"),
+            Message::List(_) => MessageView::request("list").with_description("list the znodes in the queue"),
             Message::Queue(queue) => {
                 let numbers: Vec<String> = queue.iter().map(|place| number(place).to_string()).collect();
                 let names: Vec<String> = queue.iter().map(|place| znode(place)).collect();
                 MessageView::new("client-answer", format!("[{}]", numbers.join(",")))
-                    .meaning(format!("the queue contains [{}]", names.join(", ")))
+                    .with_description(format!("the queue contains [{}]", names.join(", ")))
             }
-            Message::Watch(_, place) => MessageView::asks(format!("watch {}", znode(place)))
-                .meaning(format!("set a watch on {}", znode(place))),
-            Message::Event => MessageView::new("sync", "watch fired").meaning("a watch has fired"),
-            Message::Ping(_) | Message::Rewatch(..) => MessageView::new("beat", "").meaning("heartbeat"),
-            Message::Pong(_) => MessageView::new("beat", "").meaning("heartbeat response"),
-            Message::Expired(_) => MessageView::refuses("expired").meaning("the session has expired"),
-            Message::Delete(_, place) => MessageView::carries(format!("delete {}", znode(place))),
+            Message::Watch(_, place) => MessageView::request(format!("watch {}", znode(place)))
+                .with_description(format!("set a watch on {}", znode(place))),
+            Message::Event => MessageView::new("sync", "watch fired").with_description("a watch has fired"),
+            Message::Ping(_) | Message::Rewatch(..) => {
+                MessageView::new("beat", "").with_description("heartbeat")
+            }
+            Message::Pong(_) => MessageView::new("beat", "").with_description("heartbeat response"),
+            Message::Expired(_) => MessageView::reject("expired").with_description("the session has expired"),
+            Message::Delete(_, place) => MessageView::data(format!("delete {}", znode(place))),
             Message::Deleted(place) => {
-                MessageView::agrees("deleted").meaning(format!("deleted {}", znode(place)))
+                MessageView::accept("deleted").with_description(format!("deleted {}", znode(place)))
             }
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }
 
 /// What a client is doing, in a few words.

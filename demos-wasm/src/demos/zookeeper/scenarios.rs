@@ -4,7 +4,7 @@ use super::node::{Phase, SERVER, Till, number};
 use super::truth::holders;
 use super::{LEAVE, Options, ZooKeeper};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, QuestionOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
 use crate::order::in_order;
 use crate::sim::{Intervention, NodeId};
 
@@ -228,12 +228,12 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
         task: "Make a client wake up without getting the lock.",
         standing: |now, _, _| {
             match now.ghost.in_vain {
-            Some(id) => Standing::Done {
+            Some(id) => MissionStatus::Done {
                 because: format!("{id} was woken by its watch, but another znode is still ahead of its own."),
                 evidence: vec![id],
             },
-            None if now.ghost.most == 0 => Standing::Open("No client has been woken yet.".to_owned()),
-            None => Standing::Open(
+            None if now.ghost.most == 0 => MissionStatus::Open("No client has been woken yet.".to_owned()),
+            None => MissionStatus::Open(
                 "Every client woken so far was next in line. A znode must disappear from the middle of the queue.".to_owned(),
             ),
         }
@@ -251,13 +251,15 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
                     let because = format!(
                         "{one} and {other} both believe that they hold the lock, but one of their sessions has expired."
                     );
-                    Standing::Done { because, evidence: holders }
+                    MissionStatus::Done { because, evidence: holders }
                 }
-                (_, Some(id)) => Standing::Open(format!(
+                (_, Some(id)) => MissionStatus::Open(format!(
                     "{id} noticed that it was disconnected, so it doesn’t claim the lock. What would keep a client from noticing?"
                 )),
-                ([holder], None) => Standing::Open(format!("Only {holder} believes that it holds the lock.")),
-                ([], None) => Standing::Open("No client holds the lock.".to_owned()),
+                ([holder], None) => {
+                    MissionStatus::Open(format!("Only {holder} believes that it holds the lock."))
+                }
+                ([], None) => MissionStatus::Open("No client holds the lock.".to_owned()),
             }
         },
         solution: Solution::Run("seed=0;do=40.170.z4"),
@@ -270,14 +272,14 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
         },
         task: "Every client watches the whole queue. Hand over the lock so that only one client wakes up.",
         standing: |now, _, _| match (now.ghost.woken, now.ghost.most) {
-            (1, 1) if !is_held(now) => Standing::Open("One client is waking up.".to_owned()),
-            (1, 1) => Standing::Done {
+            (1, 1) if !is_held(now) => MissionStatus::Open("One client is waking up.".to_owned()),
+            (1, 1) => MissionStatus::Done {
                 because: "Only the client directly behind the holder was notified.".to_owned(),
                 evidence: vec![SERVER],
             },
-            (_, 0) => Standing::Open("No client has been woken yet.".to_owned()),
-            (_, 1) => Standing::Open("The last deletion didn’t hand over the lock.".to_owned()),
-            (_, most) => Standing::Open(format!(
+            (_, 0) => MissionStatus::Open("No client has been woken yet.".to_owned()),
+            (_, 1) => MissionStatus::Open("The last deletion didn’t hand over the lock.".to_owned()),
+            (_, most) => MissionStatus::Open(format!(
                 "{most} clients were woken at once. What could they watch instead \
                                         of the whole queue?"
             )),
@@ -290,11 +292,11 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeper>] = &[
         standing: |now, _, _| {
             if now.ghost.most > 1 {
                 let because = format!("{} clients were woken at once.", now.ghost.most);
-                return Standing::Done { because, evidence: vec![SERVER] };
+                return MissionStatus::Done { because, evidence: vec![SERVER] };
             }
-            Standing::Open("No deletion has woken more than one client.".to_owned())
+            MissionStatus::Open("No deletion has woken more than one client.".to_owned())
         },
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "Sequence numbers are unique, so each znode has at most one direct successor, and only that successor’s client watches it.",
         ),
     },

@@ -22,7 +22,7 @@ use crate::figure::{Demo, Info, Invariant, Liveness, Moment, OptionLabel, Option
 use crate::lesson::Mission;
 use crate::scene::{Color, Fact, Scene};
 use crate::sim::{Action, Change, CommandId, Intervention, Node as Place, NodeId, World};
-use crate::view::node_view::{Block, BlockState, Look, MessageView, NodeView};
+use crate::view::node_view::{Block, BlockState, MessageView, NodeStyle, NodeView};
 use crate::{choices, options};
 use node::{Command, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, Rules, SHOP, Server, Shop};
 use truth::Truth;
@@ -115,26 +115,19 @@ impl Demo for ZooKeeperReads {
         options: &[],
         bounds: Bounds {
             timeouts: [1, 0, 0, 0],
-            asks: 2,
             crashes: 0,
             power_failures: 0,
             losses: 1,
             duplications: 0,
             in_flight: 3,
+            ..Bounds::SMALL.with_requests(2)
         },
     };
     const HINTS: &'static [Hint] = &[
-        Hint {
-            rule: Options::order.name,
-            harms: &[Fault::Request, Fault::Duplicate, Fault::Lose],
-            asks: &[RAISE],
-            ..Hint::NONE
-        },
-        Hint {
-            rule: Options::sync.name,
-            harms: &[Fault::Request, Fault::Isolate, Fault::Heal],
-            ..Hint::NONE
-        },
+        Hint::for_rule(Options::order.name)
+            .with_faults(&[Fault::Request, Fault::Duplicate, Fault::Lose])
+            .with_requests(&[RAISE]),
+        Hint::for_rule(Options::sync.name).with_faults(&[Fault::Request, Fault::Isolate, Fault::Heal]),
     ];
 
     fn new(values: &Values) -> Self {
@@ -147,7 +140,7 @@ impl Demo for ZooKeeperReads {
         World::new([server.clone(), server, Node::Office(0, 0), Node::Shop(Shop::default())])
     }
 
-    fn asks(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, _: &World<Node>, node: NodeId) -> Vec<(CommandId, String)> {
         match node {
             OFFICE => vec![(RAISE, "Raise the price".to_owned())],
             SHOP => vec![(READ, "Read the price".to_owned()), (SYNC, "Sync, then read".to_owned())],
@@ -200,9 +193,9 @@ impl Demo for ZooKeeperReads {
         match &node.process {
             Node::Server(_, server) => {
                 let price = server.price();
-                let mut view = NodeView::new(Look::Plain, format!("price €{price}"))
-                    .stores("price", price)
-                    .stores("zxid", server.zxid());
+                let mut view = NodeView::new(NodeStyle::Plain, format!("price €{price}"))
+                    .durable("price", price)
+                    .durable("zxid", server.zxid());
                 view.log.extend((1..).zip(&server.log).map(|(zxid, price)| Block {
                     state: BlockState::Committed,
                     label: format!("{zxid}"),
@@ -211,25 +204,25 @@ impl Demo for ZooKeeperReads {
                 }));
                 view
             }
-            Node::Office(raises, done) if done < raises => NodeView::new(Look::Busy, "writing"),
-            Node::Office(..) => NodeView::new(Look::Plain, ""),
+            Node::Office(raises, done) if done < raises => NodeView::new(NodeStyle::Busy, "writing"),
+            Node::Office(..) => NodeView::new(NodeStyle::Plain, ""),
             Node::Shop(shop) => {
                 let price = shop.seen.last().map_or("–".to_owned(), |(_, price)| price.to_string());
-                let look = if shop.phase() == Phase::Idle { Look::Plain } else { Look::Asking };
+                let look = if shop.phase() == Phase::Idle { NodeStyle::Plain } else { NodeStyle::Asking };
                 NodeView::new(look, format!("shows €{price}"))
-                    .knows("price", price)
-                    .knows("notifications", shop.told)
+                    .volatile("price", price)
+                    .volatile("notifications", shop.told)
             }
         }
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Raise(_) => MessageView::carries("raise by €1").meaning("raise the price by €1"),
-            Message::Done(zxid) => MessageView::agrees(format!("OK, zxid {zxid}"))
-                .meaning(format!("committed up to zxid {zxid}")),
+            Message::Raise(_) => MessageView::data("raise by €1").with_description("raise the price by €1"),
+            Message::Done(zxid) => MessageView::accept(format!("OK, zxid {zxid}"))
+                .with_description(format!("committed up to zxid {zxid}")),
             Message::Follow(zxid) => {
-                MessageView::new("beat", "").meaning(format!("heartbeat, at zxid {zxid}"))
+                MessageView::new("beat", "").with_description(format!("heartbeat, at zxid {zxid}"))
             }
             Message::Changes(first, prices) => {
                 let prices: Vec<String> = prices.iter().map(|price| format!("€{price}")).collect();
@@ -238,25 +231,28 @@ impl Demo for ZooKeeperReads {
                     _ => format!("{} writes", prices.len()),
                 };
                 MessageView::new("sync", label)
-                    .meaning(format!("commit {}, starting at zxid {first}", prices.join(", ")))
+                    .with_description(format!("commit {}, starting at zxid {first}", prices.join(", ")))
             }
-            Message::Sync(_) => MessageView::asks("sync").meaning("sync with the leader"),
-            Message::Synced(_, zxid) => MessageView::agrees(format!("sync: zxid {zxid}"))
-                .meaning(format!("the sync covers everything up to zxid {zxid}")),
+            Message::Sync(_) => MessageView::request("sync").with_description("sync with the leader"),
+            Message::Synced(_, zxid) => MessageView::accept(format!("sync: zxid {zxid}"))
+                .with_description(format!("the sync covers everything up to zxid {zxid}")),
             Message::Get(_) => {
-                MessageView::asks("read + watch").meaning("read the price and set a watch on it")
+                MessageView::request("read + watch").with_description("read the price and set a watch on it")
             }
             Message::Price(_, zxid, price) => MessageView::new("client-answer", format!("€{price}"))
-                .meaning(format!("the price is €{price} at zxid {zxid}")),
-            Message::Event => MessageView::new("sync", "watch fired").meaning("the price has changed"),
+                .with_description(format!("the price is €{price} at zxid {zxid}")),
+            Message::Event => {
+                MessageView::new("sync", "watch fired").with_description("the price has changed")
+            }
             Message::Reconnect => {
-                MessageView::refuses("connection reset").meaning("the connection was closed")
+                MessageView::reject("connection reset").with_description("the connection was closed")
             }
-            Message::SetWatches { seen, .. } => MessageView::asks(format!("watch from zxid {seen}"))
-                .meaning(format!("register the watch again, from zxid {seen}")),
-            Message::Reconnected => {
-                MessageView::agrees("reconnected").meaning("the persistent watch is registered again")
-            }
+            Message::SetWatches { seen, .. } => MessageView::request(format!("watch from zxid {seen}"))
+                .with_description(format!("register the watch again, from zxid {seen}")),
+            Message::Reconnected => MessageView::accept("reconnected")
+                .with_description("the persistent watch is registered again"),
         }
     }
+
+    crate::deprecated::forward_old_names!(asks);
 }

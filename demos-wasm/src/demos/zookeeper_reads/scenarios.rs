@@ -4,8 +4,8 @@ use super::node::{FIRST_PRICE, FOLLOWER, LEADER, Message, Node, OFFICE, Phase, S
 use super::truth::latest;
 use super::{Options, RAISE, READ, SYNC, ZooKeeperReads};
 use crate::figure::{Cue, CueOf, MissionOf, NowOf, Scenario, ScenarioOf};
-use crate::lesson::{Choices, Judgement, Mission, Question, Solution, Standing};
-use crate::sim::{Intervention, Links, Trouble};
+use crate::lesson::{Choices, Judgement, Mission, MissionStatus, Question, Solution};
+use crate::sim::{Intervention, LinkFault, Links};
 
 /// Milliseconds after which a cue stops waiting for its condition.
 const LONG: u64 = 1_500;
@@ -45,7 +45,10 @@ fn is_ready(now: &NowOf<'_, ZooKeeperReads>) -> bool {
 const RAISED: CueOf<ZooKeeperReads> = Cue {
     when: is_ready,
     act: |_| {
-        vec![Intervention::Trouble(LEADER, FOLLOWER, Trouble::Slow), Intervention::Request(OFFICE, RAISE)]
+        vec![
+            Intervention::toggle_link_fault(LEADER, FOLLOWER, LinkFault::Slow),
+            Intervention::Request(OFFICE, RAISE),
+        ]
     },
     say: |_| {
         "The admin raises the price through the leader. The link from the leader to the follower is slow."
@@ -215,13 +218,13 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         start: Scenario { opening: is_ready, ..Scenario::new("read-an-old-price", "Read a stale price") },
         task: "Make the shop read the old price after the leader has acknowledged a new one.",
         standing: |now, links, _| match now.ghost.old {
-            Some((read, acknowledged)) => Standing::Done {
+            Some((read, acknowledged)) => MissionStatus::Done {
                 because: format!(
                     "The shop read the price at zxid {read} after zxid {acknowledged} had been acknowledged."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
-            None => Standing::Open(stale_read_hint(now, links).to_owned()),
+            None => MissionStatus::Open(stale_read_hint(now, links).to_owned()),
         },
         solution: Solution::Run("seed=0;do=7.50.x1-2,w3-raise,11.95.w4-read"),
     },
@@ -233,11 +236,11 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         },
         task: "The shop has a persistent watch, which fires on every change. Make the shop miss a price anyway.",
         standing: |now, _, _| match now.ghost.skipped {
-            Some(zxid) => Standing::Done {
+            Some(zxid) => MissionStatus::Done {
                 because: format!("The price at zxid {zxid} was overwritten before the shop could read it."),
                 evidence: vec![SHOP],
             },
-            None => Standing::Open(format!(
+            None => MissionStatus::Open(format!(
                 "The shop has seen every price up to €{}. A second write must reach the follower before the shop’s read does.",
                 read(now).1
             )),
@@ -248,16 +251,18 @@ pub(super) const MISSIONS: &[MissionOf<ZooKeeperReads>] = &[
         start: Scenario { opening: is_ready, ..Scenario::new("old-after-sync", "A stale read after a sync") },
         task: "Find out whether a read after a sync can miss a write that was committed before the sync.",
         standing: |now, _, _| match now.ghost.after_sync {
-            Some((read, committed)) if read < committed => Standing::Done {
+            Some((read, committed)) if read < committed => MissionStatus::Done {
                 because: format!(
                     "The shop read the price at zxid {read}, although zxid {committed} was committed before the shop called sync."
                 ),
                 evidence: vec![FOLLOWER, SHOP],
             },
-            Some(_) => Standing::Open("The last read after a sync reflected every earlier write.".to_owned()),
-            None => Standing::Open("The shop hasn’t completed a sync and a read yet.".to_owned()),
+            Some(_) => {
+                MissionStatus::Open("The last read after a sync reflected every earlier write.".to_owned())
+            }
+            None => MissionStatus::Open("The shop hasn’t completed a sync and a read yet.".to_owned()),
         },
-        solution: Solution::Nobody(
+        solution: Solution::impossible(
             "The follower completes a sync only after it has caught up with the leader. If the leader is \
              unreachable, the shop gets no response. In a real ensemble, a leader change can make such a \
              read stale, but the leader never changes in this model.",

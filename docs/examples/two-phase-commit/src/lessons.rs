@@ -100,12 +100,12 @@ pub const MISSIONS: &[Mission<Node, ()>] = &[Mission {
     },
     task: "Lamps are sold out, and participants commit on a timeout. Make Ann pay anyway.",
     standing: |now, _, _| match [PAYMENT, STOCK].map(|id| now.world.node(id).process.state()) {
-        [Some(State::Committed), Some(State::Aborted)] => Standing::Done {
+        [Some(State::Committed), Some(State::Aborted)] => MissionStatus::Done {
             because: "S2 never received the decision, so it charged Ann although S3 voted no.".to_owned(),
             evidence: vec![PAYMENT, STOCK],
         },
-        [Some(State::Aborted), _] => Standing::Open("S2 has aborted. Rewind and try again.".to_owned()),
-        _ => Standing::Open("S2 must commit, and S3 must abort.".to_owned()),
+        [Some(State::Aborted), _] => MissionStatus::Open("S2 has aborted. Rewind and try again.".to_owned()),
+        _ => MissionStatus::Open("S2 must commit, and S3 must abort.".to_owned()),
     },
     solution: Solution::Run("seed=0;do=6.70.c1"),
 }];

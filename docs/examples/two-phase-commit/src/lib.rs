@@ -59,7 +59,7 @@ impl Demo for TwoPhaseCommitDemo {
         Links::mesh(self.world().roster(), &Link::new(40..=60))
     }
 
-    fn asks(&self, world: &World<Node>, id: NodeId) -> Vec<(CommandId, String)> {
+    fn requests(&self, world: &World<Node>, id: NodeId) -> Vec<(CommandId, String)> {
         let is_idle = id == CHECKOUT && world.node(id).process.state().is_none();
         if is_idle { vec![(ORDER, "Order a lamp".to_owned())] } else { Vec::new() }
     }
@@ -104,23 +104,25 @@ impl Demo for TwoPhaseCommitDemo {
 
     fn view(node: &demos_engine::sim::Node<Node>) -> NodeView {
         let (look, state) = match node.process.state() {
-            None => (Look::Plain, "idle"),
-            Some(State::Started) => (Look::Busy, "started"),
-            Some(State::Prepared) => (Look::Busy, "prepared"),
-            Some(State::Committed) => (Look::Leading, "committed"),
-            Some(State::Aborted) => (Look::Outside, "aborted"),
+            None => (NodeStyle::Plain, "idle"),
+            Some(State::Started) => (NodeStyle::Busy, "started"),
+            Some(State::Prepared) => (NodeStyle::Busy, "prepared"),
+            Some(State::Committed) => (NodeStyle::Leading, "committed"),
+            Some(State::Aborted) => (NodeStyle::Outside, "aborted"),
         };
-        NodeView::new(look, state).stores("state", state)
+        NodeView::new(look, state).durable("state", state)
     }
 
     fn message(message: &Message) -> MessageView {
         match message {
-            Message::Prepare => MessageView::asks("prepare").meaning("a request to prepare"),
-            Message::Yes => MessageView::agrees("yes").meaning("a vote to commit"),
-            Message::No => MessageView::refuses("no").meaning("a vote to abort"),
-            Message::Commit => MessageView::agrees("commit").meaning("the decision to commit"),
-            Message::Abort => MessageView::refuses("abort").meaning("the decision to abort"),
-            Message::Query => MessageView::asks("decision?").meaning("a request for the decision"),
+            Message::Prepare => MessageView::request("prepare").with_description("a request to prepare"),
+            Message::Yes => MessageView::accept("yes").with_description("a vote to commit"),
+            Message::No => MessageView::reject("no").with_description("a vote to abort"),
+            Message::Commit => MessageView::accept("commit").with_description("the decision to commit"),
+            Message::Abort => MessageView::reject("abort").with_description("the decision to abort"),
+            Message::Query => {
+                MessageView::request("decision?").with_description("a request for the decision")
+            }
         }
     }
 }

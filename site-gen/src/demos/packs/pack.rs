@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use demos::pack::provider::{Inspection, Manifest, Message, Migration, Request, Validation};
 use demos::pack::wire;
-use demos::shell::Still;
+use demos::player::Preview;
 
 use super::Purpose;
 use super::sandbox::{Fault, Sandbox};
@@ -86,7 +86,7 @@ impl Provider for Pack {
         self.ask("validate", request, FUEL)
     }
 
-    fn preview(&self, request: &Request) -> Result<Still, Failure> {
+    fn preview(&self, request: &Request) -> Result<Preview, Failure> {
         self.ask("preview", request, FUEL)
     }
 

@@ -64,7 +64,7 @@ impl Player {
     pub(in crate::player) fn judge(&mut self) {
         let (phase, question) = (self.phase(), self.question_index());
         let (Mode::Guided(guided), run) = (&mut self.mode, &mut self.run) else { return };
-        guided.verdict.take_if(|(end, _)| run.deeds().iter().any(|action| action.step < *end));
+        guided.verdict.take_if(|(end, _)| run.interventions().iter().any(|action| action.step < *end));
         let (Some(choice), Phase::Answered, None) = (guided.prediction, phase, &guided.verdict) else {
             return;
         };

@@ -1,7 +1,7 @@
 //! A mission: its solution, and the record of completed ones.
 
 use super::Mode;
-use crate::lesson::{Solution, Standing};
+use crate::lesson::{MissionStatus, Solution};
 use crate::player::challenge::Tally;
 use crate::player::{Player, Selection};
 
@@ -16,7 +16,7 @@ pub(in crate::player) struct Mission {
 impl Player {
     /// Whether the mission's goal holds at the position.
     pub(in crate::player) fn is_mission_complete(&self) -> bool {
-        matches!(self.run.standing(), Some(Standing::Done { .. }))
+        matches!(self.run.standing(), Some(MissionStatus::Done { .. }))
     }
 
     pub(in crate::player) fn rival(&self) -> Option<Tally> {

@@ -65,7 +65,7 @@ impl Player {
             Mode::FreePlay(_) => Phase::Free,
             _ if position <= self.run.opening() => Phase::Asking,
             Mode::Recorded => Phase::Recorded,
-            _ if self.run.deeds().iter().any(|action| action.step < position) => Phase::Free,
+            _ if self.run.interventions().iter().any(|action| action.step < position) => Phase::Free,
             _ if self.run.is_guided() => Phase::Guided,
             _ => Phase::Answered,
         }

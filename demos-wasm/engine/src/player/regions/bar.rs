@@ -70,7 +70,7 @@ fn main_button(player: &Player, phase: Phase, is_complete: bool) -> Button<'stat
 /// The position in the run. Only the Lab goes back to before the opening, or to before the reader took control.
 fn slider(player: &Player, html: &mut Html) {
     let (position, last) = (player.run.position(), player.last_position());
-    let first = match player.run.deeds().first() {
+    let first = match player.run.interventions().first() {
         _ if player.panels.lab => 0,
         Some(action) if player.is_free() => (action.step + 1).min(position),
         _ => player.run.opening(),

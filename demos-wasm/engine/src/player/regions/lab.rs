@@ -100,7 +100,8 @@ pub(super) fn invariants(player: &Player, html: &mut Html) {
 pub(super) fn branches(player: &Player, html: &mut Html) {
     let branches = player.run.branches().iter().map(|branch| (branch.length, branch.deeds.len()));
     return_buttons(player, html, "Earlier branches", "branch", branches.collect());
-    let left = player.earlier_runs.iter().map(|left| (left.run.records().len(), left.run.deeds().len()));
+    let left =
+        player.earlier_runs.iter().map(|left| (left.run.records().len(), left.run.interventions().len()));
     return_buttons(player, html, "Earlier runs", "return", left.collect());
 }
 

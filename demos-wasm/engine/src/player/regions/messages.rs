@@ -15,7 +15,7 @@ pub(super) fn messages(player: &Player, html: &mut Html) {
     if !player.figure.cards() {
         return;
     }
-    let by_hand = player.run.scheduler().is_by_hand();
+    let by_hand = player.run.scheduler().is_manual();
     put!(
         html,
         "<section class=\"messages\" role=\"group\" aria-label=\"Messages in flight\"><div \

@@ -77,7 +77,7 @@ fn switch(player: &Player, html: &mut Html, from: NodeId, to: NodeId) {
         return put!(html, "<td class=\"self\"></td>");
     }
     let link = player.run.links().get(from, to);
-    let (verb, class, label, words) = if link.up && link.is_troubled() {
+    let (verb, class, label, words) = if link.up && link.has_fault() {
         ("cut", "switch troubled", "flaky", "unreliable; select to cut")
     } else if link.up {
         ("cut", "switch", "up", "up; select to cut")

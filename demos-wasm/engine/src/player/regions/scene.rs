@@ -1,12 +1,12 @@
 //! The scene, with the marks that the player adds to it.
 
 use super::comparison::caption;
-use crate::lesson::{Choice, Choices, Standing};
+use crate::lesson::{Choice, Choices, MissionStatus};
 use crate::player::Player;
 use crate::player::pace::Show;
 use crate::sim::{EventKind, Weight};
 use crate::view::Html;
-use crate::view::ring::{Overlay, Pennant, Speech};
+use crate::view::ring::{Callout, Overlay, Pennant};
 
 pub(super) fn picture(player: &Player, html: &mut Html) {
     if let Some(comparison) = &player.comparison {
@@ -21,7 +21,7 @@ pub(super) fn picture(player: &Player, html: &mut Html) {
 }
 
 pub(super) fn bench(player: &Player, html: &mut Html) {
-    player.run.bench(player.playback.cursor, player.selected_node(), player.page.is_live, html);
+    player.run.panel(player.playback.cursor, player.selected_node(), player.page.is_live, html);
 }
 
 fn overlay(player: &Player) -> Overlay {
@@ -29,7 +29,7 @@ fn overlay(player: &Player) -> Overlay {
     if !player.is_free() {
         overlay.pennants = pennants(player);
     }
-    if let Some(Standing::Done { evidence, .. }) = player.run.standing() {
+    if let Some(MissionStatus::Done { evidence, .. }) = player.run.standing() {
         overlay.evidence = evidence;
     }
     let is_playing = player.playback.is_playing;
@@ -62,7 +62,7 @@ fn pennants(player: &Player) -> Vec<Pennant> {
 }
 
 /// A callout for an important event, until time moves on.
-fn speech(player: &Player) -> Option<Speech> {
+fn speech(player: &Player) -> Option<Callout> {
     let step = player.run.position().checked_sub(1).filter(|step| *step >= player.run.opening())?;
     let record = player.run.records().get(step)?;
     // The narration already covers a step that has a note.
@@ -79,5 +79,5 @@ fn speech(player: &Player) -> Option<Speech> {
         _ => None,
     };
     let cause = cause.map(|flight| (flight.from, flight.mark.clone()));
-    Some(Speech { node: record.node, text: record.sentence.clone(), cause })
+    Some(Callout { node: record.node, text: record.sentence.clone(), cause })
 }

@@ -5,7 +5,7 @@ use super::toolbar::offered_faults;
 use crate::player::tools::Tool;
 use crate::player::{Player, Selection};
 use crate::put;
-use crate::sim::{CommandId, Intervention, MessageId, NodeId, Trouble};
+use crate::sim::{CommandId, Intervention, LinkFault, MessageId, NodeId};
 use crate::view::{Flag, Html};
 
 /// How many messages in flight get a button.
@@ -107,7 +107,7 @@ fn node_actions(player: &Player, html: &mut Html, id: NodeId) {
 }
 
 fn node_requests(player: &Player, html: &mut Html, id: NodeId, is_enabled: bool) {
-    let mut requests = player.run.asks(id);
+    let mut requests = player.run.requests(id);
     let in_toolbar =
         |request: CommandId| player.outline().requests.iter().any(|(known, _)| *known == request);
     requests.retain(|(request, _)| player.panels.lab || !in_toolbar(*request));
@@ -158,7 +158,7 @@ fn link_actions(player: &Player, html: &mut Html, a: NodeId, b: NodeId) {
             disabled(player),
             !link.up
         );
-        for (place, trouble) in Trouble::ALL.into_iter().enumerate() {
+        for (place, trouble) in LinkFault::ALL.into_iter().enumerate() {
             put!(
                 html,
                 "<button type=\"button\" data-do=\"trouble:{}:{}:{}\"{} aria-pressed=\"{}\">{}</button>",

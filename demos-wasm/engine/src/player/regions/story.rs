@@ -2,8 +2,8 @@
 
 use super::controls::{Button, button, mark_buttons, mission_buttons, value_label};
 use crate::explore::Phase as SearchPhase;
-use crate::invariant::{broken_promise, in_sentence};
-use crate::lesson::{Choice, Choices, MissionInfo, QuestionInfo, Solution, Standing};
+use crate::invariant::in_sentence;
+use crate::lesson::{Choice, Choices, MissionInfo, MissionStatus, QuestionInfo, Solution};
 use crate::names::{capital, first_sentence, listed};
 use crate::player::Player;
 use crate::player::challenge::Tally;
@@ -187,7 +187,7 @@ fn missions(player: &Player, html: &mut Html) {
 /// How close the reader is to the mission's goal.
 fn mission_status(player: &Player, html: &mut Html) {
     match player.run.standing() {
-        Some(Standing::Done { because, .. }) => {
+        Some(MissionStatus::Done { because, .. }) => {
             let tally = player.tally();
             let with = if tally == Tally::default() { "" } else { " with " };
             put!(
@@ -199,10 +199,11 @@ fn mission_status(player: &Player, html: &mut Html) {
                 player.result_against_rival()
             );
         }
-        Some(Standing::Open(told)) => paragraph(player, "note", &told, html),
+        Some(MissionStatus::Open(told)) => paragraph(player, "note", &told, html),
         None => {}
     }
-    let has_failed = !player.run.cluster().violations().is_empty() || player.run.deeds().len() >= TRIES;
+    let has_failed =
+        !player.run.cluster().violations().is_empty() || player.run.interventions().len() >= TRIES;
     if let (true, Some(Solution::Nobody(why))) =
         (player.is_solution_shown() || has_failed, player.run.mission().map(|mission| mission.solution))
     {
@@ -226,12 +227,9 @@ pub(super) fn violations(run: &DemoRun, with_evidence: bool, html: &mut Html) {
         return;
     }
     put!(html, "<p class=\"violation\" role=\"alert\">");
-    if let [stall] = violations
-        && stall.invariant == run.cluster().text().invariants.len()
-    {
-        put!(html, "The liveness property “{}” is violated: {}.", name(stall), stall.evidence);
-    } else if let [only] = violations {
-        put!(html, "{}", broken_promise(name(only), with_evidence.then_some(&*only.evidence)));
+    if let [only] = violations {
+        let is_stall = only.invariant == run.cluster().text().invariants.len();
+        put!(html, "{}", run.describe_violation(only, with_evidence || is_stall));
     } else if with_evidence {
         put!(html, "Invariants violated:");
         for violation in violations {

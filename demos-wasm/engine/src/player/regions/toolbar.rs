@@ -129,7 +129,7 @@ fn request_button(player: &Player, request: CommandId, label: &str, html: &mut H
     let able = player.nodes_accepting(request);
     let target = player.selected_node().filter(|id| able.contains(id));
     // A label can depend on the node and its state.
-    let offered = target.or(able.first().copied()).map(|id| player.run.asks(id)).unwrap_or_default();
+    let offered = target.or(able.first().copied()).map(|id| player.run.requests(id)).unwrap_or_default();
     let label = offered.iter().find(|(known, _)| *known == request).map_or(label, |(_, label)| label);
     Button {
         spoken: &target.map(|id| id.to_string()).unwrap_or_default(),

@@ -67,7 +67,7 @@ fn version(state: &str) -> Option<u32> {
 ///
 /// It covers the run up to its position or its last action, whichever is later.
 pub(super) fn fingerprint(run: &DemoRun) -> String {
-    let steps = run.deeds().last().map_or(0, |action| action.step + 1).max(run.position());
+    let steps = run.interventions().last().map_or(0, |action| action.step + 1).max(run.position());
     let fingerprint = run.fingerprint(steps);
     format!("{:016x}", fingerprint.events << 32 | fingerprint.states >> 32)
 }
@@ -96,7 +96,8 @@ pub(super) fn replay(figure: &dyn Figure, state: &str) -> Result<Replayed, Refus
     }
     run.replay(actions);
     run.seek(position);
-    let is_whole = run.deeds().len() == written.split(',').filter(|action| !action.is_empty()).count();
+    let is_whole =
+        run.interventions().len() == written.split(',').filter(|action| !action.is_empty()).count();
     let replay = match (is_whole, is_old) {
         (false, true) => return guided(figure, state),
         (false, false) => Replay::Incomplete,
@@ -147,8 +148,8 @@ impl Replayed {
         // Any version but the current one brings the notice back, and `none` is not an action.
         let other = u32::from(figure.version() == 0);
         let (version, actions) = match self.replay {
-            Replay::Same | Replay::Incomplete => (figure.version(), actions_text(self.run.deeds())),
-            Replay::Changed => (other, actions_text(self.run.deeds())),
+            Replay::Same | Replay::Incomplete => (figure.version(), actions_text(self.run.interventions())),
+            Replay::Changed => (other, actions_text(self.run.interventions())),
             Replay::Guided => (other, "none".to_owned()),
         };
         let settings = super::settings_text(&self.settings);

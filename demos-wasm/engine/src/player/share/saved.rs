@@ -14,7 +14,7 @@ const SCHEDULES_MAX: u64 = 10_000;
 pub enum LinkError {
     /// The text holds no run of this demo, or one that can't be played.
     Unplayable,
-    /// The protocol has changed since the link was made; [`renewed_link`] updates it.
+    /// The protocol has changed since the link was made; [`migrate_link`] updates it.
     Outdated,
 }
 
@@ -56,7 +56,7 @@ pub fn run_of_link(figure: &'static dyn Figure, text: &str) -> Result<String, Li
 ///
 /// The new link holds the same actions if they still apply. A run with a safety rule switched off must also still violate an
 /// invariant; otherwise it is replaced by what `demo hunt --off` finds. Returns `None` if neither gives a run.
-pub fn renewed_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
+pub fn migrate_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
     let mut link = None;
     linked_states(text, &mut |state| {
         let is_rule = |name: &str| figure.options().iter().any(|spec| spec.name == name && spec.is_rule());
@@ -68,6 +68,12 @@ pub fn renewed_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
         link.is_some()
     });
     link
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `migrate_link`"]
+pub fn renewed_link(figure: &'static dyn Figure, text: &str) -> Option<String> {
+    migrate_link(figure, text)
 }
 
 fn new_player(figure: &'static dyn Figure) -> Option<Player> {

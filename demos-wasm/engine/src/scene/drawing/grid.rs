@@ -103,7 +103,7 @@ impl Grid {
         let links = stage.log.scheduler.links();
         let is_faulty = |&(a, b): &(usize, usize)| {
             let (from, to) = (self.nodes[a], self.nodes[b]);
-            let has_fault = links.get(from, to).is_troubled() || links.get(to, from).is_troubled();
+            let has_fault = links.get(from, to).has_fault() || links.get(to, from).has_fault();
             components[a] == components[b]
                 && (self.is_cut(stage, a, b) || has_fault && !stage.hides(from, to))
         };

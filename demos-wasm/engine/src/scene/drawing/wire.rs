@@ -5,7 +5,7 @@ use super::{Color, Drawing, Point};
 use crate::put;
 use crate::scene::join;
 use crate::scene::route::Route;
-use crate::sim::{NodeId, Trouble};
+use crate::sim::{LinkFault, NodeId};
 
 /// The path of the link between two actors. Messages in both directions follow it.
 #[derive(Debug, Clone, Copy)]
@@ -79,11 +79,11 @@ impl Painter<'_> {
     /// The faults of a link other than a cut, such as `slow`.
     pub(super) fn link_faults(&self, wire: &Wire) -> String {
         let links = self.stage.log.scheduler.links();
-        let has = |fault: &Trouble| {
+        let has = |fault: &LinkFault| {
             !self.stage.hides(wire.a, wire.b)
                 && (links.get(wire.a, wire.b).has(*fault) || links.get(wire.b, wire.a).has(*fault))
         };
-        join(Trouble::ALL.into_iter().filter(has).map(|fault| fault.name().to_owned()), ", ")
+        join(LinkFault::ALL.into_iter().filter(has).map(|fault| fault.name().to_owned()), ", ")
     }
 
     pub(super) fn wire(&mut self, wire: &Wire, route: Route, class: &str) {

@@ -7,7 +7,7 @@ use crate::scene::log::Fate;
 use crate::scene::route::Route;
 use crate::scene::{Text, Tone, join, units};
 use crate::sim::history::MessageRecord;
-use crate::sim::{MessageId, NodeId, Trouble};
+use crate::sim::{LinkFault, MessageId, NodeId};
 use crate::view::geometry::Point;
 
 /// With more arcs than this, the idle ones fade.
@@ -100,11 +100,11 @@ impl Traffic<'_> {
     fn draw_link(&self, canvas: &mut Canvas<'_>, (a, b): (NodeId, NodeId), route: Route, is_cut: bool) {
         let stage = canvas.stage;
         let links = stage.log.scheduler.links();
-        let has = |trouble: &Trouble| {
+        let has = |trouble: &LinkFault| {
             !stage.hides(a, b) && (links.get(a, b).has(*trouble) || links.get(b, a).has(*trouble))
         };
         let troubles =
-            join(Trouble::ALL.into_iter().filter(has).map(|trouble| trouble.name().to_owned()), ", ");
+            join(LinkFault::ALL.into_iter().filter(has).map(|trouble| trouble.name().to_owned()), ", ");
         put!(canvas.back, "<g class=\"link\"");
         canvas.stage.key(&mut canvas.back, &format_args!("{a}{b}"));
         if stage.view.live {

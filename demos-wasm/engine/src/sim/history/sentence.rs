@@ -1,6 +1,6 @@
 //! Narrates the steps that no node takes.
 
-use crate::sim::{Intervention, Trouble};
+use crate::sim::{Intervention, LinkFault};
 
 /// Describes a change to the link matrix or a clock. The sentence is the same for every protocol. `cuts` is the number of cuts in the
 /// series that this step continues.
@@ -10,10 +10,10 @@ pub(super) fn network_sentence(what: Intervention, cuts: usize, lost: usize) -> 
         Intervention::Cut(from, to) => format!("The link {from} → {to} is cut"),
         Intervention::Mend(from, to) => format!("The link {from} → {to} is restored"),
         Intervention::Trouble(from, to, trouble) => match trouble {
-            Trouble::Slow => format!("The latency of the link {from} → {to} changes"),
-            Trouble::Lossy => format!("The loss rate of the link {from} → {to} changes"),
-            Trouble::Duplicating => format!("The duplication rate of the link {from} → {to} changes"),
-            Trouble::Reordering => format!("Message ordering on the link {from} → {to} changes"),
+            LinkFault::Slow => format!("The latency of the link {from} → {to} changes"),
+            LinkFault::Lossy => format!("The loss rate of the link {from} → {to} changes"),
+            LinkFault::Duplicating => format!("The duplication rate of the link {from} → {to} changes"),
+            LinkFault::Reordering => format!("Message ordering on the link {from} → {to} changes"),
         },
         Intervention::Heal => "The network heals".to_owned(),
         Intervention::Partition(_) => "A network partition separates the nodes".to_owned(),

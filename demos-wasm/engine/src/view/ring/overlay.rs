@@ -27,7 +27,7 @@ pub struct Pennant {
 
 /// A callout that describes the latest event.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Speech {
+pub struct Callout {
     /// The node at which the event occurred; `None` for a network event.
     pub node: Option<NodeId>,
     /// The sentence.
@@ -44,7 +44,7 @@ pub struct Overlay {
     /// The nodes that show that a mission is complete.
     pub evidence: Vec<NodeId>,
     /// The callout for the latest event.
-    pub speech: Option<Speech>,
+    pub speech: Option<Callout>,
     /// The time being fast-forwarded, in milliseconds. Its messages aren't drawn.
     pub passing: Option<u64>,
     /// Whether the reader is choosing a server.
@@ -111,7 +111,7 @@ impl Pennant {
     }
 }
 
-impl Speech {
+impl Callout {
     /// The areas occupied by the callout and by the message that caused the event.
     pub(super) fn spots(&self, servers: usize) -> Vec<Spot> {
         let mut spots = vec![Spot { at: CENTRE, wide: WIDE, high: half_height(lines(&self.text).len()) }];
@@ -189,6 +189,10 @@ fn lines(text: &str) -> Vec<String> {
     lines
 }
 
+#[doc(hidden)]
+#[deprecated = "renamed to `Callout`"]
+pub type Speech = Callout;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -201,7 +205,7 @@ mod tests {
         for (from, is_drawn) in [(NodeId(0), true), (NodeId(1), false)] {
             let mark = MessageMark { class: "client-answer", label: "one version".to_owned() };
             let mut html = Html::new();
-            Speech { node: Some(id), text: String::new(), cause: Some((from, mark)) }
+            Callout { node: Some(id), text: String::new(), cause: Some((from, mark)) }
                 .draw(&mut html, 2, &client);
             assert_eq!(html.as_str().contains("one version"), is_drawn);
         }

@@ -8,7 +8,7 @@ use crate::demos::clocks::examples::Task;
 use crate::demos::clocks::picture::Grid;
 use crate::demos::clocks::words;
 use crate::editor::{self, Reply};
-use crate::lesson::{Judgement, Standing};
+use crate::lesson::{Judgement, MissionStatus};
 use crate::view::Html;
 
 impl editor::Document for Drawing {
@@ -148,7 +148,7 @@ impl editor::Document for Drawing {
         self.verdict = answer.map(|answer| self.judge(answer));
     }
 
-    fn standing(&self) -> Option<Standing> {
+    fn standing(&self) -> Option<MissionStatus> {
         self.achieved().map(|(standing, _)| standing)
     }
 

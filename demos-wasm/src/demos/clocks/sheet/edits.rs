@@ -7,7 +7,7 @@ use crate::demos::clocks::edit::{Edit, End};
 use crate::demos::clocks::random::{Shape, random};
 use crate::demos::clocks::words;
 use crate::editor::{Document as _, Reply};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 impl Drawing {
     pub(super) fn edit(&mut self, edit: Edit) -> Reply {
@@ -65,7 +65,7 @@ impl Drawing {
     pub(super) fn another(&mut self) -> Reply {
         self.seed += 1;
         let shape = Shape { processes: 3, events: 10, sending_percent: 70, skew_ms: 0, drift_percent: 0 };
-        let diagram = random(&mut Generator::new(self.seed), shape);
+        let diagram = random(&mut Rng::new(self.seed), shape);
         self.replace(diagram, None);
         Reply::Said(self.describe())
     }

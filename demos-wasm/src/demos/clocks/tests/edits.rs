@@ -12,7 +12,7 @@ use super::super::{
 };
 use super::{diagram, event, reachability, small};
 use crate::conformance::depth;
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// What the module `diagram` says always holds; the first thing that doesn't.
 fn flaw(diagram: &Diagram, is_drawn: bool) -> Option<String> {
@@ -161,7 +161,7 @@ fn sixty_events_fit_into_1_500_characters_that_a_fragment_holds_as_they_are() {
     for seed in 0..1_000 {
         let shape =
             Shape { processes: 6, events: 60, sending_percent: 100, skew_ms: 9_999, drift_percent: 90 };
-        let written = text(&random(&mut Generator::new(seed), shape)).unwrap();
+        let written = text(&random(&mut Rng::new(seed), shape)).unwrap();
         assert!(written.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-'), "{written}");
         longest = longest.max(written.len());
     }
@@ -193,7 +193,7 @@ fn text_that_breaks_a_rule_is_refused_with_its_place() {
 #[test]
 fn a_diagram_too_large_for_a_link_has_no_text() {
     let shape = Shape { processes: 6, events: 251, sending_percent: 10, skew_ms: 0, drift_percent: 0 };
-    assert_eq!(text(&random(&mut Generator::new(0), shape)), None);
+    assert_eq!(text(&random(&mut Rng::new(0), shape)), None);
     assert_eq!(text(&Diagram::new(9)), None);
 }
 

@@ -11,7 +11,7 @@ use super::super::stamps::{Hybrid, skew_max};
 use super::super::{Diagram, EventId, Message, ProcessId, Relation, Stamps, words};
 use super::{by_reachability, diagram, event, reachability, small};
 use crate::conformance::depth;
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// What the pairs of one diagram came to, so that a test can say that it met enough of each.
 #[derive(Default)]
@@ -156,7 +156,7 @@ fn bridges_over_hidden_lines_keep_the_order_of_what_is_shown_and_none_is_too_muc
     for seed in 0..depth(2_000, 20_000) {
         let processes = u8::try_from(3 + seed % 4).unwrap();
         let shape = Shape { processes, events: 30, sending_percent: 95, skew_ms: 0, drift_percent: 0 };
-        let diagram = random(&mut Generator::new(seed), shape);
+        let diagram = random(&mut Rng::new(seed), shape);
         let stamps = Stamps::of(&diagram);
         let lines = u64::try_from(diagram.lines().len()).unwrap();
         // Some line is hidden, which ones depends on the seed.
@@ -276,7 +276,7 @@ fn a_hybrid_clock_takes_what_it_sees_or_what_it_hears_or_counts() {
 fn two_thousand_events_cost_one_row_an_event_and_a_message() {
     for (processes, events) in [(6, 60), (6, 2_000), (64, 2_000)] {
         let shape = Shape { processes, events, sending_percent: 60, skew_ms: 100, drift_percent: 5 };
-        let diagram = random(&mut Generator::new(7), shape);
+        let diagram = random(&mut Rng::new(7), shape);
         let stamps = Stamps::of(&diagram);
         let edges = u64::from(events) + diagram.messages().len() as u64;
         assert!(stamps.merged() <= edges * u64::from(processes));

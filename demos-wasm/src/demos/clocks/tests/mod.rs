@@ -10,7 +10,7 @@ mod sheet;
 use super::causality::{Relation, reachable_from};
 use super::random::{Shape, random};
 use super::{Diagram, EventId, text};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// The event with this one letter.
 fn event(letter: char) -> EventId {
@@ -23,7 +23,7 @@ fn diagram(written: &str) -> Diagram {
 
 /// A small diagram, of another shape for each seed; clocks are wrong and fast or slow.
 fn small(seed: u64) -> Diagram {
-    let mut generator = Generator::new(seed);
+    let mut generator = Rng::new(seed);
     let mut draw = |low, high| u16::try_from(generator.within(&(low..=high))).unwrap();
     let shape = Shape {
         processes: u8::try_from(draw(2, 5)).unwrap(),

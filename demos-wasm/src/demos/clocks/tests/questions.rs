@@ -5,7 +5,7 @@ use super::super::random::{Shape, random};
 use super::super::{Relation, Stamps, words};
 use super::{by_reachability, diagram, reachability, small};
 use crate::conformance::depth;
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 #[test]
 fn every_answer_is_what_reachability_says() {
@@ -56,7 +56,7 @@ fn no_answer_can_be_guessed_from_the_kind_of_question() {
     let mut relations = [0; 3];
     let (mut causes, mut consistent, mut asked) = (0, 0, 0);
     for seed in 0..1_000 {
-        let diagram = random(&mut Generator::new(seed), shape);
+        let diagram = random(&mut Rng::new(seed), shape);
         let stamps = Stamps::of(&diagram);
         for kind in Kind::ALL {
             let Some(question) = question(&diagram, &stamps, kind, seed) else { continue };

@@ -8,8 +8,8 @@ use super::super::words;
 use crate::demos::text_snapshots::{Folds, Said, below};
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
-use crate::shell::{PageRequest, Widget, open};
-use crate::sim::Generator;
+use crate::player::{PageRequest, Widget, open};
+use crate::sim::Rng;
 use crate::view::Html;
 
 fn sheet(scenario: &str) -> Box<dyn Widget> {
@@ -687,7 +687,7 @@ fn what_it_says_and_shows_was_reviewed() {
     let mut said = Said::new(Folds { words: LETTERS, verbatim: &[] });
     for scenario in DemoEntry::Editor(&Clocks).scenarios() {
         for seed in 0..6 {
-            let mut generator = Generator::new(seed);
+            let mut generator = Rng::new(seed);
             let mut sheet = sheet(scenario.id);
             for _ in 0..150 {
                 let (verb, count) = commands[below(&mut generator, commands.len())];

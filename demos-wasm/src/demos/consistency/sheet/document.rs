@@ -7,7 +7,7 @@ use crate::demos::consistency::examples::Task;
 use crate::demos::consistency::history::LENGTH;
 use crate::demos::consistency::model::Model;
 use crate::editor::{self, Reply};
-use crate::lesson::{Choice, Judgement, Standing};
+use crate::lesson::{Choice, Judgement, MissionStatus};
 use crate::put;
 use crate::view::Html;
 
@@ -106,15 +106,16 @@ impl editor::Document for Drawing {
         self.is_revealed = true;
     }
 
-    fn standing(&self) -> Option<Standing> {
+    fn standing(&self) -> Option<MissionStatus> {
         let Task::Achieve { holds, fails, .. } = self.example.task else { return None };
         let told = |model: Model| self.reason(model);
         self.is_opening().then(|| match (self.holds(holds), self.holds(fails)) {
-            (true, false) => Standing::Done { because: told(fails), evidence: Vec::new() },
-            (true, true) => Standing::Open(format!("Both models still hold. {}", told(fails))),
-            (false, _) => {
-                Standing::Open(format!("That edit violates the model that must still hold. {}", told(holds)))
-            }
+            (true, false) => MissionStatus::Done { because: told(fails), evidence: Vec::new() },
+            (true, true) => MissionStatus::Open(format!("Both models still hold. {}", told(fails))),
+            (false, _) => MissionStatus::Open(format!(
+                "That edit violates the model that must still hold. {}",
+                told(holds)
+            )),
         })
     }
 

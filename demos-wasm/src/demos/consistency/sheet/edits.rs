@@ -4,7 +4,7 @@ use super::Drawing;
 use crate::demos::consistency::history::{History, LENGTH, Operation};
 use crate::demos::consistency::import::import_with_notes;
 use crate::editor::{Document as _, Reply};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 impl Drawing {
     /// Puts another history in the place of this one, unless something is wrong with it.
@@ -108,7 +108,7 @@ impl Drawing {
     /// A few calls out of a seed, each answer one that somebody has written, or nothing.
     pub(super) fn random(&mut self) -> Reply {
         self.seed += 1;
-        let mut generator = Generator::new(self.seed);
+        let mut generator = Rng::new(self.seed);
         let mut draw = |below: usize| usize::try_from(generator.within(&(0..=below as u64 - 1))).unwrap_or(0);
         let mut history = History::default();
         for call in 0..7 {

@@ -11,13 +11,13 @@ use crate::check::linearizability::{self, Key, Kind, Outcome, Value, Verdict};
 use crate::conformance::depth;
 use crate::editor::DemoEntry;
 use crate::figure::Settings;
-use crate::shell::{Widget, open};
-use crate::sim::Generator;
+use crate::player::{Widget, open};
+use crate::sim::Rng;
 use crate::view::Html;
 
 /// A few calls of two or three clients, answers drawn from what somebody writes.
 fn small(seed: u64) -> History {
-    let mut generator = Generator::new(seed);
+    let mut generator = Rng::new(seed);
     let mut draw = |below: u64| usize::try_from(generator.within(&(0..=below - 1))).unwrap();
     let mut history = History::default();
     let count = 2 + draw(4);

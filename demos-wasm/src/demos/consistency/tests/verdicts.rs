@@ -7,7 +7,7 @@ use super::super::model::{Model, contradiction, contradiction_in, explain, place
 use super::super::search::Search;
 use super::{by_brute_force, is_legal};
 use crate::conformance::depth;
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// No call yet, and as many clients and items as there can be.
 fn empty() -> History {
@@ -98,12 +98,12 @@ fn linearizable_equals_brute_force_on_all_histories_of_up_to_five_calls() {
     assert_eq!(judged, depth(13_384, 608_224));
 }
 
-fn draw(generator: &mut Generator, below: usize) -> usize {
+fn draw(generator: &mut Rng, below: usize) -> usize {
     usize::try_from(generator.within(&(0..=below as u64 - 1))).unwrap()
 }
 
 /// Calls that overlap. A read sees the latest write, or one in `odd` of them anything.
-fn random(generator: &mut Generator, count: usize, odd: usize) -> History {
+fn random(generator: &mut Rng, count: usize, odd: usize) -> History {
     let (clients, items) = (2 + draw(generator, CLIENTS_MAX - 1), 1 + draw(generator, ITEMS_MAX));
     let (mut history, mut free) = (empty(), [0; CLIENTS_MAX]);
     for _ in 0..count {
@@ -122,7 +122,7 @@ fn random(generator: &mut Generator, count: usize, odd: usize) -> History {
     history
 }
 
-fn answer_anything(history: &mut History, place: usize, generator: &mut Generator) {
+fn answer_anything(history: &mut History, place: usize, generator: &mut Rng) {
     let Operation { item, is_write, .. } = history.operations[place];
     if !is_write {
         let value = draw(generator, history.fresh(item) as usize);
@@ -132,7 +132,7 @@ fn answer_anything(history: &mut History, place: usize, generator: &mut Generato
 
 #[test]
 fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
-    let (mut generator, mut apart) = (Generator::new(1), BTreeSet::new());
+    let (mut generator, mut apart) = (Rng::new(1), BTreeSet::new());
     for round in 0..100_000 {
         let history = random(&mut generator, if round % 50 == 0 { OPERATIONS_MAX } else { 4 + round % 9 }, 2);
         let held: Vec<Model> = Model::ALL.into_iter().filter(|model| holds(&history, *model)).collect();
@@ -150,7 +150,7 @@ fn a_stronger_model_never_holds_where_a_weaker_fails_in_100_000_histories() {
 
 #[test]
 fn random_histories_of_seven_calls_equal_brute_force_too() {
-    let mut generator = Generator::new(2);
+    let mut generator = Rng::new(2);
     for _ in 0..depth(150, 1_000) {
         let history = random(&mut generator, 7, 2);
         for model in Model::ALL {
@@ -188,7 +188,7 @@ fn causal_memory_lies_strictly_between_sequential_and_pram() {
 /// Climbs towards what costs most, for each model. `docs/performance.md` says how long such histories take in a browser.
 #[test]
 fn thirty_calls_are_judged_in_few_steps_with_a_witness_or_a_contradiction() {
-    let mut generator = Generator::new(3);
+    let mut generator = Rng::new(3);
     for model in Model::ALL {
         let (mut most, mut hardest) = (0, empty());
         for round in 0..1_200 {

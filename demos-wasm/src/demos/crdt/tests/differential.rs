@@ -9,7 +9,7 @@ use crdts::{CmRDT, CvRDT, GCounter, GSet, MVReg, Orswot, PNCounter};
 use super::{Company, Element, Kind, Update};
 use crate::conformance::depth;
 use crate::demos::crdt::{Request, Value};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// One replica of `crdts`.
 #[derive(Debug, Clone)]
@@ -97,7 +97,7 @@ fn values_are_those_of_the_crate_crdts_after_every_step_of_twenty_thousand_histo
     for kind in Kind::ALL {
         let Some(blank) = Theirs::of(kind) else { continue };
         for seed in 0..depth(2_000, 20_000) {
-            let mut fate = Generator::new(seed);
+            let mut fate = Rng::new(seed);
             let mut pick = |below: u64| usize::try_from(fate.within(&(0..=below - 1))).unwrap();
             let mut ours = Company::of(kind);
             let mut theirs = vec![blank.clone(); 3];

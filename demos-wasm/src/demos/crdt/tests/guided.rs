@@ -4,8 +4,8 @@ use super::super::figure::Crdt;
 use super::super::{Breach, Kind, Replication};
 use crate::demos::text_snapshots::{Folds, compare, compare_notes, one_by_one};
 use crate::figure::{Demo, Entry, Figure, OptionKind, Settings, Value};
+use crate::player::Player;
 use crate::run::DemoRun;
-use crate::shell::Shell;
 use crate::sim::{CommandId, EventKind, Intervention, MessageId, NodeId, Tick};
 use crate::view::Html;
 
@@ -105,7 +105,7 @@ fn a_removal_wins_in_a_two_phase_set_and_a_register_of_many_values_forgets_nothi
 
 #[test]
 fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
-    let mut shell = Shell::new(FIGURE, "f", settings("bytes", Vec::new(), 3), None).unwrap();
+    let mut shell = Player::new(FIGURE, "f", settings("bytes", Vec::new(), 3), None).unwrap();
     shell.handle("goto:300", "");
     let bench = shell.region("bench").into_string();
     let number = |after: &str| -> u32 {
@@ -113,7 +113,7 @@ fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
         rest.chars().take_while(char::is_ascii_digit).collect::<String>().parse().unwrap()
     };
     assert!(number(" messages, ") < number("would have taken "), "{bench}");
-    let mut shell = Shell::new(FIGURE, "f", settings("skewed-clock", Vec::new(), 3), None).unwrap();
+    let mut shell = Player::new(FIGURE, "f", settings("skewed-clock", Vec::new(), 3), None).unwrap();
     assert!(!shell.region("bench").as_str().contains("class=\"proof\""), "the answer isn't told beforehand");
     shell.handle("goto:300", "");
     let bench = shell.region("bench").into_string();
@@ -123,7 +123,7 @@ fn deltas_are_shorter_than_states_and_the_page_says_what_a_wrong_clock_lost() {
 /// What the page says was sent: messages, bytes, and bytes if whole states were sent; the last only where they are not.
 fn tally(run: &DemoRun) -> Vec<u32> {
     let mut html = Html::new();
-    run.bench(run.now().0 * 1_000, None, true, &mut html);
+    run.panel(run.now().0 * 1_000, None, true, &mut html);
     let bench = html.into_string();
     let (_, rest) = bench.split_once("Sent so far: ").unwrap();
     let (line, _) = rest.split_once("</p>").unwrap();
@@ -201,7 +201,7 @@ fn a_scenario_is_played_with_the_types_that_it_speaks_of_and_no_others() {
         }
     }
     // On the page without the marks of the command line.
-    let mut shell = Shell::new(FIGURE, "f", settings("skewed-clock", Vec::new(), 1), None).unwrap();
+    let mut shell = Player::new(FIGURE, "f", settings("skewed-clock", Vec::new(), 1), None).unwrap();
     shell.handle("option:type", "or-set");
     let now = shell.region("story").into_string();
     assert!(now.contains("skewed-clock can't be played with type =") && !now.contains('`'), "{now}");
@@ -273,7 +273,7 @@ fn with_a_rule_taken_away_the_page_names_a_law_and_shows_the_smallest_history() 
                     text("replication", how),
                     (rule.name.to_owned(), Value::Flag(false)),
                 ];
-                let shell = Shell::new(FIGURE, "f", settings("duplicates", options, 1), None).unwrap();
+                let shell = Player::new(FIGURE, "f", settings("duplicates", options, 1), None).unwrap();
                 let bench = shell.region("bench").into_string();
                 let is_shown = bench.contains("class=\"proof\"");
                 // What comes of clocks alone is what a guided run asks, so it isn't told before it has happened.
@@ -354,7 +354,7 @@ fn what_is_offered_can_be_done_by_every_type() {
     for kind in names("type") {
         let mut run = guided("duplicates", vec![text("type", kind)], 4);
         let (id, at, position) = (NodeId(0), run.now(), run.position());
-        let asks = run.asks(id);
+        let asks = run.requests(id);
         assert!(!asks.is_empty());
         for (ask, label) in asks {
             assert!(run.intervene(at, Intervention::Request(id, ask)), "{label}");
@@ -426,7 +426,7 @@ fn four_replicas_fit_on_a_phone_in_every_guided_run() {
 fn compare_in_free_play_turns_off_the_rule_that_the_type_depends_on() {
     for (kind, rule) in [("g-counter", "max"), ("or-set", "context"), ("2p-set", "tombstones")] {
         let options = vec![("type".to_owned(), Value::Text(kind.to_owned()))];
-        let mut shell = Shell::new(FIGURE, "f", settings("likes", options, 0), None).unwrap();
+        let mut shell = Player::new(FIGURE, "f", settings("likes", options, 0), None).unwrap();
         shell.handle("free-play", "");
         let tools = shell.region("tools").into_string();
         assert!(tools.contains(&format!("data-do=\"compare:{rule}\"")), "{kind}: {tools}");

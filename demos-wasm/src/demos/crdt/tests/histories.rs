@@ -4,13 +4,13 @@ use super::{Element, Kind, Rules};
 use crate::conformance::depth;
 use crate::demos::crdt::safety::{GhostState, LAWS};
 use crate::demos::crdt::{Breach, Config, Replica, Replication};
-use crate::sim::{Action, Change, CommandId, Generator, MessageId, NodeId, StepContext, TimerId, World};
+use crate::sim::{Action, Change, CommandId, MessageId, NodeId, Rng, StepContext, TimerId, World};
 
 /// A world without a scheduler: the test itself chooses what happens, so that a history costs microseconds.
 struct Torment {
     world: World<Replica>,
     ghost: GhostState,
-    fate: Generator,
+    fate: Rng,
     /// The side of the partition that each replica is on.
     sides: [u8; 3],
     kind: Kind,
@@ -23,7 +23,7 @@ impl Torment {
     fn new(rules: Rules, replication: Replication, seed: u64) -> Self {
         let config = Config { replicas: 3, rules, replication, gossip: 1..=1 };
         let world = World::new(NodeId::all(3).map(|id| Replica::new(id, config.clone())));
-        let fate = Generator::new(seed);
+        let fate = Rng::new(seed);
         Self { world, ghost: GhostState::default(), fate, sides: [0; 3], kind: rules.kind }
     }
 

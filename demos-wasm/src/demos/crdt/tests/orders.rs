@@ -3,7 +3,7 @@
 use super::{Company, Kind, Payload};
 use crate::demos::crdt::broadcast::{Broadcast, Log, Promises};
 use crate::demos::crdt::{Element, Rules};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// Calls `visit` with every order of `items`; by Heap's algorithm.
 pub(crate) fn permutations<T>(items: &mut [T], visit: &mut impl FnMut(&[T])) {
@@ -24,7 +24,7 @@ pub(crate) fn permutations<T>(items: &mut [T], visit: &mut impl FnMut(&[T])) {
 /// All histories of exactly this many updates that come from `choose`; each step is an update, after merges.
 fn histories(kind: Kind, length: usize, seeds: u64) -> Vec<Company> {
     let draw = |seed: u64| {
-        let mut fate = Generator::new(seed);
+        let mut fate = Rng::new(seed);
         let mut pick = |below: usize| usize::try_from(fate.within(&(0..=below as u64 - 1))).unwrap();
         let mut company = Company::of(kind);
         while company.operations.len() < length {

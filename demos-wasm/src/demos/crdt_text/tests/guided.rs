@@ -5,14 +5,14 @@ use crate::demos::crdt_text::{Key, Stroke, edit};
 use crate::demos::find_run;
 use crate::demos::text_snapshots::{Folds, below, compare, compare_notes, one_by_one};
 use crate::figure::{Demo, Settings, Value};
-use crate::shell::Shell;
-use crate::sim::{CommandId, Generator, Intervention, NodeId};
+use crate::player::Player;
+use crate::sim::{CommandId, Intervention, NodeId, Rng};
 
 /// What the replicas show at the end of a guided run: Fugue's order and RGA's, replica by replica.
 fn end(scenario: &str, seed: u64, options: &[(&str, Value)]) -> Vec<String> {
     let options = options.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
     let settings = Settings { seed, scenario: Some(scenario.to_owned()), options };
-    let mut shell = Shell::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
+    let mut shell = Player::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
     shell.handle("lab", "");
     for _ in 0..400 {
         shell.handle("next", "");
@@ -53,9 +53,9 @@ fn every_guided_run_ends_as_it_says_with_every_seed() {
 #[test]
 fn of_two_letters_deleted_offline_both_are_gone_when_they_were_not_the_same() {
     let settings = Settings { seed: 2, scenario: Some("both-delete".to_owned()), ..Settings::default() };
-    let mut shell = Shell::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
+    let mut shell = Player::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
     shell.handle("lab", "");
-    let wait = |shell: &mut Shell| {
+    let wait = |shell: &mut Player| {
         (0..300).for_each(|_| {
             shell.handle("next", "");
         })
@@ -79,7 +79,7 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
         scenario: Some("from-the-top".to_owned()),
         options: vec![("non-interleaving".to_owned(), Value::Flag(false))],
     };
-    let mut shell = Shell::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
+    let mut shell = Player::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
     shell.handle("lab", "");
     for _ in 0..400 {
         shell.handle("next", "");
@@ -92,7 +92,7 @@ fn without_the_rule_the_run_stops_where_the_words_are_shuffled() {
 fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
     let picture = |scenario: &str| {
         let settings = Settings { scenario: Some(scenario.to_owned()), ..Settings::default() };
-        let mut shell = Shell::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
+        let mut shell = Player::new(find_run("crdt-text").unwrap(), "f", settings, None).unwrap();
         for _ in 0..400 {
             shell.handle("next", "");
         }
@@ -107,7 +107,7 @@ fn the_scene_shows_rga_only_where_it_would_interleave_the_words() {
 #[test]
 fn the_trees_fit_whatever_is_typed() {
     let mut run = find_run("crdt-text").unwrap().open(&Settings::default()).unwrap();
-    let mut random = Generator::new(1);
+    let mut random = Rng::new(1);
     for letter in "WWWWWWWWWW S1 typed 😀 at many positions, mmmm".chars() {
         let at = Some(below(&mut random, 12)).filter(|at| *at < 6);
         let request = edit::ask(Stroke { at, key: Key::Letter(letter) });
@@ -133,9 +133,9 @@ fn every_scenario_can_be_played_with_every_rule() {
 #[test]
 fn what_is_typed_becomes_part_of_the_link_a_run_of_letters_in_little_room() {
     let figure = find_run("crdt-text").unwrap();
-    let mut shell = Shell::new(figure, "f", Settings::default(), None).unwrap();
+    let mut shell = Player::new(figure, "f", Settings::default(), None).unwrap();
     shell.handle("lab", "");
-    let text = |shell: &Shell| texts(shell.region("state").as_str());
+    let text = |shell: &Player| texts(shell.region("state").as_str());
     assert_eq!(text(&shell)[0], "Hi !");
     let before = shell.fragment().len();
     let long = "0123456789".repeat(20);
@@ -150,7 +150,7 @@ fn what_is_typed_becomes_part_of_the_link_a_run_of_letters_in_little_room() {
     shell.handle("isolate:2", "");
     shell.handle("type:2:2", "Hi");
     assert!(!shell.is_playing(), "offline there is nothing to wait for");
-    let mut other = Shell::new(figure, "f", Settings::default(), None).unwrap();
+    let mut other = Player::new(figure, "f", Settings::default(), None).unwrap();
     other.handle("lab", "");
     assert!(other.restore(&shell.fragment()));
     assert_eq!(text(&other), text(&shell));

@@ -10,7 +10,7 @@ use crate::demos::crdt_text::document::Algorithm;
 use crate::demos::crdt_text::edit::ask;
 use crate::demos::crdt_text::replica::{Config, Key, Message, Replica, Stroke};
 use crate::demos::crdt_text::safety::{GhostState, LAWS};
-use crate::sim::{Action, Change, Event, Generator, MessageId, NodeId, Process, TimerId, World};
+use crate::sim::{Action, Change, Event, MessageId, NodeId, Process, Rng, TimerId, World};
 
 /// A world without a scheduler: the test itself chooses what happens, so that a history costs microseconds.
 struct Torment {
@@ -18,7 +18,7 @@ struct Torment {
     ghost: GhostState,
     /// Everything announced.
     operations: Vec<Operation<Edit>>,
-    fate: Generator,
+    fate: Rng,
     /// The side of the partition that each replica is on.
     sides: [u8; 3],
 }
@@ -30,7 +30,7 @@ impl Torment {
     fn new(algorithm: Algorithm, seed: u64) -> Self {
         let config = Rc::new(Config { replicas: 3, algorithm, gossip: 1..=1 });
         let world = World::new(NodeId::all(3).map(|id| Replica::new(id, config.clone())));
-        let (ghost, fate) = (GhostState::default(), Generator::new(seed));
+        let (ghost, fate) = (GhostState::default(), Rng::new(seed));
         Self { world, ghost, operations: Vec::new(), fate, sides: [0; 3] }
     }
 

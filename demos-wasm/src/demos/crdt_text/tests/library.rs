@@ -11,7 +11,7 @@ use super::oracle::typed;
 use super::{Company, Context, Dot, below};
 use crate::conformance::depth;
 use crate::demos::crdt_text::document::{Algorithm, Edit, Side};
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 /// A history, told to the library as well.
 struct Twice {
@@ -23,7 +23,7 @@ struct Twice {
 
 impl Twice {
     fn at_random(seed: u64, replicas: usize, steps: usize) -> Self {
-        let mut fate = Generator::new(seed);
+        let mut fate = Rng::new(seed);
         let company = Company::of(replicas, Algorithm::Fugue);
         let mut twice = Self { company, log: OpLog::new(), known: Vec::new() };
         for _ in 0..steps {
@@ -91,7 +91,7 @@ impl Twice {
 fn the_text_is_that_of_a_library_in_use() {
     let (mut compared, mut concurrent) = (0, 0);
     for seed in 0..depth(900, 6_000) {
-        let steps = 10 + below(&mut Generator::new(seed), 30);
+        let steps = 10 + below(&mut Rng::new(seed), 30);
         let mut twice = Twice::at_random(seed, 2 + usize::try_from(seed % 3).unwrap(), steps);
         if !twice.is_comparable() {
             continue;

@@ -13,7 +13,7 @@ mod undo;
 use super::document::{Algorithm, Document, Edit};
 use crate::demos::crdt::broadcast::Operation;
 use crate::demos::crdt::{Context, Dot};
-use crate::sim::{Generator, NodeId};
+use crate::sim::{NodeId, Rng};
 
 const BOTH: [Algorithm; 2] = [Algorithm::Fugue, Algorithm::Rga];
 
@@ -87,7 +87,7 @@ impl Company {
     }
 
     /// One thing drawn at random. Carets like to stay near where something was done, or there would be no runs.
-    fn wander(&mut self, fate: &mut Generator) {
+    fn wander(&mut self, fate: &mut Rng) {
         let who = below(fate, self.documents.len());
         let count = self.documents[who].visible(self.algorithm).count();
         match below(fate, 8) {
@@ -110,7 +110,7 @@ impl Company {
     }
 
     /// Somebody undoes or redoes something, whoever did it.
-    fn undo(&mut self, fate: &mut Generator) {
+    fn undo(&mut self, fate: &mut Rng) {
         let who = below(fate, self.documents.len());
         let is_known = |it: &&Operation<Edit>| {
             self.applied[who].contains(it.dot) && !matches!(it.body, Edit::Undo { .. })
@@ -123,7 +123,7 @@ impl Company {
     }
 
     fn at_random(seed: u64, replicas: usize, algorithm: Algorithm, steps: usize) -> Self {
-        let mut fate = Generator::new(seed);
+        let mut fate = Rng::new(seed);
         let mut company = Self::of(replicas, algorithm);
         for _ in 0..steps {
             if below(&mut fate, 4) == 0 { company.undo(&mut fate) } else { company.wander(&mut fate) }
@@ -132,6 +132,6 @@ impl Company {
     }
 }
 
-fn below(fate: &mut Generator, count: usize) -> usize {
+fn below(fate: &mut Rng, count: usize) -> usize {
     usize::try_from(fate.within(&(0..=count as u64 - 1))).unwrap()
 }

@@ -3,7 +3,7 @@
 use super::{BOTH, Company, below};
 use crate::conformance::depth;
 use crate::demos::crdt_text::document::Algorithm;
-use crate::sim::Generator;
+use crate::sim::Rng;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Direction {
@@ -41,9 +41,9 @@ fn pieces(text: &str) -> usize {
 #[test]
 fn fugue_keeps_every_run_whole_in_either_direction() {
     for seed in 0..depth(2_000, 20_000) {
-        let mut fate = Generator::new(seed);
+        let mut fate = Rng::new(seed);
         let count = below(&mut fate, 3) + 2;
-        let direction = |fate: &mut Generator| [Direction::Forwards, Direction::Backwards][below(fate, 2)];
+        let direction = |fate: &mut Rng| [Direction::Forwards, Direction::Backwards][below(fate, 2)];
         let runs: Vec<_> = (0..count).map(|_| (direction(&mut fate), below(&mut fate, 5) + 1)).collect();
         let at = below(&mut fate, 4);
         let text = concurrent(Algorithm::Fugue, &runs, at, "xyz");
@@ -54,7 +54,7 @@ fn fugue_keeps_every_run_whole_in_either_direction() {
 #[test]
 fn rga_keeps_runs_whole_that_are_typed_forwards() {
     for seed in 0..depth(2_000, 20_000) {
-        let mut fate = Generator::new(seed);
+        let mut fate = Rng::new(seed);
         let count = below(&mut fate, 3) + 2;
         let runs: Vec<_> = (0..count).map(|_| (Direction::Forwards, below(&mut fate, 5) + 1)).collect();
         let at = below(&mut fate, 4);

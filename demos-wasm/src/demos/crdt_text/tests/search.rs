@@ -1,7 +1,7 @@
 //! Searches: everything within bounds, and random schedules, with Fugue's order and with RGA's.
 
 use crate::demos::find_run;
-use crate::explore::{Bounds, Counterexample, CounterexampleSearch, Phase};
+use crate::explore::{Counterexample, CounterexampleSearch, Phase};
 use crate::figure::{Settings, Value};
 
 fn settings(fugue: bool) -> Settings {
@@ -19,7 +19,7 @@ fn end(mut quest: CounterexampleSearch) -> (Phase, u64, Option<Counterexample>) 
 
 fn check(fugue: bool, asks: u8) -> (Phase, u64, Option<Counterexample>) {
     let figure = find_run("crdt-text").unwrap();
-    let bounds = Bounds { asks, ..figure.model().bounds };
+    let bounds = figure.model().bounds.with_requests(asks);
     end(CounterexampleSearch::check(figure, settings(fugue), bounds, 2_000_000).unwrap())
 }
 

@@ -140,7 +140,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
     ],
     opening: |now| now.cues_given() >= 2 && applied_everywhere(now, 1),
     cues: &[
-        Cue { when: all_started, act: |_| vec![Intervention::Hurry(S1, None)], say: |_| String::new() },
+        Cue { when: all_started, act: |_| vec![Intervention::fire_timer(S1, None)], say: |_| String::new() },
         Cue {
             when: |now| leads(now, S1, 1) && settled(now),
             act: |_| vec![Intervention::Request(S1, asks::WRITE)],
@@ -148,7 +148,9 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| applied_everywhere(now, 1),
-            act: |_| vec![Intervention::Crash(S1), Intervention::Restart(S1), Intervention::Hurry(S1, None)],
+            act: |_| {
+                vec![Intervention::Crash(S1), Intervention::Restart(S1), Intervention::fire_timer(S1, None)]
+            },
             say: |_| "Index 1 is committed. S1 restarts and starts an election for term 2.".to_owned(),
         },
         Cue {
@@ -168,7 +170,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| has(now, S2, 2, 2),
-            act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::Hurry(S5, None)],
+            act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::fire_timer(S5, None)],
             say: |_| {
                 "(b) S1 crashes, and S5 starts an election for term 3. S2 has a more up-to-date log and \
                  will deny its vote, but S3 and S4 will grant theirs."
@@ -197,7 +199,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
                     Intervention::Crash(S5),
                     Intervention::Heal,
                     Intervention::Restart(S1),
-                    Intervention::Hurry(S1, None),
+                    Intervention::fire_timer(S1, None),
                 ]
             },
             say: |_| {
@@ -208,7 +210,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| server(now, S1).term() == Term(3) && is_quiet(now),
-            act: |_| vec![Intervention::Hurry(S1, None)],
+            act: |_| vec![Intervention::fire_timer(S1, None)],
             say: |_| String::new(),
         },
         Cue {
@@ -242,7 +244,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
                     Intervention::Crash(S1),
                     Intervention::Heal,
                     Intervention::Restart(S5),
-                    Intervention::Hurry(S5, None),
+                    Intervention::fire_timer(S5, None),
                 ]
             },
             say: |_| {
@@ -253,7 +255,7 @@ pub(super) const FIGURE_8: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| server(now, S5).term() == Term(4) && is_quiet(now),
-            act: |_| vec![Intervention::Hurry(S5, None)],
+            act: |_| vec![Intervention::fire_timer(S5, None)],
             say: |_| String::new(),
         },
         Cue {
@@ -408,7 +410,7 @@ pub(super) const FIGURE_7: ScenarioOf<Raft> = Scenario {
     cues: &[
         Cue {
             when: all_started,
-            act: |_| vec![Intervention::Hurry(S1, None)],
+            act: |_| vec![Intervention::fire_timer(S1, None)],
             say: |_| {
                 "S1 starts an election for term 8. S4 and S5 have more up-to-date logs and will deny their \
                  votes, but the votes of the other four are enough."
@@ -636,7 +638,7 @@ pub(super) const RETRY: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| last_answer(now, C2) == Some(Outcome::Done),
-            act: |_| vec![Intervention::Mend(S1, C1)],
+            act: |_| vec![Intervention::restore_link(S1, C1)],
             say: |_| {
                 "C2’s write is committed, and the link to C1 is restored. C1 is still waiting and is about \
                  to time out."

@@ -160,7 +160,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| server(now, S5).configuration.voters.has(S5),
-            act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::Hurry(S2, None)],
+            act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::fire_timer(S2, None)],
             say: |_| {
                 "S1 crashes, and S2 starts an election for term 2. S2, S3, and S4 still use the \
                  four-server configuration, so their three votes are enough."
@@ -189,7 +189,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| has_committed_configuration(now, S2) || now.since_cue() > 100,
-            act: |_| vec![Intervention::Restart(S1), Intervention::Hurry(S1, None)],
+            act: |_| vec![Intervention::Restart(S1), Intervention::fire_timer(S1, None)],
             say: |_| {
                 "S1 restarts with the five-server configuration in its log, so it needs three votes to be \
                  elected."
@@ -198,7 +198,7 @@ pub(super) const TWO_CHANGES: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| server(now, S1).term().0 >= 2 && is_quiet(now),
-            act: |_| vec![Intervention::Hurry(S1, None)],
+            act: |_| vec![Intervention::fire_timer(S1, None)],
             say: |_| String::new(),
         },
         Cue {

@@ -12,7 +12,7 @@ use crate::demos::raft::invariants::breach;
 use crate::demos::raft::log::Payload;
 use crate::demos::raft::safety::{Breach, Property};
 use crate::demos::raft::store::{Operation, Request};
-use crate::lesson::{Solution, Standing};
+use crate::lesson::{MissionStatus, Solution};
 use crate::order::in_order;
 use crate::sim::{EventKind, Links, NodeId, Record};
 
@@ -49,8 +49,8 @@ pub(in crate::demos::raft) const LOG: &[MissionOf<Raft>] =
 /// Those of `raft-membership`.
 pub(in crate::demos::raft) const MEMBERSHIP: &[MissionOf<Raft>] = &[NEWCOMER, TWO_CLUSTERS];
 
-pub(super) fn open(text: String) -> Standing {
-    Standing::Open(text)
+pub(super) fn open(text: String) -> MissionStatus {
+    MissionStatus::Open(text)
 }
 
 /// Servers that are up and reach each other and this one, itself included.
@@ -71,7 +71,7 @@ const TWO_LEADERS: MissionOf<Raft> = Mission {
     start: Scenario { id: "two-leaders", title: "Two leaders at once", ..AT_WORK },
     task: "Make two servers act as leader at the same time.",
     standing: |now, links, _| match leading(now)[..] {
-        [old, .., new] => Standing::Done {
+        [old, .., new] => MissionStatus::Done {
             because: format!(
                 "{old} still acts as the leader of term {}, while {new} is the leader of term {}. Only \
                  {new} can commit a write.",
@@ -114,7 +114,7 @@ const STOP_WRITES: MissionOf<Raft> = Mission {
                 1 => "No two servers can reach each other".to_owned(),
                 more => format!("At most {more} servers can reach each other"),
             };
-            return Standing::Done {
+            return MissionStatus::Done {
                 because: format!("{most}, and a write needs {needed} servers."),
                 evidence: largest,
             };
@@ -146,7 +146,7 @@ const DEPOSE: MissionOf<Raft> = Mission {
         let term = server(now, first).term();
         if !server(now, first).is_leader() {
             let because = format!("{first} was healthy, but it saw the higher term {term} and stepped down.");
-            return Standing::Done { because, evidence: vec![first] };
+            return MissionStatus::Done { because, evidence: vec![first] };
         }
         match ids(now).find(|&id| server(now, id).term() > term) {
             Some(ahead) => open(format!(
@@ -177,7 +177,7 @@ const LOSE_A_WRITE: MissionOf<Raft> = Mission {
             let because = format!(
                 "{leader} is the leader, but it is missing a write that was acknowledged to a client."
             );
-            return Standing::Done { because, evidence: vec![leader] };
+            return MissionStatus::Done { because, evidence: vec![leader] };
         }
         let kept = LogIndex(u32::try_from(now.ghost.committed().len()).unwrap_or(u32::MAX));
         let short: Vec<NodeId> = ids(now).filter(|&id| server(now, id).log().last_index() < kept).collect();
@@ -204,7 +204,7 @@ const ONE_TERM: MissionOf<Raft> = Mission {
     task: "Two servers can act as leader at the same time. Can you get two leaders elected in the same term?",
     standing: |now, _, _| {
         if let Some(evidence) = breach(now.ghost, Property::ElectionSafety) {
-            return Standing::Done { because: format!("{evidence}."), evidence: Vec::new() };
+            return MissionStatus::Done { because: format!("{evidence}."), evidence: Vec::new() };
         }
         let votes = |term: Term| {
             ids(now)
@@ -226,7 +226,7 @@ const ONE_TERM: MissionOf<Raft> = Mission {
             )),
         }
     },
-    solution: Solution::Nobody(
+    solution: Solution::impossible(
         "A leader needs votes from a majority, and any two majorities have a server in \
          common. That server has only one vote per term.",
     ),
@@ -267,7 +267,7 @@ const DONE_UNKNOWN: MissionOf<Raft> = Mission {
                 (true, false) if now.world.is_up(id) => {
                     let because =
                         format!("{id} has given up and does not know that its write was committed.");
-                    return Standing::Done { because, evidence: vec![id] };
+                    return MissionStatus::Done { because, evidence: vec![id] };
                 }
                 (true, _) if hints::is_cut_off(now, links, id) => {
                     format!("The response cannot reach {id}. Wait until {id} gives up.")
@@ -308,7 +308,7 @@ pub(super) const OLD_VALUE: MissionOf<Raft> = Mission {
                 "{reader} read the value {}, which had been overwritten before the read began.",
                 value.0
             );
-            return Standing::Done { because, evidence: vec![reader] };
+            return MissionStatus::Done { because, evidence: vec![reader] };
         }
         open(hints::stale_read(now, links))
     },
@@ -342,7 +342,7 @@ const DONE_TWICE: MissionOf<Raft> = Mission {
                 "{again} retried its write, and the retry overwrote the value that {other} had written in \
                  between."
             );
-            return Standing::Done { because, evidence: vec![again, other] };
+            return MissionStatus::Done { because, evidence: vec![again, other] };
         }
         open(hints::retried_write(now, links))
     },
@@ -362,7 +362,7 @@ const NEWCOMER: MissionOf<Raft> = Mission {
         };
         let (_, settled) = here.configuration_up_to(here.commit_index);
         match (settled.decides(up), here.configuration.decides(up)) {
-            (true, false) => Standing::Done {
+            (true, false) => MissionStatus::Done {
                 because: format!(
                     "{leader} can now reach only {} members, which is not a majority. Before the change, \
                      it could reach {}.",
@@ -400,7 +400,7 @@ const TWO_CLUSTERS: MissionOf<Raft> = Mission {
                 "{one} and {other} use different configurations. Each can form a majority, and the two \
                  majorities have no server in common."
             );
-            return Standing::Done { because, evidence: vec![one, other] };
+            return MissionStatus::Done { because, evidence: vec![one, other] };
         }
         let known = |id: NodeId| server(now, id).configuration;
         let first = leader(now).unwrap_or(NodeId(0));

@@ -108,7 +108,7 @@ const ONE_ENTRY: CueOf<Raft> = Cue {
 
 /// S1 leads, in term 1 as a rule.
 const S1_LEADS: CueOf<Raft> =
-    Cue { when: all_started, act: |_| vec![Intervention::Hurry(S1, None)], say: |_| String::new() };
+    Cue { when: all_started, act: |_| vec![Intervention::fire_timer(S1, None)], say: |_| String::new() };
 
 /// One side of a cut: these servers and clients against all others.
 fn cut_off(now: &NowOf<'_, Raft>, group: &[NodeId]) -> Intervention {

@@ -5,7 +5,7 @@ use super::{
     all_started, answers, applied_everywhere, asks, ids, is_quiet, is_request, leader_or_first, list,
     nothing, options, server, settled,
 };
-use crate::sim::{NodeId, Trouble};
+use crate::sim::{LinkFault, NodeId};
 
 /// The number of writes in the logs when the run opens.
 const EARLIER_WRITES: usize = 2;
@@ -66,7 +66,7 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
     requires: &[options::NODES.is(5), options::START.named("empty")],
     opening: is_ready,
     cues: &[
-        Cue { when: all_started, act: |_| vec![Intervention::Hurry(S5, None)], say: |_| String::new() },
+        Cue { when: all_started, act: |_| vec![Intervention::fire_timer(S5, None)], say: |_| String::new() },
         Cue {
             when: settled,
             act: |now| vec![Intervention::Request(leader_or_first(now), asks::WRITE); EARLIER_WRITES],
@@ -74,14 +74,14 @@ pub(super) const MAJORITY: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |now| now.ghost.committed().len() >= EARLIER_WRITES && is_replicated(now) && is_calm(now),
-            act: |_| vec![Intervention::Crash(S5), Intervention::Hurry(S1, None)],
+            act: |_| vec![Intervention::Crash(S5), Intervention::fire_timer(S1, None)],
             say: |_| String::new(),
         },
         Cue {
             when: is_ready,
             act: |now| {
                 vec![
-                    Intervention::Trouble(leader_or_first(now), S4, Trouble::Slow),
+                    Intervention::toggle_link_fault(leader_or_first(now), S4, LinkFault::Slow),
                     Intervention::Request(C1, asks::WRITE),
                 ]
             },

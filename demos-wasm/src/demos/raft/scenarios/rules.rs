@@ -8,11 +8,11 @@ use super::{
     options, server, settled, up,
 };
 use crate::demos::raft::safety::{Breach, Property};
-use crate::lesson::{Solution, Standing};
+use crate::lesson::{MissionStatus, Solution};
 use crate::sim::NodeId;
 
 /// Two elections won in one term; none as long as there aren't two.
-fn elected_twice(now: &NowOf<'_, Raft>) -> Option<Standing> {
+fn elected_twice(now: &NowOf<'_, Raft>) -> Option<MissionStatus> {
     let Breach::TwoLeaders { term, first, second } = now.ghost.breach(Property::ElectionSafety)? else {
         return None;
     };
@@ -26,7 +26,7 @@ fn elected_twice(now: &NowOf<'_, Raft>) -> Option<Standing> {
     };
     let mut evidence = vec![first, second];
     evidence.dedup();
-    Some(Standing::Done { because, evidence })
+    Some(MissionStatus::Done { because, evidence })
 }
 
 /// Holds back what is under way from one server to another.
@@ -108,7 +108,7 @@ pub(super) const OTHER_PAST: MissionOf<Raft> = Mission {
                 "{one} and {other} have an entry with the same index and term, but their logs differ at \
                  the earlier index {index}."
             );
-            return Standing::Done { because, evidence: vec![one, other] };
+            return MissionStatus::Done { because, evidence: vec![one, other] };
         }
         let last = |id: NodeId| server(now, id).log().last_index();
         let longest = ids(now).map(last).max();
@@ -150,7 +150,7 @@ const TWO_OLD_ENTRIES: ScenarioOf<Raft> = Scenario {
         },
         Cue {
             when: |_| true,
-            act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::Hurry(S3, None)],
+            act: |_| vec![Intervention::Crash(S1), Intervention::Heal, Intervention::fire_timer(S3, None)],
             say: |_| String::new(),
         },
         Cue {
@@ -194,7 +194,7 @@ pub(super) const COMMITTED_AND_LOST: MissionOf<Raft> = Mission {
                 "{leader} was elected without the committed write at index {index}. Its last entry is from \
                  a later term, so its log counted as more up to date."
             );
-            return Standing::Done { because, evidence: vec![leader] };
+            return MissionStatus::Done { because, evidence: vec![leader] };
         }
         let Some(committed) = now.ghost.committed().first() else {
             return open(
@@ -239,7 +239,7 @@ pub(super) const FAST_CLOCKS: MissionOf<Raft> = Mission {
                 when: all_started,
                 act: |_| {
                     let others = [S2, S3].map(|id| Intervention::Rate(id, 110));
-                    others.into_iter().chain([Intervention::Hurry(S1, None)]).collect()
+                    others.into_iter().chain([Intervention::fire_timer(S1, None)]).collect()
                 },
                 say: |_| String::new(),
             },
@@ -269,12 +269,16 @@ pub(super) const BROKEN_PROMISE: MissionOf<Raft> = Mission {
         ],
         requires: &[options::NODES.is(3), options::READS.named("lease"), options::PRE_VOTE.off()],
         cues: &[
-            Cue { when: all_started, act: |_| vec![Intervention::Hurry(S2, None)], say: |_| String::new() },
+            Cue {
+                when: all_started,
+                act: |_| vec![Intervention::fire_timer(S2, None)],
+                say: |_| String::new(),
+            },
             // S2's request to S3 is held back, and S1 wins.
             Cue {
                 when: |now| server(now, S2).term() == Term(1),
                 act: |now| {
-                    hold_back(now, S2, S3).into_iter().chain([Intervention::Hurry(S1, None)]).collect()
+                    hold_back(now, S2, S3).into_iter().chain([Intervention::fire_timer(S1, None)]).collect()
                 },
                 say: |_| String::new(),
             },

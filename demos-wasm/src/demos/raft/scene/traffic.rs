@@ -8,7 +8,7 @@ use crate::demos::raft::message::{Agreement, Entries, Message};
 use crate::demos::raft::server::{Role, Server};
 use crate::demos::raft::view::{operation_label, outcome_label};
 use crate::scene::drawing::{Color, Drawing, Fate, Icon, Style, Token, Transit};
-use crate::sim::Trouble;
+use crate::sim::LinkFault;
 
 pub(super) fn draw<'a>(
     drawing: &mut Drawing,
@@ -38,7 +38,7 @@ pub(super) fn draw<'a>(
                     matches!(message, Message::Appended { .. } | Message::Vote { granted: false, .. });
                 // On a slow link, heartbeats would pile up behind the label.
                 let is_slow =
-                    cluster.events.scheduler().links().get(transit.from, transit.to).has(Trouble::Slow);
+                    cluster.events.scheduler().links().get(transit.from, transit.to).has(LinkFault::Slow);
                 !is_busy && !is_reply && !is_slow && progress > 0
             }
             (Fate::Delivered, Message::InstallSnapshot { .. }) => true,

@@ -6,7 +6,7 @@ use crate::demos::raft::client::Client;
 use crate::demos::raft::config::{Additions, Reads, Rules};
 use crate::demos::raft::member::Command;
 use crate::figure::{Entry as Registered, Settings};
-use crate::shell::Shell;
+use crate::player::Player;
 
 const C1: NodeId = NodeId::client(0);
 
@@ -197,7 +197,7 @@ fn after_timeout_now_no_lease_holds_even_if_the_transfer_is_given_up() {
 fn a_lamp_says_that_clients_answers_are_not_decided_where_too_much_was_open_at_once() {
     let figure = &Registered::<crate::demos::raft::figures::RaftLog>::NEW;
     let lamps_after = |writes: usize| {
-        let mut shell = Shell::new(figure, "raft-log", Settings::default(), None).unwrap();
+        let mut shell = Player::new(figure, "raft-log", Settings::default(), None).unwrap();
         shell.handle("lab", "");
         let lamps = shell.region("lamps").into_string();
         assert!(lamps.contains("Linearizability") && !lamps.contains("decided"), "{lamps}");

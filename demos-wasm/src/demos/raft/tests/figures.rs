@@ -259,7 +259,7 @@ fn a_leader_can_be_asked_for_what_could_come_of_it() {
         };
         while leads(&run).is_none() && run.forward() {}
         let leader = leads(&run).unwrap();
-        let labels = |id| run.asks(id).into_iter().map(|(_, label)| label).collect::<Vec<_>>();
+        let labels = |id| run.requests(id).into_iter().map(|(_, label)| label).collect::<Vec<_>>();
         let follower = run.roster().ids().find(|&id| id != leader).unwrap();
         (leader, labels(leader), labels(follower))
     };
@@ -383,7 +383,7 @@ fn a_client_has_no_disk_to_wipe() {
 
 /// The end of a run that a link tells: its state, but for version and position.
 fn played(figure: &dyn Figure, state: &str, until: u64) -> DemoRun {
-    let mut run = figure.open(&crate::shell::parse_settings(state)).unwrap();
+    let mut run = figure.open(&crate::player::parse_settings(state)).unwrap();
     let deeds = state.split(";do=").nth(1).unwrap();
     let mut last = (0, 0);
     for deed in deeds.split(',') {

@@ -3,7 +3,7 @@
 use crate::demos::find_run;
 use crate::explore::{RunLength, find_stall};
 use crate::figure::Settings;
-use crate::shell::parse_settings;
+use crate::player::parse_settings;
 
 fn claims_liveness(demo: &str, settings: &Settings) -> bool {
     find_run(demo).unwrap().open(settings).unwrap().cluster().liveness(0).is_some()

@@ -13,8 +13,8 @@ use crate::demos::raft::safety::acting_leader;
 use crate::demos::raft::server::Role;
 use crate::figure::{Demo, Scenario, Value, Values};
 use crate::sim::cluster::Cluster;
-use crate::sim::network::Trouble;
-use crate::sim::{Generator, Groups, Intervention, NodeId, Roster, Scheduler, Tick};
+use crate::sim::network::LinkFault;
+use crate::sim::{Groups, Intervention, NodeId, Rng, Roster, Scheduler, Tick};
 
 /// How long there are faults, in milliseconds.
 const FAULTS: u64 = 3_000;
@@ -22,7 +22,7 @@ const FAULTS: u64 = 3_000;
 struct Run<S: Subject> {
     stage: DemoCluster<RaftDemo<S>>,
     scheduler: Scheduler,
-    dice: Generator,
+    dice: Rng,
 }
 
 impl<S: Subject> Run<S> {
@@ -37,7 +37,7 @@ impl<S: Subject> Run<S> {
         let demo = RaftDemo::<S>::new(&values);
         let (roster, links) = (demo.world().roster(), demo.links());
         let scheduler = Scheduler::new(roster, links, seed);
-        Self { stage: DemoCluster::new(demo, values, scenario, None), scheduler, dice: Generator::new(!seed) }
+        Self { stage: DemoCluster::new(demo, values, scenario, None), scheduler, dice: Rng::new(!seed) }
     }
 
     fn roster(&self) -> Roster {
@@ -89,7 +89,9 @@ impl<S: Subject> Run<S> {
             6 => Intervention::Heal,
             7 => Intervention::Pause(one),
             8 => Intervention::Resume(one),
-            9 => Intervention::Trouble(one, other, Trouble::ALL[self.below(Trouble::ALL.len())]),
+            9 => {
+                Intervention::toggle_link_fault(one, other, LinkFault::ALL[self.below(LinkFault::ALL.len())])
+            }
             _ => return self.request(at, one),
         };
         self.act(at, what);

@@ -1,10 +1,10 @@
 //! The drawings show the cause and the outcome of each guided run, and stay legible under any option.
 
 use crate::demos::find_run;
+use crate::player::{Player, pace, parse_settings};
 use crate::run::DemoRun;
 use crate::scene::Arrangement;
-use crate::shell::{Shell, pace, parse_settings};
-use crate::sim::{Generator, Groups, Intervention, Weight};
+use crate::sim::{Groups, Intervention, Rng, Weight};
 use crate::view::Html;
 
 /// A guided run at the first pause whose narration contains `words`, or at its last pause if they are empty.
@@ -192,19 +192,19 @@ fn labels_fit_in_clusters_of_every_size() {
     for ((demo, options), nodes) in demos.into_iter().flat_map(|it| (3..=7).map(move |nodes| (it, nodes))) {
         let settings = format!("nodes={nodes};{options}");
         let mut run = find_run(demo).unwrap().open(&parse_settings(&settings)).unwrap();
-        let mut generator = Generator::new(nodes);
+        let mut generator = Rng::new(nodes);
         let mut below = |count: usize| usize::try_from(generator.within(&(0..=count as u64 - 1))).unwrap();
         run.intervene(run.now(), Intervention::TakeOver);
         for _ in 0..50 {
             let position = below(run.roster().len());
             let node = run.roster().ids().nth(position).unwrap();
-            let requests = run.asks(node);
+            let requests = run.requests(node);
             let what = match below(10) {
                 0 => Intervention::Crash(node),
                 1 | 2 => Intervention::Restart(node),
                 3 => Intervention::Partition(Groups::alone(position)),
                 4 => Intervention::Heal,
-                5 => Intervention::Hurry(node, None),
+                5 => Intervention::fire_timer(node, None),
                 _ => Intervention::Request(node, requests[below(requests.len())].0),
             };
             run.intervene(run.now(), what);
@@ -224,7 +224,7 @@ fn every_saved_counterexample_is_legible_and_ends_with_a_visible_violation() {
     assert_eq!(links.len(), 10);
     for link in links {
         let demo = link.split(':').nth(1).unwrap();
-        let mut shell = Shell::new(find_run(demo).unwrap(), demo, parse_settings(""), None).unwrap();
+        let mut shell = Player::new(find_run(demo).unwrap(), demo, parse_settings(""), None).unwrap();
         assert!(shell.restore(&link[1..]), "{link}");
         assert_eq!(problems(shell.run(), link), Vec::<String>::new());
         assert!(

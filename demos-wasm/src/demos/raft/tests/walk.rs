@@ -11,7 +11,7 @@ use crate::demos::raft::safety::{Breach, GhostState};
 use crate::demos::raft::server::Server;
 use crate::demos::raft::store::Operation;
 use crate::sim::world::place_of;
-use crate::sim::{Action, Change, Generator, MessageId, NodeId, World};
+use crate::sim::{Action, Change, MessageId, NodeId, Rng, World};
 
 /// How often each kind of thing is tried, in relation to the others.
 #[derive(Debug, Clone, Copy)]
@@ -143,7 +143,7 @@ pub(super) struct Walk {
     pub(super) culprit: Option<(Member, Member)>,
     pub(super) world: World<Member>,
     pub(super) ghost: GhostState,
-    pub(super) dice: Generator,
+    pub(super) dice: Rng,
     pub(super) config: Rc<Config>,
     clients: u8,
     /// Which nodes are on the other side of a partition, servers by bit.
@@ -173,7 +173,7 @@ impl Walk {
             culprit: None,
             world: World::with_clients(servers, nodes),
             ghost: GhostState::default(),
-            dice: Generator::new(seed),
+            dice: Rng::new(seed),
             config,
             clients,
             side: 0,

@@ -211,7 +211,7 @@ fn then_try(scenario: &str, mechanism: &str, buttons: &[(u8, &str)]) -> DemoRun 
 }
 
 fn press(run: &mut DemoRun, node: NodeId, button: &str) {
-    let asks = run.asks(node);
+    let asks = run.requests(node);
     let ask =
         asks.iter().find(|(_, label)| label == button).unwrap_or_else(|| panic!("{button}: {asks:?}")).0;
     assert!(run.intervene(run.now(), Intervention::Request(node, ask)));
@@ -269,9 +269,9 @@ fn what_a_reader_is_told_to_try_comes_out_as_it_is_told() {
 fn what_is_offered_can_be_done_and_the_usual_request_comes_first() {
     let mut run = guided("lost-update", Vec::new(), 4);
     let client = NodeId::client(0);
-    let asks = run.asks(client);
+    let asks = run.requests(client);
     assert_eq!((asks[0].0.as_str(), asks[0].1.as_str()), ("add-milk-S1", "Add milk via A"));
-    assert!(run.asks(NodeId(0)).is_empty(), "a server does nothing by itself");
+    assert!(run.requests(NodeId(0)).is_empty(), "a server does nothing by itself");
     for (ask, label) in asks {
         let at = run.now();
         let position = run.position();

@@ -8,7 +8,7 @@ use super::super::node::{Command, Deed, Node};
 use super::super::vector::Order;
 use super::{siblings, world};
 use crate::conformance::depth;
-use crate::sim::{Action, Change, CommandId, Generator, NodeId, StepContext, TimerId, World};
+use crate::sim::{Action, Change, CommandId, NodeId, Rng, StepContext, TimerId, World};
 
 /// What may happen beside reads, writes and messages lost, doubled, late and out of order.
 #[derive(Clone, Copy)]
@@ -32,7 +32,7 @@ const LAWS: [&str; 3] = ["lost", "false", "misordered"];
 struct Run {
     world: World<Node>,
     ghost: GhostState,
-    generator: Generator,
+    generator: Rng,
     requests: u32,
     /// The most versions that a server had at once.
     siblings_max: usize,
@@ -42,7 +42,7 @@ struct Run {
 
 impl Run {
     fn new(mechanism: Mechanism, seed: u64) -> Self {
-        let mut generator = Generator::new(seed);
+        let mut generator = Rng::new(seed);
         let servers = u8::try_from(generator.within(&(2..=3))).unwrap();
         let clients = u8::try_from(generator.within(&(2..=4))).unwrap();
         let mut run = Self {
@@ -270,7 +270,7 @@ fn where_every_writer_is_a_replica_all_agree_with_the_crdts_crates_register() {
     const MECHANISMS: [Mechanism; 3] = [Mechanism::PerServer, Mechanism::PER_CLIENT, Mechanism::Dotted];
     let mut conflicts = 0;
     for seed in 0..depth(2_000, 20_000) {
-        let mut generator = Generator::new(seed);
+        let mut generator = Rng::new(seed);
         let mut pick = |most: u64| usize::try_from(generator.within(&(0..=most))).unwrap();
         let mut theirs: Vec<MVReg<WriteId, u8>> = vec![MVReg::new(); 3];
         let mut ours = MECHANISMS.map(|_| vec![Siblings::default(); 3]);
