@@ -41,7 +41,7 @@ pub mod safety;
 pub mod scenarios;
 mod scene;
 pub mod tie;
-mod tree;
+pub mod tree;
 pub mod words;
 
 #[cfg(test)]
