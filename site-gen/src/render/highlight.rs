@@ -1,7 +1,15 @@
 //! Source code → HTML with a class for each kind of token, no styles. The result depends on label and text alone.
+//!
+//! Shell and YAML make up most of the code in technical courses, so they have lexers of their own. All other languages use syntect's
+//! grammars, which are many times slower.
 
 mod budget;
 mod lines;
+mod scanner;
+mod shell;
+#[cfg(test)]
+mod shell_and_yaml_tests;
+mod yaml;
 
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex, PoisonError};
@@ -12,6 +20,7 @@ use syntect::parsing::{Scope, SyntaxReference, SyntaxSet};
 use self::budget::Condensed;
 pub(crate) use self::budget::MAX_LINE;
 pub(super) use self::lines::forget;
+use self::scanner::Scanner;
 use super::text::{escaped_text as escaped, push_escaped};
 use crate::base::diagnostic::nearest;
 
@@ -114,7 +123,7 @@ static SCOPES: LazyLock<Vec<(Scope, char)>> = LazyLock::new(|| {
 /// Whether a label names a language, or says that there is none.
 #[must_use]
 pub fn knows(label: &str) -> bool {
-    is_plain(label) || syntax(label).is_some()
+    is_plain(label) || language(label).is_some()
 }
 
 /// The known label closest to an unknown one.
@@ -124,7 +133,7 @@ pub fn nearest_label(label: &str) -> Option<String> {
     nearest(label, names.chain(ALIASES.iter().map(|(alias, _)| *alias))).map(str::to_lowercase)
 }
 
-/// Whether a block has a line that is too long to highlight. Such a line is shown as plain text.
+/// Whether a block has a line that is too long to highlight. Such a line is shown as plain text, except in shell and YAML.
 #[must_use]
 pub fn is_too_long(code: &str) -> bool {
     first_long_line(code).is_some()
@@ -151,16 +160,21 @@ fn first_long_line(code: &str) -> Option<usize> {
 
 /// The byte offset of the first line that is left plain although `label` names a language.
 pub(crate) fn first_skipped_line(label: &str, code: &str) -> Option<usize> {
-    first_long_line(code).filter(|_| !is_plain(label) && syntax(label).is_some())
+    first_long_line(code)
+        .filter(|_| !is_plain(label) && matches!(language(label), Some(Language::Grammar(_))))
 }
 
 /// The code as HTML: escaped, tokens in `<span class="k">`, neighbours of one class in one span.
 #[must_use]
 pub fn highlight(label: &str, code: &str) -> String {
-    match syntax(label) {
-        Some(syntax) if !is_plain(label) => tokens(syntax, code),
-        _ => escaped(code),
+    let Some(language) = language(label).filter(|_| !is_plain(label)) else { return escaped(code) };
+    let mut writer = Writer { html: String::with_capacity(3 * code.len()), open: None };
+    match language {
+        Language::Shell => shell::lex(Scanner::new(code, &mut writer)),
+        Language::Yaml => yaml::lex(Scanner::new(code, &mut writer)),
+        Language::Grammar(syntax) => lines::read(syntax, code, |text, class| writer.write(text, class)),
     }
+    writer.finish()
 }
 
 /// Highlighted code with an element around some lines, by their numbers from 1.
@@ -189,6 +203,22 @@ fn is_plain(label: &str) -> bool {
     PLAIN.iter().any(|plain| plain.eq_ignore_ascii_case(label))
 }
 
+/// What highlights a language.
+enum Language {
+    Shell,
+    Yaml,
+    Grammar(&'static SyntaxReference),
+}
+
+fn language(label: &str) -> Option<Language> {
+    // The grammars know all the names and file extensions of shell and YAML too.
+    syntax(label).map(|syntax| match syntax.name.as_str() {
+        "Bourne Again Shell (bash)" => Language::Shell,
+        "YAML" => Language::Yaml,
+        _ => Language::Grammar(syntax),
+    })
+}
+
 fn syntax(label: &str) -> Option<&'static SyntaxReference> {
     // Pygments names a template after the language that it makes, and so does VitePress.
     let label = label.strip_suffix("+jinja").or(label.strip_suffix("-vue")).unwrap_or(label);
@@ -212,13 +242,6 @@ fn looked_up(label: &str) -> Option<&'static SyntaxReference> {
     SYNTAXES.find_syntax_by_token(name).or_else(ending)
 }
 
-fn tokens(syntax: &SyntaxReference, code: &str) -> String {
-    let mut writer = Writer::default();
-    lines::read(syntax, code, |text, class| writer.write(text, class));
-    writer.finish()
-}
-
-#[derive(Default)]
 struct Writer {
     html: String,
     open: Option<char>,
@@ -230,7 +253,7 @@ impl Writer {
             return;
         }
         // Blanks have no colour: they stay in whatever span is open.
-        if class != self.open && !text.trim().is_empty() {
+        if class != self.open && !text.trim_start().is_empty() {
             self.close();
             if let Some(class) = class {
                 self.html.push_str("<span class=\"");
@@ -279,12 +302,10 @@ mod tests {
 
     #[test]
     fn a_line_is_plain_only_if_it_is_too_long_without_its_runs() {
-        assert!(
-            highlight("bash", &format!("echo {} | base64 -d\n", "QUJD".repeat(10_000))).contains("<span")
-        );
-        let line = "echo a; ".repeat(100);
+        assert!(highlight("js", &format!("atob('{}');\n", "QUJD".repeat(10_000))).contains("<span"));
+        let line = "f(1, 2); ".repeat(100);
         assert!(is_too_long(&line));
-        assert_eq!(highlight("bash", &line), line);
+        assert_eq!(highlight("js", &line), line);
         assert!(!is_too_long(&"let x = 1;\n".repeat(100_000)));
     }
 

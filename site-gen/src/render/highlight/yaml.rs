@@ -1,0 +1,210 @@
+//! A lexer for YAML. It accepts any text, including fragments and templates, and takes linear time.
+
+use super::scanner::{
+    COMMENT, CONSTANT, Class, KEY, KEYWORD, NUMBER, PLAIN, PUNCTUATION, STRING, Scanner, TYPE, VARIABLE,
+    is_blank,
+};
+
+pub(super) fn lex(scanner: Scanner<'_>) {
+    let mut lexer = Lexer { scanner, parent: None, flow_depth: 0, in_plain_value: false };
+    while !lexer.scanner.rest().is_empty() {
+        lexer.line();
+    }
+}
+
+struct Lexer<'a> {
+    scanner: Scanner<'a>,
+    /// The column of the latest key or `-`. The lines of its value are indented further.
+    parent: Option<usize>,
+    /// The number of open `[` and `{`.
+    flow_depth: usize,
+    /// Whether the last token was an unquoted value, which the next line may continue.
+    in_plain_value: bool,
+}
+
+impl Lexer<'_> {
+    /// Reads a line, and the further lines of any scalar that starts on it.
+    fn line(&mut self) {
+        let start = self.scanner.rest().len();
+        if is_document_marker(self.scanner.rest()) {
+            self.scanner.take(3, TYPE);
+            (self.parent, self.flow_depth, self.in_plain_value) = (None, 0, false);
+        } else if self.scanner.peek(0) == Some(b'%') && self.parent.is_none() {
+            self.scanner.take(self.plain_length(), KEYWORD);
+        }
+        let indent = self.scanner.span(0, is_blank);
+        self.scanner.take(indent, PLAIN);
+        if self.in_plain_value && self.parent.is_some_and(|parent| indent > parent) {
+            self.continuation();
+        }
+        // A key starts at its anchor or tag, if it has one.
+        let mut node_column = None;
+        loop {
+            self.scanner.take_while(is_blank, PLAIN);
+            let column = *node_column.get_or_insert(start - self.scanner.rest().len());
+            let Some(byte) = self.scanner.peek(0).filter(|byte| *byte != b'\n') else { break };
+            if self.token(byte, column) {
+                node_column = None;
+            }
+        }
+        self.scanner.take(1, PLAIN);
+    }
+
+    /// Reads a further line of an unquoted value, where quotes and brackets are ordinary text.
+    fn continuation(&mut self) {
+        let length = self.plain_length();
+        if self.scanner.peek(0) != Some(b'#') && !self.is_key(length) {
+            self.scanner.take(length, STRING);
+        }
+    }
+
+    /// Reads a token of the node that starts at `column`. Returns whether a new node starts after it.
+    fn token(&mut self, byte: u8, column: usize) -> bool {
+        let in_flow = self.flow_depth > 0;
+        self.in_plain_value = false;
+        match byte {
+            b'#' => self.scanner.take(self.scanner.line().len(), COMMENT),
+            b'-' | b'?' | b':' if is_separator(self.scanner.peek(1)) => {
+                self.scanner.take(1, PUNCTUATION);
+                if !in_flow {
+                    self.parent = Some(column);
+                }
+                return true;
+            }
+            b'[' | b'{' => {
+                self.scanner.take(1, PUNCTUATION);
+                self.flow_depth += 1;
+            }
+            b']' | b'}' | b',' if in_flow => {
+                self.scanner.take(1, PUNCTUATION);
+                self.flow_depth -= usize::from(byte != b',');
+            }
+            b'"' | b'\'' => self.quoted(byte),
+            b'|' | b'>' if !in_flow && self.block_scalar(column) => {}
+            b'&' | b'*' | b'!' if !is_separator(self.scanner.peek(1)) => {
+                let is_name = |byte| !is_separator(Some(byte)) && !(in_flow && is_flow_indicator(byte));
+                self.scanner.take_while(is_name, if byte == b'!' { KEYWORD } else { VARIABLE });
+            }
+            _ => self.plain(),
+        }
+        false
+    }
+
+    fn plain(&mut self) {
+        let length = self.plain_length().max(1);
+        if self.is_key(length) {
+            self.scanner.take(length, KEY);
+        } else {
+            let class = self.scanner.rest().get(..length).map_or(STRING, scalar_class);
+            self.scanner.take(length, class);
+            self.in_plain_value = self.flow_depth == 0;
+        }
+    }
+
+    /// The length of the unquoted scalar at the cursor, within its line and without trailing spaces.
+    fn plain_length(&self) -> usize {
+        let (bytes, in_flow) = (self.scanner.rest().as_bytes(), self.flow_depth > 0);
+        let mut length = 0;
+        for (offset, byte) in bytes.iter().enumerate() {
+            match byte {
+                b' ' | b'\t' => continue,
+                b'\n' => break,
+                b'#' if offset > length => break,
+                b':' if is_separator(bytes.get(offset + 1).copied()) => break,
+                _ if in_flow && is_flow_indicator(*byte) => break,
+                _ => length = offset + 1,
+            }
+        }
+        length
+    }
+
+    /// Whether a colon follows the next `length` bytes.
+    fn is_key(&self, length: usize) -> bool {
+        self.scanner.peek(self.scanner.span(length, is_blank)) == Some(b':')
+    }
+
+    fn quoted(&mut self, quote: u8) {
+        let escape = if quote == b'"' { b'\\' } else { b'\'' };
+        let is_escape = |pair: (Option<u8>, Option<u8>)| {
+            pair.0 == Some(escape) && (quote == b'"' || pair.1 == Some(quote))
+        };
+        let mut end = 1;
+        loop {
+            end = self.scanner.span(end, |byte| byte != quote && byte != escape);
+            if !is_escape((self.scanner.peek(end), self.scanner.peek(end + 1))) {
+                break;
+            }
+            end += 2;
+        }
+        let is_key = self.is_key(end + 1);
+        let mut scalar = self.scanner.split_off(end + 1);
+        let class = if is_key { KEY } else { STRING };
+        scalar.take(1, class);
+        while !scalar.rest().is_empty() {
+            match (scalar.peek(0), scalar.peek(1)) {
+                pair if is_escape(pair) => scalar.take(2, CONSTANT),
+                _ => scalar.take(scalar.span(1, |byte| byte != escape), class),
+            }
+        }
+        // As in JSON, no space needs to follow the colon.
+        if is_key && self.flow_depth > 0 {
+            self.scanner.eat(":", PUNCTUATION);
+        }
+    }
+
+    /// Reads a header such as `|-` and the lines under it, up to the last line break. Returns false if this is no header.
+    fn block_scalar(&mut self, column: usize) -> bool {
+        let length = self.scanner.span(1, |byte| matches!(byte, b'+' | b'-' | b'1'..=b'9'));
+        if !matches!(self.scanner.peek(self.scanner.span(length, is_blank)), None | Some(b'\n' | b'#')) {
+            return false;
+        }
+        let header = self.scanner.take_text(length, KEYWORD);
+        self.scanner.take_while(is_blank, PLAIN);
+        self.scanner.take(self.scanner.line().len(), COMMENT);
+
+        // In a list of fragments, the latest key need not be the parent.
+        let least = self.parent.map_or(0, |parent| parent + 1).min(column);
+        let stated = header.bytes().find(u8::is_ascii_digit);
+        let mut required = stated.map(|digit| least + usize::from(digit - b'1'));
+        let is_content = |line: &&str| {
+            let indent = line.bytes().take_while(|byte| *byte == b' ').count();
+            line.trim_ascii().is_empty()
+                || indent >= *required.get_or_insert(indent.max(least)) && !is_document_marker(line)
+        };
+        let lines = self.scanner.rest().split('\n').skip(1).take_while(is_content);
+        self.scanner.take(lines.map(|line| line.len() + 1).sum(), STRING);
+        true
+    }
+}
+
+/// The class of an unquoted value. Many tools still read YAML 1.1, so its Booleans count too.
+fn scalar_class(text: &str) -> Class {
+    const CONSTANTS: [&str; 8] = ["true", "false", "null", "~", "yes", "no", "on", "off"];
+    if CONSTANTS.iter().any(|constant| constant.eq_ignore_ascii_case(text)) {
+        return CONSTANT;
+    }
+    let has_digits = |digits: &str, radix| !digits.is_empty() && digits.chars().all(|it| it.is_digit(radix));
+    let is_number = match text.strip_prefix(['+', '-']).unwrap_or(text) {
+        ".inf" | ".nan" => true,
+        unsigned if !unsigned.starts_with(|first: char| first.is_ascii_digit() || first == '.') => false,
+        unsigned => match unsigned.split_at_checked(2) {
+            Some(("0x", digits)) => has_digits(digits, 16),
+            Some(("0o", digits)) => has_digits(digits, 8),
+            _ => unsigned.replace('_', "").parse::<f64>().is_ok(),
+        },
+    };
+    if is_number { NUMBER } else { STRING }
+}
+
+fn is_document_marker(text: &str) -> bool {
+    (text.starts_with("---") || text.starts_with("...")) && is_separator(text.as_bytes().get(3).copied())
+}
+
+/// Whether this is white space or the end of the text.
+fn is_separator(byte: Option<u8>) -> bool {
+    matches!(byte, None | Some(b' ' | b'\t' | b'\n'))
+}
+
+fn is_flow_indicator(byte: u8) -> bool {
+    matches!(byte, b',' | b'[' | b']' | b'{' | b'}')
+}
