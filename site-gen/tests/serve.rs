@@ -478,3 +478,123 @@ fn a_second_ctrl_c_ends_it_at_once_while_it_builds() {
     };
     assert_eq!(status.code(), Some(130));
 }
+
+/// Makes the pages in a folder look old. The server reads recently modified pages again in every build.
+fn backdate(folder: &Path) {
+    for entry in walkdir::WalkDir::new(folder) {
+        let entry = entry.unwrap();
+        if entry.file_type().is_file() {
+            let modified = std::time::UNIX_EPOCH + Duration::from_secs(1_000_000_000);
+            fs::File::options().write(true).open(entry.path()).unwrap().set_modified(modified).unwrap();
+        }
+    }
+}
+
+impl Served {
+    /// Waits until a page contains a text, or until it is gone if there is none.
+    fn wait_for_page(&mut self, path: &str, text: Option<&str>) {
+        let is_current = |answer: Answer| match text {
+            Some(text) => answer.status == 200 && answer.body.contains(text),
+            None => answer.status == 404,
+        };
+        while !is_current(self.get(path)) {
+            self.wait_for("rebuilt");
+        }
+    }
+}
+
+#[test]
+fn cached_pages_follow_renames_and_deletions_of_files_and_folders() {
+    let book = book();
+    let content = book.path().join("content");
+    write(&content, "one/page.md", "# Page\n\nAAAA\n");
+    write(&content, "two/page.md", "# Page\n\nBBBB\n");
+    write(book.path(), "spare/page.md", "# Page\n\nCCCC\n");
+    backdate(book.path());
+    let mut served = Served::start(book.path());
+
+    fs::rename(content.join("two/page.md"), content.join("one/page.md")).unwrap();
+    served.wait_for_page("/one/page/", Some("BBBB"));
+    served.wait_for_page("/two/page/", None);
+
+    fs::rename(content.join("one"), content.join("three")).unwrap();
+    fs::rename(book.path().join("spare"), content.join("one")).unwrap();
+    served.wait_for_page("/one/page/", Some("CCCC"));
+    served.wait_for_page("/three/page/", Some("BBBB"));
+
+    fs::remove_dir_all(content.join("three")).unwrap();
+    served.wait_for_page("/three/page/", None);
+    fs::remove_file(content.join("one/page.md")).unwrap();
+    served.wait_for_page("/one/page/", None);
+}
+
+#[test]
+fn a_cached_page_follows_its_includes_and_the_configuration() {
+    let book = book();
+    write(
+        book.path(),
+        "content/README.md",
+        "# Home\n\n{{#include other.md}}\n\n<script>trusted()</script>\n",
+    );
+    write(book.path(), "content/other.md", "AAAA\n");
+    backdate(book.path());
+    let mut served = Served::start(book.path());
+    write(book.path(), "content/other.md", "BBBB\n");
+    served.wait_until_shown("BBBB");
+    assert!(!served.get("/").body.contains("<script>trusted()"));
+    write(book.path(), "site.toml", "trust_raw_html = true\n");
+    served.wait_until_shown("<script>trusted()");
+}
+
+#[test]
+#[cfg(unix)]
+fn a_cached_page_follows_the_target_of_its_symbolic_link() {
+    let book = book();
+    std::os::unix::fs::symlink("other.md", book.path().join("content/alias.md")).unwrap();
+    backdate(book.path());
+    let mut served = Served::start(book.path());
+    write(book.path(), "content/other.md", "# The other\n\nMore text.\n");
+    served.wait_for_page("/alias/", Some("More text."));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn changes_are_served_after_the_event_queue_overflows() {
+    let book = book();
+    let content = book.path().join("content");
+    let mut hidden = [".a", ".b"].map(|name| fs::File::create(content.join(name)).unwrap());
+    backdate(book.path());
+    let mut served = Served::start(book.path());
+    let pid = served.program.id().to_string();
+    let signal = |name: &str| assert!(Command::new("kill").args([name, &pid]).status().unwrap().success());
+    let capacity = fs::read_to_string("/proc/sys/fs/inotify/max_queued_events").unwrap();
+
+    signal("-STOP");
+    // The kernel merges consecutive events of one file.
+    for count in 0..2 * capacity.trim().parse::<usize>().unwrap() {
+        hidden[count % 2].write_all(b".").unwrap();
+    }
+    write(&content, "other.md", "# The other\n\nLost edit.\n");
+    write(&content, "new/page.md", "# New\n");
+    signal("-CONT");
+
+    served.wait_for("more files than the watcher could report");
+    served.wait_for_page("/other/", Some("Lost edit."));
+    write(&content, "new/page.md", "# New\n\nWatched\n");
+    served.wait_for_page("/new/page/", Some("Watched"));
+}
+
+#[test]
+fn the_date_decides_which_pages_are_served_in_every_build() {
+    for (date, status) in [("2099-01-01", 404), ("2101-01-01", 200)] {
+        let site = TempDir::new().unwrap();
+        write(site.path(), "hugo.toml", "title = \"T\"\n");
+        write(site.path(), "content/_index.md", "# Home\n");
+        write(site.path(), "content/later.md", "---\ntitle: Later\npublishDate: 2100-01-01\n---\nText\n");
+        let mut served = Served::of(command(site.path()).args(["--date", date]));
+        assert_eq!(served.get("/later/").status, status, "{date}");
+        write(site.path(), "content/_index.md", "# Home\n\nEdited\n");
+        served.wait_until_shown("Edited");
+        assert_eq!(served.get("/later/").status, status, "{date}");
+    }
+}

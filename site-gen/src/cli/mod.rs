@@ -62,6 +62,8 @@ enum Command {
     Serve {
         #[command(flatten)]
         build: BuildArguments,
+        #[command(flatten)]
+        date: DateArgument,
         /// Port to listen on [default: the first free port, starting at 8000]
         #[arg(long, value_name = "N")]
         port: Option<u16>,
@@ -205,9 +207,10 @@ pub(crate) fn run() -> ExitCode {
         Command::New(new) => new.run().and_then(|text| printed(&text)).map(|()| ExitCode::SUCCESS),
         Command::Init { folder, origin } => begun(&folder, &origin.or_built_from()),
         Command::Build { build, date, format } => built(&build.options(), date.date, format),
-        Command::Serve { build, port, open } => {
+        Command::Serve { build, date, port, open } => {
             let progress = ProgressLine::default();
-            site_gen::serve::run(&build.options(), port, open, &progress).map(|()| ExitCode::SUCCESS)
+            site_gen::serve::run_with_date(&build.options(), date.date, port, open, &progress)
+                .map(|()| ExitCode::SUCCESS)
         }
         Command::Check { source, date, format } => checked(&source.options(), date.date, format),
         Command::Files { source, date, drafts, format } => {

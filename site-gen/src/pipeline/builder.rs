@@ -7,6 +7,7 @@ use super::{BuildReport, Generated, Made, prepare, stages};
 use crate::base::output::Memory;
 use crate::demos::packs::{Loader, Purpose};
 use crate::site::cache::Cache;
+use crate::site::source::PageTexts;
 use crate::{BuildOptions, Error, Output, Progress};
 
 /// Generates the site in memory and writes nothing.
@@ -24,12 +25,14 @@ pub struct Builder {
     pub(crate) files: Memory,
     made: Made,
     packs: Loader,
+    /// Only the server has these, because they rely on its file watcher.
+    pub(crate) texts: Option<PageTexts>,
 }
 
 impl Builder {
-    /// A builder that compiles packs quickly instead of optimizing them.
+    /// A builder that compiles packs quickly instead of optimizing them, and does not read unchanged pages again.
     pub(crate) fn for_server() -> Self {
-        Self { packs: Loader::new(Purpose::Serve), ..Self::default() }
+        Self { packs: Loader::new(Purpose::Serve), texts: Some(PageTexts::default()), ..Self::default() }
     }
 
     /// Like [`generate`]. The bytes are the same whatever was built before.
@@ -64,7 +67,7 @@ impl Builder {
         content_read: impl FnOnce(&[PathBuf]),
         pages_ready: impl FnOnce(Output, &BuildReport),
     ) -> Result<Generated, Error> {
-        let inputs = stages::load(found, &mut self.packs, options, progress)?;
+        let inputs = stages::load_cached(found, self.texts.as_ref(), &mut self.packs, options, progress)?;
         content_read(&inputs.requested);
         let mut checked = prepare(inputs, options, progress, &self.cache)?;
         let report = stages::render(&mut checked, options, progress, &self.cache, &self.files);
@@ -76,6 +79,7 @@ impl Builder {
         self.made = Made { pages, blocks };
         self.cache.end_build();
         self.files.end_build();
+        self.texts.iter().for_each(PageTexts::end_build);
         Ok(Generated { output, report, times: checked.times })
     }
 

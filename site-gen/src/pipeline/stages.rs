@@ -23,7 +23,7 @@ use crate::site::config::Config;
 use crate::site::host_files::HostFolders;
 use crate::site::inventory::{FileEntry, FileStatus};
 use crate::site::publication::Selection;
-use crate::site::source::{SourceTree, Theme};
+use crate::site::source::{PageTexts, SourceTree, Theme};
 use crate::site::static_files::StaticFile;
 use crate::site::{self, Site, active_content, branding, history, last_updated};
 use crate::{BuildOptions, DemoMode, Diagnostic, Error, ModuleTime, Progress, Severity, lints, render};
@@ -64,9 +64,20 @@ pub(super) fn load(
     options: &BuildOptions,
     progress: &dyn Progress,
 ) -> Result<Inputs, Error> {
+    load_cached(found, None, packs, options, progress)
+}
+
+/// Like [`load`], but takes unchanged pages from `texts`.
+pub(super) fn load_cached(
+    found: Found,
+    texts: Option<&PageTexts>,
+    packs: &mut Loader,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<Inputs, Error> {
     progress.stage("reading content");
     let (mut tree, selected) =
-        if found.is_incomplete { Default::default() } else { select(&found, options)? };
+        if found.is_incomplete { Default::default() } else { select(&found, texts, options)? };
     let Selected { selection, static_files, diagnostics: of_selection } = selected;
     let Found { mut config, folders, mut diagnostics, is_incomplete, .. } = found;
     let is_incomplete =
@@ -84,7 +95,7 @@ pub(super) fn load(
         (config, tree) = Default::default();
         diagnostics.retain(|problem| problem.severity == Severity::Error);
     } else {
-        requested = tree.include(&folders.content, options.root(), &config);
+        requested = tree.include(&folders.content, options.root(), &config, texts);
         let own =
             theme_folders.iter().rev().map(|(_, statics)| statics.clone()).filter(|statics| statics.is_dir());
         let hosts = HostFolders { root: options.root(), content: &folders.content, own: own.collect() };
@@ -117,10 +128,14 @@ pub(super) fn load(
 }
 
 /// Reads the content, and keeps only what the project publishes.
-fn select(found: &Found, options: &BuildOptions) -> Result<(SourceTree, Selected), Error> {
+fn select(
+    found: &Found,
+    texts: Option<&PageTexts>,
+    options: &BuildOptions,
+) -> Result<(SourceTree, Selected), Error> {
     let Found { config, folders, rules, .. } = found;
-    let mut tree = SourceTree::read(&folders.content, &folders.not_content)?;
-    tree.apply_layout(&folders.content, options.root(), &config.project)?;
+    let mut tree = SourceTree::read_cached(&folders.content, &folders.not_content, texts)?;
+    tree.apply_layout_cached(&folders.content, options.root(), &config.project, texts)?;
     let clock = Clock::new(found.date);
     let selected = rules.select(&tree, &folders.content, config, &clock);
     clock.check()?;

@@ -23,7 +23,8 @@ use crate::base::output;
 use crate::base::rules::RuleId;
 use crate::pipeline::discover::{Found, discover};
 use crate::{
-    BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress, demos,
+    BuildDate, BuildOptions, BuildReport, Builder, DemoMode, Diagnostic, Error, Generated, Made, Progress,
+    demos,
 };
 
 mod answer;
@@ -35,6 +36,7 @@ mod watch;
 pub use answer::{Answer, answer};
 pub use changes::Changes;
 pub use http::{Mount, Problem, Server};
+use watch::Batch;
 
 /// The port when none is asked for; the next free one when it is taken.
 const PORT: u16 = 8000;
@@ -49,6 +51,8 @@ const INTERRUPTED: i32 = 130;
 enum Event {
     /// Something was saved.
     Changed(PathBuf),
+    /// The system dropped events, so anything may have changed.
+    Lost,
     /// The person wants to stop.
     Stop,
 }
@@ -61,6 +65,20 @@ enum Event {
 /// the terminal and over the open pages until they are mended.
 pub fn run(
     options: &BuildOptions,
+    port: Option<u16>,
+    open_browser: bool,
+    progress: &dyn Progress,
+) -> Result<(), Error> {
+    run_with_date(options, None, port, open_browser, progress)
+}
+
+/// Like [`run`], with the date that decides which pages are scheduled or expired.
+///
+/// # Errors
+/// When the given port is taken or the environment is broken.
+pub fn run_with_date(
+    options: &BuildOptions,
+    date: Option<BuildDate>,
     port: Option<u16>,
     open_browser: bool,
     progress: &dyn Progress,
@@ -82,7 +100,8 @@ pub fn run(
         demos::need_compiling(options) || options.demos != DemoMode::None && watcher.has_crates();
     let stills = BuildOptions { demos: DemoMode::None, ..options.clone() };
     let builder = Builder::for_server();
-    let mut session = Session { options, progress, server: &server, builder, watcher, said: Vec::new() };
+    let mut session =
+        Session { options, date, progress, server: &server, builder, watcher, said: Vec::new() };
     session.build_first(found, if has_to_wait { &stills } else { options })?;
     progress.note(&format!("serving on {} (press Ctrl-C to stop)", server.url()));
     if open_browser && let Err(error) = open::that_detached(server.url()) {
@@ -92,11 +111,11 @@ pub fn run(
         progress.note(
             "demos are shown as static previews while they compile; open pages will reload automatically",
         );
-        let found = session.discover(&[])?;
+        let found = session.discover(&Batch::default())?;
         session.build_first(found, options)?;
     }
-    while let Some(changed) = watch::next_batch(&events) {
-        session.rebuild(&changed);
+    while let Some(batch) = watch::next_batch(&events) {
+        session.rebuild(&batch);
     }
     progress.note("stopped");
     Ok(())
@@ -105,6 +124,7 @@ pub fn run(
 /// One run of the server, between builds.
 struct Session<'a> {
     options: &'a BuildOptions,
+    date: Option<BuildDate>,
     progress: &'a dyn Progress,
     server: &'a Server,
     /// Keeps what an edit doesn't touch.
@@ -116,8 +136,13 @@ struct Session<'a> {
 
 impl Session<'_> {
     /// Reads the configuration for a new build, and watches what it names.
-    fn discover(&mut self, changed: &[PathBuf]) -> Result<Found, Error> {
-        self.watcher.begin_build(changed);
+    fn discover(&mut self, batch: &Batch) -> Result<Found, Error> {
+        self.watcher.begin_build(batch);
+        match &self.builder.texts {
+            Some(texts) if batch.has_lost_events => texts.invalidate_all(),
+            Some(texts) => texts.invalidate(&batch.paths),
+            None => {}
+        }
         let found = discover(self.options)?;
         if let Err(error) = self.watcher.watch_project(&found, self.options) {
             self.progress.note(&format!("error: {error}"));
@@ -133,17 +158,17 @@ impl Session<'_> {
         Ok(())
     }
 
-    fn rebuild(&mut self, changed: &[PathBuf]) {
+    fn rebuild(&mut self, batch: &Batch) {
         let start = Instant::now();
-        let why = self.describe(changed);
+        let why = self.describe(batch);
         self.progress.note(&format!("changed: {why}"));
-        if changed.iter().any(|path| is_demo_source(path)) {
+        if batch.paths.iter().any(|path| is_demo_source(path)) {
             self.progress.note(
                 "recompiling the demos because their source code changed; restart `site-gen serve` to \
                  update their static previews too",
             );
         }
-        let built = self.discover(changed).and_then(|found| self.build(found, self.options));
+        let built = self.discover(batch).and_then(|found| self.build(found, self.options));
         let Made { pages, .. } = self.builder.made();
         match built {
             Ok(Some((_, changes))) => self.progress.note(&format!(
@@ -163,6 +188,7 @@ impl Session<'_> {
 
     /// Writes and publishes a good build; shows what is wrong with a bad one. Returns the number of pages, and what changed.
     fn build(&mut self, found: Found, options: &BuildOptions) -> Result<Option<(usize, Changes)>, Error> {
+        let found = Found { date: self.date, ..found };
         let mut changes = Changes::default();
         let base_path = found.config.url_prefix().unwrap_or_default().to_owned();
         let watch = |requested: &[PathBuf]| {
@@ -226,7 +252,10 @@ impl Session<'_> {
     }
 
     /// The changed files as the author knows them: beside the configuration, at most three by name.
-    fn describe(&self, changed: &[PathBuf]) -> String {
+    fn describe(&self, Batch { paths: changed, has_lost_events }: &Batch) -> String {
+        if *has_lost_events {
+            return "more files than the watcher could report".to_owned();
+        }
         let root = self.options.root().canonicalize().unwrap_or_default();
         let named = changed.iter().take(3).map(|path| {
             let shown = path.strip_prefix(&root).unwrap_or(path);

@@ -20,6 +20,15 @@ const QUIET: Duration = Duration::from_millis(15);
 /// But no longer than this after the first change, however busy the disk is.
 const PATIENCE: Duration = Duration::from_secs(1);
 
+/// The changes that start a build.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Batch {
+    /// Sorted, without duplicates.
+    pub(super) paths: Vec<PathBuf>,
+    /// Whether any other source may have changed too.
+    pub(super) has_lost_events: bool,
+}
+
 /// Sends an [`Event::Changed`] for every change to the sources of the latest build.
 pub(super) struct Watcher {
     system: RecommendedWatcher,
@@ -30,6 +39,8 @@ pub(super) struct Watcher {
     /// The single files that were being watched when the current build started.
     known: BTreeSet<PathBuf>,
     build_start: SystemTime,
+    /// Whether the latest build renewed all watches.
+    has_renewed_all: bool,
     /// The source folder of the built-in demos, unless they are embedded in the program.
     demos: Option<PathBuf>,
 }
@@ -40,8 +51,13 @@ impl Watcher {
         let sources = Arc::new(RwLock::new(Sources::default()));
         let (filter, changes) = (Arc::clone(&sources), sender.clone());
         let system = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
-            // An error here means that changes may have been missed; the next save is seen all the same.
-            let Some(event) = event.ok().filter(|event| writes(event.kind)) else { return };
+            let Some(event) = event.ok().filter(|event| !event.need_rescan()) else {
+                let _ = changes.send(Event::Lost);
+                return;
+            };
+            if !writes(event.kind) {
+                return;
+            }
             let is_structural =
                 !matches!(event.kind, EventKind::Modify(kind) if !matches!(kind, ModifyKind::Name(_)));
             let sources = filter.read().unwrap_or_else(PoisonError::into_inner);
@@ -58,6 +74,7 @@ impl Watcher {
             watches: BTreeMap::new(),
             known: BTreeSet::new(),
             build_start: SystemTime::now(),
+            has_renewed_all: false,
             demos: workspace.flatten().map(|workspace| workspace.join("demos-wasm")),
         })
     }
@@ -84,11 +101,15 @@ impl Watcher {
     }
 
     /// Records that a build starts because of these changes.
-    pub(super) fn begin_build(&mut self, changed: &[PathBuf]) {
+    pub(super) fn begin_build(&mut self, batch: &Batch) {
         self.build_start = SystemTime::now();
+        // A new folder is not watched if its event was lost. Watching a very large tree can itself overflow the
+        // event queue, so that alone must not renew the watches again.
+        let renews_all = batch.has_lost_events && !(self.has_renewed_all && batch.paths.is_empty());
+        self.has_renewed_all = renews_all;
         // The system drops the watch of a removed folder, even if another folder takes its name.
-        let replaced =
-            self.watches.extract_if(.., |folder, _| changed.iter().any(|path| folder.starts_with(path)));
+        let is_replaced = |folder: &Path| batch.paths.iter().any(|path| folder.starts_with(path));
+        let replaced = self.watches.extract_if(.., |folder, _| renews_all || is_replaced(folder));
         for (folder, _) in replaced {
             let _ = self.system.unwatch(&folder);
         }
@@ -165,28 +186,26 @@ fn writes(kind: EventKind) -> bool {
     }
 }
 
-/// Waits for the next change and gathers those that follow at once, each path once, in order. None to stop.
-pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Vec<PathBuf>> {
-    let mut changed = match events.recv() {
-        Ok(Event::Changed(path)) => vec![path],
-        Ok(Event::Stop) | Err(_) => return None,
-    };
+/// Waits for the next change, and gathers those that follow at once. Returns `None` to stop.
+pub(super) fn next_batch(events: &Receiver<Event>) -> Option<Batch> {
+    let (mut batch, mut event) = (Batch::default(), events.recv().ok()?);
     let deadline = Instant::now() + PATIENCE;
     loop {
-        let wait = QUIET.min(deadline.saturating_duration_since(Instant::now()));
-        match events.recv_timeout(wait) {
-            Ok(Event::Changed(path)) if Instant::now() < deadline => changed.push(path),
-            Ok(Event::Changed(path)) => {
-                changed.push(path);
-                break;
-            }
-            Ok(Event::Stop) | Err(RecvTimeoutError::Disconnected) => return None,
-            Err(RecvTimeoutError::Timeout) => break,
+        match event {
+            Event::Changed(path) => batch.paths.push(path),
+            Event::Lost => batch.has_lost_events = true,
+            Event::Stop => return None,
         }
+        let Some(left) = deadline.checked_duration_since(Instant::now()) else { break };
+        event = match events.recv_timeout(QUIET.min(left)) {
+            Ok(event) => event,
+            Err(RecvTimeoutError::Disconnected) => return None,
+            Err(RecvTimeoutError::Timeout) => break,
+        };
     }
-    changed.sort_unstable();
-    changed.dedup();
-    Some(changed)
+    batch.paths.sort_unstable();
+    batch.paths.dedup();
+    Some(batch)
 }
 
 #[cfg(test)]
@@ -217,7 +236,14 @@ mod tests {
         for path in ["b", "a", "b"] {
             sender.send(Event::Changed(PathBuf::from(path))).unwrap();
         }
-        assert_eq!(next_batch(&events).unwrap(), [PathBuf::from("a"), PathBuf::from("b")]);
+        assert_eq!(next_batch(&events).unwrap().paths, [PathBuf::from("a"), PathBuf::from("b")]);
+    }
+
+    #[test]
+    fn lost_events_alone_start_a_build() {
+        let (sender, events) = mpsc::channel();
+        sender.send(Event::Lost).unwrap();
+        assert_eq!(next_batch(&events), Some(Batch { paths: Vec::new(), has_lost_events: true }));
     }
 
     #[test]

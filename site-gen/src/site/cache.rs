@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 
 use crate::BuildOptions;
 use crate::base::catalog::Catalog;
-use crate::base::hash::{Key, key, program};
+use crate::base::hash::{Key, Parts, key, program};
 use crate::base::pack_file::Pack;
 use crate::base::path::SourcePath;
 use crate::markdown::{self, Document, Included, ParseOptions, parse_for_site};
@@ -24,6 +24,8 @@ const PACKS_MAX: usize = 4;
 #[derive(Debug, Default)]
 pub struct Cache {
     documents: Store<Arc<Document>>,
+    /// The key of each page's latest document, by a hash of its inputs other than the text.
+    latest: Store<Key>,
     pack: Option<Pack>,
     /// Encoded results that the disk didn't take.
     unpacked: Store<Vec<u8>>,
@@ -88,7 +90,17 @@ impl Cache {
         included: &Included,
         catalog: &Catalog,
     ) -> Arc<Document> {
-        let key = markdown::key(path, text, options, included, catalog);
+        let inputs = Parts::default()
+            .add(markdown::key(path, "", options, included, catalog))
+            .add(catalog.key())
+            .key();
+        let latest = self.latest.get(&inputs).and_then(|key| self.documents.peek(&key));
+        // The same allocation is the same text, so it need not be hashed again.
+        let key = match latest.filter(|document| Arc::ptr_eq(&document.text, text)) {
+            Some(document) => document.key,
+            None => markdown::key(path, text, options, included, catalog),
+        };
+        self.latest.insert(inputs, key);
         self.documents.get(&key).unwrap_or_else(|| {
             let kept =
                 self.pack.as_ref().and_then(|pack| postcard::from_bytes::<Document>(&pack.get(&key)?).ok());
@@ -125,6 +137,7 @@ impl Cache {
     /// Ends a build: what it didn't use is forgotten.
     pub(crate) fn end_build(&mut self) {
         self.documents.forget_unused();
+        self.latest.forget_unused();
         self.unpacked.forget_unused();
         (self.documents_made, self.blocks_made) = Default::default();
         if let Some(pack) = &self.pack {
@@ -158,6 +171,11 @@ impl<V: Clone> Store<V> {
         let (value, used) = values.get_mut(key)?;
         *used = true;
         Some(value.clone())
+    }
+
+    /// Like [`Store::get`], but does not count as a use.
+    fn peek(&self, key: &Key) -> Option<V> {
+        self.lock().get(key).map(|(value, _)| value.clone())
     }
 
     fn insert(&self, key: Key, value: V) {

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use super::{SourceTree, relative, shortcode_bodies};
+use super::{PageTexts, SourceTree, relative, shortcode_bodies};
 use crate::base::images::{self, is_picture, outside_url, shared_files, shared_url};
 use crate::base::path::{SourcePath, is_hidden, linked_path};
 use crate::base::rules::RuleId;
@@ -39,7 +39,13 @@ impl SourceTree {
     /// Reads the files that pages include or show. They must be in the content folder or in the project at `root`.
     ///
     /// Returns every path that was tried, whether or not it exists.
-    pub(crate) fn include(&mut self, content: &Path, root: &Path, config: &Config) -> Vec<PathBuf> {
+    pub(crate) fn include(
+        &mut self,
+        content: &Path,
+        root: &Path,
+        config: &Config,
+        texts: Option<&PageTexts>,
+    ) -> Vec<PathBuf> {
         let project = &config.project;
         let bodies = &project.includes.shortcode_bodies;
         let mut notes = Vec::new();
@@ -58,9 +64,11 @@ impl SourceTree {
         let declared = if project.pages.cascade.is_some() { self.declared_cascades() } else { Vec::new() };
         let cascades = Cascades::new(declared.iter().map(|(path, cascade)| (path, cascade)), config);
         let allowed = Some(config.allow.encode()).filter(|hosts| !hosts.is_empty());
+        let without_references = texts.map(PageTexts::without_references).unwrap_or_default();
         let read = parallel::map(&self.pages, |(path, text)| {
-            let (mut included, brought) = sandbox.included(path, text);
-            let shown = sandbox.all_shown(path, text, &included, &self.files);
+            let searched = if without_references.contains_key(&text.as_ptr().addr()) { "" } else { &**text };
+            let (mut included, brought) = sandbox.included(path, searched);
+            let shown = sandbox.all_shown(path, searched, &included, &self.files);
             included.extend(sandbox.values(text, &included, |name| cascades.parameter(path, name)));
             included
                 .extend(used_definitions(text, &definitions).map(|lines| (DEFINITIONS.to_owned(), lines)));
@@ -114,9 +122,16 @@ impl SourceTree {
                 && sandbox.open(&link).is_some_and(|file| kind(&file) == kind(&link))
         });
         for link in followed.collect::<Vec<_>>() {
-            self.add(&sandbox.content, &sandbox.content.join(link.file));
+            self.add(&sandbox.content, &sandbox.content.join(link.file), None);
         }
     }
+}
+
+/// Whether [`Sandbox::included`] or [`Sandbox::shown`] could find anything in a text, under any configuration.
+pub(super) fn has_references(text: &str) -> bool {
+    includes(text).next().is_some()
+        || inline_directives(text).next().is_some()
+        || images::named_in(text).chain(images::downloads_in(text)).next().is_some()
 }
 
 /// The lines of `definitions` whose labels a page uses.

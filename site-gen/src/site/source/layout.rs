@@ -4,7 +4,7 @@ use std::path::Path;
 
 use walkdir::WalkDir;
 
-use super::{SourceTree, relative};
+use super::{PageTexts, SourceTree, relative};
 use crate::base::images::is_picture;
 use crate::base::path::{SourcePath, is_hidden};
 use crate::site::config::Config;
@@ -20,11 +20,22 @@ impl SourceTree {
         root: &Path,
         project: &Project,
     ) -> Result<(), Error> {
+        self.apply_layout_cached(content, root, project, None)
+    }
+
+    /// Like [`SourceTree::apply_layout`], but takes unchanged pages from `texts`.
+    pub(crate) fn apply_layout_cached(
+        &mut self,
+        content: &Path,
+        root: &Path,
+        project: &Project,
+        texts: Option<&PageTexts>,
+    ) -> Result<(), Error> {
         for Mount { target, source } in project.layout.translations.iter().chain(&project.layout.mounts) {
             if source.is_dir() {
-                self.mount(target, Self::read(source, &[])?);
+                self.mount(target, Self::read_cached(source, &[], texts)?);
             } else {
-                self.add_as(SourcePath::new(target), source);
+                self.add_as(SourcePath::new(target), source, texts);
             }
         }
         self.follow_links(content, root, project);

@@ -4,6 +4,7 @@
 
 mod includes;
 mod layout;
+mod page_texts;
 mod shortcode_bodies;
 mod theme;
 
@@ -15,12 +16,13 @@ use std::sync::Arc;
 use walkdir::{DirEntry, WalkDir};
 
 pub(crate) use layout::has_pages;
+pub(crate) use page_texts::PageTexts;
 pub use theme::Theme;
 pub(crate) use theme::{built_in_template, built_in_templates, is_built_in};
 
 use crate::base::parallel;
 use crate::base::path::{SourcePath, is_hidden, is_open};
-use crate::base::text::{self, ReadError};
+use crate::base::text::ReadError;
 use crate::markdown::Included;
 use crate::{Diagnostic, Error};
 
@@ -52,6 +54,15 @@ impl SourceTree {
     /// # Errors
     /// When the folder itself cannot be read; a single bad file is a problem in the tree.
     pub fn read(content: &Path, not_content: &[PathBuf]) -> Result<Self, Error> {
+        Self::read_cached(content, not_content, None)
+    }
+
+    /// Like [`SourceTree::read`], but takes unchanged pages from `texts`. The folder is always listed again.
+    pub(crate) fn read_cached(
+        content: &Path,
+        not_content: &[PathBuf],
+        texts: Option<&PageTexts>,
+    ) -> Result<Self, Error> {
         let root = fs::canonicalize(content).map_err(Error::io("read the content folder", content))?;
         let others: Vec<PathBuf> =
             not_content.iter().filter_map(|path| fs::canonicalize(path).ok()).collect();
@@ -90,7 +101,7 @@ impl SourceTree {
         }
         let parts = parallel::map(files.chunks(16), |files| {
             let mut part = Self::default();
-            files.iter().for_each(|file| part.add(&root, file));
+            files.iter().for_each(|file| part.add(&root, file, texts));
             part
         });
         for part in parts {
@@ -101,16 +112,14 @@ impl SourceTree {
         Ok(tree)
     }
 
-    fn add(&mut self, root: &Path, file: &Path) {
-        self.add_as(SourcePath::new(relative(root, file)), file);
+    fn add(&mut self, root: &Path, file: &Path, texts: Option<&PageTexts>) {
+        self.add_as(SourcePath::new(relative(root, file)), file, texts);
     }
 
-    fn add_as(&mut self, path: SourcePath, file: &Path) {
+    fn add_as(&mut self, path: SourcePath, file: &Path, texts: Option<&PageTexts>) {
         let added = if path.is_markdown() {
-            // CommonMark requires this replacement, because HTML cannot hold the character.
-            let page = text::read(file)
-                .map(|text| if text.contains('\0') { text.replace('\0', "\u{FFFD}") } else { text });
-            page.map(|text| drop(self.pages.insert(path.clone(), text.into())))
+            let page = texts.map_or_else(|| page_texts::read(file), |texts| texts.read(file));
+            page.map(|text| drop(self.pages.insert(path.clone(), text)))
         } else {
             fs::read(file).map_err(ReadError::Io).map(|bytes| drop(self.files.insert(path.clone(), bytes)))
         };
@@ -185,7 +194,7 @@ mod tests {
         let lines = (1..100).map(|slashes| format!("{{{{#include .{}b.txt:1}}}}\n", "/".repeat(slashes)));
         fs::write(folder.path().join("a.md"), lines.collect::<String>()).unwrap();
         let mut tree = SourceTree::read(folder.path(), &[]).unwrap();
-        tree.include(folder.path(), folder.path(), &crate::site::config::Config::default());
+        tree.include(folder.path(), folder.path(), &crate::site::config::Config::default(), None);
         let bytes: usize = tree.included[&SourcePath::new("a.md")].values().map(String::len).sum();
         assert!((1_000_000..10_000_000).contains(&bytes), "{bytes}");
     }
