@@ -146,7 +146,7 @@ impl<'a> Scanner<'a> {
             return true;
         }
         let asked = include(content)
-            .or_else(|| listed(content).filter(|_| self.includes.is_in_file_list))
+            .or_else(|| self.includes.is_in_file_list.then_some(content).and_then(listed))
             .filter(|asked| import(content).is_none() && (self.state == State::Markdown || !asked.is_block))
             .filter(|asked| self.is_certain_include(content) || self.file(asked.file).is_some());
         let asked =

@@ -69,14 +69,32 @@ const TABLE: &str = "\
 const FIRST: u32 = 0x2500;
 const ENTRY: usize = "0101 ".len();
 
+/// [`TABLE`], decoded at compile time because every cell of a drawing is looked up many times.
+static DECODED: [Option<Arms>; 128] = {
+    const fn weight(index: usize, side: usize) -> Weight {
+        TABLE.as_bytes()[index * ENTRY + side] - b'0'
+    }
+    let (mut all, mut index) = ([None; 128], 0);
+    while index < all.len() {
+        let arms = Arms {
+            up: weight(index, 0),
+            right: weight(index, 1),
+            down: weight(index, 2),
+            left: weight(index, 3),
+        };
+        if arms.up + arms.right + arms.down + arms.left > 0 {
+            all[index] = Some(arms);
+        }
+        index += 1;
+    }
+    all
+};
+
 impl Arms {
     /// The arms of a character; none when it isn't a line.
     pub(super) fn of(character: char) -> Option<Self> {
         let index = usize::try_from(u32::from(character).checked_sub(FIRST)?).ok()?;
-        let entry = TABLE.as_bytes().get(index * ENTRY..index * ENTRY + 4)?;
-        let weight = |side: usize| entry[side] - b'0';
-        let arms = Self { up: weight(0), right: weight(1), down: weight(2), left: weight(3) };
-        (arms.up + arms.right + arms.down + arms.left > 0).then_some(arms)
+        *DECODED.get(index)?
     }
 
     pub(super) fn towards(self, side: Side) -> Weight {

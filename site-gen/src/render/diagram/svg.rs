@@ -307,9 +307,10 @@ fn joined(mut stretches: Vec<(usize, usize)>) -> Vec<(usize, usize)> {
 
 /// Tenths of a pixel as a number of pixels.
 fn tenths(value: usize) -> impl fmt::Display {
-    fmt::from_fn(move |formatter| match value % 10 {
-        0 => write!(formatter, "{}", value / 10),
-        rest => write!(formatter, "{}.{rest}", value / 10),
+    const FRACTIONS: [&str; 10] = ["", ".1", ".2", ".3", ".4", ".5", ".6", ".7", ".8", ".9"];
+    fmt::from_fn(move |formatter| {
+        fmt::Display::fmt(&(value / 10), formatter)?;
+        formatter.write_str(FRACTIONS[value % 10])
     })
 }
 

@@ -112,6 +112,8 @@ pub fn counts(sections: &[Section]) -> Counts {
     let title = sections.first().map_or("", |section| section.heading.as_str());
     let mut above: Vec<&Section> = Vec::new();
     let mut counter = Counter::default();
+    // Growing the table would hash every term several times. Pages have roughly two distinct terms per line.
+    counter.places.reserve(2 * sections.iter().map(|section| section.lines.len()).sum::<usize>());
     for section in sections {
         above.retain(|other| other.level < section.level && other.level > 0);
         counter.section(section, title, &above);
