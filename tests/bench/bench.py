@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Times builds of a tree of Markdown by site-gen, Hugo and Zensical, in interleaved rounds, and prints ratios.
 
-    python3 bench.py DOCS --ours target/release/site-gen [--hugo PROGRAM] [--zensical PROGRAM] [--rounds 9]
+    python3 bench.py DOCS --ours target/release/site-gen [--hugo PROGRAM] [--zensical PROGRAM] [--rounds 9] [--copies 10]
 
 Peers are looked for on the PATH when they aren't named, and left out when they aren't there. What each does in a run stands in
 README.md beside this file. Another peer needs a function that makes a project of the tree, and its command. Needs Python 3.9 and
@@ -49,6 +49,12 @@ HUGO_PAGE = """\
 </main><aside>{{ .TableOfContents }}</aside></body></html>
 """
 
+# A code block: its opening line (with its indentation and fence), its code, and its closing fence.
+FENCE = re.compile(r"^(( *)(`{3,})[^`\n]*\n)(.*?)^( *\3`* *)$", re.MULTILINE | re.DOTALL)
+
+# Hugo's server collects changes on a timer with this period, in seconds.
+HUGO_TICK = 0.5
+
 
 def pages(docs):
     """Every page by its path, sorted by number where a name has one; an index comes first in its folder."""
@@ -70,6 +76,23 @@ def title(path, text):
 def write(path, text):
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text, encoding="utf-8")
+
+
+def replicate(docs, copies, target):
+    """Copies the tree into several folders. Every page and code block is made unique, so that no cache can skip a copy."""
+
+    def unique(block, copy):
+        opening, indent, _, code, closing = block.groups()
+        comment = "%%" if "mermaid" in opening else "#"
+        return f"{opening}{code}{indent}{comment} copy {copy}\n{closing}"
+
+    originals = pages(docs)
+    write(target / "README.md", "# All copies\n")
+    for copy in range(copies):
+        for path, text in originals.items():
+            text = FENCE.sub(lambda block, copy=copy: unique(block, copy), text)
+            write(target / f"copy-{copy}" / path, f"{text}\n\nCopy {copy}.\n")
+    return target
 
 
 def ours_project(docs, project):
@@ -125,7 +148,7 @@ def edit(folder):
     return path.relative_to(folder), word
 
 
-def until_served(name, program, project, edits):
+def until_served(name, program, project, edits, pause):
     """The median of the seconds from saving a page until the program's server answers with it."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -134,7 +157,7 @@ def until_served(name, program, project, edits):
 
     def wait_for(path, word):
         start = time.perf_counter()
-        while time.perf_counter() - start < 120:
+        while time.perf_counter() - start < 600:
             with contextlib.suppress(OSError), urlopen(f"http://127.0.0.1:{port}/{path.with_suffix('')}/") as page:
                 if word.encode() in page.read():
                     return time.perf_counter() - start
@@ -147,9 +170,9 @@ def until_served(name, program, project, edits):
     try:
         wait_for(*first)
         times = []
-        for _ in range(edits):
-            # Until it has finished what it does after showing a page.
-            time.sleep(3)
+        for number in range(edits):
+            # Until it has finished what it does after showing a page. A fixed pause would hit Hugo's timer at one phase every time.
+            time.sleep(pause + HUGO_TICK * (number + 0.5) / edits)
             times.append(wait_for(*edit(project / "content")))
         return statistics.median(times)
     finally:
@@ -188,11 +211,17 @@ def main():
     parser.add_argument("--hugo", default=shutil.which("hugo"))
     parser.add_argument("--zensical", default=shutil.which("zensical"))
     parser.add_argument("--rounds", type=int, default=9)
+    parser.add_argument("--copies", type=int, default=1, help="measure a site made of this many copies of DOCS")
+    parser.add_argument("--edits", type=int, default=15, help="the number of saves to time in each server; 0 skips the servers")
     options = parser.parse_args()
     programs = {name: getattr(options, name) for name in PROJECTS if getattr(options, name)}
     with tempfile.TemporaryDirectory() as folder:
+        docs = options.docs.resolve()
+        if options.copies > 1:
+            docs = replicate(docs, options.copies, Path(folder, "copies"))
+        files = sum(1 for _ in docs.rglob("*.md"))
         for name in programs:
-            PROJECTS[name](options.docs.resolve(), Path(folder, name))
+            PROJECTS[name](docs, Path(folder, name))
         os.environ["SITE_GEN_CACHE"] = str(Path(folder, "ours/.cache"))
         runs = {name: [] for name in [*programs, "nothing changed", "one page changed"]}
         for _ in range(options.rounds):
@@ -202,9 +231,10 @@ def main():
             runs["nothing changed"].append(run("ours", options.ours, Path(folder, "ours")))
             edit(Path(folder, "ours/content"))
             runs["one page changed"].append(run("ours", options.ours, Path(folder, "ours")))
-        servers = ["ours", "hugo"] if "hugo" in programs else []
-        served = [until_served(name, programs[name], Path(folder, name), options.rounds) for name in servers]
-    print(f"{len(pages(options.docs))} files of Markdown, {options.rounds} rounds; each ratio is the median of the rounds' ratios\n")
+        servers = ["ours", "hugo"] if "hugo" in programs and options.edits else []
+        pause = 2 + options.copies
+        served = [until_served(name, programs[name], Path(folder, name), options.edits, pause) for name in servers]
+    print(f"{files} files of Markdown, {options.rounds} rounds; each ratio is the median of the rounds' ratios\n")
     measures = ["wall", "CPU", "peak memory", "output"]
     print("| | " + " | ".join(measures) + " |\n" + "|---" * (len(measures) + 1) + "|")
     wall, cpu, peak, output = [statistics.median(result[measure] for result in runs["ours"]) for measure in measures]
