@@ -60,6 +60,8 @@ impl Lexer<'_> {
                 b' ' | b'\t' => self.scanner.take_while(is_blank, PLAIN),
                 b'\n' => expect = self.line_break(expect),
                 b'\\' if self.scanner.eat("\\\n", OPERATOR) => {}
+                // The prompt in a transcript.
+                b'$' if expect == Expect::Command && self.scanner.eat("$ ", PUNCTUATION) => {}
                 b'`' if self.in_backticks => return,
                 b'#' => {
                     let end = if self.in_backticks { b'`' } else { b'\n' };
@@ -386,8 +388,7 @@ fn reserved(word: &str, expect: Expect) -> Option<(Class, Expect)> {
             (KEYWORD, Expect::Declaration)
         }
         (Expect::Command, "alias") => (FUNCTION, Expect::Declaration),
-        // `$` is the prompt in a transcript.
-        (Expect::Command, "{" | "$") => (PUNCTUATION, Expect::Command),
+        (Expect::Command, "{") => (PUNCTUATION, Expect::Command),
         (Expect::Command, "}") => (PUNCTUATION, Expect::Argument),
         (Expect::Command, "!") | (Expect::Condition, "!" | "=" | "==" | "!=" | "=~") => (OPERATOR, expect),
         (Expect::Command, "[" | "[[") => (FUNCTION, Expect::Condition),
