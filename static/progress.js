@@ -7,6 +7,9 @@
   const { book } = document.documentElement.dataset;
   const { page: here } = document.body.dataset;
   const KEY = `progress:${book}`;
+  // What version 2 added has its own keys, because a tab with an older script drops unknown fields from KEY.
+  const ANSWERS = `answers:${book}`;
+  const EXERCISES = `exercises:${book}`;
 
   const said = document.getElementById('_said');
   const say = (text) => {
@@ -21,7 +24,8 @@
   };
 
   // ---- what is kept: { pages: { address: { done, marks: { question: "right" }, tasks: { id: true } } },
-  // missions: { demo: 'one another' }, last: { page, id, text } }
+  // missions: { demo: 'one another' }, last: { page, id, text }, answers: { questionId: "right" },
+  // exercises: { name: { code, passed, earlier: [code] } } }
 
   const entries = (value) => (value && typeof value === 'object' ? Object.entries(value) : []);
   const pick = (values, allowed) =>
@@ -40,26 +44,60 @@
     const said = (value) => (typeof value === 'string' ? value.slice(0, 1_000) : '');
     const { page, id, text } = data?.last ?? {};
     const last = said(page) ? { page: said(page), id: said(id), text: said(text).slice(0, 200) } : null;
-    return { pages, missions, last };
+    const exercises = { __proto__: null };
+    for (const [name, exercise] of entries(data?.exercises)) {
+      if (!/^[\w-]{1,80}$/.test(name) || typeof exercise?.code !== 'string') continue;
+      const earlier = [exercise.earlier].flat().filter((code) => typeof code === 'string');
+      exercises[name] = { code: exercise.code, passed: exercise.passed === true, earlier };
+    }
+    return { pages, missions, last, answers: { __proto__: null, ...pick(data?.answers, ['right', 'wrong']) }, exercises };
+  };
+
+  // Moves each answer that is stored by position to the id of the question that was there.
+  const migrate = (data) => {
+    for (const { dataset } of all('[data-id][data-was]')) {
+      const [, address, position] = /(.*)#(.*)/.exec(dataset.was) ?? [];
+      const marks = data.pages[address]?.marks;
+      if (!marks?.[position]) continue;
+      data.answers[dataset.id] = marks[position];
+      delete marks[position];
+    }
+    return data;
   };
 
   let memory; // where storage is forbidden or full, what was done lasts as long as the page
   const load = () => {
     if (memory) return memory;
-    try {
-      return clean(JSON.parse(localStorage.getItem(KEY)));
-    } catch {
-      return clean();
-    }
+    const read = (key) => {
+      try {
+        return JSON.parse(localStorage.getItem(key));
+      } catch {
+        return null;
+      }
+    };
+    return migrate(clean({ ...read(KEY), answers: read(ANSWERS), exercises: read(EXERCISES) }));
   };
-  const save = (data) => {
+  // exercise.js writes the exercises, so they are saved here only on request.
+  const save = (data, withExercises) => {
+    const { answers, exercises, ...rest } = data;
     try {
-      localStorage.setItem(KEY, JSON.stringify(data));
+      // Answers go first, so that a migrated answer is never in neither place.
+      localStorage.setItem(ANSWERS, JSON.stringify(answers));
+      localStorage.setItem(KEY, JSON.stringify(rest));
+      if (withExercises) localStorage.setItem(EXERCISES, JSON.stringify(exercises));
     } catch {
       memory = data;
     }
   };
   const page = (data, address = here) => data.pages[address] ?? { done: false, marks: {}, tasks: {} };
+  // A question's answer is stored under its id, or else under its page and position.
+  const markOf = (data, { dataset }) => (dataset.id ? data.answers[dataset.id] : page(data, dataset.page).marks[dataset.question ?? dataset.name]);
+  const setMark = (data, { dataset }, value) => {
+    if (dataset.id) data.answers[dataset.id] = value;
+    else page(data).marks[dataset.question] = value;
+  };
+  const hasAnswered = (data, address) =>
+    entries(page(data, address).marks).length > 0 || all('#_still [data-id]').some((item) => item.dataset.page === address && markOf(data, item));
   // Another tab may have written since, so every change starts from what is stored now.
   const change = (edit) => {
     const data = load();
@@ -84,8 +122,8 @@
     for (const [address, link] of links) mark(link, page(data, address).done && ` (${word('done')})`, 'tick');
     for (const card of cards) {
       const { page: address } = card.dataset;
-      const { done, marks, tasks } = page(data, address);
-      const begun = data.last?.page === address || entries(marks).length + entries(tasks).length > 0 || hasSolved(data, address);
+      const { done, tasks } = page(data, address);
+      const begun = data.last?.page === address || hasAnswered(data, address) || entries(tasks).length > 0 || hasSolved(data, address);
       card.classList.toggle('done', done);
       mark(card, done ? word('Done') : begun && word('Started'), done ? 'is-done' : 'is-begun');
     }
@@ -163,7 +201,6 @@
     const said = details.querySelector(':scope > p > strong:first-child');
     const [start, right] = said?.textContent.split(':') ?? [];
     if (!right || ![word('Correct answer'), 'Correct answer'].some((known) => start.toLowerCase().startsWith(known.toLowerCase()))) return false;
-    const id = question.dataset.question;
     const outcome = make('p', 'outcome');
     outcome.role = 'status';
     // The first try counts; who goes on trying learns, too.
@@ -171,7 +208,7 @@
     const tell = (isRight, why) => {
       outcome.dataset.mark = isRight ? 'right' : 'wrong';
       outcome.replaceChildren(make('strong', '', word(isRight ? 'Correct.' : 'Not quite.')), ' ', ...why);
-      if (!isTried) change(({ marks }) => (marks[id] = outcome.dataset.mark));
+      if (!isTried) change((_, data) => setMark(data, question, outcome.dataset.mark));
       isTried = true;
     };
     const { list, names } = listed(question);
@@ -213,12 +250,11 @@
   const choices = { right: word('I got it right'), wrong: word('I got it wrong') };
   for (const question of questions) {
     if (judge(question)) continue;
-    const id = question.dataset.question;
     const group = make('div', 'marks');
     group.role = 'group';
     group.ariaLabel = word('How did you do?');
     for (const [value, text] of Object.entries(choices)) {
-      const press = () => change(({ marks }) => (marks[id] === value ? delete marks[id] : (marks[id] = value)));
+      const press = () => change((_, data) => setMark(data, question, markOf(data, question) === value ? undefined : value));
       const choice = button(`choice ${value}`, text, press);
       choice.dataset.value = value;
       group.append(choice);
@@ -234,7 +270,7 @@
     pips.ariaHidden = 'true';
     pips.append(...own.map(() => make('span', 'pip')));
     const again = button('quiet again', word('Start over'), () => {
-      change(({ marks }) => own.forEach((question) => delete marks[question.dataset.question]));
+      change((_, data) => own.forEach((question) => setMark(data, question)));
       for (const question of own) question.querySelector('details').open = false;
       own[0].querySelector('summary').focus();
     });
@@ -244,15 +280,15 @@
     return { own, score, pips, again };
   });
 
-  const showQuiz = ({ marks }) => {
+  const showQuiz = (data) => {
     for (const question of questions) {
-      const value = marks[question.dataset.question];
+      const value = markOf(data, question);
       question.dataset.mark = value ?? '';
       for (const choice of all('.choice', question)) choice.ariaPressed = String(choice.dataset.value === value);
       mark(question.querySelector('summary'), value && ` ${word(value === 'right' ? 'Right' : 'Wrong')}`, value);
     }
     for (const { own, score, pips, again } of quizzes) {
-      const values = own.map((question) => marks[question.dataset.question]);
+      const values = own.map((question) => markOf(data, question));
       const right = values.filter((value) => value === 'right').length;
       const open = values.filter((value) => !value).length;
       const begun = open < own.length;
@@ -308,9 +344,11 @@
   const showStill = (data) => {
     if (!still) return;
     const items = all('li', still);
-    const state = ({ dataset: { page: address, name, demo } }) =>
-      demo ? both(data.missions[demo]).split(' ').includes(name) && 'right' : page(data, address).marks[name];
-    const hasBegun = ({ dataset: { page: address } }) => page(data, address).done || entries(page(data, address).marks).length > 0 || hasSolved(data, address);
+    const state = (item) => {
+      const { name, demo } = item.dataset;
+      return demo ? both(data.missions[demo]).split(' ').includes(name) && 'right' : markOf(data, item);
+    };
+    const hasBegun = ({ dataset: { page: address } }) => page(data, address).done || hasAnswered(data, address) || hasSolved(data, address);
     // The first of each module, then the second of each, and so on.
     const left = items.filter((item) => state(item) !== 'right' && hasBegun(item));
     const turn = (item) => left.filter(({ dataset }) => dataset.page === item.dataset.page && !dataset.demo === !item.dataset.demo).indexOf(item);
@@ -327,11 +365,12 @@
 
   const finish = document.getElementById('_finish');
   let reached = false;
-  const showFinish = ({ done, marks }) => {
+  const showFinish = (data) => {
     if (!finish) return;
+    const { done } = page(data);
     const last = quizzes.flatMap(({ own }) => own);
-    const right = last.filter((question) => marks[question.dataset.question] === 'right').length;
-    const complete = last.length > 0 && last.every((question) => marks[question.dataset.question]);
+    const right = last.filter((question) => markOf(data, question) === 'right').length;
+    const complete = last.length > 0 && last.every((question) => markOf(data, question));
     const score = complete ? `${word('{right} of {count} question right.|{right} of {count} questions right.', { right, count: last.length })} ` : '';
     const [text, press] = finish.children;
     finish.hidden = false;
@@ -378,21 +417,22 @@
     tools.hidden = false;
     const get = (name) => tools.querySelector(`[data-do="${name}"]`);
     const answer = tools.querySelector('[role="status"]');
-    const what = ({ pages, missions }) => {
+    const what = ({ pages, missions, answers, exercises }) => {
       const kept = Object.values(pages);
       const sum = (size) => kept.reduce((total, each) => total + size(each), 0);
       const ticked = sum(({ tasks: own }) => Object.values(own).filter(Boolean).length);
       const solved = Object.values(missions).join(' ').split(' ').filter(Boolean).length;
       return [
         word('{count} module done|{count} modules done', { count: sum(({ done }) => Number(done)) }),
-        word('{count} answer|{count} answers', { count: sum(({ marks }) => entries(marks).length) }),
+        word('{count} answer|{count} answers', { count: sum(({ marks }) => entries(marks).length) + entries(answers).length }),
         word('{count} task|{count} tasks', { count: ticked }),
         ...(solved ? [word('{count} mission|{count} missions', { count: solved })] : []),
+        ...(entries(exercises).length ? [word('{count} exercise|{count} exercises', { count: entries(exercises).length })] : []),
       ].join(', ');
     };
 
     get('export').addEventListener('click', () => {
-      const file = new Blob([JSON.stringify({ format: 'book-progress', version: 1, book, ...load() }, null, 2)], { type: 'application/json' });
+      const file = new Blob([JSON.stringify({ format: 'book-progress', version: 2, book, ...load() }, null, 2)], { type: 'application/json' });
       const link = make('a', '');
       link.href = URL.createObjectURL(file);
       link.download = `${book.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}-progress.json`;
@@ -413,20 +453,27 @@
         // Said below: it isn't what was asked for.
       }
       file.value = '';
-      if (found?.format !== 'book-progress' || found.version !== 1) {
+      if (found?.format !== 'book-progress' || ![1, 2].includes(found.version)) {
         answer.textContent = word('“{file}” is not a progress file. Nothing was changed.', { file: chosen.name });
       } else if (found.book !== book) {
         answer.textContent = word('“{file}” is from another book, “{book}”. Nothing was changed.', { file: chosen.name, book: found.book });
       } else {
-        const news = clean(found);
+        const news = migrate(clean(found));
         const data = load();
         for (const [address, { done, marks, tasks: ticked }] of Object.entries(news.pages)) {
           const old = page(data, address);
           data.pages[address] = { done: old.done || done, marks: { ...old.marks, ...marks }, tasks: { ...old.tasks, ...ticked } };
         }
         for (const [demo, ids] of entries(news.missions)) data.missions[demo] = both(data.missions[demo], ids);
+        Object.assign(data.answers, news.answers);
+        for (const [name, added] of entries(news.exercises)) {
+          // The code in this browser stays in the editor, which offers the file's code as another version.
+          const own = data.exercises[name] ?? added;
+          const earlier = [...new Set([...own.earlier, ...added.earlier, added.code])].filter((code) => code !== own.code);
+          data.exercises[name] = { code: own.code, passed: own.passed || added.passed, earlier };
+        }
         data.last ??= news.last;
-        save(data);
+        save(data, true);
         show(data);
         answer.textContent = word('Added to your progress: {what}.', { what: what(news) });
       }
@@ -441,7 +488,7 @@
     get('clear').addEventListener('click', () => {
       dialog.close();
       memory &&= clean();
-      save(clean());
+      save(clean(), true);
       show(load());
       answer.textContent = word('Cleared.');
     });
@@ -453,13 +500,13 @@
     const own = page(data);
     showTicks(data);
     showPanel(data);
-    showQuiz(own);
+    showQuiz(data);
     showTasks(own);
-    showFinish(own);
+    showFinish(data);
     showMissions(data);
     showStill(data);
   };
   show(load());
-  addEventListener('storage', (event) => (event.key === KEY || event.key === null) && show(load()));
+  addEventListener('storage', (event) => [KEY, ANSWERS, null].includes(event.key) && show(load()));
   addEventListener('pageshow', (event) => event.persisted && show(load()));
 })();

@@ -16,9 +16,15 @@ fn the_book_still_has_every_key_in_the_file() {
     let mut missing = Vec::new();
     for (url, progress) in file["pages"].as_object().unwrap() {
         let keys = |part: &str| progress[part].as_object().unwrap().keys();
+        // A question that has moved says where it was.
+        let is_claimed = |id: &&String| {
+            let claim = format!("data-was=\"{url}#{id}\"");
+            let mut pages = book().output.files.keys().filter(|name| name.ends_with(".html"));
+            pages.any(|name| text(book(), name).contains(&claim))
+        };
         let attributes = [format!("data-book={}", file["book"]), format!("data-page=\"{url}\"")]
             .into_iter()
-            .chain(keys("marks").map(|id| format!("data-question=\"{id}\"")))
+            .chain(keys("marks").filter(|id| !is_claimed(id)).map(|id| format!("data-question=\"{id}\">")))
             .chain(keys("tasks").map(|id| format!("id=\"{id}\"")));
         let page = text(book(), url);
         missing.extend(attributes.filter(|it| !page.contains(it)).map(|it| format!("{url}: {it}")));
