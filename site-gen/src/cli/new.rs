@@ -1,6 +1,7 @@
-//! `site-gen new`: adds a crate to a site, together with its entry in `site.toml` and a page that embeds it.
+//! `site-gen new`: adds a demo, a widget or an exercise to a site, together with its entry in `site.toml` and a page that embeds it.
 
 mod demo;
+mod exercise;
 mod name;
 mod plan;
 mod site;
@@ -20,6 +21,8 @@ pub(super) enum New {
     Demo(NewArguments),
     /// Create a Rust crate with a working canvas widget in `widgets/NAME`, and a page that embeds it
     Widget(NewArguments),
+    /// Create a working coding exercise in `exercises/NAME`, and a page that embeds it
+    Exercise(NewArguments),
 }
 
 #[derive(Debug, Args)]
@@ -36,6 +39,7 @@ impl New {
     pub(super) fn run(&self) -> Result<String, Error> {
         match self {
             Self::Widget(new) => widget::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
+            Self::Exercise(new) => exercise::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
             Self::Demo(new) => demo::create(&Site::open(&new.config)?, &Name::parse(&new.name)?),
         }
     }

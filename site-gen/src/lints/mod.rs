@@ -15,6 +15,7 @@ mod orphan_page;
 pub(crate) mod policy;
 mod portable_name;
 mod promised_time;
+mod question_ids;
 mod refused_address;
 mod suggestions;
 mod unknown_language;
@@ -42,6 +43,7 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         long_line::check,
         orphan_page::check,
         portable_name::check,
+        question_ids::check,
         refused_address::check,
         unlisted_module::check,
     ];

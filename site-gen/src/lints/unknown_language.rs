@@ -4,7 +4,7 @@ use foldhash::HashMap;
 
 use crate::Diagnostic;
 use crate::base::hash::key;
-use crate::markdown::WIDGET;
+use crate::markdown::{EXERCISE, WIDGET};
 use crate::render::{highlight, tokens};
 use crate::site::Site;
 use crate::site::cache::Cache;
@@ -33,6 +33,9 @@ pub(super) fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
 fn hint(label: &str) -> Option<String> {
     (!highlight::knows(label)).then(|| match highlight::nearest_label(label) {
         _ if label == WIDGET => "to show a widget, enable it with `[widgets.NAME]` in `site.toml`".to_owned(),
+        _ if label == EXERCISE => {
+            "to show an exercise, enable it with `[exercises.NAME]` in `site.toml`".to_owned()
+        }
         Some(nearest) => format!("did you mean `{nearest}`? the block is shown as plain text"),
         None => "the block is shown as plain text; label it `text` to silence this warning".to_owned(),
     })

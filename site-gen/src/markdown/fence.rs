@@ -5,6 +5,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use super::demo_fence::{self, DemoFence};
+use super::exercise_fence::ExerciseFence;
 use super::mapped_text::Stretched;
 use super::marked_lines::{self, Marks};
 use super::widget_fence::WidgetFence;
@@ -38,6 +39,9 @@ pub struct Fence {
     /// The widget, once the site has accepted this block as one.
     #[serde(skip)]
     pub(crate) widget: Option<WidgetFence>,
+    /// The exercise, once the site has accepted this block as one.
+    #[serde(skip)]
+    pub(crate) exercise: Option<ExerciseFence>,
     /// The folder of the included file that the block comes from; `None` for the page's own.
     pub(super) included_from: Option<String>,
 }
@@ -65,6 +69,7 @@ impl Fence {
             provided,
             text,
             widget: None,
+            exercise: None,
             included_from: None,
         }
     }

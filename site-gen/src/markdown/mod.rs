@@ -14,6 +14,7 @@ mod duration;
 mod embeds;
 mod emphasis;
 mod equations;
+mod exercise_fence;
 mod fence;
 mod foreign;
 mod front_matter;
@@ -33,6 +34,7 @@ mod metadata;
 mod original_ids;
 mod packed;
 mod prepare;
+mod question_ids;
 mod raw_html;
 mod shortcode;
 mod slug;
@@ -52,6 +54,7 @@ pub use demo_fence::DemoFence;
 pub use dialect::{Brackets, Dialect};
 pub use duration::minutes;
 pub(crate) use embeds::ALLOWED_HOSTS;
+pub(crate) use exercise_fence::{EXERCISE, EnabledExercises, Exercise, ExerciseFence};
 pub use fence::Fence;
 pub use front_matter::FrontMatter;
 pub(crate) use front_matter::is_plain;
@@ -63,6 +66,7 @@ pub use include::Included;
 pub(crate) use include::{DEFINITIONS, MACROS, folder_of, includes, inline_directives};
 pub(crate) use marks::MARKS;
 pub(crate) use original_ids::{IdStyle, dashed_slug};
+pub(crate) use question_ids::{QUESTION, QuestionId};
 pub use slug::{authors_id, slug};
 pub use structure::{Asked, Family, Fold, Mark, Work, way};
 pub use syntax::Syntax;
@@ -98,6 +102,8 @@ pub struct Document {
     body: Packed,
     /// What it asks its reader, in order.
     pub questions: Vec<Asked>,
+    /// The ids that the author gave to questions.
+    pub(crate) question_ids: Vec<QuestionId>,
     /// Every heading, the first H1 included, in order.
     pub headings: Vec<Heading>,
     /// Every link and image, in order.
@@ -468,7 +474,10 @@ pub(crate) fn parse_for_site(
     if body.title_pieces.is_empty() {
         body.title_pieces.push(Piece::Markdown(Event::Text(title.clone().into())));
     }
-    let pieces = structure::structured(body.pieces, &body.headings);
+    let mut pieces = structure::structured(body.pieces, &body.headings);
+    let mut misplaced = Vec::new();
+    let question_ids = question_ids::attach(&mut pieces, &body.question_ids, &mut misplaced);
+    problems.extend(misplaced.iter().map(|problem| problem.diagnostic(path, place)));
     let style = options.dialect.syntax().heading_ids;
     let original_ids = style.map(|style| style.original_ids(&body.derived_ids, &body.headings, &body.ids));
     // All documents of a site are in memory at once.
@@ -484,6 +493,7 @@ pub(crate) fn parse_for_site(
         description: front_matter.description.clone().unwrap_or(body.description),
         body: Packed::of(&pieces),
         questions: structure::questions(&pieces),
+        question_ids,
         headings: body.headings,
         links: body.links,
         fences: body.fences,

@@ -125,7 +125,10 @@ impl Walker<'_> {
                 self.report_macro(text, &span);
                 self.piece(Piece::Html(text.replace('<', "&lt;")));
             }
-            Token::Open(tag) => self.open_tag(&tag, span, is_block),
+            Token::Open(tag) => {
+                self.open_tag(&tag, span.clone(), is_block);
+                self.read_question_id(&tag, span);
+            }
             Token::Close(name) => self.close_tag(&name, &raw.text[range], span),
         }
     }

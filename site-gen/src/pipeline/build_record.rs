@@ -69,7 +69,8 @@ impl Record {
             parts.add(format!("{:?}{}{:?}", file.source, file.url, file.bytes.as_ref().err()));
             parts.add(file.bytes.as_deref().unwrap_or_default());
         }
-        if inputs.tree.pages.values().any(|text| text.contains("demo")) {
+        let has_exercises = !inputs.context.config.exercises.is_empty();
+        if has_exercises || inputs.tree.pages.values().any(|text| text.contains("demo")) {
             parts.add(demos::state(options, inputs.context.folders.statics.as_deref())?);
         }
         parts.add(demos::widget::state(&inputs.context.config, options)?);

@@ -96,6 +96,7 @@ fn folders(options: &BuildOptions, config: &Config, project: &Project, content: 
     let others =
         [&theme, &project.layout.tool_templates, &templates, &statics].into_iter().flatten().cloned();
     let others = others.chain(config.widgets.values().map(|widget| options.beside(&widget.path)));
+    let others = others.chain(config.exercises.values().map(|exercise| options.beside(&exercise.path)));
     let packs = config.packs.iter().map(|pack| options.beside(&pack.path));
     let not_content =
         [options.out_dir(), options.config.clone()].into_iter().chain(others).chain(packs).collect();

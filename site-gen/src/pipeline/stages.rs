@@ -94,6 +94,7 @@ pub(super) fn load(
         diagnostics.append(&mut theme.problems);
         diagnostics.extend(branding::load(&mut config, options.root(), &folders.content, &mut theme));
         diagnostics.extend(lints::blocked_resource::check(&theme, &config, &theme_folders));
+        diagnostics.extend(site::exercises::load(&mut config, options));
         dates = last_updated::dates(tree.pages.keys(), &folders.content, &config, &mut diagnostics);
     }
     let demos = packs.load(&config.packs, options, progress, &mut diagnostics)?;
@@ -287,6 +288,7 @@ pub(super) fn check(
         let bundle = demos.bundle(&published, options, folders.statics.as_deref(), progress)?;
         live = Some(LiveDemos { demos: published, bundle });
     }
+    crate::demos::exercise_assets::add(&mut site, theme, options, progress)?;
     context.add_static_files(&mut site);
     Ok(Checked { context, site, live, times, is_final })
 }

@@ -7,7 +7,7 @@ use pulldown_cmark::{Alignment, Event, Tag, TagEnd, TextMergeStream, html};
 
 use super::text::escaped;
 use super::tokens::{self, Tokens};
-use super::{demo, diagram, highlight, mermaid, modules, widget};
+use super::{demo, diagram, exercise, highlight, mermaid, modules, widget};
 use crate::Diagnostic;
 use crate::base::typography::Typography;
 use crate::base::words::{Words, say};
@@ -36,6 +36,8 @@ pub(super) struct Sheet<'a> {
     ///
     /// It is linked before the first demo and not in the head: nothing above waits for it, and what is below is never seen without.
     pub(super) demo_style: Option<&'a str>,
+    /// The same style sheet, which an exercise loads when it first needs its stage.
+    pub(super) stage_style: Option<&'a str>,
 }
 
 impl<'a> Sheet<'a> {
@@ -58,6 +60,7 @@ impl<'a> Sheet<'a> {
             question_item: None,
             is_answer: false,
             has_widget: false,
+            has_exercise: false,
             demo_ids: self.document.headings.iter().map(|heading| heading.id.clone()).collect(),
         };
         let mut index = 0;
@@ -121,6 +124,8 @@ struct Writer<'a> {
     is_answer: bool,
     /// Whether a widget has been written, and with it the files that widgets share.
     has_widget: bool,
+    /// The same for exercises.
+    has_exercise: bool,
     /// Ids taken on this page.
     demo_ids: HashSet<String>,
 }
@@ -231,8 +236,7 @@ impl<'a> Writer<'a> {
             ),
             Mark::SectionEnd => "</section>\n".to_owned(),
             Mark::QuestionStart(_) | Mark::AskStart(_) => {
-                let name = mark.question().unwrap_or_default();
-                format!("<div class=\"question\" id=\"_{name}\" data-question=\"{name}\">\n")
+                format!("<div {}>\n", self.question_attributes(&mark.question().unwrap_or_default()))
             }
             Mark::QuestionEnd => "</div>\n".to_owned(),
             Mark::NotesStart => format!(
@@ -245,6 +249,19 @@ impl<'a> Writer<'a> {
         };
         self.close_task_label();
         self.block(html);
+    }
+
+    /// The attributes of the element around the question at `position`.
+    fn question_attributes(&self, position: &str) -> String {
+        let Sheet { site, page, document, .. } = self.sheet;
+        let mut html = format!("class=\"question\" id=\"_{position}\" data-question=\"{position}\"");
+        if let Some(question) = document.question_id(position) {
+            html += &format!(" data-id=\"{}\"", question.id);
+            if let Some(was) = &question.was {
+                html += &format!(" data-was=\"{}\"", escaped(&was.key(site.original_url(page))));
+            }
+        }
+        html
     }
 
     fn event(&mut self, event: &'a Event<'static>, following: &'a [Piece]) {
@@ -292,9 +309,7 @@ impl<'a> Writer<'a> {
         self.close_task_label();
         match self.question_item.take() {
             Some(number) => {
-                self.block(format!(
-                    "<li class=\"question\" id=\"_quiz-{number}\" data-question=\"quiz-{number}\">"
-                ));
+                self.block(format!("<li {}>", self.question_attributes(&format!("quiz-{number}"))));
             }
             None if is_task => self.block("<li class=\"task\">".to_owned()),
             None => self.events.push(Event::Start(Tag::Item)),
@@ -431,6 +446,13 @@ impl<'a> Writer<'a> {
         }
         if let Some(widget) = &fence.widget {
             return self.widget(widget);
+        }
+        if let Some(fence) = &fence.exercise {
+            if !std::mem::replace(&mut self.has_exercise, true) {
+                self.block(exercise::assets(self.sheet));
+            }
+            let id = self.demo_id(&format!("exercise-{}", fence.exercise.id));
+            return self.block(exercise::html(self.sheet, fence, &id));
         }
         if fence.label == tokens::LABEL {
             return self.block(self.sheet.tokens.list(fence.code()));

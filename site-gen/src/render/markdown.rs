@@ -3,11 +3,11 @@
 
 use std::ops::Range;
 
-use super::site_files;
+use super::{exercise, site_files};
 use crate::base::hash::{Key, Parts};
 use crate::base::output::Destination;
 use crate::base::parallel;
-use crate::markdown::Document;
+use crate::markdown::{Document, ExerciseFence};
 use crate::site::config::Config;
 use crate::site::publication::Visibility;
 use crate::site::{AnchorState, Page, Site, Target, relative_url};
@@ -79,6 +79,9 @@ impl<'a> PageCopy<'a> {
             site_files::published(config, listed).unwrap_or_else(|| relative_url("llms.txt", listed));
         let mut edits = moved_links(site, page, document, &url);
         edits.extend(document.hidden.iter().map(|range| (range.clone(), String::new())));
+        edits.extend(document.fences.iter().filter(|fence| !fence.span.is_empty()).filter_map(|fence| {
+            Some((fence.span.clone(), exercise_text(site, page, fence.exercise.as_ref()?, &url)))
+        }));
         edits.sort_by_key(|(span, _)| span.start);
         Some(Self {
             title: &page.title,
@@ -103,18 +106,37 @@ impl<'a> PageCopy<'a> {
         if document.title_id.is_empty() {
             text.push_str(&format!("# {}\n\n", document.title));
         }
-        let mut at = document.start;
-        for (span, to) in &self.edits {
-            if span.start >= at {
-                text.push_str(&document.text[at..span.start]);
-                text.push_str(to);
-                at = span.end;
-            }
-        }
-        text.push_str(document.text[at..].trim_end());
+        push_edited(&mut text, document, &self.edits);
         text.drain(..text.len() - text.trim_start().len());
         text + "\n"
     }
+}
+
+/// Appends a document's Markdown with `edits`, which are in order.
+fn push_edited(text: &mut String, document: &Document, edits: &[(Range<usize>, String)]) {
+    let mut at = document.start;
+    for (span, to) in edits {
+        if span.start >= at {
+            text.push_str(&document.text[at..span.start]);
+            text.push_str(to);
+            at = span.end;
+        }
+    }
+    text.push_str(document.text[at..].trim_end());
+}
+
+/// What replaces an `exercise` block in the copy at `url`: the title, the task and the starter code.
+fn exercise_text(site: &Site, page: &Page, fence: &ExerciseFence, url: &str) -> String {
+    let mut text = format!("**{}**\n\n", fence.exercise.title);
+    if let Some((task, page)) = exercise::texts(fence, page).next() {
+        let mut edits = moved_links(site, &page, task, url);
+        edits.sort_by_key(|(span, _)| span.start);
+        push_edited(&mut text, task, &edits);
+    }
+    let code = fence.exercise.starter.trim_end();
+    let longest_run = code.split(|letter| letter != '`').map(str::len).max().unwrap_or(0);
+    let delimiter = "`".repeat(longest_run.max(2) + 1);
+    format!("{text}\n\n{delimiter}js\n{code}\n{delimiter}")
 }
 
 /// Where a document's links stand, and what they have to say at `url`.

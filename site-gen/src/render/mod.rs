@@ -6,6 +6,7 @@ mod body;
 mod card;
 mod demo;
 pub mod diagram;
+mod exercise;
 pub mod highlight;
 pub(crate) mod markdown;
 mod mermaid;
@@ -271,7 +272,7 @@ fn surroundings(
     let bundle = bundle.map(|bundle| (&bundle.loader, &bundle.families));
     parts.add(format!("{config:?}{assets:?}{bundle:?}{:?}{:?}", site.homes, theme.words));
     parts.add(page::menu_destinations(site));
-    parts.add(format!("{:?}", site.widgets));
+    parts.add(format!("{:?}{:?}", site.widgets, site.exercises));
     for (name, text) in &theme.templates {
         parts.add(name).add(text);
     }

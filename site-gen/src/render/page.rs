@@ -90,6 +90,10 @@ struct Offer {
     page: String,
     /// What names it there.
     name: String,
+    /// The question's stable id.
+    id: Option<String>,
+    /// Where its answers were stored before it had an id.
+    was: Option<String>,
     /// The demo whose mission it is.
     demo: Option<String>,
     text: String,
@@ -399,6 +403,7 @@ impl Shared<'_> {
             marks: self.config.marks(&page.language),
             words: self.tables.of(self.site.language(page)),
             demo_style: self.demo_style(),
+            stage_style: self.demo_style(),
         }
     }
 
@@ -426,6 +431,8 @@ impl Shared<'_> {
             offers.extend(document.questions.iter().cloned().map(|Asked { name, text }| Offer {
                 page: key.to_owned(),
                 url: format!("{url}#_{name}"),
+                id: document.question_id(&name).map(|question| question.id.clone()),
+                was: document.question_id(&name).and_then(|question| Some(question.was.as_ref()?.key(key))),
                 name,
                 demo: None,
                 text: self.config.set(&module.language, &text),
@@ -437,6 +444,8 @@ impl Shared<'_> {
                 offers.extend(demo.missions.iter().map(|mission| Offer {
                     page: key.to_owned(),
                     name: mission.id.clone(),
+                    id: None,
+                    was: None,
                     demo: Some(id.clone()),
                     text: format!("{title}: {}", mission.title),
                     url: format!("{url}#demo:{id}:seed=0;scenario={}", mission.id),

@@ -68,6 +68,7 @@ impl Sources {
         for path in widget::sources(config, options).into_iter().chain(mounts) {
             if path.is_dir() { folders.push(path) } else { files.push(path) }
         }
+        folders.extend(config.exercises.values().map(|exercise| options.beside(&exercise.path)));
         let out = real_path(&options.out_dir());
         Self {
             root: real_path(root),

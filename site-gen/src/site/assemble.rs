@@ -48,6 +48,9 @@ impl Site {
         site.beside = missing_targets::beside(&site.selection, config);
         let widgets: Vec<&str> = config.widgets.keys().map(String::as_str).collect();
         documents = documents.into_iter().map(|page| page.with_widgets(&widgets, &mut problems)).collect();
+        let exercises = config.enabled_exercises();
+        documents =
+            documents.into_iter().map(|page| page.with_exercises(&exercises, &mut problems)).collect();
         problems.extend(site.take_not_found_page(&mut documents, config));
         let contents = take_contents(&mut documents, config);
         // A withheld list of pages was only read for the navigation.

@@ -85,6 +85,8 @@ pub struct Config {
     pub dialect: Dialect,
     /// The enabled widgets, by name.
     pub(crate) widgets: BTreeMap<String, super::widgets::Widget>,
+    /// The enabled exercises, by name.
+    pub(crate) exercises: BTreeMap<String, super::exercises::Entry>,
     /// Rules whose severity the author has set.
     pub rules: BTreeMap<String, Level>,
 }
@@ -133,6 +135,7 @@ impl Default for Config {
             has_language: false,
             dialect: Dialect::default(),
             widgets: BTreeMap::new(),
+            exercises: BTreeMap::new(),
             rules: BTreeMap::new(),
         }
     }
@@ -169,6 +172,7 @@ const KEYS: &[&str] = &[
     "external",
     "withhold",
     "widgets",
+    "exercises",
     "rules",
 ];
 
@@ -282,6 +286,9 @@ impl Reader<'_> {
             "withhold" => self.withhold(config, value),
             "widgets" => {
                 config.widgets = super::widgets::read(self.file, self.text, value, &mut self.problems)
+            }
+            "exercises" => {
+                config.exercises = super::exercises::read(self.file, self.text, value, &mut self.problems)
             }
             "rules" => self.rules(config, value),
             _ if self.branding(config, key, value) => {}

@@ -7,6 +7,7 @@ pub(crate) mod cache;
 pub(crate) mod cascade;
 mod categories;
 pub(crate) mod config;
+pub(crate) mod exercises;
 mod folders;
 pub(crate) mod history;
 pub(crate) mod host_files;
@@ -91,6 +92,8 @@ pub struct Site {
     pub(crate) dates: last_updated::Dates,
     /// The files of the widgets that pages show.
     pub(crate) widgets: widgets::Published,
+    /// The files that exercises share.
+    pub(crate) exercises: exercises::Published,
     /// How the URLs of pages are written.
     pub(crate) url_style: url_style::UrlStyle,
     /// The navigation that the author wrote, by the folder that each language begins at.

@@ -29,7 +29,7 @@ pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
         )));
     }
     let mut plan = Plan::default();
-    site.add_crate(&mut plan, "packs", "demos", name, &FILES)?;
+    site.add_folder(&mut plan, "packs", "demos", name, &FILES)?;
     plan.generate(site.path("demos/.engine"), write_engine);
     let page = site.add_page(&mut plan, name, PAGE)?;
     let changes = plan.apply()?;

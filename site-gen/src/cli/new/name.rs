@@ -1,4 +1,4 @@
-//! The name of a new demo or widget. It also names a crate, a folder and a page, so it must be valid for each.
+//! The name of a new demo, widget or exercise. It can also name a crate, a folder and a page, so it must be valid for each.
 
 use std::fmt;
 

@@ -9,8 +9,8 @@ use toml::Table;
 use super::name::Name;
 use super::plan::Plan;
 
-/// The tables of `site.toml` whose keys share one namespace.
-const TABLES: [&str; 2] = ["packs", "widgets"];
+/// The tables of `site.toml` whose keys `new` keeps distinct.
+const TABLES: [&str; 3] = ["packs", "widgets", "exercises"];
 
 pub(super) struct Site {
     config: PathBuf,
@@ -52,8 +52,8 @@ impl Site {
         format!("site-gen serve --open --config {}", self.config.display())
     }
 
-    /// Plans a crate in `FOLDER/NAME` from pairs of a path and a template, and its entry `[TABLE.NAME]` in `site.toml`.
-    pub(super) fn add_crate(
+    /// Plans the folder `FOLDER/NAME` from pairs of a path and a template, and its entry `[TABLE.NAME]` in `site.toml`.
+    pub(super) fn add_folder(
         &self,
         plan: &mut Plan,
         table: &str,

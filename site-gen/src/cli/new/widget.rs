@@ -20,7 +20,7 @@ const FALLBACK: &str = include_str!("../../../scaffolds/widget/fallback.svg");
 /// Writes the crate, the entry in `site.toml`, the page and its fallback image. Returns the text to print.
 pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
     let mut plan = Plan::default();
-    site.add_crate(&mut plan, "widgets", "widgets", name, &FILES)?;
+    site.add_folder(&mut plan, "widgets", "widgets", name, &FILES)?;
     let page = site.add_page(&mut plan, name, PAGE)?;
     let image = page.with_extension("svg");
     super::site::require_absent(&image)?;

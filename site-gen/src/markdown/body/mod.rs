@@ -49,6 +49,7 @@ pub(super) struct Body {
     pub(super) fences: Vec<Fence>,
     pub(super) metadata: Vec<Field>,
     pub(super) ids: Vec<String>,
+    pub(super) question_ids: Vec<super::QuestionId>,
     /// The index and the text of each heading whose id is derived from its text.
     pub(super) derived_ids: Vec<(usize, String)>,
     /// The sections that search omits, each as the number of headings before its text.

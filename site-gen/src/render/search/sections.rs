@@ -5,7 +5,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::base::catalog::Demo;
 use crate::base::language::is_letter;
-use crate::markdown::{DemoFence, Document, Family, Fence, Mark, Piece};
+use crate::markdown::{DemoFence, Document, Exercise, Family, Fence, Mark, Piece};
 use crate::site::{Page, PageKind, Site};
 
 /// What stands between two headings.
@@ -196,12 +196,26 @@ impl Collector<'_> {
             self.line(&widget.description);
             return self.line(widget.caption.as_deref().unwrap_or_default());
         }
+        if let Some(fence) = &fence.exercise {
+            return self.exercise(&fence.exercise);
+        }
         for line in fence.code().lines() {
             let text = tidy(line);
             if text.contains(is_letter) {
                 self.open.lines.push(Line { text, is_code: true });
             }
         }
+    }
+
+    /// An exercise's title and the prose of its task. A search result must not reveal a hint or the solution.
+    fn exercise(&mut self, exercise: &Exercise) {
+        self.line(&exercise.title);
+        for piece in exercise.task.pieces() {
+            if let Piece::Markdown(event) = piece {
+                self.event(&event);
+            }
+        }
+        self.end_line();
     }
 
     /// What a demo says without script: what it shows, its caption, and the story of its scenario.

@@ -1,0 +1,37 @@
+//! `site-gen new exercise`: a small working exercise, for the author to turn into something else.
+
+use site_gen::Error;
+
+use super::name::Name;
+use super::plan::Plan;
+use super::site::Site;
+
+/// The scripts end in `.in` because they use names that only the exercise's interpreter defines.
+const FILES: [(&str, &str); 5] = [
+    ("exercise.toml", include_str!("../../../scaffolds/exercise/exercise.toml.in")),
+    ("task.md", include_str!("../../../scaffolds/exercise/task.md.in")),
+    ("starter.js", include_str!("../../../scaffolds/exercise/starter.js.in")),
+    ("solution.js", include_str!("../../../scaffolds/exercise/solution.js.in")),
+    ("model.js", include_str!("../../../scaffolds/exercise/model.js.in")),
+];
+
+const PAGE: &str = include_str!("../../../scaffolds/exercise/page.md.in");
+
+/// Writes the folder, the entry in `site.toml`, and the page. Returns the text to print.
+pub(super) fn create(site: &Site, name: &Name) -> Result<String, Error> {
+    let mut plan = Plan::default();
+    site.add_folder(&mut plan, "exercises", "exercises", name, &FILES)?;
+    let page = site.add_page(&mut plan, name, PAGE)?;
+    let changes = plan.apply()?;
+
+    Ok(format!(
+        "{changes}\nNext steps:\n  \
+         1. Run `{}`, and go to the page \"{}\" ({}).\n  \
+         2. Press Check to see the starter code fail.\n  \
+         3. Edit the files in {}. The page reloads whenever you save.\n",
+        site.serve_command(),
+        name.title(),
+        page.display(),
+        site.path(&format!("exercises/{name}")).display(),
+    ))
+}

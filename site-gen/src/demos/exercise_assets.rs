@@ -1,0 +1,66 @@
+//! Publishes the files that exercises need: the editor, its style sheet, and the runtime.
+
+use super::exercise_runtime;
+use crate::base::hash::hashed_name;
+use crate::base::minify;
+use crate::site::Site;
+use crate::site::source::{Theme, is_built_in};
+use crate::{BuildOptions, DemoMode, Error, Progress};
+
+const STYLE: &str = "exercise.css";
+const SCRIPT: &str = "exercise.js";
+
+/// The theme's scripts that are joined into one, in order. They cannot be modules, which do not load from disk.
+const SCRIPT_PARTS: [&str; 6] = [
+    "exercise-dom.js",
+    "exercise-editor.js",
+    "exercise-link.js",
+    "exercise-store.js",
+    "exercise-runner.js",
+    SCRIPT,
+];
+
+/// Adds the files to a site that has an exercise. A theme can override them, but no other site publishes them.
+///
+/// # Errors
+/// If the runtime cannot be compiled.
+pub(crate) fn add(
+    site: &mut Site,
+    theme: &mut Theme,
+    options: &BuildOptions,
+    progress: &dyn Progress,
+) -> Result<(), Error> {
+    let parts = SCRIPT_PARTS.map(|name| (name, theme.statics.remove(name).unwrap_or_default()));
+    let style = theme.statics.get(STYLE).cloned().unwrap_or_default();
+    let is_used = site.has_exercises();
+    // A site without exercises may have its own files with these names.
+    if is_used || is_built_in(STYLE, &style) {
+        theme.statics.remove(STYLE);
+    }
+    if !is_used {
+        let own = parts.into_iter().filter(|(name, bytes)| !is_built_in(name, bytes));
+        theme.statics.extend(own.map(|(name, bytes)| (name.to_owned(), bytes)));
+        return Ok(());
+    }
+    let parts = parts.map(|(name, bytes)| {
+        let text = String::from_utf8_lossy(&bytes);
+        if is_built_in(name, &bytes) { minify::script(&text) } else { format!("{text}\n") }
+    });
+    site.exercises.script =
+        publish(site, SCRIPT, format!("(() => {{\n\"use strict\";\n{}}})();\n", parts.concat()));
+    site.exercises.style = publish(site, STYLE, minify::css(&String::from_utf8_lossy(&style)));
+    if options.demos != DemoMode::None {
+        let runtime = exercise_runtime::assets(options, progress)?;
+        site.files
+            .extend(runtime.files.into_iter().map(|(name, bytes)| (format!("assets/{name}"), bytes.into())));
+        site.exercises.runtime = Some(runtime.script);
+    }
+    Ok(())
+}
+
+/// Adds a file under a hashed name, and returns its URL.
+fn publish(site: &mut Site, name: &str, text: String) -> String {
+    let url = hashed_name(name, text.as_bytes());
+    site.files.insert(url.clone(), text.into());
+    url
+}

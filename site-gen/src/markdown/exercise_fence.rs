@@ -1,0 +1,152 @@
+//! The `exercise` fence, and the exercise that it embeds.
+//!
+//! Parsing treats the fence as an ordinary code block. It becomes an exercise afterward, and only in a site that enables exercises.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::{Document, Fence, Link};
+use crate::base::diagnostic::alternatives;
+use crate::base::hash::{Key, Parts};
+use crate::{Diagnostic, Severity};
+
+/// The language of the fence, and the rule of its diagnostics.
+pub(crate) const EXERCISE: &str = "exercise";
+
+/// The contents of an exercise's folder.
+pub(crate) struct Exercise {
+    /// The exercise's name in `site.toml`. Readers' code is saved under it.
+    pub(crate) id: String,
+    pub(crate) title: String,
+    pub(crate) task: Document,
+    pub(crate) hints: Vec<Document>,
+    pub(crate) starter: String,
+    pub(crate) solution: String,
+    /// The text of `model.js`, which only the browser interprets.
+    pub(crate) model: String,
+    /// A hash of all the files.
+    pub(crate) key: Key,
+}
+
+impl Exercise {
+    /// The task, followed by the hints.
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Document> {
+        std::iter::once(&self.task).chain(&self.hints)
+    }
+}
+
+// Cache keys include the `Debug` output of the configuration, which holds the exercises.
+impl fmt::Debug for Exercise {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter
+            .debug_struct("Exercise")
+            .field("id", &self.id)
+            .field("key", &self.key)
+            .finish_non_exhaustive()
+    }
+}
+
+impl PartialEq for Exercise {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id && self.key == other.key
+    }
+}
+
+impl Eq for Exercise {}
+
+/// A valid `exercise` fence.
+#[derive(Debug, Clone)]
+pub(crate) struct ExerciseFence {
+    pub(crate) exercise: Arc<Exercise>,
+    /// For each of [`Exercise::texts`], the range of its links in the page's [`Document::links`].
+    pub(crate) links: Vec<Range<usize>>,
+}
+
+/// The exercises in `site.toml`, by name. Those whose folder is invalid are `None`, and have been reported.
+pub(crate) type EnabledExercises<'a> = BTreeMap<&'a str, Option<&'a Arc<Exercise>>>;
+
+impl Document {
+    /// Turns the page's `exercise` code blocks into exercises. If none is `enabled`, nothing changes.
+    pub(crate) fn with_exercises(
+        self: Arc<Self>,
+        enabled: &EnabledExercises<'_>,
+        problems: &mut Vec<Diagnostic>,
+    ) -> Arc<Self> {
+        if enabled.is_empty() || !self.fences.iter().any(|fence| fence.label == EXERCISE) {
+            return self;
+        }
+        let mut document = Self::clone(&self);
+        let mut key = Parts::default();
+        key.add(self.key);
+        let mut embedded = Vec::new();
+        for fence in document.fences.iter_mut().filter(|fence| fence.label == EXERCISE) {
+            // If `[rules]` lets an invalid block through, it is shown as code.
+            "yaml".clone_into(&mut fence.label);
+            let exercise = match self.read_exercise_fence(fence, enabled, &embedded) {
+                Ok(exercise) => exercise,
+                Err(problem) => {
+                    problems.push(*problem);
+                    None
+                }
+            };
+            key.add(format!("{exercise:?}"));
+            let Some(exercise) = exercise else { continue };
+            embedded.push(exercise.id.as_str());
+            document.has_formula |= exercise.texts().any(|text| text.has_formula);
+            document.words += exercise.task.words;
+            // The links become the page's, so that they are resolved and checked like any other.
+            let span = if fence.span.is_empty() { &fence.span } else { &fence.label_span };
+            let links = exercise.texts().map(|text| {
+                let start = document.links.len();
+                document
+                    .links
+                    .extend(text.links.iter().map(|link| Link { span: span.clone(), ..link.clone() }));
+                start..document.links.len()
+            });
+            fence.exercise = Some(ExerciseFence { exercise: Arc::clone(exercise), links: links.collect() });
+        }
+        document.key = key.key();
+        Arc::new(document)
+    }
+
+    fn read_exercise_fence<'a>(
+        &self,
+        fence: &Fence,
+        enabled: &EnabledExercises<'a>,
+        embedded: &[&str],
+    ) -> Result<Option<&'a Arc<Exercise>>, Box<Diagnostic>> {
+        let error = |word: &str, message: String| {
+            let span = match word {
+                // An included fence has no text of its own in the page.
+                _ if fence.span.is_empty() => fence.span.clone(),
+                "" => fence.label_span.clone(),
+                word => fence.place_of(word),
+            };
+            Diagnostic { severity: Severity::Error, ..self.warning(EXERCISE, span, message) }
+        };
+        let mut lines = fence.code().lines().map(str::trim).filter(|line| !line.is_empty());
+        let first = lines.next().unwrap_or_default();
+        let id = first.strip_prefix("id:").map(|id| id.trim().trim_matches(['"', '\'']));
+        let (Some(id), None) = (id, lines.clone().next()) else {
+            let line = lines.next().filter(|_| id.is_some()).unwrap_or(first);
+            let problem =
+                error(line, "an `exercise` block must have exactly one line, `id: NAME`".to_owned());
+            return Err(Box::new(problem.hint(format!("NAME is {}", alternatives(enabled.keys().copied())))));
+        };
+        let Some(exercise) = enabled.get(id) else {
+            let problem =
+                error(id, format!("unknown exercise `{id}`")).did_you_mean(id, enabled.keys().copied());
+            let hint = format!("enable it with `[exercises.{id}]` in `site.toml`");
+            return Err(Box::new(if problem.hint.is_some() { problem } else { problem.hint(hint) }));
+        };
+        if embedded.contains(&id) {
+            let problem = error(id, format!("the exercise `{id}` is already on this page"));
+            return Err(Box::new(
+                problem.hint("remove one of the blocks; both would edit the same saved code"),
+            ));
+        }
+        Ok(*exercise)
+    }
+}

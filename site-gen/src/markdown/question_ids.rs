@@ -1,0 +1,139 @@
+//! Stable ids for questions: `<details data-question-id="charged" data-was="payments/#quiz-2">`.
+//!
+//! Questions are recognized only after the body is complete, so the walker leaves a marker after each such tag, and
+//! [`attach`] replaces the markers with the positions of their questions.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+use super::body::Walker;
+use super::html::Tag;
+use super::{Document, Mark, Piece, Problem};
+use crate::Severity;
+
+/// The rule of the diagnostics about question ids.
+pub(crate) const QUESTION: &str = "question";
+
+/// The piece that follows a `<details>` tag with an id, followed by the id's index and `-->`.
+const MARKER: &str = "<!--question id ";
+
+/// The longest key that the progress script stores.
+const ID_LENGTH_MAX: usize = 80;
+
+/// The id that an author gave a question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct QuestionId {
+    pub(crate) id: String,
+    /// The question's current position on its page, such as `quiz-2`.
+    pub(crate) position: String,
+    /// Where readers' answers were stored before the question had an id.
+    pub(crate) was: Option<FormerPlace>,
+    /// The `<details>` tag.
+    pub(crate) span: Range<usize>,
+}
+
+/// A page and a position on it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct FormerPlace {
+    /// The page's URL from the site's root; `None` for the question's current page.
+    pub(crate) page: Option<String>,
+    pub(crate) position: String,
+}
+
+impl FormerPlace {
+    /// Parses `quiz-2`, `payments/#quiz-2`, or a link to the question such as `/payments/index.html#_quiz-2`.
+    fn parse(text: &str) -> Option<Self> {
+        let (page, position) = text.rsplit_once('#').unwrap_or(("", text));
+        let position = position.strip_prefix('_').unwrap_or(position);
+        let number = position.strip_prefix("quiz-").or_else(|| position.strip_prefix("ask-"))?;
+        let is_number = !number.starts_with(['0', '+']) && number.parse::<u32>().is_ok();
+        let url = match page.trim_start_matches('/') {
+            url if url.is_empty() || url.ends_with('/') => format!("{url}index.html"),
+            url if url.ends_with(".html") => url.to_owned(),
+            url => format!("{url}/index.html"),
+        };
+        let is_url = !page.ends_with(".md") && !page.contains(':') && !page.starts_with('.');
+        (is_number && is_url)
+            .then(|| Self { page: (!page.is_empty()).then_some(url), position: position.to_owned() })
+    }
+
+    /// The form that the progress script reads: `PAGE#POSITION`. `current_page` is the key of the question's page.
+    pub(crate) fn key(&self, current_page: &str) -> String {
+        format!("{}#{}", self.page.as_deref().unwrap_or(current_page), self.position)
+    }
+}
+
+impl Document {
+    /// The id of the question at a position, if it has one.
+    pub(crate) fn question_id(&self, position: &str) -> Option<&QuestionId> {
+        self.question_ids.iter().find(|question| question.position == position)
+    }
+}
+
+impl Walker<'_> {
+    /// Records the question id of a tag that has just been written.
+    pub(super) fn read_question_id(&mut self, tag: &Tag<'_>, span: Range<usize>) {
+        let Some(id) = tag.attribute("data-question-id") else {
+            if tag.name == "details" && tag.attribute("data-was").is_some() {
+                let hint = "add `data-question-id=\"NAME\"` to this tag";
+                self.body.problems.push(error(span, "`data-was` needs a question id", hint));
+            }
+            return;
+        };
+        let is_valid = (1..=ID_LENGTH_MAX).contains(&id.len())
+            && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+        let was = tag.attribute("data-was").map(FormerPlace::parse);
+        if !is_valid {
+            let hint = format!("use 1 to {ID_LENGTH_MAX} ASCII letters, digits, `-` and `_`");
+            self.body.problems.push(error(span, &format!("`{id}` is not a valid question id"), &hint));
+        } else if was == Some(None) {
+            let hint = "write the former position, such as `quiz-2` or `ask-1`; if it was on another page, put that \
+                        page's URL from the site's root first, as in `payments/#quiz-2`";
+            self.body.problems.push(error(span, "`data-was` does not name a question's position", hint));
+        } else {
+            self.piece(Piece::Html(format!("{MARKER}{}-->", self.body.question_ids.len())));
+            let (id, position) = (id.to_owned(), String::new());
+            self.body.question_ids.push(QuestionId { id, position, was: was.flatten(), span });
+        }
+    }
+}
+
+/// Removes the markers from structured `pieces`, and returns the ids that belong to a question.
+pub(super) fn attach(
+    pieces: &mut Vec<Piece>,
+    ids: &[QuestionId],
+    problems: &mut Vec<Problem>,
+) -> Vec<QuestionId> {
+    let marked = |piece: &Piece| match piece {
+        Piece::Html(html) => ids.get(html.strip_prefix(MARKER)?.strip_suffix("-->")?.parse::<usize>().ok()?),
+        _ => None,
+    };
+    let mut attached: Vec<QuestionId> = Vec::new();
+    if ids.is_empty() {
+        return attached;
+    }
+    let mut position = String::new();
+    for (index, piece) in pieces.iter().enumerate() {
+        if let Piece::Structure(mark) = piece {
+            position = mark.question().unwrap_or(position);
+        }
+        let Some(id) = marked(piece) else { continue };
+        let before_tag = index.checked_sub(2).map(|index| &pieces[index]);
+        if before_tag != Some(&Piece::Structure(Mark::Answer)) {
+            let hint = "put the id on the `<details>` tag of an answer; outside a quiz, the answer must follow a \
+                        question and start with `**Correct answer: …**`";
+            problems.push(error(id.span.clone(), "this element is not the answer to a question", hint));
+        } else if attached.last().is_some_and(|last| last.position == position) {
+            problems.push(error(id.span.clone(), "this question already has an id", "remove one of the ids"));
+        } else {
+            attached.push(QuestionId { position: position.clone(), ..id.clone() });
+        }
+    }
+    pieces.retain(|piece| marked(piece).is_none());
+    attached
+}
+
+fn error(span: Range<usize>, message: &str, hint: &str) -> Problem {
+    Problem { severity: Severity::Error, ..Problem::warning(QUESTION, span, message.to_owned()).hint(hint) }
+}

@@ -1,0 +1,76 @@
+//! An exercise's HTML: the task, the starter code, the hints, and the solution. Its script turns the code into an editor.
+
+use super::body::Sheet;
+use super::highlight;
+use super::text::{escaped, escaped_text};
+use crate::base::words::say;
+use crate::markdown::{Document, ExerciseFence};
+use crate::site::{Page, relative_url};
+
+/// The style sheet and the script, which precede the first exercise of a page.
+pub(super) fn assets(sheet: Sheet<'_>) -> String {
+    let published = &sheet.site.exercises;
+    let href = |asset: &str| escaped(&relative_url(&sheet.page.url, asset));
+    // These two are loaded when the reader first runs code. They are relative to the script, and so the same on every page.
+    let runtime = published.runtime.as_deref().unwrap_or_default();
+    let stage_style = sheet.stage_style.map(|url| relative_url(&published.script, url)).unwrap_or_default();
+    format!(
+        "<link rel=\"stylesheet\" href=\"{}\">\n\
+         <script src=\"{}\" defer data-runtime=\"{}\" data-stage-style=\"{}\"></script>\n",
+        href(&published.style),
+        href(&published.script),
+        escaped(runtime),
+        escaped(&stage_style),
+    )
+}
+
+/// The task and then each hint, with a copy of `page` that has the targets of that text's links.
+pub(super) fn texts<'a>(
+    fence: &'a ExerciseFence,
+    page: &'a Page,
+) -> impl Iterator<Item = (&'a Document, Page)> {
+    fence.exercise.texts().zip(&fence.links).map(|(text, links)| {
+        let targets = page.targets.get(links.clone()).unwrap_or_default().to_vec();
+        (text, Page { targets, ..page.clone() })
+    })
+}
+
+/// The whole exercise. `id` is unique on the page.
+pub(super) fn html(sheet: Sheet<'_>, fence: &ExerciseFence, id: &str) -> String {
+    let exercise = &fence.exercise;
+    let word = |english| escaped(say(sheet.words, english));
+    let mut texts = texts(fence, sheet.page)
+        .map(|(document, page)| Sheet { page: &page, document, ..sheet }.html(&document.pieces()));
+    let task = texts.next().unwrap_or_default();
+    let mut hints = String::new();
+    for (number, hint) in (1..).zip(texts) {
+        let summary = word("Hint {number} of {count}")
+            .replace("{number}", &number.to_string())
+            .replace("{count}", &exercise.hints.len().to_string());
+        hints +=
+            &format!("<details class=\"exercise-hint\"><summary>{summary}</summary>\n{hint}</details>\n");
+    }
+    let code = |source: &str| {
+        let make = || highlight::highlight("js", source);
+        let html = sheet.cache.block(&["exercise code", source], make);
+        format!(
+            "<div class=\"code\" data-language=\"js\"><pre tabindex=\"0\"><code>{html}</code></pre></div>\n"
+        )
+    };
+    format!(
+        "{task}<section class=\"exercise\" id=\"{id}\" data-exercise=\"{name}\" aria-label=\"{title}\">\n\
+         <p class=\"exercise-title\">{title}</p>\n{starter}\
+         <p class=\"exercise-static\">{notice}</p>\n\
+         <div class=\"exercise-model\" hidden>{model}</div>\n</section>\n\
+         <div class=\"exercise-help\">\n{hints}\
+         <details class=\"exercise-solution\"><summary>{summary}</summary>\n{solution}</details>\n</div>\n",
+        id = escaped(id),
+        name = exercise.id,
+        title = escaped(&exercise.title),
+        starter = code(&exercise.starter),
+        notice = word("Editing and running this code requires JavaScript."),
+        model = escaped_text(&exercise.model),
+        summary = word("Show the solution"),
+        solution = code(&exercise.solution),
+    )
+}

@@ -1,0 +1,120 @@
+//! The exercises of a site: the `[exercises.NAME]` tables of `site.toml`, and the published files that pages refer to.
+
+mod folder;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+use toml::Spanned;
+use toml::de::DeValue;
+
+use super::Site;
+use super::config::Config;
+use crate::base::diagnostic::Place;
+use crate::markdown::{EXERCISE, EnabledExercises, Exercise, ParseOptions};
+use crate::{BuildOptions, Diagnostic};
+
+/// The longest key that the progress script stores.
+const NAME_LENGTH_MAX: usize = 80;
+
+/// An exercise that `site.toml` enables.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Entry {
+    /// The folder, relative to `site.toml`.
+    pub(crate) path: String,
+    /// Where `path` is written.
+    place: Place,
+    /// The folder's contents, once [`load`] has accepted them.
+    loaded: Option<Arc<Exercise>>,
+}
+
+/// The published files that exercises share. Empty if no page has an exercise.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Published {
+    /// The style sheet's URL, from the site's root.
+    pub(crate) style: String,
+    /// The URL of the editor's script, from the site's root.
+    pub(crate) script: String,
+    /// The URL of the script that runs the reader's code, relative to `script`. `None` in a build without demos.
+    pub(crate) runtime: Option<String>,
+}
+
+impl Site {
+    /// Whether any page has an exercise.
+    pub(crate) fn has_exercises(&self) -> bool {
+        let documents = self.pages.iter().chain(&self.not_found).filter_map(|page| page.document.as_ref());
+        documents.flat_map(|document| &document.fences).any(|fence| fence.exercise.is_some())
+    }
+}
+
+impl Config {
+    /// The exercises that pages may embed.
+    pub(super) fn enabled_exercises(&self) -> EnabledExercises<'_> {
+        self.exercises.iter().map(|(name, entry)| (name.as_str(), entry.loaded.as_ref())).collect()
+    }
+}
+
+/// Reads the folder of each enabled exercise into `config`, and returns the problems.
+pub(crate) fn load(config: &mut Config, options: &BuildOptions) -> Vec<Diagnostic> {
+    let parse = ParseOptions { trust_raw_html: config.trust_raw_html, ..ParseOptions::default() };
+    let mut problems = Vec::new();
+    for (name, entry) in &mut config.exercises {
+        let folder = options.beside(&entry.path);
+        if folder.is_dir() {
+            entry.loaded = folder::read(name, &folder, parse, &mut problems).map(Arc::new);
+            continue;
+        }
+        let message = format!("cannot use the exercise `{name}`: `{}` is not a folder", entry.path);
+        let error = Diagnostic::error(EXERCISE, options.config.display().to_string(), message);
+        let hint = "`path` is relative to this file; `site-gen new exercise NAME` creates a new exercise";
+        problems.push(error.in_place(entry.place.clone()).hint(hint));
+    }
+    problems
+}
+
+/// Reads the `exercises` table of the configuration `file`, whose contents are `text`. Invalid entries are reported and left out.
+pub(super) fn read(
+    file: &str,
+    text: &str,
+    value: &Spanned<DeValue<'_>>,
+    problems: &mut Vec<Diagnostic>,
+) -> BTreeMap<String, Entry> {
+    let mut report = |span: Range<usize>, message: String| {
+        let hint = "an exercise is a table such as `[exercises.gossip]`, with `path = \"exercises/gossip\"`";
+        problems.push(Diagnostic::error("config", file, message).at(text, span).hint(hint));
+    };
+    let mut entries = BTreeMap::new();
+    let Some(table) = value.get_ref().as_table() else {
+        report(value.span(), "`exercises` must be a table".to_owned());
+        return entries;
+    };
+    for (key, entry) in table {
+        let name: &str = key.get_ref();
+        let is_valid = (1..=NAME_LENGTH_MAX).contains(&name.len())
+            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+        if !is_valid {
+            let rule = format!("1 to {NAME_LENGTH_MAX} ASCII letters, digits, `-` and `_`");
+            report(key.span(), format!("an exercise's name must consist of {rule}"));
+            continue;
+        }
+        let mut path = None;
+        for (key, value) in entry.get_ref().as_table().into_iter().flatten() {
+            match &**key.get_ref() {
+                "path" => {
+                    path = value.get_ref().as_str().filter(|path| !path.is_empty()).zip(Some(value.span()))
+                }
+                unknown => report(key.span(), format!("unknown key `{unknown}`")),
+            }
+        }
+        let Some((path, span)) = path else {
+            report(key.span(), format!("the exercise `{name}` needs a `path` that names its folder"));
+            continue;
+        };
+        entries.insert(
+            name.to_owned(),
+            Entry { path: path.to_owned(), place: Place::of(text, span), loaded: None },
+        );
+    }
+    entries
+}
