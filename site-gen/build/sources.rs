@@ -3,7 +3,14 @@
 use std::io;
 use std::path::Path;
 
-const CRATES: [&str; 4] = ["demos-wasm", "demos-wasm/bindgen", "demos-wasm/engine", "demos-wasm/page"];
+const CRATES: [&str; 6] = [
+    "demos-wasm",
+    "demos-wasm/bindgen",
+    "demos-wasm/engine",
+    "demos-wasm/exercise",
+    "demos-wasm/interpreter",
+    "demos-wasm/page",
+];
 
 /// Returns a Rust expression: a slice of paths relative to `root`, each with the file's contents.
 pub(crate) fn list(root: &Path) -> io::Result<String> {

@@ -1,0 +1,60 @@
+//! The module's exports, which are those of a pack, and its import.
+
+#![expect(unsafe_code, reason = "declaring imports and exports takes `unsafe`")]
+
+use std::cell::RefCell;
+use std::panic;
+
+use demos_engine::pack::wire;
+
+use crate::operations;
+
+thread_local! {
+    static INPUT: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+    static OUTPUT: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+    static PANIC: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
+}
+
+#[link(wasm_import_module = "host")]
+unsafe extern "C" {
+    /// Takes the address of a length and a request. Before it returns, the host writes its response through `pack_buffer`.
+    #[link_name = "evaluate"]
+    safe fn host_evaluate(request: *const u8);
+}
+
+/// Sends JSON to the harness in the interpreter, and returns the JSON of a `Result`.
+pub(crate) fn evaluate(request: &str) -> String {
+    let request = wire::encode(&[request]);
+    host_evaluate(request.as_ptr());
+    wire::decode(&INPUT.take()).unwrap_or_default().concat()
+}
+
+#[unsafe(no_mangle)]
+extern "C" fn pack_buffer(length: usize) -> *mut u8 {
+    INPUT.with_borrow_mut(|input| {
+        *input = vec![0; length];
+        input.as_mut_ptr()
+    })
+}
+
+#[unsafe(no_mangle)]
+extern "C" fn pack_call() -> *const u8 {
+    panic::set_hook(Box::new(|info| {
+        let location = info.location().map(ToString::to_string).unwrap_or_default();
+        PANIC.set(format!("{location}: {}", info.payload_as_str().unwrap_or_default()).into_bytes());
+    }));
+    output(&operations::respond(&INPUT.take()))
+}
+
+#[unsafe(no_mangle)]
+extern "C" fn pack_panic() -> *const u8 {
+    output(&PANIC.take())
+}
+
+/// Returns the address of a length, followed by these bytes.
+fn output(bytes: &[u8]) -> *const u8 {
+    OUTPUT.with_borrow_mut(|output| {
+        *output = [&bytes.len().to_le_bytes(), bytes].concat();
+        output.as_ptr()
+    })
+}

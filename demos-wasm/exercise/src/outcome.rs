@@ -1,0 +1,153 @@
+//! Explains a run to the reader.
+
+use demos_engine::names::capital;
+use demos_engine::run::DemoRun;
+use demos_engine::sim::{Intervention, MessageId, Violation};
+use serde::Serialize;
+
+use crate::model::model;
+use crate::program::CodeError;
+use crate::properties::{self, NO_ERRORS, NO_FLOOD};
+
+/// A sentence names up to this many faults, and counts them by kind if there are more.
+const FAULTS_NAMED_MAX: usize = 3;
+
+/// The `Outcome` of `checker.js`.
+#[derive(Default, Serialize)]
+pub(crate) struct Outcome {
+    pub(crate) status: &'static str,
+    pub(crate) message: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) line: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) column: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) tried: Option<u64>,
+    /// The run to play, as a link's state.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) run: Option<String>,
+}
+
+impl Outcome {
+    pub(crate) fn error(error: CodeError) -> Self {
+        let message = format!("{}.", error.message);
+        Self { status: "error", message, line: error.line, column: error.column, ..Self::default() }
+    }
+
+    pub(crate) fn passed(schedules: u64) -> Self {
+        let message = format!(
+            "Your code passed {schedules} schedules with random requests and faults. That is good evidence, but not a proof."
+        );
+        Self { status: "passed", message, ..Self::default() }
+    }
+
+    /// Describes the run up to its position.
+    pub(crate) fn of(run: &DemoRun) -> Self {
+        let faults = faults(run);
+        let Some(violation) = run.cluster().violations().first() else {
+            let message = if faults.is_empty() {
+                "Your code works in this run, which has no faults. Use Check to try it with faults."
+            } else {
+                "Your code violates nothing in this run."
+            };
+            return Self { status: "ran", message: message.to_owned(), ..Self::default() };
+        };
+        let cause = cause(&faults);
+        let (effect, error) = effect(violation);
+        let (line, column) = error.map_or((None, None), |error| (error.line, error.column));
+        Self {
+            status: "failed",
+            message: format!("{}, {effect}.", capital(cause)),
+            line,
+            column,
+            ..Self::default()
+        }
+    }
+}
+
+/// What went wrong, and the error behind it, if any.
+fn effect(violation: &Violation) -> (String, Option<CodeError>) {
+    let Violation { invariant, evidence } = violation;
+    let safety = properties::invariants().get(*invariant).map(|known| known.info.name);
+    // The engine begins the evidence for a liveness property with a clause about the time bound.
+    let clause = evidence.split_once(", ").filter(|_| safety.is_none());
+    let evidence = clause.map_or(evidence.as_str(), |(_, rest)| rest);
+    let name = match properties::finding(evidence) {
+        Some(Err(error)) => return (evidence.to_owned(), Some(error)),
+        _ if matches!(*invariant, NO_ERRORS | NO_FLOOD) => return (evidence.to_owned(), None),
+        finding => safety.or(finding.and_then(Result::ok)).unwrap_or_default(),
+    };
+    (format!("{evidence}, which violates “{name}”"), None)
+}
+
+/// A fault, as a noun for counting and as a clause.
+struct Fault {
+    singular: &'static str,
+    plural: &'static str,
+    clause: String,
+}
+
+/// The beginning of the explanation, such as “after S1 crashes”.
+fn cause(faults: &[Fault]) -> String {
+    let mut parts: Vec<String> = faults.iter().map(|fault| fault.clause.clone()).collect();
+    let has_repeats = parts.iter().enumerate().any(|(index, part)| parts[..index].contains(part));
+    if faults.len() > FAULTS_NAMED_MAX || has_repeats {
+        parts.clear();
+        for (index, fault) in faults.iter().enumerate() {
+            let is_same = |other: &&Fault| other.singular == fault.singular;
+            if !faults[..index].iter().any(|other| is_same(&other)) {
+                let count = faults.iter().filter(is_same).count();
+                parts.push(format!("{count} {}", if count == 1 { fault.singular } else { fault.plural }));
+            }
+        }
+    }
+    match &parts[..] {
+        [] => "even without faults".to_owned(),
+        [only] => format!("after {only}"),
+        [first, second] => format!("after {first} and {second}"),
+        [rest @ .., last] => format!("after {}, and {last}", rest.join(", ")),
+    }
+}
+
+/// The faults before the first violation.
+fn faults(run: &DemoRun) -> Vec<Fault> {
+    let end = run.records().iter().position(|record| record.violation.is_some()).unwrap_or(usize::MAX);
+    let actions = run.deeds().iter().filter(|action| action.step <= end);
+    actions.filter_map(|action| fault(run, action.what)).collect()
+}
+
+fn fault(run: &DemoRun, intervention: Intervention) -> Option<Fault> {
+    let message = |id: MessageId, fate: &str| {
+        let flight = run.flights().get(id.index())?;
+        let (from, to) = (model().name(flight.from), model().name(flight.to));
+        Some(match flight.copy_of {
+            Some(_) => format!("the copy is {fate}"),
+            None => format!("a message from {from} to {to} is {fate}"),
+        })
+    };
+    let (singular, plural, clause) = match intervention {
+        Intervention::Drop(id) => ("lost message", "lost messages", message(id, "lost")?),
+        Intervention::Duplicate(id) => {
+            ("duplicated message", "duplicated messages", message(id, "duplicated")?)
+        }
+        Intervention::Hold(Some(id)) => ("delayed message", "delayed messages", message(id, "delayed")?),
+        Intervention::Crash(id) | Intervention::PowerFailure(id) => {
+            ("crash", "crashes", format!("{} crashes", model().name(id)))
+        }
+        Intervention::Pause(id) => ("pause", "pauses", format!("{} pauses", model().name(id))),
+        Intervention::Partition(groups) => {
+            let isolated: Vec<_> = model().ids().filter(|id| groups.of(id.index()) != 0).collect();
+            let clause = match isolated[..] {
+                [id] => format!("{} is cut off for a while", model().name(id)),
+                _ => "the network is partitioned".to_owned(),
+            };
+            ("partition", "partitions", clause)
+        }
+        Intervention::Cut(from, to) => {
+            let clause = format!("the link from {} to {} fails", model().name(from), model().name(to));
+            ("failed link", "failed links", clause)
+        }
+        _ => return None,
+    };
+    Some(Fault { singular, plural, clause })
+}

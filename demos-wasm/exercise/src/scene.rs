@@ -1,0 +1,174 @@
+//! Draws any exercise: the nodes in the middle, and each one's state on a panel beside it.
+
+use demos_engine::figure::Moment;
+use demos_engine::scene::Scene;
+use demos_engine::scene::drawing::{
+    Actor, Align, Arrangement, Color, Drawing, Point, Rect, Side, Silhouette, Style, Token, Transit, Wire,
+};
+use demos_engine::sim::NodeId;
+
+use crate::demo::Exercise;
+use crate::model::{Shape, model};
+use crate::program::{self, Json};
+use crate::summary::{self, Field};
+
+const ROWS_MAX: usize = 4;
+const MESSAGES_MAX: usize = 40;
+const PAYLOAD_CHIPS_MAX: usize = 4;
+const NARROW_HEIGHT: i64 = 420;
+
+/// Where a node and its panel go.
+struct Place {
+    center: Point,
+    caption: Side,
+    /// The panel grows from this area's center in a wide drawing, and from the edge next to the node in a narrow one.
+    panel: Rect,
+}
+
+pub(crate) fn draw(moment: &Moment<'_, Exercise>) -> Scene {
+    let mut drawing = moment.drawing().with_height(400, NARROW_HEIGHT);
+    for id in model().ids() {
+        let place = place(id, drawing.arrangement());
+        drawing.actor(actor(&drawing, id, &place));
+        panel(&mut drawing, moment, id, &place);
+    }
+    for a in model().ids() {
+        for b in model().ids().filter(|b| a < *b) {
+            drawing.wire(Wire::new(a, b));
+        }
+    }
+    let colors: Vec<Color> = model().ids().map(|id| drawing.color_of(id)).collect();
+    drawing.traffic(moment.messages().take(MESSAGES_MAX), 1, |transit| Some(payload(transit, &colors)));
+    drawing.into()
+}
+
+/// The nodes form two ranks: left and right in a wide drawing, top and bottom in a narrow one.
+fn place(id: NodeId, arrangement: Arrangement) -> Place {
+    let (index, count) = (i64::from(id.0), model().ids().map(|_| 1).sum::<i64>());
+    let leading = (count / 2).max(1);
+    let is_first = index < leading;
+    let (slot, slots) = if is_first { (index, leading) } else { (index - leading, count - leading) };
+    // From -2 to 2, across the rank.
+    let offset = if slots == 1 { 0 } else { slot * 4 / (slots - 1) - 2 };
+    // The middle of three steps back, so that the wire between the other two passes it.
+    let is_middle = slots == 3 && slot == 1;
+    let outward = if is_first { -1 } else { 1 };
+    if arrangement == Arrangement::Wide {
+        let y = 200 + offset * if slots == 3 { 66 } else { 54 };
+        let x = 440 + outward * if slots == 3 && !is_middle { 110 } else { 165 };
+        let caption = if offset < 0 { Side::Above } else { Side::Below };
+        let panel = Rect::around(Point { x: 440 + outward * 327, y }, 214, 0);
+        return Place { center: Point { x, y }, caption, panel };
+    }
+    let x = 180 + offset * if slots == 3 { 48 } else { 37 };
+    let y = NARROW_HEIGHT / 2 + outward * if slots == 3 && !is_middle { 42 } else { 78 };
+    let caption = if offset < 0 { Side::Left } else { Side::Right };
+    let width = if slots == 1 { 240 } else { 360 / slots - 6 };
+    let panel = Point { x: (2 * slot + 1) * 180 / slots, y: NARROW_HEIGHT / 2 + outward * 110 };
+    Place { center: Point { x, y }, caption, panel: Rect::around(panel, width, 0) }
+}
+
+fn actor(drawing: &Drawing, id: NodeId, place: &Place) -> Actor {
+    let node = model().node(id);
+    let is_short = node.name.len() <= 3;
+    let (silhouette, wide, narrow) = match node.shape {
+        Shape::Server if is_short => (Silhouette::Disc, (64, 64), (44, 44)),
+        Shape::Server => (Silhouette::Server, (72, 60), (48, 42)),
+        Shape::Store => (Silhouette::Store, (64, 68), (44, 46)),
+        Shape::Person => (Silhouette::Person, (56, 60), (42, 44)),
+        Shape::Phone => (Silhouette::Phone, (42, 70), (30, 50)),
+        Shape::Laptop => (Silhouette::Laptop, (84, 60), (58, 44)),
+    };
+    let actor = Actor::new(id, silhouette, place.center).size(drawing.pick(wide, narrow));
+    let actor = actor.caption(place.caption).short_name(&node.name);
+    if silhouette == Silhouette::Disc { actor } else { actor.name_outside() }
+}
+
+/// The fields to draw for a state, after the model's `show`.
+fn shown(id: NodeId, state: &Json) -> Vec<Field> {
+    if !model().node(id).has_show {
+        return summary::fields(state);
+    }
+    let result = program::call::<Json>(format!(r#"{{"op":"show","node":{},"state":{state}}}"#, id.index()));
+    // `show` fails on a state of an unexpected shape, which is then worth seeing as it is.
+    summary::fields(result.as_ref().as_ref().unwrap_or(state))
+}
+
+fn panel(drawing: &mut Drawing, moment: &Moment<'_, Exercise>, id: NodeId, place: &Place) {
+    let fields = shown(id, &moment.world.node(id).process.state);
+    let change = moment.ghost.last_change.as_ref().filter(|(changed, _)| *changed == id);
+    let before = change.map(|(_, state)| shown(id, state));
+    let (pitch, padding) = drawing.pick((31, 8), (24, 5));
+    let rows = fields.iter().take(ROWS_MAX).map(|_| 1).sum::<i64>();
+    if rows == 0 {
+        return;
+    }
+    let height = rows * pitch + drawing.pick(6, 3);
+    let away = drawing.pick(0, (place.panel.y - place.center.y).signum() * height / 2);
+    let area = Rect::around(place.panel.center().offset(0, away), place.panel.width, height);
+    drawing.region(area, drawing.color_of(id), Style::Soft);
+
+    let has_overflow = fields.len() > ROWS_MAX;
+    let listed = fields.iter().take(ROWS_MAX - usize::from(has_overflow));
+    let mut y = area.center().y - (rows - 1) * pitch / 2;
+    for field in listed {
+        let row = Rect::around(Point { y, ..area.center() }, area.width - 2 * padding, 0);
+        let earlier = before.as_ref().map(|before| before.iter().find(|earlier| earlier.name == field.name));
+        let earlier =
+            earlier.map(|earlier| earlier.map(|field| summary::parts(&field.value)).unwrap_or_default());
+        field_row(drawing, id, field, earlier.as_deref(), row);
+        y += pitch;
+    }
+    if has_overflow {
+        let note = Token::note(format!("+{} in the Lab", fields.len() + 1 - ROWS_MAX));
+        drawing.put(note.align(Align::Start), (area.x + padding, y));
+    }
+}
+
+/// A field's name, and as many of its parts as fit. `earlier` lists its parts before the latest change, if that was at this node.
+fn field_row(drawing: &mut Drawing, id: NodeId, field: &Field, earlier: Option<&[String]>, row: Rect) {
+    let name = fitted(drawing, &field.name, row.width / 2, Token::note);
+    let mut x =
+        drawing.hold(id, name.key(format!("{}:", field.name)).align(Align::Start), (row.x, row.y)).right()
+            + 6;
+    let parts = summary::parts(&field.value);
+    if parts.is_empty() {
+        let empty = Token::note("–").key(format!("{} is empty", field.name));
+        drawing.hold(id, empty.align(Align::Start), (x, row.y));
+    }
+    let style = if field.is_durable { Style::Solid } else { Style::Outline };
+    for (index, part) in parts.iter().enumerate() {
+        let more = |count: usize| Token::note(format!("+{count}")).align(Align::Start);
+        let following = parts.len() - index - 1;
+        let reserved = if following == 0 { 0 } else { drawing.size_of(&more(following)).0 + 3 };
+        let room = row.right() - x - reserved;
+        let chip = fitted(drawing, part, if index == 0 { room } else { row.width }, Token::chip);
+        if index > 0 && drawing.size_of(&chip).0 > room {
+            drawing.put(more(following + 1), (x, row.y));
+            break;
+        }
+        let is_new = earlier.is_some_and(|earlier| !earlier.contains(part));
+        let chip = chip.style(style).highlighted(is_new).key(format!("{} {part}", field.name));
+        x = drawing.hold(id, chip.align(Align::Start), (x, row.y)).right() + 3;
+    }
+}
+
+/// A token for as much of a text as fits into `width`.
+fn fitted(drawing: &Drawing, text: &str, width: i64, token: fn(String) -> Token) -> Token {
+    let mut candidates =
+        (2..=text.chars().count().clamp(2, 28)).rev().map(|length| token(summary::shortened(text, length)));
+    candidates.find(|token| drawing.size_of(token).0 <= width).unwrap_or_else(|| token("…".to_owned()))
+}
+
+fn payload(transit: &Transit<'_, Json>, colors: &[Color]) -> Token {
+    let (kind, values) = summary::message(transit.message);
+    let color = colors[transit.from.index()];
+    if values.is_empty() {
+        return Token::chip(if kind.is_empty() { "empty".to_owned() } else { kind }).color(color);
+    }
+    let length = if values.len() == 1 { 12 } else { 5 };
+    let chips =
+        values.iter().take(PAYLOAD_CHIPS_MAX).map(|value| Token::chip(summary::shortened(value, length)));
+    let more = (values.len() > PAYLOAD_CHIPS_MAX).then(|| Token::note("…"));
+    Token::row(chips.chain(more)).gap(2).color(color).message_label(kind)
+}

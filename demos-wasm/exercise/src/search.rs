@@ -1,0 +1,108 @@
+//! Tries plans until one fails, and then removes the requests and faults that the failure doesn't need.
+//!
+//! The engine's searches inject faults on any node for hundreds of events. An interpreted step is a thousand times slower than a
+//! compiled one, so this search plays short plans, limited to the exercise's fault model, and checks safety and liveness at once.
+
+use crate::plan::{Adversary, Plan};
+use crate::trial::Trial;
+
+/// Shrinking gives up after this many steps, and keeps the smallest failure so far.
+const SHRINK_STEPS_MAX: u64 = 30_000;
+
+pub(crate) struct Search {
+    /// The number of schedules to try. The first has no faults.
+    pub(crate) total: u64,
+    pub(crate) tried: u64,
+    /// `None` once the search is over.
+    trial: Option<Trial>,
+    shrinker: Option<Shrinker>,
+    /// The first trial, which is shown if none fails.
+    fault_free: Option<Trial>,
+}
+
+/// Removes ever smaller chunks of a plan (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002).
+struct Shrinker {
+    smallest: Trial,
+    /// The chunk that is being left out.
+    start: usize,
+    length: usize,
+    /// Whether the current pass has removed anything.
+    has_progressed: bool,
+    steps: u64,
+}
+
+impl Search {
+    pub(crate) fn new(total: u64) -> Self {
+        let trial = Some(Trial::new(Plan::fault_free(), None));
+        Self { total, tried: 0, trial, shrinker: None, fault_free: None }
+    }
+
+    pub(crate) fn phase(&self) -> &'static str {
+        match (&self.trial, &self.shrinker) {
+            (None, _) => "done",
+            (_, Some(_)) => "shrinking",
+            (_, None) => "searching",
+        }
+    }
+
+    /// The smallest failure so far, or else the fault-free run.
+    pub(crate) fn result(&self) -> Option<&Trial> {
+        self.shrinker.as_ref().map(|shrinker| &shrinker.smallest).or(self.fault_free.as_ref())
+    }
+
+    /// Takes one step of one trial.
+    pub(crate) fn step(&mut self) {
+        if let Some(shrinker) = &mut self.shrinker {
+            shrinker.steps += 1;
+        }
+        if let Some(finished) = self.trial.take_if(|trial| !trial.step()) {
+            self.trial = match &mut self.shrinker {
+                Some(shrinker) => shrinker.after(finished),
+                None => self.after(finished),
+            };
+        }
+    }
+
+    fn after(&mut self, finished: Trial) -> Option<Trial> {
+        self.tried += 1;
+        if finished.violation().is_some() {
+            // Run shows the author's requests as they are.
+            let length = if self.total == 1 { 0 } else { finished.plan.items.len().div_ceil(2) };
+            let shrinker = Shrinker { smallest: finished, start: 0, length, has_progressed: false, steps: 0 };
+            return self.shrinker.insert(shrinker).candidate();
+        }
+        self.fault_free.get_or_insert(finished);
+        (self.tried < self.total).then(|| {
+            let (plan, adversary) = Adversary::draw(self.tried);
+            Trial::new(plan, Some(adversary))
+        })
+    }
+}
+
+impl Shrinker {
+    fn after(&mut self, finished: Trial) -> Option<Trial> {
+        let invariant = |trial: &Trial| trial.violation().map(|violation| violation.invariant);
+        if invariant(&finished) == invariant(&self.smallest) {
+            self.smallest = finished;
+            self.has_progressed = true;
+        } else {
+            self.start += self.length;
+        }
+        self.candidate()
+    }
+
+    fn candidate(&mut self) -> Option<Trial> {
+        let count = self.smallest.plan.items.len();
+        if self.start >= count {
+            // Removing one item can make an earlier one unnecessary, so the last pass is repeated.
+            let repeats = std::mem::take(&mut self.has_progressed) && self.length == 1;
+            (self.start, self.length) = (0, if repeats { 1 } else { self.length / 2 });
+        }
+        if count == 0 || self.length == 0 || self.steps > SHRINK_STEPS_MAX {
+            return None;
+        }
+        let mut plan = self.smallest.plan.clone();
+        plan.items.drain(self.start..count.min(self.start + self.length));
+        Some(Trial::new(plan, None))
+    }
+}
