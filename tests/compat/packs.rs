@@ -25,8 +25,10 @@ fn both_packs_build_into_a_site_and_are_published_unchanged() {
         }
         assert!(text(&built, &format!("{pack}/index.html")).contains(story), "{pack} has no transcript");
         let module = fs::read(folder.join(format!("{pack}.wasm"))).unwrap();
+        // Publishing adds a fuel counter to the code, and leaves the data after it unchanged.
+        let data = &module[module.len() - 10_000..];
         assert!(
-            built.output.files.values().any(|file| file[..] == module[..]),
+            built.output.files.values().any(|file| file.starts_with(b"\0asm") && file.ends_with(data)),
             "{pack}.wasm is not published"
         );
     }

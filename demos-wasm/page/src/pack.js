@@ -12,14 +12,20 @@
  * @property {(length: number) => number} pack_buffer
  * @property {() => number} pack_call
  * @property {() => number} pack_panic
+ * @property {WebAssembly.Global} [remaining_fuel] Added by `site-gen` when it publishes the pack.
  */
+
+/** The function calls and loop iterations that one operation may take: a few seconds' worth at most. */
+const PACK_FUEL = 500_000_000;
 
 const packEncoder = new TextEncoder();
 const packDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
+class PackTimeout extends Error {}
+
 /**
  * Returns the bytes that follow a length prefix in a pack's memory. The view is valid until the next call into the pack.
- * @param {PackExports} pack
+ * @param {{ memory: WebAssembly.Memory }} pack
  * @param {number} address
  */
 function packBytes(pack, address) {
@@ -49,11 +55,14 @@ function packWrite(pack, request) {
  * @param {string[]} request
  */
 function packCall(pack, request) {
+  const fuel = pack.remaining_fuel;
+  if (fuel) fuel.value = PACK_FUEL;
   packWrite(pack, request);
   let response;
   try {
     response = pack.pack_call() >>> 0;
   } catch (trap) {
+    if (fuel && fuel.value <= 0) throw new PackTimeout("the demo ran out of fuel; look for an endless loop", { cause: trap });
     const panic = packDecoder.decode(packBytes(pack, pack.pack_panic() >>> 0));
     throw panic ? new Error(`the demo panicked at ${panic}`, { cause: trap }) : trap;
   }
@@ -81,7 +90,7 @@ class PackFigure {
     this.pack = pack;
     this.figure = figure;
     this.root = root;
-    this.handle = packCall(pack, ["page.mount", demoFacts(figure)])[0];
+    this.handle = packCall(pack, ["page.mount", this.facts(figure)])[0];
     // False while effects are applied, because the events that a patch causes aren't input, and forever after an error.
     this.isListening = false;
     demoListen(root, (event) => {
@@ -90,6 +99,11 @@ class PackFigure {
     });
     this.perform("page.input", [demoArrangement(root)]);
     this.perform("page.start", [demoHash()]);
+  }
+
+  /** @param {HTMLElement} figure */
+  facts(figure) {
+    return demoFacts(figure);
   }
 
   /**
@@ -107,7 +121,8 @@ class PackFigure {
       const message = document.createElement("p");
       message.className = "demo-failed";
       message.setAttribute("role", "alert");
-      message.textContent = "This demo stopped because of an error. Reload the page to restart it.";
+      const reason = error instanceof PackTimeout ? "it took too long to respond" : "of an error";
+      message.textContent = `This demo stopped because ${reason}. Reload the page to restart it.`;
       this.figure.querySelector(".demo-stage")?.after(message);
     }
   }

@@ -6,6 +6,7 @@ mod assets;
 mod bindings;
 mod compile;
 mod crate_files;
+mod fuel;
 mod installed;
 mod kept;
 mod pack_assets;

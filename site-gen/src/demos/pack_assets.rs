@@ -7,13 +7,14 @@ use std::collections::BTreeMap;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use super::Module;
 use super::installed::{PAGE_SIDE, SHEET_SIDE};
+use super::{Module, fuel};
+use crate::Error;
 use crate::base::hash::hashed_name;
 use crate::base::minify;
 
 /// Drives a pack through its `page.*` operations.
-const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/pack.js"));
+pub(super) const RUNTIME: &str = include_str!(concat!(env!("INCLUDE_ROOT"), "/demos-wasm/page/src/pack.js"));
 
 /// Mounts a figure, replays the clicks that its preview received, and animates its tokens. Built-in modules include it too.
 pub(super) const TAKE_OVER: &str = concat!(
@@ -39,9 +40,19 @@ pub(crate) fn family(pack_name: &str) -> String {
 }
 
 /// Makes the assets for a compiled pack. Each file is named after its content.
-pub(crate) fn assets(pack_name: &str, wasm: &[u8]) -> PackAssets {
+///
+/// The published module counts fuel, so that `pack.js` can stop an endless loop.
+///
+/// # Errors
+/// If the module cannot be parsed.
+pub(crate) fn assets(pack_name: &str, wasm: &[u8]) -> Result<PackAssets, Error> {
+    let wasm = fuel::instrument(wasm).map_err(|error| {
+        Error::Environment(format!(
+            "cannot add a fuel limit to the pack `{pack_name}`: {error}; compile it again"
+        ))
+    })?;
     let family = family(pack_name);
-    let base64 = format!("globalThis.{family}WasmBase64=\"{}\";\n", STANDARD.encode(wasm));
+    let base64 = format!("globalThis.{family}WasmBase64=\"{}\";\n", STANDARD.encode(&wasm));
     let mut files = BTreeMap::new();
     let mut add = |extension: &str, bytes: Vec<u8>| {
         let url = hashed_name(&format!("{family}.{extension}"), &bytes);
@@ -51,10 +62,10 @@ pub(crate) fn assets(pack_name: &str, wasm: &[u8]) -> PackAssets {
     };
     let module = Module {
         glue: add("js", glue(&family).into_bytes()),
-        wasm: add("wasm", wasm.to_vec()),
+        wasm: add("wasm", wasm),
         wasm_base64: add("wasm.js", base64.into_bytes()),
     };
-    PackAssets { family, module, files }
+    Ok(PackAssets { family, module, files })
 }
 
 /// The script that defines `<family>_bindgen` for the loader.

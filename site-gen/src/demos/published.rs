@@ -61,7 +61,7 @@ impl SiteDemos {
         let mut bundle = bundle_of(&|family| families.contains(family.name), options, statics, progress)?;
         for (_, pack) in &self.packs {
             if families.contains(pack_assets::family(&pack.name).as_str()) {
-                let assets = pack_assets::assets(&pack.name, &pack.wasm);
+                let assets = pack.assets()?.clone();
                 bundle.files.extend(assets.files);
                 bundle.families.insert(interned(&assets.family), assets.module);
             }

@@ -31,7 +31,9 @@ fn a_pack_gets_a_figure_an_embed_page_a_playground_page_and_only_its_own_module(
     let output = site.output();
     let modules: Vec<_> =
         output.iter().filter(|(name, _)| name.ends_with(".wasm")).map(|(_, it)| it).collect();
-    assert_eq!(modules, [&ring().bytes()]);
+    let [module] = modules[..] else { panic!("{} modules are published", modules.len()) };
+    let module = String::from_utf8_lossy(module);
+    assert!(module.contains("first picture") && module.contains("remaining_fuel"));
     let mut search = output.iter().filter(|(name, _)| name.starts_with("assets/search/"));
     assert!(search.any(|(_, bytes)| String::from_utf8_lossy(bytes).contains("Circulating")));
 }

@@ -89,10 +89,11 @@ impl Module {
                 Behavior::GrowMemory => [constant(5_000), vec![0x40, 0, 0x1a]].concat(), // memory.grow, drop
                 Behavior::Recurse => vec![0x10, 2, 0x1a], // call pack_call, drop
             };
-            // if i32.load(4) == the operation's first four letters
-            let letters = i32::from_le_bytes(*operation.as_bytes().first_chunk().unwrap());
+            // if i32.load(4 + prefix) == the operation's first four letters after its prefix
+            let (prefix, name) = operation.strip_prefix("page.").map_or((0, *operation), |name| (5, name));
+            let letters = signed(i32::from_le_bytes(*name.as_bytes().first_chunk().unwrap()));
             call.extend(
-                [&[I32_CONST, 4, 0x28, 0, 0, I32_CONST], &signed(letters)[..], &[0x46, 0x04, 0x40]].concat(),
+                [&[I32_CONST, 4 + prefix, 0x28, 0, 0, I32_CONST], &letters[..], &[0x46, 0x04, 0x40]].concat(),
             );
             call.extend(code);
             call.push(END);

@@ -9,9 +9,10 @@ use demos::pack::wire;
 use demos::shell::Still;
 
 use super::sandbox::{Fault, Sandbox};
+use crate::Error;
 use crate::base::catalog::{Failure, Provider};
 use crate::base::hash::{Key, Parts};
-use crate::demos::pack_assets;
+use crate::demos::pack_assets::{self, PackAssets};
 
 /// The fuel for one operation.
 const FUEL: u64 = 2_000_000_000;
@@ -28,6 +29,7 @@ pub(crate) struct Pack {
     fingerprint: Key,
     manifests: Vec<Manifest>,
     sandbox: Sandbox,
+    assets: OnceLock<PackAssets>,
     /// Parsing, rendering and indexing ask for the same preview, and the module computes it once.
     responses: Mutex<BTreeMap<Vec<u8>, Arc<OnceLock<Response>>>>,
 }
@@ -43,9 +45,19 @@ impl Pack {
             fingerprint: Parts::default().add(name).add(&wasm).key(),
             manifests: decode(&response).map_err(failed)?,
             responses: Mutex::default(),
+            assets: OnceLock::new(),
             sandbox,
             wasm,
         })
+    }
+
+    /// The files to publish. They are made once, however often a server rebuilds.
+    pub(crate) fn assets(&self) -> Result<&PackAssets, Error> {
+        if let Some(assets) = self.assets.get() {
+            return Ok(assets);
+        }
+        let assets = pack_assets::assets(&self.name, &self.wasm)?;
+        Ok(self.assets.get_or_init(|| assets))
     }
 
     fn ask<T: Message>(&self, operation: &str, request: &Request, fuel: u64) -> Result<T, Failure> {

@@ -1,0 +1,323 @@
+//! Adds limits on running time and call depth to a compiled WebAssembly module. A browser can't interrupt a module, and the size
+//! of its stack varies.
+//!
+//! The result exports two mutable `i32` globals, which the host sets before a call. The module traps when either reaches zero.
+//!
+//! | Global | Decreases |
+//! |---|---|
+//! | `remaining_fuel` | By one for each loop iteration, each call of a function that makes calls, and every 32 bytes copied or filled |
+//! | `remaining_depth` | By one while a function that makes calls is running |
+
+use wasm_encoder::{
+    BlockType, CodeSection, ConstExpr, Encode, ExportKind, GlobalType, InstructionSink, Module, RawSection,
+    SectionId, ValType,
+};
+use wasmparser::{BinaryReaderError, FunctionBody, Operator, Parser, Payload, SectionLimited, TypeRef};
+
+/// One unit of fuel pays for two to the power of this many bytes.
+const BYTES_PER_FUEL_LOG2: i32 = 5;
+
+/// The indexes of the added globals.
+#[derive(Clone, Copy)]
+struct Counters {
+    fuel: u32,
+    depth: u32,
+    /// Holds the length operand of a bulk instruction while it is charged.
+    length: u32,
+}
+
+/// What must be known about a module before its code is rewritten.
+#[derive(Default)]
+struct Outline {
+    globals: u32,
+    has_global_section: bool,
+    /// For each function with a body, the type of a block with the same results. `None` if it has several.
+    results: Vec<Option<BlockType>>,
+}
+
+/// Returns the module with its counters, which start at their maximum. The module must be valid, and export something.
+///
+/// # Errors
+/// If the module cannot be parsed.
+pub(super) fn instrument(wasm: &[u8]) -> Result<Vec<u8>, BinaryReaderError> {
+    let outline = outline(wasm)?;
+    let counters =
+        Counters { fuel: outline.globals, depth: outline.globals + 1, length: outline.globals + 2 };
+    let (mut module, mut code) = (Module::new(), CodeSection::new());
+    for payload in Parser::new(0).parse_all(wasm) {
+        match payload? {
+            Payload::GlobalSection(globals) => add_globals(&mut module, entries(wasm, &globals)),
+            Payload::ExportSection(exports) => {
+                if !outline.has_global_section {
+                    add_globals(&mut module, (0, &[]));
+                }
+                add_exports(&mut module, entries(wasm, &exports), counters);
+            }
+            Payload::CodeSectionStart { .. } => {}
+            Payload::CodeSectionEntry(body) => {
+                let results = outline.results.get(code.len() as usize).copied().flatten();
+                code.raw(&rewrite(wasm, &body, results, counters)?);
+                if code.len() as usize == outline.results.len() {
+                    module.section(&code);
+                }
+            }
+            other => {
+                if let Some((id, range)) = other.as_section() {
+                    module.section(&RawSection { id, data: &wasm[range] });
+                }
+            }
+        }
+    }
+    Ok(module.finish())
+}
+
+fn outline(wasm: &[u8]) -> Result<Outline, BinaryReaderError> {
+    let (mut outline, mut types) = (Outline::default(), Vec::new());
+    for payload in Parser::new(0).parse_all(wasm) {
+        match payload? {
+            Payload::TypeSection(section) => {
+                for function in section.into_iter_err_on_gc_types() {
+                    types.push(block_type(function?.results()));
+                }
+            }
+            Payload::ImportSection(section) => {
+                for import in section {
+                    outline.globals += u32::from(matches!(import?.ty, TypeRef::Global(_)));
+                }
+            }
+            Payload::FunctionSection(section) => {
+                for index in section {
+                    outline.results.push(types.get(index? as usize).copied().flatten());
+                }
+            }
+            Payload::GlobalSection(section) => {
+                outline.globals += section.count();
+                outline.has_global_section = true;
+            }
+            _ => {}
+        }
+    }
+    Ok(outline)
+}
+
+fn block_type(results: &[wasmparser::ValType]) -> Option<BlockType> {
+    Some(match results {
+        [] => BlockType::Empty,
+        [wasmparser::ValType::I32] => BlockType::Result(ValType::I32),
+        [wasmparser::ValType::I64] => BlockType::Result(ValType::I64),
+        [wasmparser::ValType::F32] => BlockType::Result(ValType::F32),
+        [wasmparser::ValType::F64] => BlockType::Result(ValType::F64),
+        _ => return None,
+    })
+}
+
+/// The number of entries in a section, and their bytes.
+fn entries<'a, T>(wasm: &'a [u8], section: &SectionLimited<'_, T>) -> (u32, &'a [u8]) {
+    (section.count(), &wasm[section.original_position()..section.range().end])
+}
+
+fn add_globals(module: &mut Module, (count, entries): (u32, &[u8])) {
+    let mut section = Vec::new();
+    (count + 3).encode(&mut section);
+    section.extend(entries);
+    for _ in 0..3 {
+        GlobalType { val_type: ValType::I32, mutable: true, shared: false }.encode(&mut section);
+        ConstExpr::i32_const(i32::MAX).encode(&mut section);
+    }
+    module.section(&RawSection { id: SectionId::Global.into(), data: &section });
+}
+
+fn add_exports(module: &mut Module, (count, entries): (u32, &[u8]), counters: Counters) {
+    let mut section = Vec::new();
+    (count + 2).encode(&mut section);
+    section.extend(entries);
+    for (name, global) in [("remaining_fuel", counters.fuel), ("remaining_depth", counters.depth)] {
+        name.encode(&mut section);
+        ExportKind::Global.encode(&mut section);
+        global.encode(&mut section);
+    }
+    module.section(&RawSection { id: SectionId::Export.into(), data: &section });
+}
+
+/// Returns a function's body with the counting added. All other instructions are copied as bytes.
+fn rewrite(
+    wasm: &[u8],
+    body: &FunctionBody<'_>,
+    results: Option<BlockType>,
+    counters: Counters,
+) -> Result<Vec<u8>, BinaryReaderError> {
+    let sites = sites(body)?;
+    // A function without calls is bounded by its loops, and adds only one frame.
+    let calls = sites.iter().any(|(_, site)| matches!(site, Site::Call | Site::TailCall));
+    let depth_block = results.filter(|_| calls);
+    let mut copied = body.get_operators_reader()?.original_position();
+    let mut code = wasm[body.range().start..copied].to_vec();
+    if calls {
+        take_one(&mut code, counters.fuel);
+    }
+    if let Some(results) = depth_block {
+        take_one(&mut code, counters.depth);
+        // A branch out of the function now ends at this block, before the depth is given back.
+        InstructionSink::new(&mut code).block(results);
+    }
+    for (offset, site) in sites {
+        code.extend_from_slice(&wasm[copied..offset]);
+        copied = offset;
+        match site {
+            Site::LoopBody => take_one(&mut code, counters.fuel),
+            Site::Bulk => charge_length(&mut code, counters),
+            Site::Return | Site::TailCall if depth_block.is_some() => give_one(&mut code, counters.depth),
+            Site::Return | Site::TailCall | Site::Call => {}
+        }
+    }
+    code.extend_from_slice(&wasm[copied..body.range().end]);
+    if depth_block.is_some() {
+        give_one(&mut code, counters.depth);
+        InstructionSink::new(&mut code).end();
+    }
+    Ok(code)
+}
+
+enum Site {
+    LoopBody,
+    /// An instruction whose cost depends on its last operand.
+    Bulk,
+    Call,
+    TailCall,
+    Return,
+}
+
+/// The places in a function that matter for counting, with their offsets in the module.
+fn sites(body: &FunctionBody<'_>) -> Result<Vec<(usize, Site)>, BinaryReaderError> {
+    let (mut sites, mut reader, mut follows_small_constant) =
+        (Vec::new(), body.get_operators_reader()?, false);
+    while !reader.eof() {
+        let (operator, offset) = reader.read_with_offset()?;
+        match operator {
+            Operator::Loop { .. } => sites.push((reader.original_position(), Site::LoopBody)),
+            Operator::MemoryCopy { .. } | Operator::MemoryFill { .. } | Operator::MemoryInit { .. }
+                if !follows_small_constant =>
+            {
+                sites.push((offset, Site::Bulk));
+            }
+            Operator::Call { .. } | Operator::CallIndirect { .. } => sites.push((offset, Site::Call)),
+            Operator::ReturnCall { .. } | Operator::ReturnCallIndirect { .. } => {
+                sites.push((offset, Site::TailCall))
+            }
+            Operator::Return => sites.push((offset, Site::Return)),
+            _ => {}
+        }
+        follows_small_constant = matches!(operator, Operator::I32Const { value: 0..=1024 });
+    }
+    Ok(sites)
+}
+
+/// Traps unless the counter is positive, and decrements it.
+fn take_one(code: &mut Vec<u8>, counter: u32) {
+    let mut sink = InstructionSink::new(code);
+    sink.global_get(counter).i32_const(0).i32_le_s().if_(BlockType::Empty).unreachable().end();
+    sink.global_get(counter).i32_const(1).i32_sub().global_set(counter);
+}
+
+fn give_one(code: &mut Vec<u8>, counter: u32) {
+    InstructionSink::new(code).global_get(counter).i32_const(1).i32_add().global_set(counter);
+}
+
+/// Charges for the length on top of the stack, and leaves it there.
+fn charge_length(code: &mut Vec<u8>, Counters { fuel, length, .. }: Counters) {
+    let mut sink = InstructionSink::new(code);
+    sink.global_set(length).global_get(length);
+    sink.global_get(fuel)
+        .global_get(length)
+        .i32_const(BYTES_PER_FUEL_LOG2)
+        .i32_shr_u()
+        .i32_sub()
+        .global_set(fuel);
+    take_one(code, fuel);
+}
+
+#[cfg(test)]
+mod tests {
+    use wasm_encoder::{ExportSection, Function, FunctionSection, MemorySection, MemoryType, TypeSection};
+    use wasmi::{Engine, Instance, Store, Val};
+
+    use super::*;
+
+    /// A module that exports its only function as `f`, from `i32` to `i32`.
+    fn module(write: impl Fn(&mut InstructionSink<'_>)) -> Vec<u8> {
+        let (mut types, mut function) = (TypeSection::new(), Function::new([]));
+        types.ty().function([ValType::I32], [ValType::I32]);
+        write(&mut function.instructions());
+        function.instructions().end();
+        let memory =
+            MemoryType { minimum: 1, maximum: None, memory64: false, shared: false, page_size_log2: None };
+        let mut module = Module::new();
+        module
+            .section(&types)
+            .section(FunctionSection::new().function(0))
+            .section(MemorySection::new().memory(memory));
+        module.section(ExportSection::new().export("f", ExportKind::Func, 0));
+        module.section(CodeSection::new().function(&function));
+        module.finish()
+    }
+
+    /// The result, unless the call traps, and the remaining fuel and depth.
+    fn call(wasm: &[u8], argument: i32, fuel: i32, depth: i32) -> (Option<i32>, i32, i32) {
+        let engine = Engine::default();
+        let module = wasmi::Module::new(&engine, instrument(wasm).unwrap()).unwrap();
+        let mut store = Store::new(&engine, ());
+        let instance = Instance::new(&mut store, &module, &[]).unwrap();
+        let globals =
+            ["remaining_fuel", "remaining_depth"].map(|name| instance.get_global(&store, name).unwrap());
+        globals[0].set(&mut store, Val::I32(fuel)).unwrap();
+        globals[1].set(&mut store, Val::I32(depth)).unwrap();
+        let result =
+            instance.get_typed_func::<i32, i32>(&store, "f").unwrap().call(&mut store, argument).ok();
+        let [fuel, depth] = globals.map(|global| global.get(&store).i32().unwrap());
+        (result, fuel, depth)
+    }
+
+    #[test]
+    fn each_iteration_of_a_loop_costs_fuel() {
+        let countdown = module(|code| {
+            code.loop_(BlockType::Empty)
+                .local_get(0)
+                .i32_const(1)
+                .i32_sub()
+                .local_tee(0)
+                .br_if(0)
+                .end()
+                .i32_const(7);
+        });
+        assert_eq!(call(&countdown, 10, 25, 5), (Some(7), 15, 5));
+        assert_eq!(call(&countdown, 26, 25, 5), (None, 0, 5));
+    }
+
+    #[test]
+    fn recursion_is_limited_and_every_way_out_of_a_function_gives_its_depth_back() {
+        let exits: [fn(&mut InstructionSink<'_>); 2] = [|code| _ = code.return_(), |code| _ = code.br(1)];
+        for exit in exits {
+            let recursive = module(|code| {
+                exit(code.local_get(0).i32_eqz().if_(BlockType::Empty).i32_const(7));
+                code.end().local_get(0).i32_const(1).i32_sub().call(0);
+            });
+            assert_eq!(call(&recursive, 9, 100, 10), (Some(7), 90, 10));
+            assert_eq!(call(&recursive, 10, 100, 10), (None, 89, 0));
+        }
+    }
+
+    #[test]
+    fn filling_memory_costs_fuel_by_its_length() {
+        let fill = module(|code| {
+            code.i32_const(0).i32_const(0).local_get(0).memory_fill(0).i32_const(7);
+        });
+        assert_eq!(call(&fill, 3_200, 1_000, 5), (Some(7), 899, 5));
+        assert_eq!(call(&fill, 64_000, 1_000, 5).0, None);
+    }
+
+    #[test]
+    fn a_truncated_module_is_an_error() {
+        let wasm = module(|code| _ = code.local_get(0));
+        assert!(instrument(&wasm[..wasm.len() - 1]).is_err());
+    }
+}
