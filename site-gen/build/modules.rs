@@ -9,10 +9,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use self::recipe::{BINDGEN_PROFILE, OPTIMIZED_PROFILE, TARGET, build_family, reproducible};
+use self::recipe::{
+    BINDGEN_PROFILE, EXERCISE_MODULES, EXERCISE_PROFILE, OPTIMIZED_PROFILE, TARGET, build_exercise_modules,
+    build_family, reproducible,
+};
 
-/// Returns a Rust expression: a slice of family names, each with its compressed script and module.
-pub(crate) fn list(workspace: &Path, out: &Path) -> Result<String, Box<dyn Error>> {
+/// Returns a Rust expression: a slice of family names, each with its compressed script and module. With
+/// `has_exercises`, the last entry has the two modules of exercises instead.
+pub(crate) fn list(workspace: &Path, out: &Path, has_exercises: bool) -> Result<String, Box<dyn Error>> {
     let manifest = workspace.join("demos-wasm/page/Cargo.toml");
     for file in [&manifest, &workspace.join("Cargo.toml"), &workspace.join("Cargo.lock")] {
         println!("cargo::rerun-if-changed={}", file.display());
@@ -22,6 +26,12 @@ pub(crate) fn list(workspace: &Path, out: &Path) -> Result<String, Box<dyn Error
     for family in families(&fs::read_to_string(manifest)?) {
         let [glue, module] = compiled(workspace, out, family)?;
         list.push_str(&format!("({family:?}, [include_bytes!({glue:?}), include_bytes!({module:?})]),\n"));
+    }
+    if has_exercises {
+        let [simulator, interpreter] = exercise_modules(workspace, out)?;
+        list.push_str(&format!(
+            "(\"exercises\", [include_bytes!({simulator:?}), include_bytes!({interpreter:?})]),\n"
+        ));
     }
     Ok(list + "]")
 }
@@ -49,9 +59,7 @@ fn add_target(workspace: &Path) -> Result<(), Box<dyn Error>> {
 
 /// A family's script and module, compressed. The module is always optimized.
 fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], Box<dyn Error>> {
-    // `.ci/archive` shares the checkout's target folder. That is not the default, because Cargo may have it locked.
-    let shared = env::var_os("SITE_GEN_DEMOS_TARGET_DIR").map(|folder| workspace.join(folder));
-    let (target, folder) = (shared.unwrap_or_else(|| out.join("target")), out.join(family));
+    let (target, folder) = (target_folder(workspace, out), out.join(family));
     let mut compile = cargo(workspace, &target)?;
     reproducible(build_family(&mut compile, family, OPTIMIZED_PROFILE), workspace);
     let mut bindgen = cargo(workspace, &target)?;
@@ -65,6 +73,25 @@ fn compiled(workspace: &Path, out: &Path, family: &str) -> Result<[PathBuf; 2], 
         fs::write(file, miniz_oxide::deflate::compress_to_vec(&fs::read(file)?, 3))?;
     }
     Ok(files)
+}
+
+/// The simulator and the interpreter, compressed.
+fn exercise_modules(workspace: &Path, out: &Path) -> Result<[PathBuf; 2], Box<dyn Error>> {
+    let target = target_folder(workspace, out);
+    if !build_exercise_modules(&mut cargo(workspace, &target)?, workspace).status()?.success() {
+        return Err("could not compile the modules of exercises".into());
+    }
+    for name in EXERCISE_MODULES {
+        let module = fs::read(target.join(TARGET).join(EXERCISE_PROFILE).join(format!("{name}.wasm")))?;
+        fs::write(out.join(name), miniz_oxide::deflate::compress_to_vec(&module, 3))?;
+    }
+    Ok(EXERCISE_MODULES.map(|name| out.join(name)))
+}
+
+fn target_folder(workspace: &Path, out: &Path) -> PathBuf {
+    // `.ci/archive` shares the checkout's target folder. That is not the default, because Cargo may have it locked.
+    env::var_os("SITE_GEN_DEMOS_TARGET_DIR")
+        .map_or_else(|| out.join("target"), |folder| workspace.join(folder))
 }
 
 /// Cargo with a target folder of its own: it holds the other one while this runs.

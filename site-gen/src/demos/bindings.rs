@@ -18,7 +18,7 @@ use super::toolchain::{run, temporary_folder, tool_version};
 use crate::{DemoMode, Error, Progress};
 
 /// Makes Cargo list the files that it produces on standard output.
-const JSON_MESSAGES: &str = "--message-format=json-render-diagnostics";
+pub(super) const JSON_MESSAGES: &str = "--message-format=json-render-diagnostics";
 
 /// The script and the module of one family.
 type Bound = (Vec<u8>, Vec<u8>);
@@ -132,7 +132,7 @@ fn link(workspace: &Path, family: &Family, profile: Profile) -> Result<Vec<u8>, 
     let mut command = Command::new("cargo");
     build_family(&mut command, family.name, profile.name()).arg(JSON_MESSAGES).current_dir(workspace);
     let output = run(profile.set_flags(&mut command, workspace), "could not compile the demos with cargo")?;
-    let module = compiled_module(&output.stdout).ok_or_else(|| {
+    let module = compiled_module(&output.stdout, "demos_page").ok_or_else(|| {
         Error::Environment(
             "cargo compiled the demos but did not produce a `.wasm` file; check that `demos-page` is a cdylib".to_owned(),
         )
@@ -182,9 +182,9 @@ fn artifacts(messages: &[u8], target: &str) -> impl Iterator<Item = serde_json::
         })
 }
 
-/// The `.wasm` file in cargo's messages.
-fn compiled_module(messages: &[u8]) -> Option<PathBuf> {
-    artifacts(messages, "demos_page")
+/// A library's `.wasm` file in cargo's messages.
+pub(super) fn compiled_module(messages: &[u8], library: &str) -> Option<PathBuf> {
+    artifacts(messages, library)
         .filter_map(|message| message["filenames"].as_array().cloned())
         .flatten()
         .filter_map(|name| name.as_str().map(PathBuf::from))

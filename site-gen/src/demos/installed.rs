@@ -4,7 +4,7 @@ use miniz_oxide::inflate::decompress_to_vec;
 
 use super::{FAMILIES, Modules};
 
-/// Compressed script and module by family; empty in a checkout.
+/// Compressed script and module by family, and the two modules of exercises; empty in a checkout.
 static MODULES: &[(&str, [&[u8]; 2])] = include!(concat!(env!("OUT_DIR"), "/modules.rs"));
 
 /// What the demos do in plain script.
@@ -26,4 +26,14 @@ pub(super) fn modules() -> Option<Modules> {
         decompress_to_vec(glue).ok().zip(decompress_to_vec(module).ok())
     });
     unpacked.collect()
+}
+
+/// The simulator and the interpreter of exercises. Only the release archive has them.
+pub(super) fn exercise_modules() -> Option<[Vec<u8>; 2]> {
+    let (_, [simulator, interpreter]) = MODULES.iter().find(|(name, _)| *name == "exercises")?;
+    Some([decompress_to_vec(simulator).ok()?, decompress_to_vec(interpreter).ok()?])
+}
+
+pub(super) fn has_exercise_modules() -> bool {
+    MODULES.iter().any(|(name, _)| *name == "exercises")
 }

@@ -22,10 +22,40 @@ pub(super) fn build_family<'a>(cargo: &'a mut Command, family: &str, profile: &s
     cargo.args(["--target", TARGET, "--features", family])
 }
 
+/// The Cargo profile of both modules of exercises.
+pub(super) const EXERCISE_PROFILE: &str = "interpreter";
+
+/// The library names of the simulator and the interpreter.
+pub(super) const EXERCISE_MODULES: [&str; 2] = ["demos_exercise", "demos_interpreter"];
+
+/// Adds the arguments and flags with which Cargo compiles the modules of exercises.
+pub(super) fn build_exercise_modules<'a>(cargo: &'a mut Command, workspace: &Path) -> &'a mut Command {
+    // `interpreter.js` knows the size of the stack. Boa needs `getrandom` only for `Math.random`, which exercises don't have.
+    const FLAGS: [&str; 3] = [
+        "-Clink-arg=-zstack-size=1048576",
+        "-Clink-arg=--max-memory=67108864",
+        "--cfg=getrandom_backend=\"unsupported\"",
+    ];
+    cargo.args([
+        "build",
+        "--package",
+        "demos-exercise",
+        "--package",
+        "demos-interpreter",
+        "--lib",
+        "--locked",
+    ]);
+    with_flags(cargo.args(["--profile", EXERCISE_PROFILE, "--target", TARGET]), &FLAGS, workspace)
+}
+
 /// Makes a module independent of this machine, by ignoring the user's compiler flags and remapping absolute paths.
 pub(super) fn reproducible<'a>(command: &'a mut Command, workspace: &Path) -> &'a mut Command {
     // Half the default stack puts all data below 2^20, where an address takes three bytes of code instead of four.
-    let mut flags = OsString::from("-Clink-arg=-zstack-size=524288");
+    with_flags(command, &["-Clink-arg=-zstack-size=524288"], workspace)
+}
+
+fn with_flags<'a>(command: &'a mut Command, flags: &[&str], workspace: &Path) -> &'a mut Command {
+    let mut flags = OsString::from(flags.join("\u{1f}"));
     for (path, name) in [(Some(workspace.to_path_buf()), "/book"), (cargo_home(), "/cargo")] {
         let Some(path) = path else { continue };
         flags.push("\u{1f}--remap-path-prefix=");

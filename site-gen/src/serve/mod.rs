@@ -75,7 +75,8 @@ pub fn run(
     // Before the first build, so that what is saved during it isn't missed.
     watcher.watch_project(&found, options)?;
     progress.note(&format!("watching {}", watcher.describe(options)));
-    stop_on_interrupt(&server, sender)?;
+    stop_on_interrupt(&server, sender.clone())?;
+    demos::exercise_runtime::postpone_compiling();
 
     // Compiling the demos takes a minute or two, in which the book can be read already.
     let has_to_wait =
@@ -95,7 +96,14 @@ pub fn run(
         let found = session.discover(&[])?;
         session.build_first(found, options)?;
     }
-    while let Some(changed) = watch::next_batch(&events) {
+    loop {
+        // The interpreter takes minutes, so neither the demos nor the author's edits wait for it.
+        let sender = sender.clone();
+        demos::exercise_runtime::compile_postponed(progress, move |module| {
+            // Nobody listens once the server has stopped.
+            let _ = sender.send(Event::Changed(module));
+        });
+        let Some(changed) = watch::next_batch(&events) else { break };
         session.rebuild(&changed);
     }
     progress.note("stopped");
