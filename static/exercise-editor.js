@@ -67,9 +67,10 @@ class CodeEditor {
     field.setAttribute("aria-describedby", helpId);
     this.#scroller.translate = false;
     this.#lines.ariaHidden = "true";
-    field.addEventListener("input", () => {
+    field.addEventListener("input", (event) => {
       this.#capturesTab = true;
       this.#draw();
+      if (event instanceof InputEvent && event.inputType === "insertFromPaste" && event.data?.includes("\n")) this.#revealCaret();
       onInput();
     });
     field.addEventListener("beforeinput", (event) => this.#onBeforeInput(event));

@@ -130,6 +130,12 @@ class Runner {
     this.#verdict.scrollIntoView({ block: "nearest" });
   }
 
+  /** Scrolls to the run that has begun to play, unless the reader has moved on. */
+  revealStage() {
+    const { top, bottom } = this.#verdict.getBoundingClientRect();
+    if (bottom > 0 && top < innerHeight) this.element.scrollIntoView({ block: "nearest" });
+  }
+
   /**
    * Starts a task in place of the current one, and shows its outcome.
    * @param {string} code

@@ -242,6 +242,7 @@ class ExercisePage {
     const { line, column = 1 } = outcome;
     if (code !== this.#editor.value) this.#runner.markOutdated();
     else if (line && this.#editor.markError(line)) this.#runner.offerLine(line, () => this.#editor.goTo(line, column));
+    else if (outcome.status === "ran" || outcome.status === "failed") this.#runner.revealStage();
     return outcome;
   }
 }
