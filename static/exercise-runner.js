@@ -3,7 +3,7 @@
 /* eslint no-unused-vars: ["error", { "varsIgnorePattern": "^(Runner)$" }] -- used by the other parts */
 
 /**
- * @typedef {object} Outcome
+ * @typedef {object} RunResult
  * @property {"ran" | "passed" | "failed" | "error" | "stopped"} status
  * @property {string} message plain text, which may quote the reader's code
  * @property {number} [line] from 1
@@ -14,9 +14,9 @@
 
 /**
  * @typedef {object} Session
- * @property {(code: string) => Promise<Outcome>} run
- * @property {(code: string, options: { onProgress: (progress: CheckProgress) => void, signal: AbortSignal }) => Promise<Outcome>} check
- * @property {(code: string, run: string) => Promise<Outcome>} replay
+ * @property {(code: string) => Promise<RunResult>} run
+ * @property {(code: string, options: { onProgress: (progress: CheckProgress) => void, signal: AbortSignal }) => Promise<RunResult>} check
+ * @property {(code: string, run: string) => Promise<RunResult>} replay
  * @property {() => string} currentRun
  */
 
@@ -140,13 +140,13 @@ class Runner {
    * Starts a task in place of the current one, and shows its outcome.
    * @param {string} code
    * @param {string} activity
-   * @param {(session: Session, signal: AbortSignal) => Promise<Outcome>} act
-   * @returns {Promise<Outcome | null>} `null` if another task has replaced this one
+   * @param {(session: Session, signal: AbortSignal) => Promise<RunResult>} act
+   * @returns {Promise<RunResult | null>} `null` if another task has replaced this one
    */
   async #perform(code, activity, act) {
     this.stop();
     const task = (this.#task = new AbortController());
-    /** @type {Outcome} */
+    /** @type {RunResult} */
     let outcome = { status: "stopped", message: "" };
     try {
       if (!this.#session) this.#show("busy", "Loading the interpreter…");

@@ -231,7 +231,7 @@ class ExercisePage {
   /**
    * Waits for an outcome, and points to its line if the code is still the same.
    * @param {string} code
-   * @param {Promise<Outcome | null>} pending
+   * @param {Promise<RunResult | null>} pending
    */
   async #conclude(code, pending) {
     this.#editor.markError();
