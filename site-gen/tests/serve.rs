@@ -167,6 +167,18 @@ fn pages_come_with_their_type_their_script_and_no_caching() {
 }
 
 #[test]
+fn a_change_to_an_exercise_rebuilds_its_page() {
+    let book = book();
+    let mut new = Command::new(env!("CARGO_BIN_EXE_site-gen"));
+    assert!(new.args(["new", "exercise", "replica"]).current_dir(&book).output().unwrap().status.success());
+    fs::write(book.path().join("content/README.md"), "# The start\n\n```exercise\nid: replica\n```\n")
+        .unwrap();
+    let mut served = Served::start(book.path());
+    fs::write(book.path().join("exercises/replica/starter.js"), "changedStarter").unwrap();
+    served.wait_until_shown("changedStarter");
+}
+
+#[test]
 fn a_part_of_a_file_is_answered_alone() {
     let book = book();
     fs::write(book.path().join("content/film.mp4"), "0123456789").unwrap();

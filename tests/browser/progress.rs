@@ -169,7 +169,7 @@ fn a_module_is_offered_as_done_once_every_question_is_answered_and_its_end_reach
 }
 
 /// Gives a file to the page as the dialog of the browser would.
-async fn choose_file(browser: &Browser, name: &str, text: &str) {
+pub(crate) async fn choose_file(browser: &Browser, name: &str, text: &str) {
     let script = format!(
         "const files = new DataTransfer();
          files.items.add(new File([{text:?}], {name:?}));

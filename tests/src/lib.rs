@@ -4,6 +4,7 @@ pub mod author;
 #[cfg(unix)]
 pub mod browser;
 pub mod counts;
+pub mod exercises;
 pub mod links;
 pub mod plain_html;
 pub mod tutorial;

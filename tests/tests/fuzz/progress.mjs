@@ -15,6 +15,7 @@ const KEPT = {
   missions: { 'raft-log': 'lost-write two-leaders' },
   last: { page: 'a/index.html', id: 'part-1', text: 'Part 1' },
 };
+const ADDED = { answers: { charged: 'right' }, exercises: { gossip: { code: 'theirs', passed: true, earlier: ['older'] } } };
 const FILE = { format: 'book-progress', version: 1, book: 'Book', ...KEPT, missions: { crdt: 'one', 'raft-log': 'another' } };
 
 const VALUES = [null, true, false, 0, -1, 1e999, '', 'right', 'x', 'x'.repeat(600), 'm'.repeat(480), '<b>', [], [1], {}, { toString: 1, valueOf: 1 }, { length: 3 }];
@@ -26,7 +27,7 @@ async function load(stored, file) {
   const parts = {};
   const tools = { ...element(), querySelector: (selector) => (parts[selector] ??= element()) };
   const root = { ...element(), dataset: { book: 'Book' } };
-  const storage = { 'progress:Book': stored };
+  const storage = { 'progress:Book': stored, 'answers:Book': '{"own":"wrong"}', 'exercises:Book': '{"gossip":{"code":"own"}}' };
   script.runInNewContext({
     bookSay: (text, values) => `${text} ${JSON.stringify(values ?? '')}`,
     addEventListener() {},
@@ -42,6 +43,9 @@ async function load(stored, file) {
   const input = parts['input[type="file"]'];
   input.files = [{ name: 'file.json', size: file.length, text: async () => file }];
   await input.heard.change();
+  const exercises = JSON.parse(storage['exercises:Book']);
+  if (exercises.gossip.code !== 'own' || JSON.parse(storage['answers:Book']).own !== 'wrong') throw new Error('code or an answer is gone');
+  if (Object.values(exercises).some(({ code, earlier = [] }) => [code, ...earlier].some((text) => typeof text !== 'string'))) throw new Error('exercises');
   return storage['progress:Book'];
 }
 
@@ -72,7 +76,7 @@ function damaged(seed) {
     return Math.floor((state / 2 ** 32) * end);
   };
   const pick = (values) => values[below(values.length)];
-  const file = structuredClone(FILE);
+  const file = structuredClone(seed % 2 ? { ...FILE, ...ADDED, version: 2 } : FILE);
   for (let times = 1 + below(4); times > 0; times--) {
     let place = file;
     for (let depth = below(4); depth > 0; depth--) {

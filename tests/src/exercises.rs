@@ -1,0 +1,56 @@
+//! Sites with a small exercise, built without the interpreter. A failure to set one up panics.
+
+use std::fs;
+
+use site_gen::{BuildOptions, DemoMode, Generated, Silent, generate};
+use tempfile::TempDir;
+
+use crate::widgets::File;
+
+/// The code that the reader starts with.
+pub const STARTER: &str = "function add(a, b) {\n  return a < b ? \"</pre>\" : '&amp;';\n}\n";
+/// The solution.
+pub const SOLUTION: &str = "function add(a, b) {\n  return a + b; // commutative\n}\n";
+/// The model, with text that HTML would misread.
+pub const MODEL: &str = "\nexercise({ text: \"</div><b>&lt; url(#a)\" });\n";
+/// The fence that embeds the exercise.
+pub const FENCE: &str = "```exercise\nid: sum\n```\n";
+
+const FILES: [File<'_>; 9] = [
+    ("site.toml", "title = 'Book'\none_page = true\n[exercises.sum]\npath = 'exercises/sum'\n"),
+    ("content/README.md", "# Home\n\n[One](module-1-one.md), [Two](module-2-two.md)\n"),
+    ("content/module-1-one.md", "# One\n\n## Try it\n\n```exercise\nid: sum\n```\n"),
+    ("content/module-2-two.md", "# Two\n\n## Terms\n"),
+    (
+        "exercises/sum/exercise.toml",
+        "title = 'Sums & more'\nhints = ['Use `+`.', 'See [home](README.md).']\n",
+    ),
+    ("exercises/sum/task.md", "Add two [terms](module-2-two.md#terms) accurately.\n"),
+    ("exercises/sum/starter.js", STARTER),
+    ("exercises/sum/solution.js", SOLUTION),
+    ("exercises/sum/model.js", MODEL),
+];
+
+/// A project with the exercise `sum` on `module-1-one`, and `files` in addition to or in place of its own.
+#[must_use]
+pub fn project(files: &[File<'_>]) -> TempDir {
+    let root = tempfile::tempdir().expect("a temporary folder");
+    for (name, text) in FILES.iter().chain(files) {
+        let path = root.path().join(name);
+        fs::create_dir_all(path.parent().expect("a parent folder")).expect("a folder");
+        fs::write(path, text).expect("a written file");
+    }
+    root
+}
+
+/// The options that build a project without compiling anything.
+#[must_use]
+pub fn options(root: &TempDir) -> BuildOptions {
+    BuildOptions { demos: DemoMode::None, ..BuildOptions::new(root.path().join("site.toml")) }
+}
+
+/// Builds a [`project`] in memory.
+#[must_use]
+pub fn build(files: &[File<'_>]) -> Generated {
+    generate(&options(&project(files)), &Silent).expect("a built site")
+}
