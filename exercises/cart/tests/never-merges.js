@@ -1,0 +1,6 @@
+// expect: have received the same edits
+const init = () => ({});
+const add = (cart, item) => (cart[item] = true);
+const remove = (cart, item) => delete cart[item];
+const items = (cart) => Object.keys(cart);
+function merge() {}

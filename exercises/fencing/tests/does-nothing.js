@@ -1,0 +1,4 @@
+// expect: reads, even with the newest token
+const init = () => ({});
+function allowRead() {}
+function allowWrite() {}

@@ -1,0 +1,8 @@
+// expect: has already read with token
+const init = () => ({ disk: { highest: 0 } });
+const allowRead = ({ disk }, token) => token >= disk.highest;
+
+function allowWrite({ disk }, token) {
+  disk.highest = Math.max(disk.highest, token);
+  return token === disk.highest;
+}

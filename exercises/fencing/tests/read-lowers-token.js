@@ -1,0 +1,9 @@
+// expect: is overwritten
+const init = () => ({ disk: { latest: 0 } });
+
+function allowRead({ disk }, token) {
+  disk.latest = token;
+  return true;
+}
+
+const allowWrite = ({ disk }, token) => token >= disk.latest;

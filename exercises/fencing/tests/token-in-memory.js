@@ -1,0 +1,9 @@
+// expect: in the restart
+const init = () => ({ highest: 0 });
+
+function allowRead(state, token) {
+  state.highest = Math.max(state.highest, token);
+  return token === state.highest;
+}
+
+const allowWrite = allowRead;

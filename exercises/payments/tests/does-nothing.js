@@ -1,0 +1,6 @@
+// expect: is neither charged nor answered
+function init() {
+  return {};
+}
+
+function onPay() {}

@@ -1,0 +1,9 @@
+// expect: a repeat of the older key
+function init() {
+  return { disk: {} };
+}
+
+function onPay({ disk }, { key, customer, amount }, charge) {
+  if (disk[customer]?.key !== key) disk[customer] = { key, receipt: charge(amount) };
+  return disk[customer].receipt;
+}

@@ -1,0 +1,2 @@
+// expect: no candidate gets a vote
+function onRequestVote() {}

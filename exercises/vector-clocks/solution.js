@@ -1,0 +1,25 @@
+// Entry i counts the known events
+// of process i.
+function init(count) {
+  return Array(count).fill(0);
+}
+
+function tick(clock, index) {
+  clock[index] += 1;
+  return clock;
+}
+
+function merge(own, received) {
+  return own.map((n, i) =>
+    Math.max(n, received[i]),
+  );
+}
+
+function compare(a, b) {
+  const less = a.some((n, i) => n < b[i]);
+  const more = a.some((n, i) => n > b[i]);
+  if (less && more) return "concurrent";
+  if (less) return "before";
+  if (more) return "after";
+  return "equal";
+}
