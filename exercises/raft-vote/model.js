@@ -62,7 +62,7 @@ const handlers = {
 };
 
 const server = {
-  init: () => ({ role: "follower", committed: 0, disk: { term: 0, votedFor: null, log: [] } }),
+  init: () => ({ role: "follower", committed: 0, disk: { term: 0, log: [], votedFor: null } }),
   show: ({ committed, ...state }) => state,
   onStart({ disk: { term } }, out) {
     if (term > 0) out.record({ type: "restart", server: out.self, term });

@@ -16,9 +16,11 @@ function stamp(state, cause, out) {
   out.record({ name: state.event, clock: state.clock, parents: [previous, cause].filter(Boolean) });
 }
 
+const roundOf = ({ type }) => Number(type.split(" ")[1]);
+
 function forward({ clock, event }, round, out) {
   const step = round % 2 === 1 ? 1 : NAMES.length - 1;
-  out.send(NAMES[(NAMES.indexOf(out.self) + step) % NAMES.length], { type: "note", clock, event, round });
+  out.send(NAMES[(NAMES.indexOf(out.self) + step) % NAMES.length], { type: `note ${round}`, clock, event });
 }
 
 function receive(state, { clock, event }, out) {
@@ -31,7 +33,7 @@ const relay = {
   show: ({ event, clock }) => ({ event, clock }),
   onMessage(state, from, message, out) {
     receive(state, message, out);
-    forward(state, message.round, out);
+    forward(state, roundOf(message), out);
   },
 };
 
@@ -55,7 +57,7 @@ const initiator = {
   },
   onMessage(state, from, message, out) {
     receive(state, message, out);
-    if (message.round === state.round) out.setTimer("next note", 10);
+    if (roundOf(message) === state.round) out.setTimer("next note", 10);
   },
 };
 
