@@ -30,7 +30,7 @@ const handlers = {
     const [ownTerm, log] = [disk.term, disk.log.join()];
     const isGranted = solution.onRequestVote(state, { candidate: from, term, lastLogTerm, logLength });
     if (state.role !== role || state.committed !== committed || state.disk.term !== ownTerm || state.disk.log.join() !== log) {
-      throw new Error("onRequestVote must leave role, committed, term, and log unchanged");
+      throw new Error("the function onRequestVote must leave role, committed, term, and log unchanged");
     }
     out.send(from, { type: isGranted ? "yes" : "no", term: ownTerm });
     if (!isGranted) return;
