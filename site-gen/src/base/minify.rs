@@ -7,7 +7,9 @@ pub(crate) fn script(script: &str) -> String {
     let mut text = String::new();
     let mut is_in_block = false;
     for line in script.lines().map(str::trim) {
-        is_in_block |= line.starts_with("/*");
+        // Code can follow a comment on its line, as it does a type cast.
+        is_in_block |=
+            line.starts_with("/*") && line.split_once("*/").is_none_or(|(_, rest)| rest.is_empty());
         if !is_in_block && !line.is_empty() && !line.starts_with("//") {
             text.push_str(line);
             text.push('\n');
@@ -100,6 +102,12 @@ mod tests {
     fn comments_stay_behind_and_code_does_not() {
         let text = "// Why.\n/** What.\n * @param */\nfunction f() {\n  // Why here.\n\n  return \"//\"; // how\n}\n";
         assert_eq!(script(text), "function f() {\nreturn \"//\"; // how\n}\n");
+    }
+
+    #[test]
+    fn a_line_that_starts_with_a_type_cast_is_code() {
+        let text = "/** @type {A} */ (a).b();\nc();\n";
+        assert_eq!(script(text), text);
     }
 
     #[test]
