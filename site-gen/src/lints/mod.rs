@@ -16,6 +16,7 @@ mod pack_run;
 pub(crate) mod policy;
 mod portable_name;
 mod promised_time;
+mod question_ids;
 mod refused_address;
 mod suggestions;
 mod unknown_language;
@@ -44,6 +45,7 @@ pub fn check(site: &Site, cache: &Cache) -> Vec<Diagnostic> {
         orphan_page::check,
         pack_run::check,
         portable_name::check,
+        question_ids::check,
         refused_address::check,
         unlisted_module::check,
     ];

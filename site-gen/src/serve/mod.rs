@@ -93,7 +93,8 @@ pub fn run_with_date(
     // Before the first build, so that what is saved during it isn't missed.
     watcher.watch_project(&found, options)?;
     progress.note(&format!("watching {}", watcher.describe(options)));
-    stop_on_interrupt(&server, sender)?;
+    stop_on_interrupt(&server, sender.clone())?;
+    demos::exercise_runtime::postpone_compiling();
 
     // Compiling the demos takes a minute or two, in which the book can be read already.
     let has_to_wait =
@@ -114,7 +115,14 @@ pub fn run_with_date(
         let found = session.discover(&Batch::default())?;
         session.build_first(found, options)?;
     }
-    while let Some(batch) = watch::next_batch(&events) {
+    loop {
+        // The interpreter takes minutes, so neither the demos nor the author's edits wait for it.
+        let sender = sender.clone();
+        demos::exercise_runtime::compile_postponed(progress, move |module| {
+            // The channel is closed once the server has stopped.
+            let _ = sender.send(Event::Changed(module));
+        });
+        let Some(batch) = watch::next_batch(&events) else { break };
         session.rebuild(&batch);
     }
     progress.note("stopped");
