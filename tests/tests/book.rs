@@ -158,7 +158,9 @@ fn every_concept_of_the_index_leads_to_its_section_and_to_something_to_see() {
 
 #[test]
 fn what_explains_the_book_is_read_after_the_modules() {
-    let order: Vec<&str> = pages().map(|page| page.path.as_str()).collect();
+    let (exercises, order): (Vec<&str>, Vec<&str>) =
+        pages().map(|page| page.path.as_str()).partition(|path| path.starts_with("exercises/"));
+    assert_eq!(exercises.len(), 7, "an index and six exercises: {exercises:?}");
     assert_eq!(order.first(), Some(&"README.md"));
     assert_eq!(
         order[order.len() - 4..],
@@ -378,7 +380,7 @@ fn the_sources_are_exactly_what_the_modules_cite_each_with_the_sections_that_do(
 // ---------------------------------------------------------------- the programs
 
 /// Labels of fences that are no program.
-const NO_PROGRAM: [&str; 4] = ["", "text", "demo", "style-tokens"];
+const NO_PROGRAM: [&str; 5] = ["", "text", "demo", "exercise", "style-tokens"];
 
 /// Whether a fence is sound, by the rules of its language.
 fn sound(fence: &Fence, folder: &Path) -> Result<(), String> {
