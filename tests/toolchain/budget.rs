@@ -20,6 +20,8 @@ const DEMO_SHEET_GZIP_BYTES_MAX: usize = 16_500;
 const ELEMENTS_MAX: usize = 11_000;
 /// All WebAssembly modules of one chapter with their scripts, including packs.
 const CHAPTER_BYTES_MAX: usize = 610_000;
+/// The editor and its style sheet, which only a page with an exercise loads.
+const EXERCISE_BYTES_MAX: usize = 11_000;
 
 /// How a style sheet is linked.
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
@@ -61,10 +63,17 @@ fn asked_at_once(page: &str) -> BTreeSet<String> {
 
 /// Bytes by kind.
 fn costs(page: &str) -> BTreeMap<&'static str, usize> {
-    let mut costs =
-        BTreeMap::from([("html", sent(page)), ("css", 0), ("fonts", 0), ("scripts", 0), ("icon", 0)]);
+    let mut costs = BTreeMap::from([
+        ("html", sent(page)),
+        ("css", 0),
+        ("fonts", 0),
+        ("scripts", 0),
+        ("icon", 0),
+        ("exercise", 0),
+    ]);
     for name in asked_at_once(page) {
         let kind = match name.rsplit('.').next() {
+            _ if name.starts_with("assets/exercise-") => "exercise",
             Some("js") => "scripts",
             Some("css") => "css",
             Some("woff2") => "fonts",
@@ -90,6 +99,8 @@ fn a_first_visit_fits_its_budget() {
         assert!(costs["scripts"] > 0 && costs["css"] > 0 && costs["fonts"] > 0, "{page}: {costs:?}");
         assert!(costs["scripts"] <= SCRIPT_BYTES_MAX, "{page}: too much script: {costs:?}");
         assert!(costs["fonts"] <= FONT_BYTES_MAX, "{page}: too much type: {costs:?}");
+        let most = if text(page).contains(" data-exercise=\"") { EXERCISE_BYTES_MAX } else { 0 };
+        assert!(costs["exercise"] <= most, "{page}: too much for exercises: {costs:?}");
         if page.starts_with("module-") {
             modules += 1;
             assert!(costs.values().sum::<usize>() <= VISIT_BYTES_MAX, "{page}: too large: {costs:?}");
