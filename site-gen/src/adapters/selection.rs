@@ -81,7 +81,12 @@ impl Rules {
         let file = self.generators.first()?.sitemap.as_ref().filter(|_| config.base_url.is_none())?;
         let note =
             Diagnostic::warning("lost-url", file, "the sitemap is not written because `base_url` is not set");
-        Some(note.hint("set `base_url` in `site.toml`, or pass `--base-url`").note())
+        Some(
+            note.hint(
+                "set `base_url` in `site.toml`, or pass `--base-url`; a default `robots.txt` needs it too",
+            )
+            .note(),
+        )
     }
 
     /// The files of the content, including those that could not be read.

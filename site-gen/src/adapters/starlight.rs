@@ -5,7 +5,7 @@ mod publisher;
 
 use super::shared::files::{Folder, Located};
 use super::shared::folders::{copy_folders, file_routes, other_routes, scripted_front_page};
-use super::shared::publisher::Generator;
+use super::shared::publisher::{Generator, lost_urls};
 use super::shared::script_evaluator::Evaluator;
 use super::shared::script_values::Js;
 use super::shared::scripts::Scripts;
@@ -69,6 +69,13 @@ impl Adapter for Starlight {
         ));
         let public = evaluator.mention("publicDir").map_or(Js::Undefined, |_| config.get("publicDir"));
         copy_folders(site, &site.folder, public.texts_or("public").unwrap_or_default(), &mut project);
+        let is_missing = |name: &&String| *name != "root" && !site.content.join(name).is_dir();
+        diagnostics.extend(project.metadata.locales.keys().filter(is_missing).map(|name| {
+            lost_urls(
+                main.path.display().to_string(),
+                &format!("the URLs in `/{name}/`, a language without pages,"),
+            )
+        }));
         let generator = publisher::read(site, &config, diagnostics);
         Some((project, Generator { sitemap: scripts.file_with_key("site"), ..generator }))
     }

@@ -60,8 +60,10 @@ impl IdStyle {
                     .unwrap_or_else(|| "heading".to_owned())
             }),
             Self::Words => {
-                let lower = text.to_lowercase();
-                let words = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+                // Go lowercases one character at a time, and does not count marks as letters.
+                let lower: String = text.chars().filter_map(|c| c.to_lowercase().next()).collect();
+                let words = lower.split(|c: char| !c.is_alphanumeric() || is_combining_mark(c));
+                let words = words.filter(|word| !word.is_empty());
                 let id = words.collect::<Vec<_>>().join("-");
                 [id.clone(), id]
             }

@@ -60,7 +60,33 @@ fn an_unknown_language_is_reported() {
 #[test]
 fn the_files_of_a_bundle_with_another_url_are_reported() {
     let site = [HUGO, ("content/a/index.md", "---\nslug: b\n---\n"), ("content/a/data.csv", "1")];
-    assert_only_first(&site, ("content/a/index.md", "# A"), "in this page's bundle");
+    assert_only_first(&site, ("content/a/index.md", "# A"), "`/b/data.csv`");
+}
+
+#[test]
+fn the_files_of_the_default_language_are_reported_if_they_move() {
+    let languages =
+        "baseURL = '/'\nlanguages.en.contentDir = 'content/en'\nlanguages.pl.contentDir = 'content/pl'\n";
+    let pages = [("content/en/a.md", "# A"), ("content/pl/a.md", "# A"), ("content/en/docs/a.pdf", "1")];
+    let prefixed = format!("defaultContentLanguageInSubdir = true\n{languages}");
+    assert_only_first(
+        &[&pages[..], &[("hugo.toml", languages)]].concat(),
+        ("hugo.toml", &prefixed),
+        "docs/a.pdf",
+    );
+}
+
+#[test]
+fn a_page_that_only_a_template_could_fill_is_reported() {
+    let site = [HUGO, ("content/a.md", "---\nuntranslated: 1\n---\n")];
+    assert_only_first(&site, ("content/a.md", "---\ntitle: A\n---\nText\n\n---\n"), "has no text");
+}
+
+#[test]
+fn a_language_without_pages_is_reported() {
+    let config = "export default { integrations: [starlight({ locales: { root: { lang: 'en' }, fr: { lang: 'fr' } } })] }";
+    let site = [("astro.config.mjs", config), ("src/content/docs/index.md", "# A")];
+    assert_only_first(&site, ("src/content/docs/fr/index.md", "# A"), "a language without pages");
 }
 
 #[test]

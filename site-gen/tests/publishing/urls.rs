@@ -320,3 +320,24 @@ fn a_locally_listed_hugo_page_is_not_searchable() {
     project.build(&[]);
     assert_eq!(project.files_with("zzlocal"), ["a/index.html", "a/index.md"]);
 }
+
+#[test]
+fn the_urls_of_a_released_version_never_lead_to_the_unreleased_one() {
+    let project = Project::new(&[
+        (DOCUSAURUS, &docusaurus("{ lastVersion: process.env.PR ? 'current' : undefined }", "")),
+        ("versions.json", "[\"1\"]"),
+        ("versioned_docs/version-1/a.md", "# Released"),
+        ("docs/a.md", "# Unreleased"),
+    ]);
+    project.build(&[]);
+    assert!(project.has("docs/next/a/index.html") && !project.has("docs/a/index.html"));
+}
+
+#[test]
+fn blackfriday_anchors_treat_marks_and_capitals_as_go_does() {
+    let config = "markup.goldmark.parser.autoHeadingIDType = 'blackfriday'";
+    let project = Project::new(&[("hugo.toml", config), ("content/a.md", "## İstemci\n\n## ผู้สนับสนุน")]);
+    project.build(&[]);
+    let html = project.text("a/index.html");
+    assert!(html.contains("id=\"istemci\"") && html.contains("id=\"ผ-สน-บสน-น\""), "{html}");
+}

@@ -89,7 +89,10 @@ impl<'a> Configuration<'a> {
         let released = self.released_versions(options);
         let own = options.get("versions").property(version).get("path");
         let mut parts = Vec::new();
-        for last in last.texts_or(released.first().copied().unwrap_or(CURRENT))? {
+        let candidates = last.texts_or(released.first().copied().unwrap_or(CURRENT))?;
+        // If another version may be the last one, the URLs without a version may belong to it.
+        let is_last = candidates.iter().all(|last| *last == version);
+        for last in candidates.into_iter().filter(|last| is_last || *last != version) {
             let default = if last == version {
                 ""
             } else if version == CURRENT {

@@ -5,6 +5,7 @@ mod config;
 mod exclusions;
 mod front_matter;
 mod inner;
+mod losses;
 mod menus;
 mod mounts;
 mod publisher;

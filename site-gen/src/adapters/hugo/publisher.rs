@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::config::LanguageSettings;
 use super::front_matter::{self, Dates, Fields};
 use super::mounts::ContentMount;
-use super::urls;
+use super::{losses, urls};
 use crate::Diagnostic;
 use crate::adapters::shared::publisher::{Context, Publisher, Source, Verdicts, lost_urls};
 use crate::adapters::shared::settings::strings;
@@ -49,7 +49,7 @@ pub(super) enum Kind {
 
 /// A file as Hugo sees it.
 pub(super) struct Entry<'a> {
-    source: &'a Source<'a>,
+    pub(super) source: &'a Source<'a>,
     /// Its path below `content`, without the suffix of its language.
     pub(super) logical: SourcePath,
     pub(super) kind: Kind,
@@ -61,7 +61,7 @@ pub(super) struct Entry<'a> {
 }
 
 impl Entry<'_> {
-    fn is_bundle_index(&self) -> bool {
+    pub(super) fn is_bundle_index(&self) -> bool {
         self.kind != Kind::Resource
             && ["index", "_index"].iter().any(|name| self.logical.stem().eq_ignore_ascii_case(name))
     }
@@ -134,7 +134,8 @@ impl Publisher for HugoPublisher {
             let bundle = owners.find_map(|folder| bundles.get(&(entry.tree, folder)));
             verdicts.insert(entry.source.path.clone(), resource(entry, bundle != Some(&false), context));
         }
-        context.diagnostics.extend(moved_resources(&entries, &verdicts));
+        context.diagnostics.extend(entries.iter().filter_map(|entry| losses::empty_page(entry, &verdicts)));
+        context.diagnostics.extend(losses::moved_files(&entries, &verdicts, |entry| self.prefix(entry)));
         context
             .diagnostics
             .extend(has_terms.then(|| lost_urls(&self.file, "the pages of tags and other taxonomies")));
@@ -336,6 +337,12 @@ impl HugoPublisher {
         }
     }
 
+    /// The first segment of the URLs in a file's language; empty if they have none.
+    fn prefix<'a>(&self, entry: &'a Entry<'_>) -> &'a str {
+        let is_in_folder = self.settings_of(&entry.language).is_on("defaultContentLanguageInSubdir");
+        if is_in_folder || entry.language != self.default_language { &entry.language } else { "" }
+    }
+
     fn publication(
         &self,
         entry: &Entry<'_>,
@@ -345,14 +352,12 @@ impl HugoPublisher {
         context: &mut Context<'_>,
     ) -> Publication {
         let settings = self.settings_of(&entry.language);
-        let has_prefix =
-            entry.language != self.default_language || settings.is_on("defaultContentLanguageInSubdir");
         let is_section = |folder: &&str| {
             !folder.contains('/') || tree.sections.contains_key(&(entry.language.as_str(), *folder))
         };
         let mut above = folders_above(entry.logical.as_str()).skip(usize::from(entry.is_leaf_index()));
         let section = above.find(is_section).unwrap_or_default();
-        let prefix = if has_prefix { entry.language.as_str() } else { "" };
+        let prefix = self.prefix(entry);
         let url = urls::Page { entry, fields, dates, settings, prefix, section }.url();
         if url.is_none() {
             context
@@ -378,20 +383,6 @@ impl HugoPublisher {
             is_noindex: false,
         }
     }
-}
-
-/// A note for each bundle whose files Hugo publishes at the page's URL, where that differs from their path.
-fn moved_resources(entries: &[Entry<'_>], verdicts: &Verdicts) -> Vec<Diagnostic> {
-    let files = verdicts.iter().filter(|(_, verdict)| **verdict == Verdict::File);
-    let folders: BTreeSet<_> = files.map(|(path, _)| path.folder()).collect();
-    let moved = entries.iter().filter(|entry| entry.is_bundle_index()).filter(|entry| {
-        let folder = entry.source.path.folder();
-        let Some(Verdict::Page(page)) = verdicts.get(&entry.source.path) else { return false };
-        folders.contains(folder)
-            && page.original_urls.iter().any(|url| SourcePath::new(url).folder() != folder)
-    });
-    let what = "the original URLs of the images and downloads in this page's bundle";
-    moved.map(|entry| lost_urls(entry.source.name(), what).one_of("such bundles")).collect()
 }
 
 /// Withholds a page that may be hidden, with a warning.
