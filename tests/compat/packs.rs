@@ -7,7 +7,7 @@ use site_gen::{BuildOptions, DemoMode, Silent};
 use crate::{fixture, fixture_path, generate, options, site, text};
 
 #[test]
-fn both_packs_build_into_a_site_and_are_published_unchanged() {
+fn both_packs_build_into_a_site_and_are_published() {
     let folder = fixture_path("0c89bbb3/packs");
     // The site uses no built-in demo, so nothing is compiled.
     let options = BuildOptions { demos: DemoMode::BuiltIn, ..options(&folder) };
