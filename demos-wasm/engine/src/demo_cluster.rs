@@ -1,4 +1,4 @@
-//! A [`Demo`] in play: its protocol's world made a [`Cluster`], which is all that scheduler, history and search know.
+//! Adapts a running [`Demo`] to the [`Cluster`] trait, the only interface that the scheduler, history and search use.
 
 use std::rc::Rc;
 
@@ -18,21 +18,21 @@ use crate::sim::{
 };
 use crate::view::{Html, RenderContext};
 
-/// A demo's cluster, what its invariants remember, and the scenario it plays.
+/// A demo's cluster, its ghost state, and the scenario that it plays.
 #[derive(Clone)]
 pub struct DemoCluster<D: Demo> {
     demo: D,
-    /// The same in every copy.
+    /// Shared by all clones.
     text: Rc<RunText>,
     scenario: &'static Scenario<D::Process, D::GhostState>,
     mission: Option<&'static Mission<D::Process, D::GhostState>>,
     world: World<D::Process>,
     ghost: D::GhostState,
-    /// How many requests were made.
+    /// The number of requests made so far.
     requests: u32,
-    /// The first breach of each invariant that was broken, in the order in which they were.
+    /// The first violation of each invariant, in order of occurrence.
     violations: Vec<Violation>,
-    /// What the last step adds to the event log.
+    /// The facts that the last step adds to the event log.
     facts: Vec<Fact>,
     /// The messages that the last narrated step sent.
     sent: Vec<(MessageId, Content)>,
@@ -50,8 +50,8 @@ struct LivenessCheck {
 }
 
 impl<D: Demo> DemoCluster<D> {
-    /// The cluster before its start, with the values that the demo was made with; where `mission` is one, `scenario` is what it begins
-    /// with.
+    /// Creates a cluster that hasn't started yet. `values` are the values that the demo was created with. If there is a
+    /// `mission`, `scenario` is its starting scenario.
     pub fn new(
         demo: D,
         values: Values,
@@ -77,17 +77,17 @@ impl<D: Demo> DemoCluster<D> {
         }
     }
 
-    /// The nodes, and all between them.
+    /// The nodes and the messages in flight.
     pub fn world(&self) -> &World<D::Process> {
         &self.world
     }
 
-    /// What the invariants remember.
+    /// The ghost state that the invariants use.
     pub fn ghost(&self) -> &D::GhostState {
         &self.ghost
     }
 
-    /// How many requests were made; what the next one says depends on it.
+    /// The number of requests made so far. The content of the next request depends on it.
     pub fn requests(&self) -> u32 {
         self.requests
     }
@@ -104,7 +104,8 @@ impl<D: Demo> DemoCluster<D> {
         Some(change)
     }
 
-    /// What an ask says to a node. The usual request is the demo's, or else that of the first button.
+    /// The command that a request sends to a node. The default request is the demo's own, or else that of the first
+    /// button.
     fn command(&self, id: NodeId, ask: CommandId) -> Option<<D::Process as Process>::Command> {
         let number = self.requests + 1;
         let command = self.demo.command(id, ask, number);
@@ -115,7 +116,7 @@ impl<D: Demo> DemoCluster<D> {
         self.demo.command(id, first, number)
     }
 
-    /// What a node's field holds, as of now; none where it has no such field.
+    /// The current value of a node's field, or `None` if the node has no such field.
     fn field(&self, id: NodeId, name: &str) -> Option<String> {
         let node = self.world.has(id).then(|| self.world.node(id))?;
         let field = D::view(node).get(name)?.clone();
@@ -128,7 +129,7 @@ impl<D: Demo> DemoCluster<D> {
         Frame { demo, world, ghost, looking }
     }
 
-    /// Remembers the first breach of each invariant.
+    /// Records the first violation of each invariant.
     fn judge(&mut self, at: Option<NodeId>) {
         for (invariant, rule) in D::invariants().iter().enumerate() {
             if self.violations.iter().all(|known| known.invariant != invariant)
@@ -141,7 +142,8 @@ impl<D: Demo> DemoCluster<D> {
     }
 }
 
-/// What scheduler and history hear of a change. Apart, because demos of one protocol share it.
+/// Converts a change to a report for the scheduler and history. It is a free function so that demos with the same
+/// protocol share its code.
 fn report<P: Process>(
     action: Action,
     change: Change<P>,
@@ -254,7 +256,7 @@ impl<D: Demo> Cluster for DemoCluster<D> {
         let mut fingerprint = crate::sim::Fingerprint::default();
         self.world.digest(&mut fingerprint);
         self.ghost.hash(&mut fingerprint);
-        // What the next request says depends on it.
+        // The content of the next request depends on the count.
         self.requests.hash(&mut fingerprint);
         fingerprint.finish()
     }

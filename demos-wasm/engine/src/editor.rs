@@ -1,24 +1,24 @@
-//! Demos that are documents: the reader draws, and sees what follows from the drawing.
+//! Demos that are documents: the reader edits a drawing and sees the consequences.
 //!
-//! A [`Figure`] is played: it has time, faults, and an outcome that nobody chose. A [`Editor`] is edited: it has what the
-//! reader put there, and undo; where what follows from it takes time, that plays by itself. Both are an [`DemoEntry`], and all that stands around them (settings, scenarios, stills,
-//! links, words read aloud) is the same.
+//! A [`Figure`] is a simulation, with time, faults and an outcome that isn't scripted. An [`Editor`] holds the reader's
+//! edits and supports undo. If the consequences of an edit take time, they play automatically. Both are kinds of
+//! [`DemoEntry`], and they share settings, scenarios, static previews, links and screen reader text.
 
 use crate::figure::{Figure, Info, OptionSpec, ScenarioInfo, Settings, SettingsError, Values, names};
 use crate::lesson::{Judgement, MissionInfo, MissionStatus};
 use crate::view::Html;
 
-/// One line of the registry.
+/// An entry in the demo registry.
 #[derive(Clone, Copy)]
 pub enum DemoEntry {
-    /// It is played.
+    /// A simulation.
     Run(&'static dyn Figure),
-    /// It is edited.
+    /// An editor.
     Editor(&'static dyn Editor),
 }
 
 impl DemoEntry {
-    /// Name, title, summary, source.
+    /// The demo's ID, title, summary and source.
     pub fn info(self) -> Info {
         match self {
             Self::Run(figure) => figure.info(),
@@ -26,7 +26,7 @@ impl DemoEntry {
         }
     }
 
-    /// What can be set.
+    /// The demo's options.
     pub fn options(self) -> &'static [OptionSpec] {
         match self {
             Self::Run(figure) => figure.options(),
@@ -34,7 +34,7 @@ impl DemoEntry {
         }
     }
 
-    /// What a fence can name; the first is shown when it names none.
+    /// The scenarios that a fence can select. The first is the default.
     pub fn scenarios(self) -> Vec<ScenarioInfo> {
         match self {
             Self::Run(figure) => figure.scenarios(),
@@ -45,7 +45,7 @@ impl DemoEntry {
         }
     }
 
-    /// What readers can try to bring about; a link names one as a scenario.
+    /// The demo's missions. A link selects a mission as it would a scenario.
     pub fn missions(self) -> Vec<MissionInfo> {
         match self {
             Self::Run(figure) => figure.missions(),
@@ -55,10 +55,10 @@ impl DemoEntry {
         }
     }
 
-    /// Checks settings without showing anything.
+    /// Validates settings without rendering anything.
     ///
     /// # Errors
-    /// The first key that is unknown, out of range or of the wrong type.
+    /// Reports the first key that is unknown, out of range or of the wrong type.
     pub fn validate(self, settings: &Settings) -> Result<(), SettingsError> {
         match self {
             Self::Run(figure) => figure.validate(settings),
@@ -66,7 +66,7 @@ impl DemoEntry {
         }
     }
 
-    /// The figure, when it is played.
+    /// The simulation, or `None` if this entry is an editor.
     pub fn run(self) -> Option<&'static dyn Figure> {
         match self {
             Self::Run(figure) => Some(figure),
@@ -74,7 +74,7 @@ impl DemoEntry {
         }
     }
 
-    /// The sheet, when it is edited.
+    /// The editor, or `None` if this entry is a simulation.
     pub fn sheet(self) -> Option<&'static dyn Editor> {
         match self {
             Self::Run(_) => None,
@@ -83,125 +83,127 @@ impl DemoEntry {
     }
 }
 
-/// What a sheet opens with: a drawing made by hand, and a question about it or something to bring about in it.
+/// An editor's starting point: a predefined drawing, with a question or a mission.
 #[derive(Debug, Clone)]
 pub struct Opening {
-    /// Id, title, and a question with its answers; none for a mission.
+    /// The ID, the title, and a question with its answers. A mission has no question.
     pub info: ScenarioInfo,
-    /// The `data-key` of what the question is about, which is in sight from the first; empty for all of the drawing.
+    /// The `data-key` of the question's subject, which is visible from the start. Empty if the question is about the
+    /// whole drawing.
     pub about: &'static str,
-    /// What the reader should have found out.
+    /// The conclusion that the reader should reach.
     pub answer: &'static str,
-    /// What to try next.
+    /// A suggestion for what to try next.
     pub now_try: &'static str,
-    /// Options that differ from the sheet's defaults; a fence still wins.
+    /// Options that differ from the editor's defaults. A fence's options take precedence.
     pub options: &'static [(&'static str, i64)],
-    /// What the reader shall bring about. Its `Solution::Run` holds the commands that do it, with `;` between them and each
-    /// command's value after a blank.
+    /// The reader's mission. Its `Solution::Run` holds the commands that complete it, separated by `;`, with a space
+    /// between each command and its value.
     pub mission: Option<MissionInfo>,
 }
 
-/// A line of the registry that is edited.
+/// A registry entry for an editor.
 pub trait Editor: Sync {
-    /// Name, title, summary, source.
+    /// The editor's ID, title, summary and source.
     fn info(&self) -> Info;
-    /// What can be set.
+    /// The editor's options.
     fn options(&self) -> &'static [OptionSpec];
-    /// Its drawings to begin with; never empty.
+    /// The starting drawings. There is always at least one.
     fn openings(&self) -> Vec<Opening>;
-    /// What the page holds for it.
+    /// The editor's regions and keyboard shortcuts.
     fn layout(&self) -> Layout;
-    /// Opens a drawing; `opening` is its place among [`Editor::openings`].
+    /// Opens a drawing. `opening` is an index into [`Editor::openings`].
     fn open(&self, opening: usize, seed: u64, values: &Values) -> Box<dyn Document>;
 }
 
-/// The parts of a sheet, by name, in the order of reading. [`Document::write`] writes each, and one more, `bar`: the few
-/// tools that are always at hand.
+/// The names of an editor's regions, in reading order. [`Document::write`] renders each of them, and also `bar`, the
+/// toolbar that is always visible.
 #[derive(Debug, Clone, Copy)]
 pub struct Layout {
-    /// Drawings in one box that scrolls, each over the one before it.
+    /// The layers of the drawing, stacked from bottom to top in one scrolling container.
     pub layers: &'static [&'static str],
-    /// What stands beside the drawing: what is chosen, and what can be done with it.
+    /// The regions beside the drawing, which show the selection and its actions.
     pub front: &'static [&'static str],
-    /// What is only there while the lab is open.
+    /// The regions that are shown only while the lab is open.
     pub lab: &'static [&'static str],
-    /// What keys do.
+    /// The keyboard shortcuts.
     pub keys: &'static [Key],
 }
 
-/// A key, and the command that it stands for.
+/// A keyboard shortcut and its command.
 #[derive(Debug, Clone, Copy)]
 pub struct Key {
-    /// As the page names it, in small letters, such as `arrowleft`.
+    /// The browser's name for the key, in lowercase, such as `arrowleft`.
     pub key: &'static str,
-    /// The command.
+    /// The command that the key runs.
     pub command: &'static str,
-    /// As people know it, for the list of keys.
+    /// The key's label in the list of shortcuts.
     pub shown: &'static str,
-    /// What it does; empty where another key's line says it.
+    /// A description of the action. Empty if another key's entry covers it.
     pub meaning: &'static str,
 }
 
-/// What is said to a command.
+/// The response to a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reply {
-    /// Nothing to say.
+    /// There is nothing to announce.
     Quiet,
-    /// One sentence, read aloud.
+    /// A sentence to announce to screen readers.
     Said(String),
 }
 
-/// A drawing that is open. Knows no page: input comes as words, output is HTML.
+/// An open drawing. It is independent of the browser: it takes text commands and produces HTML.
 pub trait Document {
-    /// Carries out a command: up to three words, and the value of a field. Unknown words do nothing.
+    /// Executes a command of up to three words, with the value of an input field. Unknown commands are ignored.
     fn command(&mut self, words: [&str; 3], value: &str) -> Reply;
-    /// Takes the last edit back and says so; none when there is none.
+    /// Undoes the last edit and returns a description, or `None` if there is nothing to undo.
     fn undo(&mut self) -> Option<String>;
-    /// Makes the edit again that was taken back last, and says so; none when there is none.
+    /// Redoes the last undone edit and returns a description, or `None` if there is nothing to redo.
     fn redo(&mut self) -> Option<String>;
-    /// Whether there is something to take back, and something to make again.
+    /// Whether undo and redo, respectively, are available.
     fn past(&self) -> (bool, bool);
-    /// Whether it is still the drawing that the opening asks about, edited or not, and no other in its place.
+    /// Whether this is still the opening's drawing, edited or not, rather than a replacement.
     fn is_opening(&self) -> bool;
-    /// Judges an answer to the opening's question, by its place, from the drawing as it is now.
+    /// Judges the answer with this index to the opening's question, based on the current drawing.
     fn judge(&self, answer: usize) -> Judgement;
-    /// Whether the question is about a change that the reader has still to make. An answer is judged after that.
+    /// Whether the question is about an edit that the reader hasn't made yet. The answer is judged after that edit.
     fn awaits_change(&self) -> bool {
         false
     }
-    /// The question is answered: from now on the drawing may show what would have told.
+    /// Marks the question as answered, so that the drawing may show details that would have given the answer away.
     fn reveal(&mut self);
-    /// Plays what comes of an answer, or of none, from its beginning, in drawings where that takes time. An answer is judged
-    /// when that is over.
+    /// Plays the outcome of an answer, or of skipping the question, from the start. This applies only to animated
+    /// drawings. The answer is judged when playback ends.
     fn play(&mut self, _answer: Option<usize>) {}
-    /// Whether time passes in it. While it does, only the drawing itself is shown anew with each frame.
+    /// Whether the drawing is playing. During playback, only the drawing itself is rendered on each frame.
     fn is_playing(&self) -> bool {
         false
     }
-    /// Lets real time pass, in microseconds. What would hold the page up is done here, a slice at a time.
+    /// Advances real time, in microseconds. Work that would block the page is done here in small batches.
     fn advance(&mut self, _elapsed: u64) -> Reply {
         Reply::Quiet
     }
-    /// How near the drawing is to what its mission asks for; none where there is none, or another drawing in
-    /// its place. The drawing marks what shows it, so `evidence` stays empty.
+    /// The status of the mission, or `None` if there is no mission or the drawing was replaced. The drawing highlights
+    /// the evidence itself, so `evidence` is empty.
     fn standing(&self) -> Option<MissionStatus>;
-    /// Writes a part; `live` is false for a still.
+    /// Renders a region. `live` is false for a static preview.
     fn write(&self, part: &str, live: bool, html: &mut Html);
-    /// What brings the drawing back, for a link: fields `name=value` with `;` between them, of letters, digits, `.` and `-`.
-    /// None when it is too large for one.
+    /// Serializes the drawing for a link, as `name=value` fields separated by `;` and made of letters, digits, `.` and
+    /// `-`. Returns `None` if the drawing is too large for a link.
     fn text(&self) -> Option<String>;
-    /// Goes to the drawing of a link; `field` finds a field's value. False, and nothing changes, when there is none in it.
+    /// Restores the drawing from a link. `field` looks up a field's value. Returns false and changes nothing if the
+    /// link contains no drawing.
     fn restore(&mut self, field: &dyn Fn(&str) -> Option<String>) -> bool;
-    /// The drawing in one sentence, for those who don't see it.
+    /// Describes the drawing in one sentence, for screen readers.
     fn describe(&self) -> String;
-    /// The drawing in sentences, for those who have no script.
+    /// Describes the drawing in full, for readers without JavaScript.
     fn story(&self) -> Vec<String>;
 }
 
-/// The opening that settings name, its place, and the values of all options for it.
+/// Resolves settings to the index of an opening, the opening itself, and the values of all options.
 ///
 /// # Errors
-/// The first key that is unknown, out of range or of the wrong type.
+/// Reports the first key that is unknown, out of range or of the wrong type.
 pub fn prepare(sheet: &dyn Editor, settings: &Settings) -> Result<(usize, Opening, Values), SettingsError> {
     let openings = sheet.openings();
     let place = match &settings.scenario {

@@ -1,4 +1,4 @@
-//! What a demo is: one entry of the registry, its settings, and what it must say so that the shell can play it.
+//! The definition of a demo: its registry entry, its settings, and the interface that the player needs.
 
 mod default_scene;
 
@@ -38,33 +38,33 @@ pub type MissionOf<D> = Mission<<D as Demo>::Process, <D as Demo>::GhostState>;
 /// The state that cues, questions and missions of the demo `D` look at.
 pub type NowOf<'a, D> = Now<'a, <D as Demo>::Process, <D as Demo>::GhostState>;
 
-/// What a demo is: shown in the registry, in captions and by `site-gen demos`.
+/// A demo's metadata, shown in the registry, in captions and by `site-gen demos`.
 #[derive(Debug, Clone, Copy)]
 pub struct Info {
-    /// Stable name used in fences and URLs, such as `raft-election`.
+    /// The stable ID used in fences and URLs, such as `raft-election`.
     pub id: &'static str,
-    /// Title for people.
+    /// The display title.
     pub title: &'static str,
-    /// One sentence: what the reader can find out with it.
+    /// One sentence that says what the reader can learn from the demo.
     pub summary: &'static str,
-    /// The work it implements, with sections.
+    /// The publication that the demo implements, with section numbers.
     pub source: &'static str,
 }
 
-/// What one instant looks like: the state after the last step, and how far time has gone since.
+/// The input for rendering one instant: the state after the last step, and the time elapsed since then.
 pub struct Frame<'a, D: Demo> {
     /// The demo with its options.
     pub demo: &'a D,
     /// The cluster.
     pub world: &'a World<D::Process>,
-    /// What the invariants remember.
+    /// The ghost state that the invariants use.
     pub ghost: &'a D::GhostState,
-    /// Links, clocks, what is to come, and what the reader has picked out.
+    /// The links, clocks, scheduled events and the reader's selection.
     pub looking: RenderContext<'a>,
 }
 
 impl<D: Demo> Frame<'_, D> {
-    /// The messages under way, where they are now; each looks as [`Demo::mark`] says.
+    /// The messages in flight at their current positions, styled by [`Demo::mark`].
     pub fn moving_messages(&self) -> Vec<MovingMessage> {
         let mut couriers = Vec::new();
         for flight in self.world.flights() {
@@ -93,12 +93,12 @@ impl<D: Demo> Frame<'_, D> {
         ring::draw(html, &marks, &self.moving_messages(), &self.looking, &self.demo.describe(self.world));
     }
 
-    /// Writes a card for each node that holds something: the bench of a demo that has nothing more to show there.
+    /// Renders a card for each node that holds data. This is the default content of a demo's panel.
     pub fn cards(&self, html: &mut Html) {
         nodes::cards(&shown(self.demo, self.world), D::CONTENTS_HEADING, &self.looking, html);
     }
 
-    /// How a node is drawn.
+    /// The appearance of a node.
     fn node_mark(&self, id: NodeId) -> NodeMark {
         if self.demo.hidden(self.world) == Some(id) {
             return NodeMark::hidden(id);
@@ -119,7 +119,7 @@ impl<D: Demo> Frame<'_, D> {
         NodeMark { id, class, inside, caption, timer, unsynced, log: view.log, words }
     }
 
-    /// What is left of a node's first timer, in thousandths; none while it isn't armed.
+    /// The fraction of a node's first timer that remains, in thousandths, or `None` if it isn't armed.
     pub fn countdown(&self, node: NodeId) -> Option<u64> {
         self.left_of(node, TimerId(0))
     }
@@ -129,7 +129,8 @@ impl<D: Demo> Frame<'_, D> {
         Some(1_000 - progress(self.looking.cursor, times))
     }
 
-    /// How a node stands, whatever its protocol: the class of its look and a word for it, where it isn't as it should be.
+    /// The CSS class and label for a crashed or paused node, regardless of protocol. `None` if the node is running
+    /// normally.
     pub fn trouble(&self, node: NodeId) -> Option<(&'static str, &'static str)> {
         if !self.world.is_up(node) {
             Some(if node.is_client() { ("client crashed", "crashed") } else { ("crashed", "crashed") })
@@ -141,12 +142,12 @@ impl<D: Demo> Frame<'_, D> {
     }
 }
 
-/// What a scene is computed from: the state at one instant, and everything that happened before.
+/// The input for computing a scene: the state at one instant, and the history before it.
 #[non_exhaustive]
 pub struct Moment<'a, D: Demo> {
     /// The nodes and the messages in flight.
     pub world: &'a World<D::Process>,
-    /// What the invariants remember.
+    /// The ghost state that the invariants use.
     pub ghost: &'a D::GhostState,
     /// The past, the time, and the state of the network.
     pub log: EventLog<'a>,
@@ -176,7 +177,8 @@ impl<'a, D: Demo> Moment<'a, D> {
     }
 }
 
-/// How much of the way from `start` to `end` has passed at `cursor`, a time in microseconds; in thousandths.
+/// The fraction of the interval from `start` to `end` that has elapsed at `cursor`, in thousandths. `cursor` is in
+/// microseconds.
 pub fn progress(cursor: u64, (start, end): (Tick, Tick)) -> u64 {
     let (start, end) = (start.0 * 1_000, end.0 * 1_000);
     let passed = cursor.clamp(start, end) - start;
@@ -197,7 +199,7 @@ pub trait Demo: Sized + Clone + 'static {
     const VERSION: u32;
     /// The options that pages and readers can set.
     const OPTIONS: &'static [OptionSpec] = &[];
-    /// What readers see in place of the options' names. An option without an entry shows its name, capitalized.
+    /// The display labels of the options. An option without an entry shows its name, capitalized.
     const LABELS: &'static [OptionLabel] = &[];
     /// Option values that the invariants depend on, as names and values in link syntax. Rules need not be listed.
     #[expect(deprecated, reason = "a demo may implement either name")]
@@ -221,7 +223,7 @@ pub trait Demo: Sized + Clone + 'static {
     /// The heading of the cards that show what the nodes store, if there are any.
     #[expect(deprecated, reason = "a demo may implement either name")]
     const CONTENTS_HEADING: &'static str = Self::HOLDINGS;
-    /// How many timers, starting with the first, have a countdown in the picture.
+    /// The number of timers, starting with the first, that have a countdown in the picture.
     const TIMERS_SHOWN: u8 = u8::MAX;
     /// The caption of the state table.
     const STATE: &'static str = "The state of each node, on disk and in memory.";
@@ -283,8 +285,8 @@ pub trait Demo: Sized + Clone + 'static {
     fn undecided(_: &Self::GhostState) -> Option<(usize, String)> {
         None
     }
-    /// What must happen once faults stop. Return `None` for options that give up liveness on purpose, such as a livelock that a
-    /// lesson demonstrates.
+    /// The property that must hold once faults stop. Return `None` for options that give up liveness on purpose, such
+    /// as a livelock that a lesson demonstrates.
     fn liveness(&self) -> Option<Liveness<Self::Process, Self::GhostState>> {
         None
     }
@@ -431,7 +433,7 @@ pub trait Demo: Sized + Clone + 'static {
     const HOLDINGS: &'static str = "Node contents";
 }
 
-/// All nodes, each as it presents itself.
+/// The views of all nodes.
 fn shown<D: Demo>(demo: &D, world: &World<D::Process>) -> Vec<Shown> {
     let hidden = demo.hidden(world);
     let view = |id| match hidden {
@@ -442,13 +444,13 @@ fn shown<D: Demo>(demo: &D, world: &World<D::Process>) -> Vec<Shown> {
     world.ids().map(shown).collect()
 }
 
-/// A line of the registry that is played: a run, whatever its protocol.
+/// A registry entry for a simulation, independent of its protocol type.
 pub trait Figure: Sync {
-    /// Name, title, summary, source.
+    /// The demo's ID, title, summary and source.
     fn info(&self) -> Info;
-    /// The version of its behaviour; see [`Demo::VERSION`].
+    /// The version of the demo's behavior; see [`Demo::VERSION`].
     fn version(&self) -> u32;
-    /// What can be set.
+    /// The demo's options.
     fn options(&self) -> &'static [OptionSpec];
     /// The labels of the options; see [`Demo::LABELS`].
     fn labels(&self) -> &'static [OptionLabel] {
@@ -478,29 +480,29 @@ pub trait Figure: Sync {
     fn pace(&self) -> Pace {
         Pace::NORMAL
     }
-    /// Whether messages under way are laid out as cards.
+    /// Whether messages in flight are laid out as cards.
     fn cards(&self) -> bool;
-    /// What nodes are called.
+    /// The display names of the nodes.
     fn names(&self) -> Names;
     /// Options that the invariants hold with, whatever happens; see [`Demo::SAFE_OPTIONS`].
     fn sound(&self) -> &'static [(&'static str, &'static str)];
-    /// Its small version, of which every state is visited.
+    /// The bounded model for exhaustive search.
     fn model(&self) -> Model;
-    /// Where a random search finds what its rules prevent.
+    /// Hints that guide a random search to the violations that the demo's rules prevent.
     fn hints(&self) -> &'static [Hint];
-    /// Its guided runs; the first is played when a fence names none.
+    /// The guided runs. The first is the default if a fence selects none.
     fn scenarios(&self) -> Vec<ScenarioInfo>;
-    /// What readers can try to bring about; a fence and a link name one as a scenario.
+    /// The demo's missions. A fence or a link selects a mission as it would a scenario.
     fn missions(&self) -> Vec<MissionInfo>;
-    /// Checks settings without running anything.
+    /// Validates settings without running anything.
     ///
     /// # Errors
-    /// The first key that is unknown, out of range or of the wrong type.
+    /// Reports the first key that is unknown, out of range or of the wrong type.
     fn validate(&self, settings: &Settings) -> Result<(), SettingsError>;
-    /// Starts a run, at the picture that its scenario opens with.
+    /// Starts a run, positioned at its scenario's opening state.
     ///
     /// # Errors
-    /// As [`Figure::validate`].
+    /// The same as [`Figure::validate`].
     fn open(&self, settings: &Settings) -> Result<DemoRun, SettingsError>;
 }
 
@@ -509,14 +511,14 @@ pub trait Figure: Sync {
 pub struct Entry<D: Demo>(std::marker::PhantomData<fn() -> D>);
 
 impl<D: Demo> Entry<D> {
-    /// The entry.
+    /// The registry entry for `D`.
     pub const NEW: Self = Self(std::marker::PhantomData);
 }
 
-/// A scenario, and the values of all options for it.
+/// A scenario, its mission if it has one, and the values of all options.
 type Prepared<P, W> = (&'static Scenario<P, W>, Option<&'static Mission<P, W>>, Values);
 
-// What follows is generic in as little as may be: a demo that shares its protocol with another shares this code with it.
+// The code below has as few type parameters as possible, so that demos with the same protocol share one instantiation.
 
 fn prepare<P: Process, W>(
     demo: &'static str,

@@ -6,7 +6,7 @@ use crate::sim::{NodeId, Process, World};
 /// The name, statement, and source of an invariant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct InvariantInfo {
-    /// The name in the source, such as `Election Safety`.
+    /// The invariant's name in the source publication, such as `Election Safety`.
     pub name: &'static str,
     /// The statement of the invariant, in one sentence.
     pub meaning: &'static str,
@@ -16,7 +16,7 @@ pub struct InvariantInfo {
 
 /// A property that must hold after every step.
 pub struct Invariant<P: Process, W> {
-    /// Name, meaning, source.
+    /// The invariant's name, meaning and source.
     pub info: InvariantInfo,
     /// Describes the violation in this state, if there is one. `at` is the node that took the last step.
     pub broken: Judge<P, W>,

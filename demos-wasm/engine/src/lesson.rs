@@ -1,7 +1,7 @@
-//! Guided runs, what readers are asked before one, and what they shall bring about by themselves.
+//! Guided runs, prediction questions and missions.
 //!
-//! All of it is data of a demo. What decides them looks at the run itself: a [`Question`] is judged by what
-//! came of this seed, and a [`Mission`] by the state of the cluster and what its invariants remember.
+//! A demo defines all of these as data, and they are evaluated against the actual run. A [`Question`] is judged by the
+//! outcome for the current seed, and a [`Mission`] by the cluster's state and ghost state.
 
 mod pace;
 
@@ -11,47 +11,49 @@ use crate::sim::cluster::Progress;
 use crate::sim::history::Record;
 use crate::sim::{Intervention, Links, NodeId, Process, World};
 
-/// What can be chosen as an answer.
+/// The possible answers to a question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Choices {
-    /// A server, tapped in the picture.
+    /// A server, which the reader selects in the picture.
     Server {
-        /// What to do, such as “Tap a server.”.
+        /// An instruction, such as “Tap a server.”
         hint: &'static str,
-        /// What stands on the flag of the right one, such as `leads`.
+        /// The label on the correct server's flag, such as `leads`.
         flag: &'static str,
     },
     /// One of two to four answers.
     Answers(&'static [&'static str]),
-    /// One of several answers that have an order, such as times, by a mark on a line. The first and the last stand at its ends.
+    /// One of several ordered answers, such as times, selected on a scale. The first and last answers are the ends of
+    /// the scale.
     Line(&'static [&'static str]),
-    /// Any of a few things, or none, by marking them. The answer has a bit for each, the lowest for the first.
+    /// Any subset of a few items. The answer is a bit mask whose lowest bit is the first item.
     Marks(&'static [&'static str]),
-    /// A number from 0 to 100, by a mark on a line. Only what is drawn asks so: the drawing has the line, and the button that gives
-    /// the answer.
+    /// A number from 0 to 100, selected on a scale. Only editors use this, and the drawing provides the scale and the
+    /// submit button.
     Percent,
 }
 
-/// What a reader has chosen.
+/// The reader's answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Choice {
-    /// This server.
+    /// The selected server.
     Server(NodeId),
-    /// The answer at this place.
+    /// The index of the selected answer.
     Answer(usize),
 }
 
-/// What became of a choice.
+/// The evaluation of an answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Judgement {
-    /// What would have been right in this run; none where nothing was, such as a leader where nobody led.
+    /// The correct answer for this run, or `None` if there is none, such as when no leader was elected.
     pub right: Option<Choice>,
-    /// Why, in one sentence about this run, such as “S3’s timer ran out 14 ms before S2’s.”. It follows what the reader said.
+    /// A one-sentence explanation for this run, such as “S3's timer ran out 14 ms before S2's.” It is shown after the
+    /// reader's answer.
     pub because: String,
 }
 
 impl Judgement {
-    /// The answer at this place was right.
+    /// Creates a judgment whose correct answer has the index `place`.
     pub fn answer(place: usize, because: impl Into<String>) -> Self {
         Self { right: Some(Choice::Answer(place)), because: because.into() }
     }
@@ -59,54 +61,55 @@ impl Judgement {
 
 /// A question that a guided run answers.
 pub struct Question<P: Process + 'static, W: 'static> {
-    /// Names it in a fence: `ask = "who-leads"`.
+    /// The ID that a fence uses to select the question: `ask = "who-leads"`.
     pub id: &'static str,
-    /// The question.
+    /// The text of the question.
     pub text: &'static str,
-    /// What can be chosen.
+    /// The possible answers.
     pub choices: Choices,
-    /// Judges a choice at the end of the guided run, from its last state and all that happened up to there.
+    /// Judges an answer at the end of the guided run, given the final state and the history.
     pub judge: fn(&Now<'_, P, W>, &[Record], Choice) -> Judgement,
 }
 
-/// A question without what judges it.
+/// A question without its judging function.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct QuestionInfo {
-    /// Names it in a fence.
+    /// The ID that a fence uses to select the question.
     pub id: &'static str,
-    /// The question.
+    /// The text of the question.
     pub text: &'static str,
-    /// What can be chosen.
+    /// The possible answers.
     pub choices: Choices,
 }
 
 impl<P: Process, W> Question<P, W> {
-    /// Its words.
+    /// The question's ID, text and choices.
     pub(crate) fn info(&self) -> QuestionInfo {
         QuestionInfo { id: self.id, text: self.text, choices: self.choices }
     }
 }
 
-/// How near a reader is to what a mission asks for.
+/// The reader's progress toward a mission's goal.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum MissionStatus {
-    /// Not there yet: what holds now, and what is missing, in one sentence.
+    /// The mission is incomplete. Holds one sentence about the current state and what is missing.
     Open(String),
-    /// There: why, and the nodes to look at.
+    /// The mission is complete.
     Done {
-        /// Why it counts, in a sentence about this run.
+        /// One sentence that explains why this run completes the mission.
         because: String,
-        /// Who shows it.
+        /// The nodes that show the result.
         evidence: Vec<NodeId>,
     },
 }
 
-/// How it is known whether a mission can be done.
+/// The evidence that a mission is possible or impossible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Solution {
-    /// What somebody did who has done it, as links write it: `do=` and `seed=`, such as `seed=7;do=31.400.c2`.
+    /// A solution, given as the `do=` and `seed=` fields of a link, such as `seed=7;do=31.400.c2`.
     Run(&'static str),
-    /// Nobody can, and why. Holds because all states of a bounded model were visited, and none is what the mission asks for.
+    /// The mission is impossible, for the given reason. An exhaustive search of a bounded model found no state that
+    /// meets the goal.
     Nobody(&'static str),
 }
 
@@ -116,8 +119,8 @@ impl Solution {
         Self::Nobody(reason)
     }
 
-    /// Whether it sets this option: then its control stands with the mission's tools. Links write `timeout=700`, drawings
-    /// `set:busy 60`.
+    /// Whether the solution sets this option, in which case its control appears among the mission's tools. Links use
+    /// the form `timeout=700`, and drawings use `set:busy 60`.
     pub fn sets(self, option: &str) -> bool {
         let Self::Run(steps) = self else { return false };
         let mut steps = steps.split(';').map(|step| step.strip_prefix("set:").unwrap_or(step));
@@ -125,49 +128,49 @@ impl Solution {
     }
 }
 
-/// Something that readers try to bring about.
+/// A goal for the reader to achieve.
 pub struct Mission<P: Process + 'static, W: 'static> {
-    /// Where it begins: its id and title are the mission's, and its cues lead up to its opening.
+    /// The starting scenario. It provides the mission's ID and title, and its cues lead to the opening state.
     pub start: Scenario<P, W>,
-    /// What is to be brought about, in one sentence.
+    /// The goal, in one sentence.
     pub task: &'static str,
-    /// How near the reader is, judged after every step from the cluster, its links, and all that happened before.
+    /// Evaluates the reader's progress after every step, given the cluster, its links and the history.
     pub standing: fn(&Now<'_, P, W>, &Links, &[Record]) -> MissionStatus,
-    /// How it is known whether it can be done.
+    /// The evidence that the mission is possible or impossible.
     pub solution: Solution,
 }
 
-/// A mission for those who don't know its protocol.
+/// A mission's metadata, independent of its protocol type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MissionInfo {
-    /// Names it in links and fences, as a scenario.
+    /// The ID that links and fences use to select the mission as a scenario.
     pub id: &'static str,
-    /// Title for people.
+    /// The display title.
     pub title: &'static str,
-    /// What is to be brought about.
+    /// The goal.
     pub task: &'static str,
-    /// Options that differ from the demo's defaults, such as a rule that is off.
+    /// Options that differ from the demo's defaults, such as a disabled rule.
     pub options: &'static [(&'static str, i64)],
-    /// How it is known whether it can be done.
+    /// The evidence that the mission is possible or impossible.
     pub solution: Solution,
 }
 
 impl<P: Process, W> Mission<P, W> {
-    /// Its words.
+    /// The mission's metadata.
     pub(crate) fn info(&self) -> MissionInfo {
         let Scenario { id, title, options, .. } = self.start;
         MissionInfo { id, title, task: self.task, options, solution: self.solution }
     }
 }
 
-/// A guided run: what a fence names with `scenario = "…"`.
+/// The metadata of a guided run, which a fence selects with `scenario = "…"`.
 #[derive(Debug, Clone)]
 pub struct ScenarioInfo {
-    /// Name in fences and URLs.
+    /// The ID used in fences and URLs.
     pub id: &'static str,
-    /// Title for people.
+    /// The display title.
     pub title: &'static str,
-    /// What the reader can be asked before it plays; a fence picks one with `ask = "…"`.
+    /// The questions that can be asked before the run plays. A fence selects one with `ask = "…"`.
     pub questions: Vec<QuestionInfo>,
 }
 
@@ -239,42 +242,42 @@ impl<P: Process, W> Cue<P, W> {
     }
 }
 
-/// What a scenario looks at: the cluster after the last step, and how far the scenario has come.
+/// The state that a scenario can inspect: the cluster after the last step, and the scenario's progress.
 pub struct Now<'a, P: Process, W> {
     /// The cluster.
     pub world: &'a World<P>,
-    /// What the invariants remember.
+    /// The ghost state that the invariants use.
     pub ghost: &'a W,
-    /// Time, and cues given.
+    /// The current time and the cues given so far.
     pub progress: Progress,
 }
 
 impl<P: Process, W> Now<'_, P, W> {
-    /// Milliseconds since the last cue.
+    /// The time since the last cue, in milliseconds.
     pub fn since_cue(&self) -> u64 {
         self.progress.now.0 - self.progress.cue_at.0
     }
 
-    /// How many cues were given.
+    /// The number of cues given so far.
     pub fn cues_given(&self) -> usize {
         self.progress.cues_given
     }
 }
 
-/// A scenario's words.
+/// The text of a scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScenarioText {
-    /// Id of the scenario.
+    /// The scenario's ID.
     pub scenario: &'static str,
-    /// What the reader can be asked before it plays; empty for a mission.
+    /// The questions that can be asked before the run plays. Empty for a mission.
     pub questions: Vec<QuestionInfo>,
-    /// What the reader is to bring about; none for a guided run.
+    /// The mission, or `None` for a guided run.
     pub mission: Option<MissionInfo>,
-    /// What they should have found out.
+    /// The conclusion that the reader should reach.
     pub answer: &'static str,
-    /// What to try next.
+    /// A suggestion for what to try next.
     pub now_try: &'static str,
-    /// How many cues it has.
+    /// The number of cues.
     pub cues: usize,
 }
 
@@ -295,7 +298,7 @@ impl<P: Process, W> Scenario<P, W> {
         }
     }
 
-    /// Its words.
+    /// The scenario's text.
     pub(crate) fn lesson(&self) -> ScenarioText {
         ScenarioText {
             scenario: self.id,

@@ -9,7 +9,7 @@ use crate::sim::{Fault, Intervention, Process, World};
 /// A property that must hold `within` milliseconds after the last fault, given fair delivery.
 #[non_exhaustive]
 pub struct Liveness<P: Process, W> {
-    /// What must happen, such as “a value is chosen”.
+    /// The condition that must eventually hold, such as “a value is chosen”.
     pub claim: &'static str,
     /// The time bound, in milliseconds of simulated time.
     pub within: u64,
@@ -91,11 +91,11 @@ impl<P: Process, W> Liveness<P, W> {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct LivenessStatus {
-    /// What must happen.
+    /// The condition that must eventually hold.
     pub claim: &'static str,
     /// The time bound, in milliseconds.
     pub within: u64,
-    /// What is still missing; `None` if the property holds.
+    /// A description of the unmet condition, or `None` if the property holds.
     pub unmet: Option<String>,
     /// The progress so far.
     pub baseline: u64,

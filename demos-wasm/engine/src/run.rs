@@ -25,7 +25,7 @@ pub type DemoRun = History<dyn ClusterView>;
 /// The data that is constant throughout a run.
 #[derive(Debug, Clone)]
 pub struct RunText {
-    /// Options and their values.
+    /// The values of the options.
     pub values: Values,
     /// The scenario's ID, questions, and conclusion.
     pub lesson: ScenarioText,
@@ -73,7 +73,7 @@ pub trait ClusterView: Cluster {
     fn typed(&self, node: NodeId, typing: Typing<'_>) -> (Vec<CommandId>, &'static str);
     /// Describes a message in flight.
     fn tell(&self, message: MessageId) -> Option<String>;
-    /// Draws the picture of an instant.
+    /// Draws the picture for one instant.
     fn picture(&self, context: RenderContext<'_>, html: &mut Html);
     /// Writes the demo's interactive panel, which accompanies the picture.
     fn bench(&self, context: RenderContext<'_>, html: &mut Html);
@@ -112,7 +112,7 @@ impl Clone for Box<dyn ClusterView> {
 /// The status of an invariant at the current position.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Verdict {
-    /// The name in the source.
+    /// The invariant's name in the source publication.
     pub name: &'static str,
     /// The statement of the invariant.
     pub meaning: &'static str,
@@ -158,7 +158,7 @@ impl DemoRun {
         RunFingerprint { events: events.finish(), states: states.finish() }
     }
 
-    /// Options and their values.
+    /// The values of the options.
     pub fn values(&self) -> &Values {
         &self.cluster().text().values
     }

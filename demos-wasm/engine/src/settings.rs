@@ -9,21 +9,21 @@ use crate::names::capital;
 pub enum OptionKind {
     /// An integer in an inclusive range.
     Integer {
-        /// Smallest value allowed.
+        /// The minimum value.
         min: i64,
-        /// Largest value allowed.
+        /// The maximum value.
         max: i64,
-        /// Value when not given.
+        /// The default value.
         default: i64,
     },
-    /// On or off.
+    /// A Boolean option.
     Flag {
-        /// Value when not given.
+        /// The default value.
         default: bool,
     },
-    /// One of a few names; the first is the default.
+    /// A choice among named values. The first is the default.
     Choice {
-        /// Names allowed.
+        /// The allowed values.
         values: &'static [&'static str],
     },
 }
@@ -31,7 +31,7 @@ pub enum OptionKind {
 /// A demo option that a fence, a URL, or a reader can set.
 #[derive(Debug, Clone, Copy)]
 pub struct OptionSpec {
-    /// Key in the fence and in the URL.
+    /// The key used in fences and URLs.
     pub name: &'static str,
     /// The option's type and allowed values.
     pub kind: OptionKind,
@@ -63,7 +63,7 @@ impl OptionSpec {
         Self { name, kind: OptionKind::Integer { min, max, default }, unit: "", summary }
     }
 
-    /// One of a few names; the first is the default.
+    /// Creates an option with named values. The first is the default.
     pub const fn choice(name: &'static str, values: &'static [&'static str], summary: &'static str) -> Self {
         Self { name, kind: OptionKind::Choice { values }, unit: "", summary }
     }
@@ -74,7 +74,7 @@ impl OptionSpec {
     }
 }
 
-/// What readers see in place of an option's name, and of the names of its choices. See [`OptionSpec::label`].
+/// The display labels of an option and its choices. See [`OptionSpec::label`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OptionLabel {
@@ -120,7 +120,7 @@ impl OptionSpec {
     }
 }
 
-/// A value as a fence or a URL gives it.
+/// An option value from a fence or URL.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Value {
     /// A TOML integer, or digits in a URL.
@@ -147,7 +147,7 @@ impl fmt::Display for Value {
 pub struct Settings {
     /// The seed of the random number generator; 0 has no special meaning.
     pub seed: u64,
-    /// Scenario to play, if any.
+    /// The scenario to play, if any.
     pub scenario: Option<String>,
     /// Options that differ from the default, by name.
     pub options: Vec<(String, Value)>,
@@ -156,7 +156,7 @@ pub struct Settings {
 /// An invalid setting. `Display` describes the problem, and [`SettingsError::hint`] suggests a fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsError {
-    /// The key at fault: `scenario` or an option's name. Lets the caller find the line.
+    /// The invalid key: `scenario` or an option's name. The caller uses it to find the source line.
     pub key: String,
     /// A description of the problem that quotes the invalid input.
     pub message: String,
@@ -208,7 +208,7 @@ impl std::error::Error for SettingsError {}
 pub struct Values(Vec<(&'static str, i64)>);
 
 impl Values {
-    /// The value of an option. 0 for a name that the demo doesn't have.
+    /// The value of an option, or 0 if the demo has no such option.
     pub fn get(&self, name: &str) -> i64 {
         self.find(name).unwrap_or(0)
     }
@@ -231,7 +231,7 @@ impl Values {
     /// Starts from the defaults in `specs`, then applies the scenario's overrides, and then the given settings.
     ///
     /// # Errors
-    /// The first option that is unknown, of the wrong type, or out of range.
+    /// Reports the first option that is unknown, of the wrong type, or out of range.
     pub fn resolve(
         specs: &'static [OptionSpec],
         scenario: &[(&'static str, i64)],
@@ -306,7 +306,7 @@ impl OptionKind {
                 format!("`{name} = {number}` is out of range")
             }
             (Self::Flag { .. }, Value::Flag(on)) => return Ok(i64::from(*on)),
-            // URLs write flags as 0 and 1.
+            // URLs encode flags as 0 and 1.
             (Self::Flag { .. }, Value::Integer(bit @ (0 | 1))) => return Ok(*bit),
             (Self::Choice { values }, Value::Text(text)) => {
                 if let Some(place) = values.iter().position(|choice| choice == text) {

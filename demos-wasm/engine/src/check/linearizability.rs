@@ -174,7 +174,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Whether it is [`Verdict::Linearizable`].
+    /// Whether the verdict is [`Verdict::Linearizable`].
     pub fn is_linearizable(&self) -> bool {
         matches!(self, Self::Linearizable { .. })
     }

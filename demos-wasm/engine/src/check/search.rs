@@ -59,7 +59,7 @@ enum Deed {
     Found(Value),
     /// It observed some other value and didn't change it.
     Missed(Value),
-    /// It changed the value.
+    /// The operation changed the value.
     Changed(Update),
 }
 
@@ -91,16 +91,17 @@ enum Event {
 /// The state of the search just before an event. All lists are sorted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Configuration {
-    /// The next event.
+    /// The index of the next event.
     at: usize,
     held: Held,
-    /// Open definite operations that have taken effect: those that changed the value, and the others.
+    /// The open definite operations that have taken effect, split into those that changed the value and those that
+    /// didn't.
     changed: Vec<usize>,
     observed: Vec<usize>,
     /// Possible operations that have taken effect.
     used: Vec<Update>,
-    /// The event before which the last write took effect: a write invoked earlier, and still open, may have been overwritten
-    /// by it.
+    /// The event before which the last write took effect. That write may have overwritten any write that was invoked
+    /// earlier and is still open.
     covered: usize,
 }
 
@@ -108,7 +109,7 @@ struct Configuration {
 #[derive(Debug, Clone, Copy)]
 enum Placement {
     Definite(usize),
-    /// A definite write, right before the last write placed. (Observation 2.)
+    /// A definite write, placed immediately before the most recently placed write. (Observation 2.)
     Overwritten(usize),
     /// Any unused possible operation that was invoked before event `at` and has this effect at that point.
     Possible {
@@ -150,7 +151,7 @@ impl Waiting {
     }
 }
 
-/// How a configuration was reached.
+/// A node of the search tree, which records how a configuration was reached.
 struct Node {
     parent: usize,
     placements: Vec<Placement>,
@@ -202,12 +203,12 @@ const WINDOW_EFFORT: usize = 8_192;
 #[derive(Default)]
 struct Search {
     definite: Vec<Definite>,
-    /// In the order of invocation.
+    /// The possible operations, in order of invocation.
     possible: Vec<Possible>,
     events: Vec<Event>,
-    /// Before each event: the definite operations that are open.
+    /// The definite operations that are open before each event.
     open: Vec<Vec<usize>>,
-    /// Before each event: how many possible operations have been invoked.
+    /// The number of possible operations invoked before each event.
     offered: Vec<usize>,
     /// The updates of possible operations whose use is counted. All others can take effect any number of times.
     counted: Vec<Update>,

@@ -1,4 +1,4 @@
-//! `demo check`: every state of a bounded model, or the shortest way to one that breaks an invariant.
+//! `demo check`: explores every state of a bounded model, or finds the shortest path to an invariant violation.
 
 use crate::explore::{CounterexampleSearch, Phase};
 use crate::figure::{Figure, Settings, Value};

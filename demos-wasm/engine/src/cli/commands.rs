@@ -24,9 +24,9 @@ pub const STATES: usize = 10_000_000;
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Answer {
-    /// For standard output.
+    /// The text for standard output.
     pub text: String,
-    /// For standard error.
+    /// The text for standard error.
     pub remark: Option<String>,
     /// The exit code.
     pub code: u8,

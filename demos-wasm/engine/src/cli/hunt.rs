@@ -14,13 +14,13 @@ use super::progress::Meter;
 use super::report::report;
 use super::select::{added_options, explain};
 
-/// Schedules in a row with the same settings, where a demo is searched with all of them.
+/// The number of consecutive schedules that share the same settings in a search across all of a demo's settings.
 const ALIKE: usize = 100;
 
-/// Tries `seeds` schedules, the first with the seed of `settings`, where the demo's hint for `rule` says.
+/// Tries `seeds` schedules, starting with the seed in `settings`, guided by the demo's hint for `rule`.
 ///
 /// # Errors
-/// Settings that the demo refuses.
+/// If the demo rejects the settings.
 pub fn hunt(
     figure: &'static dyn Figure,
     settings: &Settings,
@@ -48,11 +48,11 @@ pub fn hunt(
     Ok(Answer { text: safety + &liveness.text, remark, ..liveness })
 }
 
-/// Tries so many schedules with each demo: its guided runs in turn, each time with another choice of what can be chosen, and with all
-/// that its invariants need in force. A line for each demo, and what broke in it first.
+/// Tries `schedules` schedules for each demo. Cycles through its guided runs, randomizing the options each time but
+/// keeping those that its invariants require. Outputs one line per demo, and the first violation found in it.
 ///
 /// # Errors
-/// Settings that a demo refuses.
+/// If a demo rejects the settings.
 pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> Result<Answer, String> {
     let (mut answer, mut total) = (Answer::new(String::new()), (0, 0));
     let mut meter = Meter::new();
@@ -79,7 +79,8 @@ pub fn hunt_all(figures: &[&'static dyn Figure], seed: u64, schedules: u64) -> R
     Ok(answer)
 }
 
-/// A guided run with every rule in force. Whatever else is a choice or a switch is drawn, unless the run can't be played with that.
+/// The settings for a guided run with every rule enabled. Other choices and flags are randomized, unless that makes the
+/// settings invalid.
 fn drawn_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Settings, String> {
     let mut random = Rng::new(seed);
     let draw = |option: &OptionSpec| {
@@ -95,7 +96,7 @@ fn drawn_settings(figure: &dyn Figure, scenario: &str, seed: u64) -> Result<Sett
     let plain = Settings { seed, scenario: Some(scenario.to_owned()), options: Vec::new() };
     let drawn = safe_settings(figure, &Settings { options, ..plain.clone() });
     let settings = if figure.validate(&drawn).is_ok() { drawn } else { safe_settings(figure, &plain) };
-    // Every option is said, so that a search plays what the page opens with and not the demo's small model.
+    // Set every option explicitly, so that the search uses the page's configuration instead of the demo's small model.
     let run = figure.open(&settings).map_err(explain)?;
     let options = figure.options().iter();
     let options = options.map(|spec| (spec.name.to_owned(), spec.kind.value(run.values().get(spec.name))));

@@ -1,4 +1,4 @@
-//! `demo list`.
+//! The `demo list` command.
 
 use std::fmt::Write;
 

@@ -46,7 +46,7 @@ pub fn main(demos: &[DemoEntry]) -> ExitCode {
 /// Runs a command without printing its result.
 ///
 /// # Errors
-/// A message that says what is wrong with the arguments.
+/// If the arguments are invalid. The message describes the problem.
 #[doc(hidden)]
 pub fn execute(demos: &[DemoEntry], words: &[&str]) -> Result<Answer, String> {
     let Some((name, rest)) = words.split_first() else { return Err(HELP.trim_end().to_owned()) };

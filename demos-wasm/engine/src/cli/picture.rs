@@ -11,10 +11,10 @@ use super::select::explain;
 /// The theme's rules for scenes, in its light colors. The test `picture_style` of `demos-wasm` generates the file.
 const STYLE: &str = include_str!("picture.css");
 
-/// The picture after `at` events, or where the page opens, as a file of its own.
+/// Renders the state after `at` events, or the page's opening state, as a standalone SVG file.
 ///
 /// # Errors
-/// Settings that the demo refuses; a run that ends before `at`.
+/// If the demo rejects the settings, or the run ends before `at`.
 pub fn picture(figure: &dyn Figure, settings: &Settings, at: Option<usize>) -> Result<Answer, String> {
     let mut run = figure.open(settings).map_err(explain)?;
     if let Some(at) = at {
@@ -24,13 +24,14 @@ pub fn picture(figure: &dyn Figure, settings: &Settings, at: Option<usize>) -> R
             return Err(format!("the run ends after {events} events; write `--at {events}` or less"));
         }
     }
-    // Between this event and the next, as the page opens: messages that have just set out don't lie on their senders.
+    // Use a time between this event and the next, as the page does, so that messages that were just sent don't cover
+    // their senders.
     let now = run.now().0 * 1_000;
     let next = run.next_at().map_or(now, |tick| tick.0 * 1_000).max(now);
     let mut html = Html::new();
     run.static_picture(Arrangement::Wide, now + (next - now) * 6 / 10, &mut html);
     put!(html, "<style>{}</style>", STYLE);
-    // A file of its own says what it is, and its styles stand within it.
+    // A standalone SVG file must declare its namespace and contain its own styles.
     let drawn = html.into_string().replace("</svg><style>", "<style>").replacen(
         "<svg",
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"960\"",

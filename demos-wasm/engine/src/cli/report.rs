@@ -1,4 +1,4 @@
-//! What was found: the trace, what was done in it marked, and the link that plays it.
+//! Reports a counterexample: its trace, with interventions marked, and a link that replays it.
 
 use std::fmt::Write;
 
@@ -9,10 +9,10 @@ use crate::player::Player;
 use super::commands::Answer;
 use super::select::explain;
 
-/// A counterexample for people; `found_in` says where it is from.
+/// Formats a counterexample as readable text. `found_in` describes where it was found.
 ///
 /// # Errors
-/// Settings that the demo refuses.
+/// If the demo rejects the settings.
 pub(crate) fn report(
     figure: &'static dyn Figure,
     found: &Counterexample,

@@ -1,4 +1,4 @@
-//! `demo run`.
+//! The `demo run` command.
 
 use crate::figure::{Figure, Settings};
 use crate::player::trace;
@@ -8,7 +8,7 @@ use crate::sim::{EventKind, Record};
 use super::commands::Answer;
 use super::select::explain;
 
-/// How events are printed.
+/// The output format for events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Format {
@@ -18,10 +18,11 @@ pub enum Format {
     Json,
 }
 
-/// The first `events` events, one a line. The text is that of [`trace`], which is the same in the page.
+/// Lists the first `events` events, one per line. The text matches [`trace`], which gives the same output in the
+/// browser.
 ///
 /// # Errors
-/// Settings that the demo refuses.
+/// If the demo rejects the settings.
 pub fn run(
     figure: &dyn Figure,
     settings: &Settings,

@@ -99,7 +99,7 @@ impl RandomSearch {
         self.events
     }
 
-    /// Whether a violation was found or all schedules are played.
+    /// Whether a violation was found or all schedules have been played.
     pub fn is_over(&self) -> bool {
         self.found.is_some() || self.chase.is_none() && self.left == 0
     }

@@ -8,7 +8,7 @@ use crate::hint::{Fault, Hint};
 use crate::sim::history::STEPS_MAX;
 use crate::sim::{Tick, TimedIntervention};
 
-/// How long the faulty phase of a schedule lasts.
+/// The length of the phase of a schedule in which faults are injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RunLength {
@@ -26,7 +26,7 @@ pub struct Stall {
     pub claim: &'static str,
     /// Its time bound, in milliseconds.
     pub within: u64,
-    /// What is missing at the deadline.
+    /// A description of the condition that is unmet at the deadline.
     pub evidence: String,
     /// When the faults stopped.
     pub recovered_at: Tick,

@@ -101,11 +101,11 @@ pub struct Titled {
     pub title: String,
 }
 
-/// What a fence asks for. Each operation reads only the fields that it needs.
+/// A request from a fence. Each operation reads only the fields that it needs.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Request {
-    /// The demo's id.
+    /// The demo's ID.
     pub demo: String,
     /// The seed, scenario and options.
     pub settings: Settings,
@@ -236,7 +236,7 @@ pub fn preview(entry: DemoEntry, request: &Request) -> Result<Preview, String> {
         .map_err(|error| error.message)
 }
 
-/// The playing time of the guided run at normal speed, in seconds. `None` if only the reader decides when the demo is over.
+/// The playing time of the guided run at normal speed, in seconds. `None` if the demo has no fixed end.
 pub fn duration(entry: DemoEntry, request: &Request) -> Option<u64> {
     let figure = entry.run().filter(|_| request.run.is_none())?;
     let mut settings = request.settings.clone();

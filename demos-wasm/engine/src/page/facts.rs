@@ -1,4 +1,4 @@
-//! What the page knows about a figure before its demo starts.
+//! The data that the page has about a figure before its demo starts.
 
 use crate::figure::{Settings, Value};
 use crate::player::{COMPARISON_KEY, parse_settings};

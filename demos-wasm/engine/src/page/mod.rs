@@ -9,7 +9,7 @@ mod live;
 pub use facts::FigureFacts;
 pub use live::LiveDemo;
 
-/// What a [`LiveDemo`] needs from the page around one figure.
+/// The services that a [`LiveDemo`] needs from the page that contains its figure.
 pub trait Host {
     /// Makes a region show this HTML.
     fn show(&mut self, region: &str, html: &str);

@@ -1,4 +1,4 @@
-//! What a mission took, and what is said to somebody else who takes it on.
+//! Counts the actions used to complete a mission, and challenges other readers to beat that count.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -8,15 +8,15 @@ use super::share::{actions_in, settings_text};
 use crate::lesson::Solution;
 use crate::sim::{Intervention, Roster, TimedIntervention, uses_cuts};
 
-/// What is counted.
+/// The kinds of action that are counted, in singular and plural form.
 const KINDS: [(&str, &str); 3] = [("crash", "crashes"), ("partition", "partitions"), ("request", "requests")];
 
-/// How often each of [`KINDS`] was done to a run.
+/// The number of actions of each of the [`KINDS`] in a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) struct Tally([usize; KINDS.len()]);
 
 impl Tally {
-    /// Of all that was done to a run.
+    /// Counts a run's interventions.
     pub(super) fn of(deeds: &[TimedIntervention], roster: Roster) -> Self {
         let mut tally = Self::default();
         let is_cut = |action: &TimedIntervention| matches!(action.what, Intervention::Cut(..));
@@ -27,7 +27,7 @@ impl Tally {
                 what if what.directive().is_some() => continue,
                 Intervention::Crash(_) | Intervention::PowerFailure(_) => 0,
                 Intervention::Partition(_) => 1,
-                // A link that is cut both ways is one cut.
+                // Count a link that is cut in both directions only once.
                 Intervention::Cut(from, to) if from < to => 1,
                 Intervention::Request(..) => 2,
                 _ => continue,
@@ -37,17 +37,17 @@ impl Tally {
         tally
     }
 
-    /// All of them together.
+    /// The total number of actions.
     fn total(self) -> usize {
         self.0.iter().sum()
     }
 
-    /// As a link has it: `2-0-1` for two crashes and a request.
+    /// Encodes the tally for a link, such as `2-0-1` for two crashes and one request.
     pub(super) fn code(self) -> String {
         self.0.map(|count| count.to_string()).join("-")
     }
 
-    /// What a link has; none where it can't be that.
+    /// Parses a tally from a link. Returns `None` if it is malformed.
     pub(super) fn read(code: &str) -> Option<Self> {
         let mut counts = code.split('-').map(|count| count.parse::<u8>().ok().map(usize::from));
         let tally = Self([counts.next()??, counts.next()??, counts.next()??]);
@@ -68,7 +68,7 @@ impl fmt::Display for Tally {
     }
 }
 
-/// `one crash`, `two crashes`, `11 crashes`.
+/// Formats a count with its noun: `one crash`, `two crashes`, `11 crashes`.
 fn counted(count: usize, one: &str, more: &str) -> String {
     const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
     let noun = if count == 1 { one } else { more };
@@ -79,13 +79,13 @@ fn counted(count: usize, one: &str, more: &str) -> String {
 }
 
 impl Player {
-    /// What the reader did in this run.
+    /// Counts the reader's actions in this run.
     pub(super) fn tally(&self) -> Tally {
         Tally::of(self.run.interventions(), self.run.roster())
     }
 
-    /// A link to the beginning of the mission that says what it took here, and not how it was done; as a URL fragment without `#`.
-    /// It says nothing of who has only watched.
+    /// A link to the start of the mission, as a URL fragment without `#`. It includes the reader's action counts but
+    /// not the solution. The counts are omitted if the reader only watched the solution.
     pub fn challenge(&self) -> String {
         let (settings, mission) = (settings_text(&self.settings), self.run.scenario());
         let beat =
@@ -93,13 +93,13 @@ impl Player {
         format!("demo:{}:{settings};scenario={mission}{beat}", self.page.element_id)
     }
 
-    /// Whether all that was done to the run is what “Show me” does.
+    /// Whether the run's interventions are exactly those of the built-in solution.
     pub(super) fn matches_solution(&self) -> bool {
         let solution = self.run.mission().map(|mission| mission.solution);
         matches!(solution, Some(Solution::Run(state)) if actions_in(state) == self.run.interventions())
     }
 
-    /// What whoever sent such a link says to the reader.
+    /// The challenger's message to the reader.
     pub(super) fn dare(&self) -> Option<String> {
         let rival = self.rival()?;
         Some(match rival.total() {
@@ -109,7 +109,7 @@ impl Player {
         })
     }
 
-    /// How the reader did against whoever sent the link.
+    /// A sentence that compares the reader's result with the challenger's.
     pub(super) fn result_against_rival(&self) -> &'static str {
         let rival = self.rival().map_or(0, Tally::total);
         match self.tally().total().cmp(&rival) {

@@ -9,12 +9,12 @@ use crate::sim::{Intervention, Record, Tick, TimedIntervention, Weight};
 
 /// The search for a difference covers at least this many steps beyond the position.
 const AHEAD: usize = 2_000;
-/// How many steps are played between two checks for a difference.
+/// The number of steps played between checks for a difference.
 const LOOK_EVERY: usize = 200;
-/// Once two runs differ in anything, their delays do, too. What comes so much earlier or later, in milliseconds, is still the
-/// same.
+/// The maximum time between two events that still count as the same, in milliseconds. Once two runs differ at all,
+/// their delays differ too.
 const LEEWAY: u64 = 100;
-/// How many steps are compared to decide whether the two pictures are identical.
+/// The number of steps compared to decide whether the two pictures are identical.
 const RECENT_STEPS: usize = 64;
 
 /// The second run, and where it diverges from the first.
@@ -23,18 +23,18 @@ pub(super) struct Comparison {
     /// The run that is shown where only one fits.
     pub(super) shown: Side,
     other: Follower,
-    /// The reader's run once more, played ahead to find a difference.
+    /// A copy of the reader's run, played ahead to find a difference.
     ahead: DemoRun,
-    /// How many of its steps were looked at.
+    /// The number of steps of that copy that have been examined.
     looked_at: usize,
-    /// Up to this time both do the same in all that matters.
+    /// The time up to which the runs have no significant difference.
     agreed: Tick,
     pub(super) difference: Option<Difference>,
-    /// Where the reader was before; none where it wasn't they who put the two beside each other, or not in this run.
+    /// The reader's position before the comparison. `None` unless the reader opened the comparison during this run.
     came_from: Option<Place>,
 }
 
-/// A place in the run, and what was done to it.
+/// A position in a run, with the run's interventions.
 struct Place {
     deeds: Vec<TimedIntervention>,
     position: usize,
@@ -42,12 +42,12 @@ struct Place {
     cursor: u64,
 }
 
-/// Where two runs first differ in something that matters.
+/// The first significant difference between two runs.
 pub(super) struct Difference {
     pub(super) at: Tick,
-    /// Steps of the reader's run before that.
+    /// The number of steps in the reader's run before the difference.
     pub(super) position: usize,
-    /// What each of them does then that the other doesn't, in words.
+    /// For each run, a description of the event that the other run lacks.
     pub(super) here: String,
     pub(super) there: String,
 }
@@ -55,17 +55,17 @@ pub(super) struct Difference {
 /// A run that repeats the actions of another.
 struct Follower {
     run: DemoRun,
-    /// What was done in the first run as far as this one has followed.
+    /// The interventions of the first run that this run has applied so far.
     followed: Vec<TimedIntervention>,
-    /// How many events are the same in both, from the first on.
+    /// The number of initial events that are identical in both runs.
     same: usize,
 }
 
 impl Follower {
-    /// Goes to a time of the first run, in microseconds, doing what was done there up to its position.
+    /// Seeks to a time in the first run, in microseconds, applying that run's interventions up to its position.
     fn follow(&mut self, first: &DemoRun, time: u64) {
         if !first.interventions().starts_with(&self.followed) {
-            // Something was undone: begin again.
+            // An intervention was undone, so start over.
             self.run.replay(Vec::new());
             self.followed.clear();
             self.same = 0;
@@ -89,11 +89,11 @@ impl Follower {
         self.go_along(first, first.position(), time);
     }
 
-    /// Goes to a time. Of what happens at that very moment, no more has happened than in the first run at this position, as long as
-    /// both are the same.
+    /// Seeks to a time. While the runs are identical, events at exactly that time are played only up to the first run's
+    /// position.
     fn go_along(&mut self, first: &DemoRun, position: usize, time: u64) {
         if self.count_same(first) == self.run.records().len() {
-            // Only playing on can show whether it stays like that.
+            // Play further to find out whether the runs stay identical.
             self.run.seek(position);
         }
         let is_same = self.count_same(first) >= position;
@@ -116,7 +116,7 @@ impl Follower {
 
 impl Comparison {
     /// # Errors
-    /// Where the demo can't be played with the value.
+    /// If the demo rejects the value.
     fn open(
         figure: &dyn Figure,
         settings: &Settings,
@@ -141,10 +141,10 @@ impl Comparison {
         })
     }
 
-    /// Opens what a link's `beside=nodes:3` names.
+    /// Opens the comparison that a link specifies, such as `beside=nodes:3`.
     ///
     /// # Errors
-    /// As [`Comparison::open`], and where it names no option or no value.
+    /// The same as [`Comparison::open`], and also if the text doesn't specify an option and a value.
     pub(super) fn read(figure: &dyn Figure, settings: &Settings, text: &str) -> Result<Self, SettingsError> {
         let Some((name, value)) = text.split_once(':') else {
             return Err(SettingsError {
@@ -187,16 +187,17 @@ impl Comparison {
         self.other.run.values().get(self.option.name)
     }
 
-    /// Plays both runs ahead until it is known where they part, or that they don't for a good while.
+    /// Plays both runs ahead until they diverge or the look-ahead limit is reached.
     fn look_ahead(&mut self, first: &DemoRun) {
-        // What is done well after a difference changes nothing about it.
+        // Interventions long after a difference can't affect it.
         let end = self.difference.as_ref().map_or(u64::MAX, |found| found.at.0 + 2 * LEEWAY);
         let before = |run: &DemoRun| run.interventions().partition_point(|deed| deed.at.0 <= end);
         if first.interventions()[..before(first)] != self.ahead.interventions()[..before(&self.ahead)] {
             self.ahead.replay(first.interventions().to_vec());
             (self.looked_at, self.agreed, self.difference) = (0, opened_at(&self.ahead), None);
         }
-        // In large steps, so that a link to this place leads to the same answer as the way here.
+        // Round the limit to large steps, so that opening a link to this position gives the same result as playing up
+        // to it.
         let end = (first.position() / AHEAD + 2) * AHEAD;
         while self.difference.is_none() && self.looked_at < end {
             self.look_on();
@@ -211,12 +212,13 @@ impl Comparison {
         there.follow(here, here.now().0 * 1_000);
         let there = &mut there.run;
         if here.next_at().is_none() {
-            // It goes on alone.
+            // The first run has ended, so the second continues alone.
             there.seek(there.records().len() + LOOK_EVERY);
         }
         let (ours, theirs) = (here.records(), there.records());
         let (our, their) = (only_in(ours, theirs, self.agreed), only_in(theirs, ours, self.agreed));
-        // Whether an event has its like in the other run shows a little later, and then the same of that.
+        // Recent results aren't final: an event's counterpart may come slightly later, and so may a match for that
+        // counterpart.
         let certain = known_before(here).min(known_before(there)).saturating_sub(2 * LEEWAY);
         let first = our.iter().chain(&their).map(|record| record.at).min();
         if let Some(at) = first.filter(|at| at.0 < certain) {
@@ -232,18 +234,18 @@ impl Comparison {
     }
 }
 
-/// When the picture was reached that a run opens with. What led to it isn't shown.
+/// The time of a run's opening state. Earlier events aren't shown.
 fn opened_at(run: &DemoRun) -> Tick {
     let last = run.opening().checked_sub(1).and_then(|step| run.records().get(step));
     last.map_or(Tick(0), |record| record.at)
 }
 
-/// Before this time, in milliseconds, all events of a run are known.
+/// The time before which all of a run's events are known, in milliseconds.
 fn known_before(run: &DemoRun) -> u64 {
     run.next_at().map_or(u64::MAX, |next| next.0)
 }
 
-/// The first event of a run after `since` that matters and that hasn't its like in another run.
+/// The first significant event after `since` that has no counterpart in the other run.
 fn only_in<'run>(ours: &'run [Record], theirs: &[Record], since: Tick) -> Option<&'run Record> {
     let has_like = |our: &Record| {
         let first = theirs.partition_point(|their| their.at.0 + LEEWAY < our.at.0);
@@ -264,7 +266,7 @@ fn describe(run: &DemoRun, event: Option<&Record>, other: Option<&Record>, at: T
     let Some(event) = event.filter(is_near) else { return "Nothing comparable happens.".to_owned() };
     let is_shared = other.filter(is_near).is_some_and(|other| other.sentence == event.sentence);
     match &event.violation {
-        // The event is the same in both runs, so only its consequence tells them apart.
+        // The event is the same in both runs, so only its consequence distinguishes them.
         None if is_shared => "No invariant is violated.".to_owned(),
         None => event.sentence.clone(),
         Some(violation) if is_shared => run.describe_violation(violation, true),
@@ -373,7 +375,7 @@ impl Player {
     /// Applies the comparison of the previous run, which had the values `was`, to this run.
     pub(super) fn carry_over_comparison(&mut self, compare: &Comparison, was: &Values) {
         let (option, there) = (compare.option, compare.value());
-        // Where this run now has the value that was beside it, the two change places.
+        // If this run now has the second run's value, swap the two values.
         let is_taken = self.run.values().get(option.name) == there;
         let value = option.kind.value(if is_taken { was.get(option.name) } else { there });
         match Comparison::open(self.figure, &self.settings, option, value) {

@@ -9,30 +9,30 @@ use crate::lesson::{Choice, Choices, MissionInfo, MissionStatus, Solution};
 use crate::put;
 use crate::view::{Flag, Html};
 
-/// So long each step is seen of what shows how a mission is done, in microseconds.
+/// The time for which each step of a mission's solution is shown, in microseconds.
 const STEP: u64 = 1_500_000;
 
-/// A sheet on a page.
+/// The player for an editor on a page.
 pub(super) struct EditorPlayer {
     sheet: &'static dyn Editor,
     element_id: String,
     home: String,
     predict: Option<String>,
-    /// Place of the opening that the author embedded.
+    /// The index of the opening that the author embedded.
     embedded: usize,
     settings: Settings,
     opening: (usize, Opening),
     paper: Box<dyn Document>,
     said: String,
-    /// The answer that the reader has chosen, and whether it was right then.
+    /// The reader's answer, and whether it was correct at the time.
     choice: Option<(usize, bool)>,
-    /// Whether they wanted to see what happens without an answer.
+    /// Whether the reader skipped the question.
     is_skipped: bool,
-    /// Ids of missions that the reader has done, here or earlier.
+    /// The IDs of the missions that the reader has completed, in this session or an earlier one.
     solved: Vec<String>,
-    /// What is still to be shown of how the mission is done, see [`Opening::mission`].
+    /// The steps of the solution that remain to be shown; see [`Opening::mission`].
     to_show: &'static str,
-    /// Steps shown, and since when the last one is seen, in microseconds.
+    /// The number of steps shown, and the time since the last one appeared, in microseconds.
     shown: (usize, u64),
     /// Whether “Show solution” has done the mission.
     is_shown: bool,
@@ -43,7 +43,7 @@ pub(super) struct EditorPlayer {
 
 impl EditorPlayer {
     /// # Errors
-    /// As [`DemoEntry::validate`](crate::editor::DemoEntry::validate).
+    /// The same as [`DemoEntry::validate`](crate::editor::DemoEntry::validate).
     pub(super) fn new(
         sheet: &'static dyn Editor,
         element_id: &str,
@@ -80,23 +80,23 @@ impl EditorPlayer {
         &*self.paper
     }
 
-    /// What is asked about it, and found out.
+    /// The current opening, with its question and conclusion.
     pub(super) fn opening(&self) -> &Opening {
         &self.opening.1
     }
 
-    /// What the author of the page asks in the place of the sheet's own question.
+    /// The page author's question, if it replaces the editor's own.
     fn authors(&self) -> Option<&str> {
         self.predict.as_deref().filter(|_| self.opening.0 == self.embedded)
     }
 
-    /// What can be answered; nothing where an author asks, because nobody can judge that.
+    /// The possible answers. `None` for an author's question, which can't be judged automatically.
     fn choices(&self) -> Option<Choices> {
         let question = self.opening.1.info.questions.first().filter(|_| self.authors().is_none());
         question.map(|question| question.choices)
     }
 
-    /// An answer in words; none for one that there isn't.
+    /// The text of an answer, or `None` if there is no such answer.
     fn answer(&self, place: usize) -> Option<String> {
         match self.choices()? {
             Choices::Answers(answers) | Choices::Line(answers) => {
@@ -108,14 +108,14 @@ impl EditorPlayer {
         }
     }
 
-    /// Where nothing can be answered, nothing is held back.
+    /// Reveals the whole drawing if there is no question to answer.
     fn expect_answer(&mut self) {
         if self.choices().is_none() {
             self.paper.reveal();
         }
     }
 
-    /// Opens the drawing that settings name.
+    /// Opens the drawing that the settings specify.
     fn reopen(&mut self, settings: Settings) {
         match prepare(self.sheet, &settings) {
             Ok((place, opening, values)) => {
@@ -126,7 +126,7 @@ impl EditorPlayer {
         }
     }
 
-    /// Puts another drawing on the desk, whose question hasn't been answered yet.
+    /// Replaces the drawing with one whose question hasn't been answered yet.
     fn lay(&mut self, paper: Box<dyn Document>, opening: (usize, Opening), settings: Settings) {
         self.paper = paper;
         self.opening = opening;
@@ -160,7 +160,7 @@ impl EditorPlayer {
                 self.paper.play(None);
             }
             "lab" => self.lab = !self.lab,
-            // It stands there.
+            // The help is part of the lab, so open the lab too.
             "help" => (self.help, self.lab) = (!self.help || !self.lab, true),
             "share" if self.paper.text().is_none() => TOO_LARGE.clone_into(&mut self.said),
             "share" => return PageRequest::CopyLink,
@@ -196,7 +196,7 @@ impl EditorPlayer {
             answer.map(|place| (place, self.paper.judge(place).right == Some(Choice::Answer(place))));
     }
 
-    /// Begins the mission anew, and does what it takes, one thing after the other; or says why nobody can.
+    /// Restarts the mission and plays its solution step by step, or explains why the mission is impossible.
     fn show_solution(&mut self) {
         match self.opening.1.mission.map(|mission| mission.solution) {
             Some(Solution::Run(steps)) => {
@@ -208,7 +208,7 @@ impl EditorPlayer {
         }
     }
 
-    /// Shows the next step once the one before was seen.
+    /// Shows the next step of the solution once the previous one has been visible long enough.
     fn show_on(&mut self, elapsed: u64) {
         self.shown.1 += elapsed;
         if self.shown.1 < STEP || self.to_show.is_empty() {
@@ -221,12 +221,12 @@ impl EditorPlayer {
         self.is_shown = true;
     }
 
-    /// The mission, and how near the drawing is to what it asks for.
+    /// The mission and its current status.
     fn mission(&self) -> Option<(MissionInfo, MissionStatus)> {
         self.opening.1.mission.zip(self.paper.standing())
     }
 
-    /// Remembers a mission that the reader has done, and not only watched.
+    /// Records the mission as completed, unless the reader only watched the solution.
     fn note_solved(&mut self) {
         self.is_shown &= matches!(self.mission(), Some((_, MissionStatus::Done { .. })));
         if let Some((MissionInfo { id, .. }, MissionStatus::Done { .. })) = self.mission()
@@ -237,7 +237,7 @@ impl EditorPlayer {
         }
     }
 
-    /// What a link holds; none when the drawing is too large for one.
+    /// The state to store in a link, or `None` if the drawing is too large.
     fn state(&self) -> Option<String> {
         let drawing = self.paper.text()?;
         let mut text = settings_text(&self.settings);
@@ -249,7 +249,7 @@ impl EditorPlayer {
 
     fn take_over(&mut self, state: &str) -> bool {
         let mut settings = parse_settings(state);
-        // Names of one letter are the drawing's. A link without any leads to the opening as it is.
+        // Single-letter names belong to the drawing. A link without any opens the unedited drawing.
         let written = settings.options.len();
         settings.options.retain(|(name, _)| name.len() > 1);
         let has_drawing = settings.options.len() < written;
@@ -275,7 +275,7 @@ impl EditorPlayer {
         true
     }
 
-    /// What is asked, or to be done.
+    /// Renders the question or the mission's goal.
     fn ask(&self, html: &mut Html) {
         if !self.paper.is_opening() {
             return put!(
@@ -307,7 +307,7 @@ impl EditorPlayer {
         );
     }
 
-    /// The answers and what became of the one that was chosen; or how near the reader is to what the mission asks for.
+    /// Renders the answer buttons and the verdict, or the status of the mission.
     fn story(&self, html: &mut Html) {
         if !self.paper.is_opening() {
             return;
@@ -364,13 +364,14 @@ impl EditorPlayer {
         put!(html, "</div>");
     }
 
-    /// Judges the answer by the drawing as it is now, which may have changed since; who gave none reads what there was to find out.
-    /// False before that, or where what comes of it is still to be seen.
+    /// Renders the verdict on the answer, based on the current drawing, which may have changed since. If the reader
+    /// skipped the question, renders the conclusion. Returns false if the question is still open or its outcome hasn't
+    /// been shown yet.
     fn verdict(&self, html: &mut Html) -> bool {
         if self.paper.is_playing() || self.paper.awaits_change() {
             return false;
         }
-        // Marks are made before the change that they are about.
+        // The reader marks items before making the edit that the question is about.
         let is_marks = matches!(self.choices(), Some(Choices::Marks(_)));
         let now_try = self.opening().now_try;
         let Some((place, was_right)) = self.choice else {
@@ -402,7 +403,7 @@ impl EditorPlayer {
         true
     }
 
-    /// The few tools that are always at hand, and the lab.
+    /// Renders the toolbar, including the button for the lab.
     fn bar(&self, html: &mut Html) {
         self.paper.write("bar", self.live, html);
         button(html, self.live && self.paper.past().0, &"undo", &"Undo");
@@ -490,7 +491,7 @@ impl Widget for EditorPlayer {
             _ if part.is_none_or(|part| part.place == Place::Lab && !self.lab) => {}
             "ask" => self.ask(html),
             "story" => self.story(html),
-            // What was said last.
+            // The latest announcement.
             "said" => put!(html, "<p class=\"demo-now\" aria-live=\"polite\">{}</p>", self.said),
             "bar" => self.bar(html),
             "head" => self.head(html),
@@ -503,7 +504,7 @@ impl Widget for EditorPlayer {
     }
 
     fn handle(&mut self, command: &str, value: &str) -> PageRequest {
-        // Whoever does something themselves has seen enough.
+        // Stop playing the solution as soon as the reader takes an action.
         if command != "lab" {
             self.to_show = "";
         }
@@ -582,7 +583,7 @@ impl Widget for EditorPlayer {
 
     fn stride(&mut self, elapsed: u64) {
         self.show_on(elapsed);
-        // To its end at once.
+        // Skip straight to the end.
         let reply = self.paper.advance(u64::MAX);
         self.hear(reply);
     }

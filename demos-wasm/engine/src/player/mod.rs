@@ -46,7 +46,7 @@ use playback::Playback;
 use runs::StoredRun;
 use tools::Tool;
 
-/// What the reader has selected in the scene.
+/// The reader's selection in the scene.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Selection {
     /// Nothing.
@@ -60,7 +60,7 @@ pub enum Selection {
     Message(MessageId),
 }
 
-/// What the page must do after a command, because the player can't.
+/// An action that the page must perform after a command, because the player can't.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PageRequest {
     /// Only update the regions.
@@ -93,7 +93,7 @@ struct Embedding {
     arrangement: Option<Arrangement>,
 }
 
-/// What the reader is pointing at or about to do.
+/// The reader's current selection and pending action.
 #[derive(Default)]
 struct Input {
     selection: Selection,
@@ -142,11 +142,11 @@ pub struct Player {
 }
 
 impl Player {
-    /// Opens a demo for the element `element_id`. `predict` replaces the scenario's own question. The options may include
-    /// [`COMPARISON_KEY`].
+    /// Opens a demo for the element `element_id`. `predict` replaces the scenario's own question. The options may
+    /// include [`COMPARISON_KEY`].
     ///
     /// # Errors
-    /// As [`Figure::validate`].
+    /// The same as [`Figure::validate`].
     pub fn new(
         figure: &'static dyn Figure,
         element_id: &str,
@@ -262,7 +262,7 @@ impl Player {
         self.run.records().get(self.run.position().checked_sub(1)?)
     }
 
-    /// What readers see in place of an option's name.
+    /// The display label of an option.
     fn label(&self, option: &str) -> String {
         OptionLabel::of_option(self.figure.labels(), option)
     }

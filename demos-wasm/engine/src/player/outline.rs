@@ -1,4 +1,4 @@
-//! What is known about a run in advance, from playing a copy of it.
+//! Advance information about a run, obtained by playing a copy of it.
 
 use std::cmp::Reverse;
 
@@ -14,7 +14,7 @@ use crate::sim::{CommandId, Intervention, TimedIntervention};
 const STEPS_MAX: usize = 3_000;
 /// The last cue speaks after its own actions, which take at most this many steps.
 const LAST_ACTIONS_MAX: usize = 16;
-/// How many requests have a button, unless a mission needs more.
+/// The maximum number of request buttons, unless a mission needs more.
 const REQUESTS_MAX: usize = 3;
 
 #[derive(Default)]

@@ -1,8 +1,8 @@
-//! How fast a run is shown: a map from real time to virtual time.
+//! Playback pacing: a mapping from real time to virtual time.
 //!
-//! A cluster does nothing for 150 ms and then a dozen things in 30. Shown evenly, either is lost. So a message always takes its
-//! time, what matters is held for a while, and what doesn't is made short, with a word on how much time has passed. Only the map
-//! changes: virtual time, seeds and links know nothing of it.
+//! A cluster may be idle for 150 ms and then handle a dozen events in 30 ms, so no constant speed suits both. Instead,
+//! each message stays visible for a minimum time, important events are held, and routine periods are shortened and
+//! labeled with the elapsed time. Pacing doesn't affect virtual time, seeds or links.
 
 use crate::figure::{Figure, Settings};
 use crate::lesson::Pace;
@@ -10,68 +10,68 @@ use crate::run::DemoRun;
 use crate::sim::history::{MessageRecord, Record};
 use crate::sim::{EventKind, MessageId, Weight};
 
-/// Real microseconds, at 1×, that a message takes at least.
+/// The minimum time for which a message is shown in flight, in real microseconds at 1×.
 pub const FLIGHT: u64 = 1_200_000;
-/// Real microseconds for which an important event is held.
+/// The time for which an important event is held, in real microseconds.
 pub const HOLD: u64 = Pace::NORMAL.hold;
-/// Real microseconds that a stretch takes in which nothing happens that matters.
+/// The duration of a period without important events, in real microseconds.
 pub const GAP: u64 = 500_000;
-/// Real microseconds, from the first moment on, in which nothing is held or left out.
+/// The length of the initial period in which nothing is held or skipped, in real microseconds.
 pub const CALM: u64 = 2_000_000;
-/// Real microseconds of a virtual one where nothing is under way, up to [`GAP`].
+/// Real microseconds per virtual microsecond while no message is in flight. The total is capped at [`GAP`].
 const SLOW_DOWN: u64 = 100;
-/// A guided run that has no answer after so many steps never comes to one.
+/// A guided run that hasn't reached its conclusion after this many steps is assumed never to reach it.
 const GUIDED_STEPS_MAX: usize = 5_000;
 
-/// What is shown for a while.
+/// The kind of playback during a beat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Show {
-    /// Time passes, and messages fly.
+    /// Time advances and messages move.
     Flow,
-    /// Time stands still: this step matters.
+    /// Time is paused on this important step.
     Hold(usize),
-    /// Time passes quickly, without its messages.
+    /// Time advances quickly, and messages are hidden.
     Skip,
 }
 
-/// A stretch of real time.
+/// An interval of real time during playback.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Beat {
-    /// What is shown.
+    /// The kind of playback.
     pub show: Show,
-    /// Steps taken when it begins.
+    /// The number of steps taken when the beat starts.
     pub position: usize,
-    /// Virtual microseconds when it begins.
+    /// The start time, in virtual microseconds.
     pub from: u64,
-    /// Virtual microseconds when it ends.
+    /// The end time, in virtual microseconds.
     pub to: u64,
-    /// Real microseconds that it takes at 1×.
+    /// The duration, in real microseconds at 1×.
     pub lasts: u64,
 }
 
 impl Beat {
-    /// Virtual time after so much of its real time.
+    /// The virtual time after `spent` real microseconds of the beat.
     pub fn at(&self, spent: u64) -> u64 {
         self.from + (self.to - self.from) * spent.min(self.lasts) / self.lasts.max(1)
     }
 }
 
-/// Whether playing stops after a step: something is explained, broken or solved. What an author or a search has played isn't
-/// explained by its scenario.
+/// Whether playback stops after a step because it has a note, violates an invariant or completes a mission. The
+/// scenario's notes don't apply to runs recorded by an author or a search.
 pub fn is_stop(record: &Record, is_told: bool) -> bool {
     record.note.is_some() && is_told || record.violation.is_some() || record.solves
 }
 
-/// A guided run, played up to its answer; none for what never comes to one, such as a mission.
+/// Plays a guided run to its conclusion. Returns `None` if it has no conclusion, as with a mission.
 pub fn guided(figure: &dyn Figure, settings: &Settings) -> Option<DemoRun> {
     let mut run = figure.open(settings).ok().filter(DemoRun::is_guided)?;
-    // The last cue's own acts come after it, and what it says after them.
+    // A cue's interventions follow the cue, and its note follows them, so play on until the last note.
     let is_told = |run: &DemoRun| run.records().last().is_some_and(|record| record.note.is_some());
     while (run.is_guided() || !is_told(&run)) && run.position() < GUIDED_STEPS_MAX && run.forward() {}
     (!run.is_guided()).then_some(run)
 }
 
-/// How a run that is known to its end is shown: a stretch from the opening, or a stop, to the next stop.
+/// Plans the playback of a complete run, with one list of beats from the opening or a stop to the next stop.
 pub fn stretches(run: &DemoRun) -> Vec<Vec<Beat>> {
     stretches_at(Pace::NORMAL, run)
 }
@@ -91,28 +91,29 @@ pub(crate) fn stretches_at(pace: Pace, run: &DemoRun) -> Vec<Vec<Beat>> {
     stretches
 }
 
-/// What is known of a run, and how it is shown.
+/// The known part of a run, and the settings for planning its playback.
 #[derive(Debug, Clone, Copy)]
 pub struct Score<'a> {
-    /// All steps known.
+    /// All known steps.
     pub records: &'a [Record],
-    /// All messages known.
+    /// All known messages.
     pub flights: &'a [MessageRecord],
-    /// Whether the scenario explains it.
+    /// Whether the scenario narrates the run.
     pub is_told: bool,
-    /// Whether it has just begun, so that normal operation is to be seen first.
+    /// Whether the run has just started, in which case normal operation is shown first.
     pub is_opening: bool,
 }
 
 impl Score<'_> {
-    /// How the steps after `position` are shown, from virtual time `cursor` on, up to the next stop.
+    /// Plans the playback of the steps after `position`, from the virtual time `cursor` to the next stop.
     pub fn plan(&self, position: usize, cursor: u64) -> Vec<Beat> {
         self.plan_at(Pace::NORMAL, position, cursor)
     }
 
     /// Like [`Score::plan`], at a demo's own pace.
     pub(crate) fn plan_at(&self, pace: Pace, position: usize, cursor: u64) -> Vec<Beat> {
-        // Whoever has bet waits for what the bet is about: what leads up to it is normal operation, whatever it is.
+        // A reader who has made a prediction is waiting for its outcome, so treat everything before that as normal
+        // operation.
         let is_prologue = self.is_opening
             && self.is_told
             && self.records.iter().skip(position).any(|record| record.note.is_some());
@@ -130,7 +131,7 @@ impl Score<'_> {
             let is_last = is_stop(record, self.is_told);
             let rest =
                 self.records.iter().enumerate().skip(step + 1).take_while(|(_, next)| next.at == record.at);
-            // Of what happens at one moment, the last.
+            // Of several simultaneous events, hold only the last.
             let is_latest = || !rest.into_iter().any(|(next, _)| self.is_held(next));
             let is_calm = self.is_opening && shown < CALM;
             if is_last || !is_prologue && !is_calm && self.is_held(step) && is_latest() {
@@ -141,7 +142,7 @@ impl Score<'_> {
                 break;
             }
         }
-        // What happens last, and isn't held, happens all the same.
+        // The final steps must be played even if none of them is held.
         if beats.last().is_none_or(|beat| !self.is_end(beat)) && self.records.len() > position {
             beats.push(Beat { show: Show::Flow, position: self.records.len(), from, to: from, lasts: 0 });
         }
@@ -155,14 +156,15 @@ impl Score<'_> {
         matches!(beat.show, Show::Hold(step) if is_stop(&self.records[step], self.is_told))
     }
 
-    /// Whether something comes of a message, or something that matters has sent it.
+    /// Whether an important step sent or received the message.
     fn matters(&self, flight: &MessageRecord) -> bool {
         let is_important =
             |step: usize| self.records.get(step).is_some_and(|record| record.weight == Weight::Important);
         is_important(flight.sent_by) || flight.ended_by.is_some_and(is_important)
     }
 
-    /// Whether time stands still after a step. Of what one broadcast sets off, only the first is held: the others do the same.
+    /// Whether playback pauses after a step. Only the first reaction to a broadcast is held, because the others are
+    /// similar.
     fn is_held(&self, step: usize) -> bool {
         let record = &self.records[step];
         if record.weight == Weight::Routine || record.sentence.is_empty() {
@@ -179,10 +181,10 @@ impl Score<'_> {
         !since.iter().any(|other| other.weight == Weight::Important && cause(other) == Some(sent_by))
     }
 
-    /// Makes one short stretch of routine that goes on for long, where something that matters follows.
+    /// Collapses each long routine period that precedes an important event into one short beat.
     fn leave_out(&self, beats: Vec<Beat>, is_prologue: bool, routine_max: u64) -> Vec<Beat> {
         let mut kept: Vec<Beat> = Vec::with_capacity(beats.len());
-        // Where the routine begins, and how long it is.
+        // The start and the duration of the current routine period.
         let (mut first, mut routine) = (0, 0);
         let mut shown = 0;
         let mut traffic = Traffic::of(self.flights);
@@ -206,9 +208,9 @@ impl Score<'_> {
     }
 }
 
-/// The messages under way, for stretches of virtual time that are asked for in their order.
+/// Tracks the messages in flight during intervals of virtual time, which must be queried in order.
 struct Traffic<'a> {
-    /// In the order in which they are sent.
+    /// The messages that haven't been sent yet, in sending order.
     to_come: &'a [MessageRecord],
     under_way: Vec<&'a MessageRecord>,
 }
@@ -218,7 +220,7 @@ impl<'a> Traffic<'a> {
         Self { to_come: flights, under_way: Vec::new() }
     }
 
-    /// Those that fly all through a stretch, given in microseconds.
+    /// The messages that are in flight throughout an interval, which is given in microseconds.
     fn throughout(&mut self, from: u64, to: u64) -> impl Iterator<Item = &'a MessageRecord> {
         let (sent, later) =
             self.to_come.split_at(self.to_come.partition_point(|flight| flight.sent_at.0 * 1_000 <= from));
@@ -228,7 +230,8 @@ impl<'a> Traffic<'a> {
         self.under_way.iter().copied()
     }
 
-    /// Real microseconds for a stretch without events: enough for its quickest message to be followed.
+    /// The real duration of an interval without events, in microseconds. It is long enough for the reader to follow the
+    /// fastest message.
     fn real_time(&mut self, from: u64, to: u64) -> u64 {
         let quickest = self.throughout(from, to).map(|flight| flight.ends_at.0 - flight.sent_at.0).min();
         let to_follow = quickest.map_or(0, |takes| (to - from) * FLIGHT / (takes * 1_000));
@@ -236,7 +239,7 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// Lets the time before the first event that matters last as long as it takes to see what is normal.
+/// Lengthens the period before the first important event, so that the reader can see normal operation.
 fn stretch(beats: &mut [Beat]) {
     let calm = beats.iter().position(|beat| beat.show != Show::Flow).unwrap_or(beats.len());
     let lasts: u64 = beats[..calm].iter().map(|beat| beat.lasts).sum();
@@ -247,7 +250,7 @@ fn stretch(beats: &mut [Beat]) {
     }
 }
 
-/// Makes one of all beats from `first` on.
+/// Merges all beats from `first` onward into one.
 fn join(beats: &mut Vec<Beat>, first: usize) {
     if let (Some(&begin), Some(&end)) = (beats.get(first), beats.last()) {
         beats.truncate(first);

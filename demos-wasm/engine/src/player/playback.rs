@@ -14,11 +14,11 @@ pub(super) const SPEEDS: [(u64, &str); 6] =
     [(1, "¼×"), (2, "½×"), (4, "1×"), (8, "2×"), (16, "4×"), (32, "8×")];
 /// The index of 1× in [`SPEEDS`].
 const NORMAL_SPEED: usize = 2;
-/// How many steps are planned ahead in a guided run, which pauses by itself.
+/// The number of steps planned ahead in a guided run, which pauses automatically.
 const GUIDED_AHEAD: usize = 3_000;
-/// How many steps are planned ahead in a run that may never pause.
+/// The number of steps planned ahead in a run that may never pause.
 const OWN_AHEAD: usize = 160;
-/// How far the time shown may be ahead of the last step in an idle cluster, in microseconds.
+/// The maximum time by which the display may run ahead of the last step in an idle cluster, in microseconds.
 const IDLE_MAX: u64 = 60_000_000;
 /// The simulated time that the Wait button skips, in microseconds.
 const WAIT: u64 = 1_000_000;

@@ -25,11 +25,11 @@ pub struct Preview {
 
 /// Renders the first frame and the story.
 ///
-/// `ask` is the id of one of the demo's questions, `predict` is the author's own question, and `run` is the result of
+/// `ask` is the ID of one of the demo's questions, `predict` is the author's own question, and `run` is the result of
 /// [`run_of_link`](super::run_of_link).
 ///
 /// # Errors
-/// As [`DemoEntry::validate`].
+/// The same as [`DemoEntry::validate`].
 pub fn preview(
     entry: DemoEntry,
     settings: &Settings,

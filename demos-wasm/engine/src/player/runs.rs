@@ -10,7 +10,7 @@ use crate::figure::{OptionKind, Settings, SettingsError, Value};
 use crate::run::DemoRun;
 use crate::sim::Partition;
 
-/// How many earlier runs are kept.
+/// The maximum number of earlier runs to keep.
 const EARLIER_RUNS_MAX: usize = 4;
 
 /// A run that is not being shown.
@@ -40,7 +40,7 @@ impl Player {
             }
             Open::Option { name, value } => self.restart(self.settings_with(name, value)),
             Open::Vary { name, value } => self.vary(self.settings_with(name, value)),
-            // A mission has settings of its own.
+            // A mission has its own settings.
             Open::Mission(id) => {
                 self.reopen(Settings { scenario: Some(id.to_owned()), ..Settings::default() });
             }

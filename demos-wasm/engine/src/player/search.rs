@@ -9,7 +9,7 @@ use crate::figure::{OptionKind, Settings, Value};
 const SCHEDULES_MAX: u64 = 100_000;
 /// The effort of a search for a stall, which is the same as the default of `hunt`.
 const STALL_SEARCH: StallConfig = StallConfig::new(200).with_long_schedules(10);
-/// How many events are searched per frame, which takes a few milliseconds.
+/// The number of events searched per frame, which takes a few milliseconds.
 const EVENTS_PER_FRAME: usize = 1_500;
 
 impl Player {
@@ -92,7 +92,7 @@ impl Player {
         }
     }
 
-    /// Opens a counterexample, at the event that breaks the invariant.
+    /// Opens a counterexample at the event that violates the invariant.
     pub fn show_counterexample(&mut self, found: Counterexample) {
         self.reopen(found.settings);
         self.run.replay(found.deeds);

@@ -1,4 +1,4 @@
-//! A run as text: in a link, and as a trace.
+//! Serializes runs as links and as traces.
 
 mod legacy;
 mod replay;
@@ -22,7 +22,7 @@ use crate::sim::{Intervention, Tick};
 use crate::view::{Flag, Html};
 use replay::{Refusal, Replayed};
 
-/// The longest run that a link can hold, in steps: a page plays it before it does anything else.
+/// The maximum number of steps in a linked run. The page replays the whole run before it does anything else.
 const LINKED_MAX: usize = 20_000;
 /// An action counts as this many steps, because a pending request slows down every later step. Cuts are exempt: they are cheap,
 /// and one partition of 64 nodes can consist of thousands.
@@ -31,12 +31,12 @@ const STEPS_PER_ACTION: usize = 20;
 /// The field of a link that opens free play. It has no value, so it can't be mistaken for an option.
 const FREE_PLAY: &str = "free";
 
-/// Said where a run or a drawing has no link.
+/// The notice shown when a run or drawing is too large for a link.
 pub(super) const TOO_LARGE: &str =
     "There is too much data to fit in a link. Use “Download as text” in the Lab instead.";
 
-/// Reads `seed=7;nodes=5;scenario=split-vote`: what an element's `data-settings` and a shared link hold. Parts that don't
-/// read are left to [`Figure::validate`] or skipped.
+/// Parses settings such as `seed=7;nodes=5;scenario=split-vote` from an element's `data-settings` or a shared link.
+/// Invalid parts are skipped or left for [`Figure::validate`] to report.
 pub fn parse_settings(text: &str) -> Settings {
     let mut settings = Settings::default();
     for (key, value) in text.split(';').filter_map(|part| part.split_once('=')) {
@@ -50,7 +50,7 @@ pub fn parse_settings(text: &str) -> Settings {
     settings
 }
 
-/// The same settings with every rule in force, and whatever else the demo's invariants need to hold.
+/// Returns the settings with every rule enabled, and with any other options that the demo's invariants require.
 pub fn safe_settings(figure: &dyn Figure, settings: &Settings) -> Settings {
     let rules = figure.options().iter().filter(|option| option.is_rule());
     let mut settings = settings.clone();
@@ -75,17 +75,17 @@ pub(super) fn parse_value(text: &str) -> Value {
     }
 }
 
-/// What a field of a link's state holds.
+/// The value of a field in a link's state.
 pub(super) fn field<'state>(state: &'state str, name: &str) -> Option<&'state str> {
     state.split(';').find_map(|part| part.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// What was done to the run of a link’s state.
+/// The interventions in a link's state.
 pub(super) fn actions_in(state: &str) -> Vec<TimedIntervention> {
     field(state, "do").map(parse_actions).unwrap_or_default()
 }
 
-/// Reads deeds. One without step and time is the next step after the one before it, at the same time.
+/// Parses interventions. One without a step and time takes the step after the previous intervention, at the same time.
 pub(super) fn parse_actions(text: &str) -> Vec<TimedIntervention> {
     let mut deeds: Vec<TimedIntervention> = Vec::new();
     for text in text.split(',') {
@@ -120,7 +120,7 @@ fn actions_text(actions: &[TimedIntervention]) -> String {
     text
 }
 
-/// Whether a run is too long for a link, up to this position and with what was done to it.
+/// Whether a run with this position and these interventions is too long for a link.
 fn is_too_long(position: usize, deeds: &[TimedIntervention]) -> bool {
     let end = deeds.iter().map(|deed| deed.step).fold(position, usize::max);
     let costly = deeds.iter().filter(|action| !matches!(action.what, Intervention::Cut(..))).count();
@@ -128,13 +128,13 @@ fn is_too_long(position: usize, deeds: &[TimedIntervention]) -> bool {
 }
 
 impl Player {
-    /// The run as a URL fragment without `#`: demo, seed, options, what the reader did, position. Only characters that a
-    /// fragment may hold as they are. Empty where the run is too long for a link.
+    /// Encodes the demo, seed, options, interventions and position as a URL fragment without `#`. It uses only
+    /// characters that need no escaping. Empty if the run is too long for a link.
     pub fn fragment(&self) -> String {
         self.state().map_or_else(String::new, |state| format!("demo:{}:{state}", self.page.element_id))
     }
 
-    /// What a link holds; none when the run is too long for one.
+    /// The state to store in a link, or `None` if the run is too long.
     pub(super) fn state(&self) -> Option<String> {
         if is_too_long(self.run.position(), self.run.interventions()) {
             return None;
@@ -176,15 +176,15 @@ impl Player {
         true
     }
 
-    /// Goes to the run of a link or a trace that a reader has pasted, from whatever page it is.
+    /// Loads the run from a pasted link or trace, which may come from any page.
     pub(super) fn import(&mut self, text: &str) {
         if !linked_states(text, &mut |state| self.load_link(state)) && self.notice.is_empty() {
             self.say("The pasted text isn’t a link or trace from this demo. It must contain “#demo:”.");
         }
     }
 
-    /// The run as text: the piece of a link that brings it back, and an event a line as [`trace`] writes it, with what was
-    /// done to the cluster marked by a star.
+    /// Exports the run as text: the URL fragment that restores it, then one event per line in the format of [`trace`].
+    /// Interventions are marked with an asterisk.
     pub fn export(&self) -> String {
         let link =
             self.state().map_or_else(String::new, |state| format!("#demo:{}:{state}", self.page.element_id));
@@ -250,7 +250,7 @@ impl Player {
     }
 }
 
-/// `seed=7;nodes=5`: the seed, and the options that were set.
+/// Formats the seed and the explicitly set options, such as `seed=7;nodes=5`.
 pub(super) fn settings_text(settings: &Settings) -> String {
     let mut text = format!("seed={}", settings.seed);
     for (name, value) in &settings.options {
@@ -259,9 +259,10 @@ pub(super) fn settings_text(settings: &Settings) -> String {
     text
 }
 
-/// Offers what follows `#demo:…:` in each word of a text, until one is taken. False when none is.
+/// Calls `take` with the state after `#demo:…:` in each word of the text, until it accepts one. Returns false if it
+/// accepts none.
 pub(super) fn linked_states(text: &str, take: &mut dyn FnMut(&str) -> bool) -> bool {
-    // By blanks and single characters only: looking for a longer text brings in 5 KB for the page.
+    // Split only on whitespace and single characters, because substring search adds 5 KB to the WASM module.
     text.split_ascii_whitespace().any(|word| {
         let fragment = word.split_once('#').map_or(word, |(_, fragment)| fragment);
         let state = fragment.strip_prefix("demo:").and_then(|rest| rest.split_once(':'));
@@ -269,7 +270,8 @@ pub(super) fn linked_states(text: &str, take: &mut dyn FnMut(&str) -> bool) -> b
     })
 }
 
-/// Links, a frame for another page, and a place to paste; `state` is what a link holds, none where it holds too little.
+/// Renders the controls for sharing, embedding and importing. `state` is the link's state, or `None` if it doesn't fit
+/// in a link.
 pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, state: Option<&str>) {
     put!(html, "<details class=\"share\"><summary>Share, embed, or import</summary>");
     for (command, label) in [("share", "Copy link"), ("download", "Download as text")] {
@@ -290,10 +292,11 @@ pub(super) fn share_panel(html: &mut Html, live: bool, home: &str, info: Info, s
     );
 }
 
-/// The first `events` steps of a run, one a line: time in milliseconds, a tab, a sentence. The same natively and in WASM.
+/// Lists the first `events` steps of a run, one per line: the time in milliseconds, a tab, and a sentence. Native and
+/// WASM builds give the same output.
 ///
 /// # Errors
-/// As [`Figure::validate`].
+/// The same as [`Figure::validate`].
 pub fn trace(figure: &dyn Figure, settings: &Settings, events: usize) -> Result<String, SettingsError> {
     let mut run = figure.open(settings)?;
     run.seek(events);

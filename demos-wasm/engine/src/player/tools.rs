@@ -27,7 +27,7 @@ pub(super) struct Fault {
     /// Its name in commands.
     pub(super) name: &'static str,
     pub(super) label: &'static str,
-    /// What to select next.
+    /// The prompt that says what to select next.
     pub(super) prompt: &'static str,
     /// An SVG path, 24 units square.
     pub(super) icon: &'static str,

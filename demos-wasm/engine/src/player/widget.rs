@@ -7,45 +7,45 @@ use crate::figure::{Figure, Settings, SettingsError};
 use crate::scene::Arrangement;
 use crate::view::Html;
 
-/// A region: its name, which stands in the page as `data-region`.
+/// A region of the player, identified in the page by `data-region`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Part {
-    /// The name.
+    /// The region's name.
     pub name: &'static str,
-    /// Whether it changes with every frame.
+    /// Whether the region changes on every frame.
     pub moves: bool,
-    /// Where it stands.
+    /// The region's location.
     pub place: Place,
 }
 
 /// One demo on a page. The methods for playback do nothing by default.
 pub trait Widget {
-    /// The regions, in the order of reading: the first is 0.
+    /// The region at this zero-based index in reading order.
     fn part(&self, place: usize) -> Option<Part>;
-    /// Writes a region; nothing for a name that there isn't.
+    /// Renders a region. Unknown names produce no output.
     fn write(&self, name: &str, html: &mut Html);
     /// Executes a command, with the value of its field.
     fn handle(&mut self, command: &str, value: &str) -> PageRequest;
-    /// What a key does while the demo has the focus. `None`: nothing, and the page may have it.
+    /// Handles a key press while the demo has focus. Returns `None` if the page should handle the key instead.
     fn key(&mut self, key: &str) -> Option<PageRequest>;
     /// Shows a notice about the player itself.
     fn say(&mut self, notice: &str);
-    /// All of it as a URL fragment without `#`; empty when it is too large for one.
+    /// Encodes the whole state as a URL fragment without `#`. Empty if the state is too large.
     fn fragment(&self) -> String;
     /// A fragment that challenges another reader to this mission, without revealing the solution.
     fn challenge(&self) -> String {
         self.fragment()
     }
-    /// Goes to what a shared link holds. False, and nothing changes, when it is for another element or isn't valid; what isn't
-    /// valid is said.
+    /// Restores the state from a shared link. Returns false and leaves the state unchanged if the link is for another
+    /// element or is invalid. An invalid link also produces a notice.
     fn restore(&mut self, fragment: &str) -> bool;
-    /// All of it as text.
+    /// Exports the whole state as text.
     fn export(&self) -> String;
     /// Sets the URL of the page that shows this demo alone.
     fn set_home(&mut self, home: String);
-    /// Asks another of its questions, by id.
+    /// Switches to the question with this ID.
     fn ask(&mut self, _question: &str) {}
-    /// Ids of missions that the reader has done, with blanks between.
+    /// The IDs of the missions that the reader has completed, separated by spaces.
     fn solved(&self) -> String {
         String::new()
     }
@@ -61,32 +61,32 @@ pub trait Widget {
     }
     /// Sets the arrangement that the page shows, so that only that one is drawn.
     fn set_arrangement(&mut self, _arrangement: Arrangement) {}
-    /// Steps taken.
+    /// The number of steps taken.
     fn position(&self) -> usize {
         0
     }
-    /// Virtual time shown, in microseconds.
+    /// The virtual time shown, in microseconds.
     fn cursor(&self) -> u64 {
         0
     }
-    /// Whether time passes by itself now.
+    /// Whether playback is running.
     fn is_playing(&self) -> bool {
         false
     }
-    /// Whether it wants a frame.
+    /// Whether the widget needs another animation frame.
     fn is_busy(&self) -> bool {
         false
     }
-    /// Lets real time pass, in microseconds.
+    /// Advances real time, in microseconds.
     fn advance(&mut self, _elapsed: u64) {}
-    /// The same for those who want nothing to move: step by step, each shown for a while.
+    /// Advances real time for readers who prefer reduced motion, showing one step at a time.
     fn stride(&mut self, _elapsed: u64) {}
 }
 
-/// Opens a demo for the element `element_id`; `predict` takes the place of the scenario's own question.
+/// Opens a demo for the element `element_id`. `predict` replaces the scenario's own question.
 ///
 /// # Errors
-/// As [`DemoEntry::validate`].
+/// The same as [`DemoEntry::validate`].
 pub fn open(
     entry: DemoEntry,
     element_id: &str,
@@ -99,10 +99,10 @@ pub fn open(
     }
 }
 
-/// As [`open`], for a page that has only demos that are played.
+/// Like [`open`], for a page that has only simulations.
 ///
 /// # Errors
-/// As [`DemoEntry::validate`].
+/// The same as [`DemoEntry::validate`].
 pub fn open_run(
     figure: &'static dyn Figure,
     element_id: &str,
@@ -112,10 +112,10 @@ pub fn open_run(
     Ok(Box::new(Player::new(figure, element_id, settings, predict)?))
 }
 
-/// As [`open`], for a page that has only demos that are drawn.
+/// Like [`open`], for a page that has only editors.
 ///
 /// # Errors
-/// As [`DemoEntry::validate`].
+/// The same as [`DemoEntry::validate`].
 pub fn open_editor(
     sheet: &'static dyn Editor,
     element_id: &str,

@@ -42,7 +42,7 @@ pub struct Outage {
     pub to: Option<Tick>,
 }
 
-/// What became of a message so far.
+/// The current delivery status of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Fate {
@@ -96,7 +96,7 @@ impl<'a> EventLog<'a> {
         links.get(a, b).up && links.get(b, a).up
     }
 
-    /// What a node's own clock reads, in milliseconds.
+    /// The time on a node's local clock, in milliseconds.
     pub fn clock(&self, node: NodeId) -> u64 {
         self.scheduler.clock(node).read(Tick(self.now()))
     }

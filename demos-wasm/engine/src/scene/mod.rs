@@ -108,7 +108,7 @@ macro_rules! panels {
 }
 panels!(Network, Grid, Sequence, Timeline, Diagram, Text);
 
-/// What a demo shows at one instant.
+/// The content that a demo shows at one instant.
 #[derive(Debug, Clone, Default)]
 pub struct Scene {
     panels: Vec<Panel>,

@@ -11,7 +11,7 @@ use crate::view::geometry::Point;
 
 const ROW: i64 = 24;
 const HEADER: i64 = 26;
-/// How far back the chart looks for messages.
+/// The maximum number of recent messages that the chart examines.
 const MESSAGES_MAX: usize = 500;
 
 /// The latest messages between a few nodes, each with its fate, interleaved with faults and the demo's own notes.

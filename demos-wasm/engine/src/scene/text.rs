@@ -50,7 +50,7 @@ pub enum Tone {
     Warn,
     /// Lost, rejected or wrong.
     Bad,
-    /// One of six colors that tell groups apart, such as terms or authors. Counted from 1.
+    /// One of six colors that distinguish groups, such as terms or authors. Numbered from 1.
     Group(u32),
 }
 

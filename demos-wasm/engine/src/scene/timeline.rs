@@ -11,7 +11,7 @@ const BAR: i64 = 18;
 const PLOT: i64 = 60;
 /// The room below a track's line, for labels.
 const BELOW: i64 = 28;
-/// How far back the timeline looks for messages.
+/// The maximum number of recent messages that the timeline examines.
 const MESSAGES_MAX: usize = 300;
 
 /// One row of a [`Timeline`]. Times are in milliseconds. A track is 55 units high, 37 without bars, and 97 with a plot.
@@ -49,7 +49,7 @@ impl Track {
         Self { has_bars: false, ..self }
     }
 
-    /// Adds an interval above the line, such as a lease. The label's tone colors it. The part that lies in the future is dashed.
+    /// Adds an interval above the line, such as a lease, colored by the label's tone. The part in the future is dashed.
     #[must_use]
     pub fn bar(mut self, from: u64, to: u64, label: impl Into<Text>) -> Self {
         self.bars.push((from, to, label.into()));

@@ -53,7 +53,7 @@ pub struct Report {
 /// A run's progress through its scenario.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Progress {
-    /// Time of the last step.
+    /// The time of the last step.
     pub now: Tick,
     /// The time at which the last cue was triggered; 0 before the first.
     pub cue_at: Tick,
@@ -85,7 +85,7 @@ pub trait Cluster {
     fn flight(&self, message: MessageId) -> Option<(NodeId, NodeId)>;
     /// All messages in flight, oldest first, each with its sender and recipient.
     fn flights(&self) -> Vec<(MessageId, NodeId, NodeId)>;
-    /// How many messages were sent so far.
+    /// The number of messages sent so far.
     fn messages_sent(&self) -> u32;
     /// A hash of all state that determines future behavior, including which invariants can be violated.
     #[cfg(feature = "exhaustive")]
@@ -118,7 +118,7 @@ pub trait Cluster {
     fn cues(&self) -> usize;
     /// Whether the run has reached the scenario's opening state.
     fn has_opened(&self, progress: Progress) -> bool;
-    /// Whether it is time for a cue.
+    /// Whether a cue is due.
     fn cue_is_due(&self, cue: usize, progress: Progress) -> bool;
     /// The interventions that a cue performs.
     fn cue_acts(&self, cue: usize, progress: Progress) -> Vec<Intervention>;

@@ -7,7 +7,7 @@ use super::scheduler::Tick;
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Fact {
-    /// What happened, in the demo's own vocabulary, such as `granted`.
+    /// The kind of event, in the demo's own vocabulary, such as `granted`.
     pub kind: &'static str,
     /// The node that it concerns.
     pub node: NodeId,

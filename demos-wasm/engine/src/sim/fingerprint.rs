@@ -2,8 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
-/// Mixes every word into 64 bits with the finalizer of SplitMix64 (Steele, Lea, Flood, OOPSLA 2014), a bijection in which every
-/// input bit reaches every output bit.
+/// A 64-bit hasher that mixes in each word with the SplitMix64 finalizer (Steele, Lea, Flood, OOPSLA 2014), a bijection
+/// in which every input bit affects every output bit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Fingerprint(u64);
 

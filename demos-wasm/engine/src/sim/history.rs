@@ -33,7 +33,7 @@ pub const STEPS_MAX: usize = 100_000;
 /// The maximum number of steps to a scenario's opening, so that a condition that never holds can't hang the page.
 const OPENING_STEPS_MAX: usize = 2_000;
 
-/// The whole state of a run at one point.
+/// The complete state of a run at one position.
 struct RunState<C: ?Sized> {
     cluster: Box<C>,
     scheduler: Scheduler,
@@ -316,12 +316,12 @@ where
         self.position
     }
 
-    /// The position that the page opens with.
+    /// The position at which the page opens.
     pub fn opening(&self) -> usize {
         self.opening
     }
 
-    /// Time of the last step.
+    /// The time of the last step.
     pub fn now(&self) -> Tick {
         self.moment.scheduler.now()
     }
@@ -412,7 +412,7 @@ where
         self.moment.cluster.roster()
     }
 
-    /// The cluster at the position.
+    /// The cluster at the current position.
     pub fn cluster(&self) -> &C {
         &self.moment.cluster
     }

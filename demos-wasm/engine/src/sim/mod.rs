@@ -1,13 +1,17 @@
 //! The simulation core, which has three main types.
 //!
-//! * [`World`]: what *can* happen. Nodes, messages in flight, armed timers, disks. No clock and no random numbers.
-//! * [`Scheduler`]: what *does* happen, and when. Virtual clock, seeded generator, link matrix, and the nodes' local clocks.
-//! * [`History`]: what *did* happen. Seed, the reader's interventions, checkpoints, branches; `seek` goes to any point.
+//! - [`World`] defines what *can* happen. It holds the nodes, messages in flight, armed timers and disks, but no clock
+//!   or random numbers.
+//! - [`Scheduler`] decides what *does* happen, and when. It holds the virtual clock, a seeded generator, the link
+//!   matrix and the nodes' local clocks.
+//! - [`History`] records what *did* happen. It holds the seed, the reader's interventions, checkpoints and branches,
+//!   and can `seek` to any point.
 //!
-//! A protocol is a [`Process`]: a pure state machine that is independent of how it is scheduled. Only the world knows its type; all
-//! other code sees a [`Cluster`].
+//! A protocol is a [`Process`]: a pure state machine that is independent of how it is scheduled. Only the world knows
+//! its type; all other code sees a [`Cluster`].
 //!
-//! Drawing, narrating, and evaluating a cluster are the job of [`ClusterView`](crate::run::ClusterView), not of this module.
+//! Drawing, narrating, and evaluating a cluster are the job of [`ClusterView`](crate::run::ClusterView), not of this
+//! module.
 
 mod choice;
 pub mod clock;

@@ -44,13 +44,13 @@ const TROUBLED_PERCENT: u8 = 30;
 pub struct Link {
     /// False while the link is cut. Cutting a link drops the messages in flight on it and all that are sent later.
     pub up: bool,
-    /// One-way delay in milliseconds, drawn for each message.
+    /// The range of one-way delays, in milliseconds. Each message gets a random delay from it.
     pub latency: RangeInclusive<u64>,
     /// The tail latency: the percentage of messages affected, and their delay in milliseconds.
     tail: (u8, RangeInclusive<u64>),
-    /// Messages lost, in percent.
+    /// The percentage of messages that are lost.
     pub loss: u8,
-    /// Messages delivered twice, in percent.
+    /// The percentage of messages that are delivered twice.
     pub duplication: u8,
     /// Whether messages arrive in the order in which they were sent, as over TCP.
     pub in_order: bool,

@@ -1,4 +1,4 @@
-//! A protocol as a pure state machine: events in, effects out.
+//! A protocol as a pure state machine that takes events and produces effects.
 
 use std::fmt::{self, Debug};
 use std::hash::Hash;

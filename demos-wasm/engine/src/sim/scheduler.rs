@@ -119,7 +119,7 @@ impl Scheduler {
         &self.links
     }
 
-    /// Virtual time of the last step.
+    /// The virtual time of the last step.
     pub fn now(&self) -> Tick {
         self.now
     }
@@ -504,7 +504,7 @@ impl Scheduler {
         }
         for (node, timer, range) in &report.armed {
             self.forget(ScheduledEvent::Ring(*node, *timer));
-            // A later `CancelTimer` in the same step wins over an earlier `SetTimer`.
+            // A later `CancelTimer` in the same step overrides an earlier `SetTimer`.
             if cluster.timers(*node).contains(timer) {
                 let delay = self.clock(*node).real(self.generator.within(range));
                 self.plan(Tick(self.now.0 + delay), ScheduledEvent::Ring(*node, *timer));

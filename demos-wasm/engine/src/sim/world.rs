@@ -45,7 +45,7 @@ pub struct Node<P: Process> {
     pub disk: P::Disk,
     /// The state that would survive a power failure; `None` if `disk` is already durable.
     pub durable: Option<P::Disk>,
-    /// False from a crash until the restart.
+    /// Whether the node is running. False between a crash and the restart.
     pub up: bool,
     /// The armed timers and their requested delay ranges in milliseconds, sorted by timer.
     timers: Vec<(TimerId, RangeInclusive<u64>)>,
@@ -124,9 +124,9 @@ pub enum Disk {
     /// Not written.
     #[default]
     Untouched,
-    /// Written, not durable yet.
+    /// The data is written but not yet durable.
     Written,
-    /// Written and durable.
+    /// The data is written and durable.
     Synced,
 }
 
@@ -181,7 +181,7 @@ impl<P: Process> Default for Change<P> {
 /// A cluster at one instant.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct World<P: Process> {
-    /// Servers, then clients.
+    /// The servers, followed by the clients.
     nodes: Vec<Node<P>>,
     roster: Roster,
     flights: Vec<Envelope<P::Message>>,
@@ -191,12 +191,12 @@ pub struct World<P: Process> {
 }
 
 impl<P: Process> World<P> {
-    /// A cluster of these servers, none of them started yet.
+    /// Creates a cluster of servers that haven't started yet.
     pub fn new(servers: impl IntoIterator<Item = P>) -> Self {
         Self::with_clients(servers, [])
     }
 
-    /// A cluster of these servers and clients, none of them started yet.
+    /// Creates a cluster of servers and clients that haven't started yet.
     pub fn with_clients(servers: impl IntoIterator<Item = P>, clients: impl IntoIterator<Item = P>) -> Self {
         let node =
             |process: P| Node { disk: process.disk(), process, durable: None, up: true, timers: Vec::new() };

@@ -21,7 +21,7 @@ const LANE: i64 = 40;
 const MICROSECONDS_PER_TENTH: u64 = 50;
 /// The interval between two axis ticks, in microseconds.
 const AXIS_STEP: u64 = 50_000;
-/// How far past the cursor the diagram shows steps that are already recorded, in microseconds.
+/// The time past the cursor for which the diagram shows recorded steps, in microseconds.
 const LOOK_AHEAD: u64 = 120_000;
 
 /// The data from which a diagram is drawn.
@@ -33,9 +33,9 @@ pub struct Diagram<'a> {
     pub records: &'a [Record],
     /// All recorded messages.
     pub flights: &'a [MessageRecord],
-    /// How many of the steps have been taken.
+    /// The number of steps taken.
     pub position: usize,
-    /// Virtual time in microseconds.
+    /// The virtual time, in microseconds.
     pub cursor: u64,
     /// The step whose causes and consequences are shown.
     pub selected: Option<usize>,
@@ -54,7 +54,7 @@ pub enum Relation {
     Before,
     /// The step happened after the selected one, and may have been influenced by it.
     After,
-    /// Neither could have influenced the other.
+    /// Neither step could have influenced the other.
     Concurrent,
 }
 

@@ -45,7 +45,7 @@ impl Point {
         }
     }
 
-    /// Distance to `other`, rounded down.
+    /// The distance to `other`, rounded down.
     pub fn distance(self, other: Point) -> i64 {
         let (dx, dy) = (other.x - self.x, other.y - self.y);
         // 32 bits suffice for a picture of 6,500 units, and a 64-bit square root adds half a kilobyte to the WASM module.

@@ -56,7 +56,7 @@ pub struct Field {
     pub value: String,
     /// Markup that replaces the value in the table, if plain text isn't enough.
     pub html: Option<Html>,
-    /// Whether it survives a crash.
+    /// Whether the field survives a crash.
     pub is_on_disk: bool,
 }
 

@@ -16,9 +16,9 @@ use crate::put;
 use crate::sim::network::Link;
 use crate::sim::{Clock, LinkFault, Links, NodeId, Roster, Tick};
 
-/// Width of the picture, in its own units.
+/// The width of the picture, in SVG user units.
 pub const WIDTH: i64 = 420;
-/// Height of the picture, in its own units.
+/// The height of the picture, in SVG user units.
 pub const HEIGHT: i64 = 392;
 
 const CENTRE: Point = Point { x: WIDTH * 5, y: 1_880 };

@@ -27,7 +27,7 @@ impl Search {
             }
         }
         moves.sort_by_key(|placement| self.is_direct(*placement, due, at));
-        // The operation due is the first of `updates`, so its own placement is the last of `moves`.
+        // The operation that is due comes first in `updates`, so its placement comes last in `moves`.
         if let Some(&(update, _)) = updates.first().filter(|(update, number)| {
             *number == due && update.is_write() && self.is_covered(due, configuration)
         }) {
@@ -64,7 +64,7 @@ impl Search {
         }
     }
 
-    /// Observation 2: whether a write can have been overwritten by the last one placed.
+    /// Observation 2: whether the most recently placed write could have overwritten this one.
     fn is_covered(&self, place: usize, configuration: &Configuration) -> bool {
         self.definite[place].invoked < configuration.covered
     }

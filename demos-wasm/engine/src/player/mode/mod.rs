@@ -1,4 +1,4 @@
-//! What the reader is doing with the run. Each mode has its own state, which is dropped when the mode ends.
+//! The player's interaction modes. Each mode has its own state, which is dropped when the mode ends.
 
 mod free_play;
 mod guided;
@@ -29,7 +29,7 @@ impl Mode {
     }
 }
 
-/// What the player shows, which depends on the mode and on the position.
+/// The player's display phase, which depends on the mode and the position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Phase {
     /// The run is at its opening, and the reader is asked for a prediction.

@@ -9,7 +9,7 @@ use crate::player::Player;
 use crate::put;
 use crate::view::{Flag, Html};
 
-/// How many missions are offered at a time.
+/// The number of missions offered at a time.
 const OFFERED: usize = 3;
 
 /// A button that sends a command. Empty fields are omitted.

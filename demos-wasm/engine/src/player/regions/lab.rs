@@ -9,7 +9,7 @@ use crate::put;
 use crate::view::diagram::{Diagram, Relation, relations};
 use crate::view::{Flag, Html, ring};
 
-/// How many events the log lists.
+/// The number of events listed in the log.
 const EVENTS_SHOWN: usize = 60;
 
 pub(super) fn timeline(player: &Player, html: &mut Html) {

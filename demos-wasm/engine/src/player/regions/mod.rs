@@ -44,7 +44,7 @@ pub enum Place {
 pub struct Region {
     /// The value of its `data-region` attribute.
     pub name: &'static str,
-    /// Whether it changes with every frame.
+    /// Whether the region changes on every frame.
     pub moves: bool,
     /// Its group.
     pub place: Place,

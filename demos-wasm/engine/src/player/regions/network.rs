@@ -46,7 +46,7 @@ fn splitter(player: &Player, html: &mut Html) {
             if usize::from(player.input.groups.of(position)) != group {
                 continue;
             }
-            // Dragged, or pressed: then it goes to the next group.
+            // The chip can be dragged. Pressing it moves the node to the next group.
             put!(
                 html,
                 "<button type=\"button\" class=\"chip\" data-key=\"{}\" data-drag data-do=\"group:{}\" \

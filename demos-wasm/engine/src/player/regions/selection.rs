@@ -8,7 +8,7 @@ use crate::put;
 use crate::sim::{CommandId, Intervention, LinkFault, MessageId, NodeId};
 use crate::view::{Flag, Html};
 
-/// How many messages in flight get a button.
+/// The maximum number of in-flight messages that get a button.
 const MESSAGES_LISTED: usize = 8;
 /// Outside the Lab, a node with more requests than this offers them in a menu.
 const REQUEST_BUTTONS_MAX: usize = 2;

@@ -184,7 +184,7 @@ fn missions(player: &Player, html: &mut Html) {
     }
 }
 
-/// How close the reader is to the mission's goal.
+/// Renders the reader's progress toward the mission's goal.
 fn mission_status(player: &Player, html: &mut Html) {
     match player.run.standing() {
         Some(MissionStatus::Done { because, .. }) => {
@@ -272,7 +272,7 @@ fn search_report(player: &Player, html: &mut Html) {
     put!(html, "</p>");
 }
 
-/// `1 state`, `12,345 states`.
+/// Formats a count with its noun: `1 state`, `12,345 states`.
 fn counted(count: u64, what: &str) -> String {
     format!("{} {what}{}", grouped(count), if count == 1 { "" } else { "s" })
 }

@@ -1,6 +1,7 @@
-//! What is known about links that were made before links had fingerprints.
+//! Compatibility data for links that predate fingerprints.
 //!
-//! Only the built-in demos existed then, so these tables are keyed by their ids. Links with a fingerprint need no entry.
+//! Such links exist only for the built-in demos, so these tables are keyed by their IDs. Links with a fingerprint need
+//! no entry.
 
 use crate::run::DemoRun;
 use crate::settings::{Settings, Value, Values};

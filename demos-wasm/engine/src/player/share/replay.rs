@@ -6,7 +6,7 @@ use crate::run::DemoRun;
 use crate::sim::Intervention;
 use crate::sim::history::TimedIntervention;
 
-/// How the run in a link plays on the current version of its demo.
+/// The result of replaying a linked run on the current version of its demo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Replay {

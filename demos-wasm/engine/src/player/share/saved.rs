@@ -6,13 +6,13 @@ use crate::explore::CounterexampleSearch;
 use crate::figure::{Figure, Settings, Value};
 use crate::player::Player;
 
-/// How many schedules are searched for a new counterexample.
+/// The maximum number of schedules to search for a new counterexample.
 const SCHEDULES_MAX: u64 = 10_000;
 
 /// Why a link does not play as it was saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LinkError {
-    /// The text holds no run of this demo, or one that can't be played.
+    /// The text contains no playable run of this demo.
     Unplayable,
     /// The protocol has changed since the link was made; [`migrate_link`] updates it.
     Outdated,
@@ -24,7 +24,7 @@ pub enum LinkError {
 pub struct SavedRun {
     /// Seed, options, scenario, version and actions, as [`preview`](crate::player::preview()) and the player take them.
     pub state: String,
-    /// How it plays on the current version; never [`Replay::Incomplete`].
+    /// The result of replaying the run on the current version; never [`Replay::Incomplete`].
     pub replay: Replay,
 }
 
@@ -46,7 +46,7 @@ pub fn saved_run(figure: &dyn Figure, text: &str) -> Option<SavedRun> {
 /// The [state](SavedRun::state) of a saved run that still plays as it was saved.
 ///
 /// # Errors
-/// When `text` holds no playable link of this demo, or the protocol has changed since it was made.
+/// If `text` contains no playable link to this demo, or the protocol has changed since the link was created.
 pub fn run_of_link(figure: &'static dyn Figure, text: &str) -> Result<String, LinkError> {
     let saved = saved_run(figure, text).ok_or(LinkError::Unplayable)?;
     if saved.replay == Replay::Same { Ok(saved.state) } else { Err(LinkError::Outdated) }

@@ -10,7 +10,7 @@ use crate::put;
 use crate::scene::{Stage, join};
 use crate::sim::NodeId;
 
-/// Where an actor's caption goes.
+/// The position of an actor's caption.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Side {

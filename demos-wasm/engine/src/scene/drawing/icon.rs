@@ -3,7 +3,7 @@
 /// A picture on a grid of 24 by 24 units, as SVG path data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Icon {
-    /// What screen readers call it.
+    /// The icon's name for screen readers.
     pub(super) name: &'static str,
     pub(super) path: &'static str,
     /// Whether the path is a line rather than the border of an area.

@@ -146,7 +146,7 @@ impl<'a> Traffic<'a> {
         self.labels.push((label, color, rect.grown(if is_lost { 5 } else { 2 })));
     }
 
-    /// Where a payload starts: at the sender's token with the same key, or else at the sender.
+    /// The starting point of a payload: the sender's token with the same key, or else the sender itself.
     fn source(&self, message: &Message, payload: &Token) -> Option<Point> {
         let key = payload.identity();
         let mut held =

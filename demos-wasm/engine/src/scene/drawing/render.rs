@@ -23,7 +23,7 @@ impl Drawing {
             obstacles: Vec::new(),
             labels: Vec::new(),
         };
-        // What has a fixed place is painted first, so that walls and messages can avoid it.
+        // Paint fixed elements first, so that walls and messages can avoid them.
         let shapes = |painter: &mut Painter<'_>, is_above: bool| {
             let in_layer =
                 |shape: &&Backdrop| matches!(shape, Backdrop::Line(line) if line.is_above_actors) == is_above;

@@ -4,7 +4,7 @@ use super::painter::Painter;
 use super::token_layout::{Metrics, line_height};
 use super::{Color, Point, Rect};
 
-/// What kind of thing an actor is.
+/// The shape that indicates an actor's kind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Silhouette {
@@ -77,7 +77,7 @@ fn lid(has_name: bool, metrics: Metrics) -> i64 {
     if has_name { metrics.pick(16, 13) } else { metrics.pick(10, 8) }
 }
 
-/// How an actor's body is painted.
+/// The style of an actor's body.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Paint {
     pub(super) color: Color,

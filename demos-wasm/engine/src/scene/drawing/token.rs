@@ -2,7 +2,7 @@
 
 use super::{Align, Color, Icon};
 
-/// How a token or a region is painted.
+/// The style of a token or region.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum Style {
@@ -46,7 +46,7 @@ pub struct Token {
     /// In percent.
     pub(super) scale: i64,
     pub(super) align: Align,
-    /// How the parts of a row or column line up across its direction.
+    /// The cross-axis alignment of the parts of a row or column.
     pub(super) cross_align: Align,
     pub(super) gap: i64,
     pub(super) min_size: (i64, i64),

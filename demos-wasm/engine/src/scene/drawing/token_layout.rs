@@ -8,7 +8,7 @@ use crate::put;
 use crate::scene::text::text_width;
 use crate::scene::units;
 
-/// What sizes depend on.
+/// The settings that sizes depend on.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Metrics {
     pub(super) arrangement: Arrangement,
@@ -88,7 +88,7 @@ fn transpose((a, b): (i64, i64)) -> (i64, i64) {
     (b, a)
 }
 
-/// What a token's parts inherit.
+/// The properties that a token's parts inherit.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Inherited {
     color: Color,

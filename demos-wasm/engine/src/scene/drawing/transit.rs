@@ -5,7 +5,7 @@ use super::{Drawing, Fate, Point, Token};
 use crate::scene::EventLog;
 use crate::sim::{MessageId, NodeId, Tick};
 
-/// How many of the latest messages are examined for those that have arrived or were lost.
+/// The number of recent messages to check for arrival or loss.
 const RECENT_MESSAGES: usize = 96;
 /// The most lost messages that [`Drawing::traffic`] shows.
 const LOSSES_MAX: usize = 2;
@@ -14,7 +14,7 @@ const LOSSES_MAX: usize = 2;
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Transit<'a, M> {
-    /// Its number.
+    /// The message's ID.
     pub id: MessageId,
     /// The sender.
     pub from: NodeId,
@@ -22,9 +22,9 @@ pub struct Transit<'a, M> {
     pub to: NodeId,
     /// Its content.
     pub message: &'a M,
-    /// What has become of it.
+    /// The message's delivery status.
     pub fate: Fate,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub sent_step: usize,
     /// When it was sent.
     pub sent_at: Tick,

@@ -116,8 +116,8 @@ impl Search<'_> {
     }
 }
 
-/// A wall whose normal has this angle, in tenths of a degree, and the width of the gap that it stands in. `share` is its position in
-/// that gap, in thousandths.
+/// Returns a wall whose normal has this angle, in tenths of a degree, and the width of the gap that contains it.
+/// `share` is its position in that gap, in thousandths.
 fn candidate(cut: &[Link], angle: i64, share: i64, overhang: i64) -> Option<(Segment, i64)> {
     let (cos, sin) = (sine(angle + 900), sine(angle));
     let across = |point: Point| (point.x * cos + point.y * sin) / 10_000;
@@ -139,7 +139,8 @@ fn candidate(cut: &[Link], angle: i64, share: i64, overhang: i64) -> Option<(Seg
     Some(([point(start), point(end)], high - low))
 }
 
-/// How far a message gets before it is within `margin` of a wall that it crosses, in thousandths.
+/// The fraction of its route that a message covers before it is within `margin` of a wall that it crosses, in
+/// thousandths.
 pub(super) fn stop(walls: &[Segment], route: Route, margin: i64) -> Option<i64> {
     let distance =
         |progress| walls.iter().map(|[a, b]| distance_to_segment(route.at(progress), (*a, *b))).min();

@@ -29,7 +29,7 @@ pub struct Network {
     shows_messages: bool,
 }
 
-/// Where a node was drawn.
+/// The position at which a node was drawn.
 #[derive(Debug, Clone, Copy)]
 struct Placed {
     node: NodeId,

@@ -44,7 +44,7 @@ pub struct Record {
     pub due: Option<Tick>,
     /// The appearance of the node's line from this step on.
     pub lane: Option<Lane>,
-    /// The last step before this one at the same node.
+    /// The previous step on the same node.
     pub previous: Option<usize>,
     /// The scenario's note for this step. Playback pauses at a record that has a note.
     pub note: Option<String>,

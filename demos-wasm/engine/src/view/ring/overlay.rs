@@ -21,7 +21,7 @@ pub struct Pennant {
     pub node: NodeId,
     /// The CSS class, which determines the color: `mine`, `right`, or `wrong`.
     pub class: &'static str,
-    /// A word or two.
+    /// A label of one or two words.
     pub text: &'static str,
 }
 
@@ -30,7 +30,7 @@ pub struct Pennant {
 pub struct Callout {
     /// The node at which the event occurred; `None` for a network event.
     pub node: Option<NodeId>,
-    /// The sentence.
+    /// The text of the callout.
     pub text: String,
     /// The sender and appearance of the message that caused the event, if any.
     pub cause: Option<(NodeId, MessageMark)>,
